@@ -15,13 +15,15 @@ Refusal bank_is_full(const IntakeState& state, std::size_t rail) {
               rail < rules.size() ? verbatim(rules[rail].connector) : say("the_ledger"))};
 }
 
-/// The ledger will choose the way of a payment over operators. Until then it takes a place where most are free.
+/// The ledger will choose the way of a payment over operators. Until then it takes a place where most are
+/// free.
 std::size_t rail_for(const IntakeState& state, const SettlementOrder& order) {
   const auto& rules = state.settings.rules;
   std::size_t best = rules.size();
   if (!at_operators(order) && order.kind != OrderKind::repayment) return route(rules, order).value_or(best);
   for (std::size_t i = 0; i < rules.size(); ++i)
-    if (may_carry(rules[i], order) && (best == rules.size() || room_on(state, i) > room_on(state, best))) best = i;
+    if (may_carry(rules[i], order) && (best == rules.size() || room_on(state, i) > room_on(state, best)))
+      best = i;
   return best;
 }
 

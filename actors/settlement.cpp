@@ -141,7 +141,8 @@ Text refusal_text(const RailAnswer& answer) {
 bool approval_missed(const SettlementState& state) {
   const Micros since = state.send_ended_at > 0 ? state.send_ended_at : state.began_at;
   return needs_approval(state.settlement->order) &&
-         state.context->steady() - since >= std::chrono::microseconds(state.context->settings.approval_max).count();
+         state.context->steady() - since >=
+             std::chrono::microseconds(state.context->settings.approval_max).count();
 }
 std::int64_t minutes_of(std::chrono::milliseconds time) {
   return std::chrono::ceil<std::chrono::minutes>(time).count();

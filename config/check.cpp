@@ -162,7 +162,8 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
           "\"file:PATH\".");
     if (config.security.secret_key.empty() && !config.hub.base_url.empty())
       out.emplace_back(
-          "ENVIRONMENT=production refuses: HUB_BASE_URL is set, and SECRET_KEY is not. It signs the receipts of "
+          "ENVIRONMENT=production refuses: HUB_BASE_URL is set, and SECRET_KEY is not. It signs the receipts "
+          "of "
           "notices. Set it to what `openssl rand -hex 32` prints, and keep it.");
     if (config.sandbox.enabled)
       out.emplace_back("ENVIRONMENT=production refuses: the sandbox is on. Set sandbox.enabled=false.");

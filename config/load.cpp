@@ -309,8 +309,8 @@ class Loader {
     return fresh;
   }
 
-  /// A setting of a connector may have a variable, such as MOJALOOP_SDK_URL. It changes the first connector of
-  /// its type. If there is none, it makes one, which is named after the type.
+  /// A setting of a connector may have a variable, such as MOJALOOP_SDK_URL. It changes the first connector
+  /// of its type. If there is none, it makes one, which is named after the type.
   void connectors_of_environment() {
     auto& all = out_.config.connectors;
     for (const ConnectorSchema& type : types_)
@@ -318,7 +318,8 @@ class Loader {
         for (const auto& variable : key.variables) {
           const auto found = environment_.find(variable);
           if (found == environment_.end()) continue;
-          auto at = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.type == type.type; });
+          auto at =
+              std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.type == type.type; });
           if (at == all.end()) {
             at = all.insert(at, connector_of(type));
             at->name = type.type;

@@ -1,5 +1,5 @@
-// Fills a Config from settled.toml, the file .env, the environment and the flags. A later source wins over an earlier
-// one. All problems are reported together.
+// Fills a Config from settled.toml, the file .env, the environment and the flags. A later source wins over an
+// earlier one. All problems are reported together.
 #pragma once
 #include "config/config.hpp"
 #include "config/connector_schema.hpp"

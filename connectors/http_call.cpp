@@ -73,8 +73,8 @@ int on_before_request(void* self, char*, char*, int, int) {
   auto& call = *static_cast<HttpCall*>(self);
   if (call.starts > 0 && call.request.changes()) return CURL_PREREQFUNC_ABORT;
   // The last look before the first byte: this thread may have stood still since the call began.
-  call.too_late = call.request.changes() &&
-                  (HttpCall::Clock::now() > call.begin_before || !call.settings->may_post());
+  call.too_late =
+      call.request.changes() && (HttpCall::Clock::now() > call.begin_before || !call.settings->may_post());
   if (call.too_late) return CURL_PREREQFUNC_ABORT;
   if (call.request.changes() && failpoint_fails("before_first_byte")) return CURL_PREREQFUNC_ABORT;
   ++call.starts;

@@ -73,7 +73,8 @@ constexpr std::array<std::string_view, 3> name_endings{"", "-collect", "-payout"
 
 void check_schedule(const RecordCheck& check) {
   const auto hyphen = check.name.find('-');
-  const auto ending = hyphen == std::string::npos ? std::string_view() : std::string_view(check.name).substr(hyphen);
+  const auto ending =
+      hyphen == std::string::npos ? std::string_view() : std::string_view(check.name).substr(hyphen);
   const auto currency = currency_from(std::string_view(check.name).substr(0, hyphen));
   if (!currency)
     return check.problems.push_back(

@@ -30,7 +30,9 @@ constexpr bool has_successors(OrderKind kind) {
 /// True if a wallet at an operator pays it or gets it. Then the ledger chooses the way (domain/way.hpp).
 inline bool at_operators(const SettlementOrder& order) { return order.payer_phone || order.payee_phone; }
 /// Banks work in settlement windows. Our ledger and operators of wallets work day and night.
-inline bool has_window(const SettlementOrder& order) { return !stays_inside(order.kind) && !at_operators(order); }
+inline bool has_window(const SettlementOrder& order) {
+  return !stays_inside(order.kind) && !at_operators(order);
+}
 /// True if a customer has to approve it at an operator.
 inline bool needs_approval(const SettlementOrder& order) {
   return order.kind == OrderKind::collection && at_operators(order);
@@ -46,8 +48,8 @@ SettlementOrder next_try_of(const Settlement& s);
 std::string_view public_state(const Settlement& s);
 std::string_view public_state(Status status);
 
-/// The state of a payment over operators. `legs` are all its settlements, the oldest first. A payment that has just
-/// been recorded is INITIATED in its receipt.
+/// The state of a payment over operators. `legs` are all its settlements, the oldest first. A payment that
+/// has just been recorded is INITIATED in its receipt.
 std::string_view payment_state(std::span<const Settlement> legs);
 
 /// Its idempotency key. It is made of the reference, which is made of the key before. So it is the same after

@@ -12,8 +12,8 @@ namespace settled {
 namespace {
 constexpr std::size_t prefixes_max = 100;
 
-/// The number plans of 2026. National prefixes change, so they can be changed by a record. MOJA are schemes of
-/// Mojaloop: they reach the wallets of all houses of their country.
+/// The number plans of 2026. National prefixes change, so they can be changed by a record. MOJA are schemes
+/// of Mojaloop: they reach the wallets of all houses of their country.
 std::vector<Operator> known_operators() {
   const Currency ghs = *currency_from("GHS"), xof = *currency_from("XOF");
   return {
@@ -45,9 +45,9 @@ std::vector<std::string> prefixes_from(const JsonValue& list, RecordFields& fiel
 }
 
 Operator operator_from(std::string_view code, const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(
-      value, "", {"title", "currency", "country", "prefixes", "min", "max", "flat_cost", "percent_cost"},
-      problems);
+  RecordFields fields(value, "",
+                      {"title", "currency", "country", "prefixes", "min", "max", "flat_cost", "percent_cost"},
+                      problems);
   Operator one{.code = std::string(code), .title = fields.text("title", true)};
   const auto currency = fields.text("currency", true, 3);
   if (const auto known = currency_from(currency))
@@ -70,7 +70,8 @@ Operator operator_from(std::string_view code, const JsonValue& value, std::vecto
   amount("min", one.min);
   amount("max", one.max);
   amount("flat_cost", one.flat_cost);
-  if (one.min > one.max) fields.refuse_word("max", format_amount(one.max, one.currency), say_payment("above_min"));
+  if (one.min > one.max)
+    fields.refuse_word("max", format_amount(one.max, one.currency), say_payment("above_min"));
   if (const auto percent = fields.text("percent_cost", false, 10); !percent.empty()) {
     if (const auto share = per_million_from(percent))
       one.per_million_cost = *share;
@@ -82,7 +83,8 @@ Operator operator_from(std::string_view code, const JsonValue& value, std::vecto
 
 void check_operator(const RecordCheck& check) {
   if (!operator_code(check.name))
-    check.problems.push_back({Errc::invalid_value, "path:name", say_payment("not_an_operator_code", check.name),
+    check.problems.push_back({Errc::invalid_value, "path:name",
+                              say_payment("not_an_operator_code", check.name),
                               say_payment("operator_code_form")});
   operator_from(check.name, check.value, check.problems);
 }
@@ -100,7 +102,8 @@ std::vector<Operator> operators(const Records& records, Micros now) {
     std::vector<Refusal> problems;
     auto changed = operator_from(record->name, value.value_or(JsonValue{}), problems);
     ensure(problems.empty(), "a recorded operator was checked");
-    const auto at = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.code == changed.code; });
+    const auto at =
+        std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.code == changed.code; });
     if (at == all.end())
       all.push_back(std::move(changed));
     else

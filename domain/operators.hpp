@@ -1,5 +1,5 @@
-// Operators of mobile wallets, such as MTN MoMo in Ghana. Their codes stand where banks have their BIC: in the
-// `banks` of a connector, and in the nostro account that has our money there (the float).
+// Operators of mobile wallets, such as MTN MoMo in Ghana. Their codes stand where banks have their BIC: in
+// the `banks` of a connector, and in the nostro account that has our money there (the float).
 #pragma once
 #include "domain/money.hpp"
 #include "domain/phone.hpp"

@@ -15,10 +15,9 @@
 namespace settled {
 
 std::span<const RecordType> record_types() {
-  static const std::array all{participant_type,   client_type,         key_type,
-                              fee_schedule_type,  wallet_limits_type,  operator_type,
-                              routing_type,       connector_hold_type, funding_type,
-                              risk_rule_type,     bulk_limits_type};
+  static const std::array all{participant_type,   client_type,    key_type,        fee_schedule_type,
+                              wallet_limits_type, operator_type,  routing_type,    connector_hold_type,
+                              funding_type,       risk_rule_type, bulk_limits_type};
   return all;
 }
 

@@ -23,8 +23,8 @@ struct RailRule {
 bool may_carry(const RailRule& rail, const SettlementOrder& order);
 
 /// Returns the index of the rail, or nullopt if no rail serves this bank with this method. For a collection,
-/// the bank is the payer's. Money that stays in our ledger needs no rail. For a payment over operators it is any
-/// rail that may take it.
+/// the bank is the payer's. Money that stays in our ledger needs no rail. For a payment over operators it is
+/// any rail that may take it.
 std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order);
 
 /// Returns how many more settlements may be in flight on rail `which`. All rails together may have `most`.

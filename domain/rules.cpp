@@ -170,8 +170,8 @@ WindowOutlook Judge::outlook(const SettlementOrder& order, const Rules& rules, c
 }
 
 namespace {
-/// Money that stays in our ledger, or goes over operators of wallets, waits for no window. It has the day of its
-/// commit in UTC.
+/// Money that stays in our ledger, or goes over operators of wallets, waits for no window. It has the day of
+/// its commit in UTC.
 Admission judge_without_window(const SettlementOrder& order, const Policy& policy, std::int64_t now_us) {
   Admission a;
   a.settlement_date = a.value_date = rfc3339(now_us).substr(0, 10);

@@ -31,10 +31,10 @@ std::array<int, way_terms.size()> terms_of(const Way& way, const WayChoice& choi
   const std::int64_t amount = choice.amount.minor;
   // A cost of 5 % and an answer after 10 s are worth nothing. Money for ten such payments is enough.
   const int cost = whole - thousandths(way.cost, std::max<std::int64_t>(1, amount / 20));
-  const int funds = choice.collects                         ? whole
-                    : way.funds <= 0                         ? 0
-                    : amount > way.funds / 10                ? thousandths(way.funds / 10, amount)
-                                                             : whole;
+  const int funds = choice.collects           ? whole
+                    : way.funds <= 0          ? 0
+                    : amount > way.funds / 10 ? thousandths(way.funds / 10, amount)
+                                              : whole;
   const int speed = whole - std::min(whole, std::max(0, way.answer_ms) / 10);
   return {way.number, way.success, cost, funds, speed};
 }

@@ -1,5 +1,5 @@
-// Chooses the way of a payment to or from a wallet: the operator and the connector. The choice is a function of
-// facts that are written down with it. So it can be explained, and computed again under other weights.
+// Chooses the way of a payment to or from a wallet: the operator and the connector. The choice is a function
+// of facts that are written down with it. So it can be explained, and computed again under other weights.
 #pragma once
 #include "domain/money.hpp"
 #include "domain/record.hpp"
@@ -30,10 +30,10 @@ struct Way {
   /// "suspended", "refused_before". Empty: it can.
   std::string excluded;
   bool working = true;
-  int number = 0;           // how well the number fits: domain/operators.hpp, `fit`
+  int number = 0;  // how well the number fits: domain/operators.hpp, `fit`
   int success = 1000, answer_ms = 0;
-  std::int64_t cost = 0;    // for us, in minor units
-  std::int64_t funds = 0;   // what our account at the operator can still pay
+  std::int64_t cost = 0;   // for us, in minor units
+  std::int64_t funds = 0;  // what our account at the operator can still pay
 
   /// How good it is, each in thousandths, in the order of way_terms; and the weighted mean.
   std::array<int, 5> terms{};
@@ -55,8 +55,8 @@ struct WayChoice {
   std::vector<Way> ways;
   std::optional<std::size_t> chosen;  // nothing: all are excluded
 
-  /// Computes terms, scores and `chosen`. A way that works goes before one that does not, and one whose account
-  /// can pay before one that cannot; then the score decides, then the names.
+  /// Computes terms, scores and `chosen`. A way that works goes before one that does not, and one whose
+  /// account can pay before one that cannot; then the score decides, then the names.
   void choose();
 };
 

@@ -74,7 +74,8 @@ std::int64_t number_cursor_of(Call& call, const Query& query) {
 
 std::string bank_filter(Call& call, const Query& query, std::string_view name) {
   const auto& value = query[name];
-  if (!value.empty() && !bank_or_operator_from(value)) call.errors.push_back(not_allowed(name, value, say("a_bic")));
+  if (!value.empty() && !bank_or_operator_from(value))
+    call.errors.push_back(not_allowed(name, value, say("a_bic")));
   return value;
 }
 

@@ -185,8 +185,7 @@ void Front::start(FrontActors actors) {
   server.port = impl.settings.port;
   server.threads = impl.settings.threads;
   server.limits = impl.settings.limits;
-  server.body_max = [usual = impl.settings.limits.body_bytes,
-                     large = large_bodies(impl.settings.limits),
+  server.body_max = [usual = impl.settings.limits.body_bytes, large = large_bodies(impl.settings.limits),
                      callback = impl.settings.limits.callback_body_bytes](const Request& request) {
     if (request.path.starts_with(callback_paths)) return callback;
     const auto at =

@@ -66,8 +66,7 @@ void append_waiting(std::string& out, const Settlement& view, Lang lang) {
   append_json_member(out, "detail", detail_in(lang, view, view.waiting_detail));
   append_json_time(out, "release_at", view.release_at);
   // Beyond its cut-off an order does not wait for these.
-  const bool ends =
-      view.waiting == Waiting::bank || view.waiting == Waiting::liquidity || held_by_rule(view);
+  const bool ends = view.waiting == Waiting::bank || view.waiting == Waiting::liquidity || held_by_rule(view);
   append_json_time(out, "until", ends ? view.next_cut_off : 0);
   out += '}';
 }

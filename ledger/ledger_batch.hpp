@@ -163,8 +163,8 @@ struct LedgerBatch {
   std::vector<CompensationRow> compensations;
   std::vector<std::variant<OpenBreakRow, ClosedBreakRow>> breaks;  // in the order of the decisions
   std::vector<NettingRow> nettings;
-  std::vector<NettedRow> netted;           // among `changed` as well
-  std::vector<BookedLateRow> booked_late;    // among `changed` as well
+  std::vector<NettedRow> netted;              // among `changed` as well
+  std::vector<BookedLateRow> booked_late;     // among `changed` as well
   std::vector<PaidTooLateRow> paid_too_late;  // among `changed` as well
   std::vector<RepaidRow> repaid;
   std::vector<ChangeRules> rule_changes;

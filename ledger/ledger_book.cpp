@@ -257,7 +257,8 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
   open_.erase(found);
   end_doubt(row, batch);
   if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere && at_operators(row->order))
-    if (auto other = try_elsewhere(row, batch); other->id) return SettlementFound{true, row, true, std::move(other)};
+    if (auto other = try_elsewhere(row, batch); other->id)
+      return SettlementFound{true, row, true, std::move(other)};
   return SettlementFound{true, row, true, open_successor(row, batch)};
 }
 
@@ -305,8 +306,8 @@ void LedgerBook::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch) {
   if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
 }
 
-// No other bank takes part, so there is no intent to record before and no outcome to wait for. The money moves
-// in this commit, so it is never held.
+// No other bank takes part, so there is no intent to record before and no outcome to wait for. The money
+// moves in this commit, so it is never held.
 void LedgerBook::walk_on_us(Settlement& s, Micros at) {
   s.status = Status::FUNDS_LOCKED;
   for (const Event event : {Event::send, Event::confirm, Event::confirm}) s.status = *next(s.status, event);

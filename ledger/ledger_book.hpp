@@ -8,8 +8,8 @@
 // discards the book.
 //
 // Seven classes keep the state: LedgerCore (accounts, holds, entries, events), WaitingOrders, PendingActions,
-// Breaks, Incidents, RecordBook and RiskBook. The operations are functions of the book, because most of them change
-// several of these at once. Netting keeps no state between two requests, so it has no class.
+// Breaks, Incidents, RecordBook and RiskBook. The operations are functions of the book, because most of them
+// change several of these at once. Netting keeps no state between two requests, so it has no class.
 #pragma once
 #include "domain/funding.hpp"
 #include "domain/operators.hpp"
@@ -79,8 +79,8 @@ class LedgerBook {
   ActionAnswered approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
                               LedgerBatch& batch);
   /// Opens a break if a bank's answer contradicts a settlement that has ended. Not if `told_before`: then a
-  /// person has closed that break, and the bank says nothing new. Money that a customer has paid too late goes
-  /// back at once; then the answer is the settlement that takes it back.
+  /// person has closed that break, and the bank says nothing new. Money that a customer has paid too late
+  /// goes back at once; then the answer is the settlement that takes it back.
   SettlementPtr compare_late_answer(
       BreakId id, const SettlementPtr& settlement, const Attempt& attempt,
       const std::function<bool(const std::string& kind, const std::string& detail)>& told_before,
@@ -95,7 +95,8 @@ class LedgerBook {
 
   // Rules against fraud (ledger_book_risk.cpp).
 
-  /// The payer and the payee of this order, if a rule asks whether it would be the first payment between them.
+  /// The payer and the payee of this order, if a rule asks whether it would be the first payment between
+  /// them.
   std::optional<RiskPair> perhaps_new_pair(const SettlementOrder& order);
   /// Those between whom the store has found no payment.
   void set_new_pairs(std::vector<RiskPair> pairs) { risk_.set_new_pairs(std::move(pairs)); }
@@ -176,8 +177,8 @@ class LedgerBook {
   void end_undecided(Released& released, LedgerBatch& batch);
 
   // The way of a payment to or from a wallet at an operator (ledger_book_ways.cpp).
-  /// Chooses operator and connector, and notes them in the settlement. Returns the choice with its reasons, for an
-  /// event. Refuses with no_operator if none can take it.
+  /// Chooses operator and connector, and notes them in the settlement. Returns the choice with its reasons,
+  /// for an event. Refuses with no_operator if none can take it.
   Result<std::string> choose_way(Settlement& s);
   /// The same for a collection that will be paid on: can anybody pay the payee?
   std::optional<Refusal> no_way_on(const Settlement& s);

@@ -222,7 +222,8 @@ SettlementPtr LedgerBook::open_successor(const SettlementPtr& ended, LedgerBatch
   return order ? open_after(ended, std::move(*order), batch) : SettlementPtr();
 }
 
-// It cannot fail: the money is in the transit account, and each franc there has one settlement that takes it out.
+// It cannot fail: the money is in the transit account, and each franc there has one settlement that takes it
+// out.
 SettlementPtr LedgerBook::open_after(const SettlementPtr& ended, SettlementOrder order, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   const std::string key = successor_key(ended);

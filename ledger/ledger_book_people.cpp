@@ -183,8 +183,7 @@ ActionAnswered LedgerBook::reject_reviewed(OperatorAction a, const std::string& 
   record_approval(a, approver, batch);
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
   const auto code = held_by_rule(s) ? Errc::risk_refused : Errc::blocked_party;
-  auto failed =
-      fail_waiting(s, {code, "", say("rejected_for_compliance", std::move(why), a.reason)}, batch);
+  auto failed = fail_waiting(s, {code, "", say("rejected_for_compliance", std::move(why), a.reason)}, batch);
   return {.action = std::move(a), .settlement = std::move(failed)};
 }
 

@@ -1,5 +1,5 @@
-// Payments from and to wallets at operators: which operator and connector take one, which accounts it moves, and
-// what happens to money that comes too late.
+// Payments from and to wallets at operators: which operator and connector take one, which accounts it moves,
+// and what happens to money that comes too late.
 #include "domain/fees.hpp"
 #include "domain/kinds.hpp"
 #include "ledger/ledger_book.hpp"
@@ -20,8 +20,9 @@ bool comes_in(const SettlementOrder& order) { return order.kind == OrderKind::co
 std::string& operator_of(SettlementOrder& order) { return comes_in(order) ? order.from_bank : order.to_bank; }
 
 std::int64_t cost_of(const Operator& one, std::int64_t amount) {
-  return fee_of({.currency = one.currency, .bands = {{.flat = one.flat_cost, .per_million = one.per_million_cost}}},
-                amount);
+  return fee_of(
+      {.currency = one.currency, .bands = {{.flat = one.flat_cost, .per_million = one.per_million_cost}}},
+      amount);
 }
 
 std::string operators_of(const std::vector<WalletRail>& rails) {
@@ -96,7 +97,8 @@ Result<std::string> LedgerBook::choose_way(Settlement& s) {
     for (const std::string& code : rail.operators) {
       if (!wished.empty() && code != wished) continue;
       const auto& known = operators_now();
-      const auto one = std::find_if(known.begin(), known.end(), [&](const auto& o) { return o.code == code; });
+      const auto one =
+          std::find_if(known.begin(), known.end(), [&](const auto& o) { return o.code == code; });
       if (one != known.end()) choice.ways.push_back(way_over(rail, *one, s));
     }
   const std::string field = comes_in(s.order) ? "/payer_msisdn" : "/payee_msisdn";
@@ -104,7 +106,8 @@ Result<std::string> LedgerBook::choose_way(Settlement& s) {
     return Refusal{Errc::no_operator, comes_in(s.order) ? "/payer_operator" : "/payee_operator",
                    say_payment("operator_not_connected", wished), verbatim(operators_of(rails))};
   if (choice.ways.empty())
-    return Refusal{Errc::no_operator, field, say_payment("no_wallet_connector"), say_payment("a_wallet_connector")};
+    return Refusal{Errc::no_operator, field, say_payment("no_wallet_connector"),
+                   say_payment("a_wallet_connector")};
   choice.choose();
   if (!choice.chosen)
     return Refusal{Errc::no_operator, field, say_payment("no_way", reasons_of(choice)),
@@ -126,7 +129,8 @@ std::optional<Refusal> LedgerBook::no_way_on(const Settlement& s) {
 std::optional<Refusal> LedgerBook::find_own_account(const SettlementOrder& order, AccountId& place) const {
   const AccountRow* own = accounts().find(order.account);
   if (!own)
-    return Refusal{Errc::unknown_account, "/account", say_payment("no_such_payment_account", order.account.text())};
+    return Refusal{Errc::unknown_account, "/account",
+                   say_payment("no_such_payment_account", order.account.text())};
   if (own->kind != AccountKind::wallet && own->kind != AccountKind::vostro)
     return Refusal{Errc::invalid_value, "/account",
                    say_payment("not_for_payments", order.account.text(), to_string(own->kind)),
@@ -141,12 +145,14 @@ std::optional<Refusal> LedgerBook::find_own_account(const SettlementOrder& order
   return std::nullopt;
 }
 
-std::optional<Refusal> LedgerBook::find_repayment(SettlementOrder& order, const SettlementPtr& original) const {
+std::optional<Refusal> LedgerBook::find_repayment(SettlementOrder& order,
+                                                  const SettlementPtr& original) const {
   const Settlement& paid = original;
   if (!needs_approval(paid.order) || !paid.order.account || paid.status != Status::COMPLETED)
-    return Refusal{Errc::illegal_transition, "path:id",
-                   say_payment("no_repayment", paid.id.text(), to_string(paid.order.kind), to_string(paid.status)),
-                   say_payment("collected_payment")};
+    return Refusal{
+        Errc::illegal_transition, "path:id",
+        say_payment("no_repayment", paid.id.text(), to_string(paid.order.kind), to_string(paid.status)),
+        say_payment("collected_payment")};
   const Currency currency = paid.order.amount.currency;
   // One after the other, so that the parts of the fee add up to the fee.
   if (const auto other = opened_after(paid.id); other->id)
@@ -191,9 +197,11 @@ std::optional<Refusal> LedgerBook::find_payment(Settlement& s, const SettlementP
   s.credit_account = in ? inside : outside;
   if (order.kind == OrderKind::repayment) {
     const Settlement& paid = original;
-    s.fee = -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + order.amount.minor);
+    s.fee =
+        -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + order.amount.minor);
   } else if (order.account) {
-    auto fee = fee_for(records_.records(), order.amount, s.created_at, in ? Charged::collection : Charged::payout);
+    auto fee =
+        fee_for(records_.records(), order.amount, s.created_at, in ? Charged::collection : Charged::payout);
     if (!fee) return std::move(fee.refusal());
     s.fee = fee->minor;
     s.payee_pays_fee = fee->payee_pays;
@@ -209,7 +217,8 @@ SettlementPtr LedgerBook::try_elsewhere(const SettlementPtr& ended, LedgerBatch&
   return choose_way(probe) ? open_after(ended, std::move(order), batch) : SettlementPtr();
 }
 
-// The customer approved it after we had given it up. The client knows it as EXPIRED, so nobody waits for this money.
+// The customer approved it after we had given it up. The client knows it as EXPIRED, so nobody waits for this
+// money.
 SettlementPtr LedgerBook::send_back_late_money(const SettlementPtr& ended, const Attempt& attempt,
                                                LedgerBatch& batch) {
   const Micros now = settings_.clock();
@@ -218,7 +227,8 @@ SettlementPtr LedgerBook::send_back_late_money(const SettlementPtr& ended, const
   paid.fee = 0;
   paid.payee_pays_fee = false;
   paid.fee_account = {};
-  paid.credit_account = core_.house_account(AccountKind::transit, paid.order.amount.currency).value_or(AccountId{});
+  paid.credit_account =
+      core_.house_account(AccountKind::transit, paid.order.amount.currency).value_or(AccountId{});
   paid.status = *next(ended->status, Event::book);
   paid.confirmed_at = paid.finalized_at = now;
   paid.last_outcome = to_string(Outcome::completed);

@@ -88,8 +88,8 @@ class LedgerStore {
   /// A payment for each of these obligations that has one: it is open or was made, or its bank says that it
   /// was made. Money that went back does not count. One statement for any number of obligations.
   virtual std::vector<SettlementPtr> find_payments(std::span<const ObligationKey> obligations) = 0;
-  /// Those of these pairs whose payer has never paid the payee, as far as their last 1,000 payments show. Only a
-  /// rule against fraud asks. One statement for any number of pairs.
+  /// Those of these pairs whose payer has never paid the payee, as far as their last 1,000 payments show.
+  /// Only a rule against fraud asks. One statement for any number of pairs.
   virtual std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> /*pairs*/) { return {}; }
   virtual std::optional<KnownFunding> find_funding(const std::string& caller, const std::string& key) = 0;
   /// The funding of this account with this reference.

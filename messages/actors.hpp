@@ -67,8 +67,8 @@ using BankWatchActor = caf::typed_actor<caf::replies_to<ReadConnectors>::with<Co
                                         caf::replies_to<CheckConnector>::with<ConnectorsFound>,
                                         caf::replies_to<HoldConnector>::with<ConnectorsFound>>;
 
-/// actors/hub_settlement: one for each settlement of the hub that is open or asked for. It takes the notices of
-/// its participants, and closes it at the hub when enough of them have settled.
+/// actors/hub_settlement: one for each settlement of the hub that is open or asked for. It takes the notices
+/// of its participants, and closes it at the hub when enough of them have settled.
 using HubSettlementActor = caf::typed_actor<caf::replies_to<SubmitHubNotice>::with<HubNoticeAnswered>,
                                             caf::replies_to<ReadHubCase>::with<HubCasesFound>>;
 
@@ -94,9 +94,9 @@ using ReaderActor = caf::typed_actor<
     caf::replies_to<ListIncidents>::with<IncidentPage>, caf::replies_to<SumSettlements>::with<GroupSums>,
     caf::replies_to<SumRecords>::with<GroupSums>, caf::replies_to<FindText>::with<FoundThings>,
     caf::replies_to<ReadShift>::with<ShiftReport>, caf::replies_to<ReadDay>::with<DayReport>,
-    caf::replies_to<ReadStatement>::with<StatementFound>,
-    caf::replies_to<ReadPayment>::with<PaymentPage>, caf::replies_to<ListPayments>::with<PaymentPage>,
-    caf::replies_to<ReadPaymentTimeline>::with<EventPage>, caf::replies_to<ReadWays>::with<WaysFound>>;
+    caf::replies_to<ReadStatement>::with<StatementFound>, caf::replies_to<ReadPayment>::with<PaymentPage>,
+    caf::replies_to<ListPayments>::with<PaymentPage>, caf::replies_to<ReadPaymentTimeline>::with<EventPage>,
+    caf::replies_to<ReadWays>::with<WaysFound>>;
 
 /// storage/pg_keeper: checks the ledger, archives old holds and records when each job ran.
 using KeeperActor =

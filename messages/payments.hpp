@@ -12,7 +12,7 @@ struct PaymentView {
 
 struct ReadPayment {
   SettlementId id;  // of the payment, or of a settlement that followed it
-};  // answer: PaymentPage, with one payment or none
+};                  // answer: PaymentPage, with one payment or none
 /// Newest first. Empty filters match everything. `before` is the cursor.
 struct ListPayments {  // answer: PaymentPage
   PhoneNumber payer, payee, either;

@@ -44,7 +44,8 @@ std::vector<WalletRail> RailBoard::now() {
   rails.reserve(entries_.size());
   for (Entry& entry : entries_) {
     rails.push_back(entry.rail);
-    const bool trial = entry.breaker == BreakerState::HALF_OPEN && time - entry.tried >= std::chrono::seconds(1);
+    const bool trial =
+        entry.breaker == BreakerState::HALF_OPEN && time - entry.tried >= std::chrono::seconds(1);
     if (trial) entry.tried = time;
     rails.back().working = (trial || entry.breaker == BreakerState::CLOSED) && !held_(entry.rail.connector);
   }

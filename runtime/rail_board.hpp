@@ -1,5 +1,5 @@
-// How the connectors to operators of wallets are doing. Connectors and circuit breakers report from their threads;
-// the ledger writer asks for each payment, and chooses its way by it (domain/way.hpp).
+// How the connectors to operators of wallets are doing. Connectors and circuit breakers report from their
+// threads; the ledger writer asks for each payment, and chooses its way by it (domain/way.hpp).
 #pragma once
 #include "domain/breaker.hpp"
 #include "domain/way.hpp"
@@ -20,8 +20,8 @@ class RailBoard {
 
   /// REQUIRES: all are added before the first question.
   void add(WalletRail rail);
-  /// Only payments can show that an operator works again. So while its breaker is HALF_OPEN, it counts as working
-  /// for one question a second.
+  /// Only payments can show that an operator works again. So while its breaker is HALF_OPEN, it counts as
+  /// working for one question a second.
   void breaker(const std::string& connector, BreakerState state);
   /// A send was answered, or it was not.
   void sent(const std::string& connector, bool clear_answer, std::chrono::milliseconds took);

@@ -62,7 +62,7 @@ struct System::Impl {
   const Clock steady = steady_clock();
   MoneyFigures money_figures{metrics, clock};
   std::unique_ptr<TraceExport> traces;  // none: nobody has asked for them
-  LastProof proof{clock, steady};  // that we own the ledger
+  LastProof proof{clock, steady};       // that we own the ledger
   Words ledger_trouble;
   BooksGuard books{{.on_sends_stopped = [this](bool stopped) { metrics.sends_stopped(stopped); },
                     .on_lost = [this] { end_process(exit_unavailable); }}};

@@ -21,9 +21,8 @@ std::string disk_trouble(const std::string& data_dir) {
 void System::Impl::open_port() {
   hub = start_hub();
   try {
-    front->start(
-        {intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(), hub,
-         start_bulk()});
+    front->start({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(),
+                  hub, start_bulk()});
     own_url.set(http_url());
   } catch (const std::system_error& e) {
     throw StartFailure(exit_unavailable, no_port(e.code()));

@@ -134,14 +134,13 @@ constexpr PgColumn<Row> optional_id(const char* name) {
 /// A column for a phone number. None becomes null.
 template <class Row, auto... path>
 constexpr PgColumn<Row> phone(const char* name) {
-  return {name, Of::int8,
-          [](PgArray& values, const Row& row) {
-            const PhoneNumber phone = member<path...>(row);
-            phone ? values.int8(static_cast<std::int64_t>(phone.digits())) : values.null();
-          },
-          [](Row& row, PgText text) {
-            member<path...>(row) = PhoneNumber(integer_from<std::uint64_t>(text));
-          }};
+  return {
+      name, Of::int8,
+      [](PgArray& values, const Row& row) {
+        const PhoneNumber phone = member<path...>(row);
+        phone ? values.int8(static_cast<std::int64_t>(phone.digits())) : values.null();
+      },
+      [](Row& row, PgText text) { member<path...>(row) = PhoneNumber(integer_from<std::uint64_t>(text)); }};
 }
 
 /// A column for a time in microseconds. 0 becomes null.
@@ -150,8 +149,7 @@ constexpr PgColumn<Row> time(const char* name,
                              typename PgColumn<Row>::Written written = PgColumn<Row>::Written::once) {
   return {name, Of::timestamptz,
           [](PgArray& values, const Row& row) { values.timestamptz(member<path...>(row)); },
-          [](Row& row, PgText text) { member<path...>(row) = text ? micros_from(*text) : 0; },
-          written};
+          [](Row& row, PgText text) { member<path...>(row) = text ? micros_from(*text) : 0; }, written};
 }
 
 /// A column for a day as "YYYY-MM-DD". An empty text becomes null.

@@ -116,10 +116,10 @@ void send_back(pqxx::transaction_base& tx, const PaidTooLateRow& row) {
 }
 
 void count_repayment(pqxx::transaction_base& tx, const RepaidRow& row) {
-  const auto changed =
-      tx.exec_params("update settlement_transactions set refunded = refunded + $2 where id = $1 and status = "
-                     "'COMPLETED'",
-                     to_string(row.collection.uuid), row.amount);
+  const auto changed = tx.exec_params(
+      "update settlement_transactions set refunded = refunded + $2 where id = $1 and status = "
+      "'COMPLETED'",
+      to_string(row.collection.uuid), row.amount);
   ensure(changed.affected_rows() == 1, "what is repaid was collected");
 }
 
@@ -238,8 +238,8 @@ void insert_record(pqxx::transaction_base& tx, const Record& r) {
 
 bool has_decisions(const LedgerBatch& b) {
   return !(b.ended_actions.empty() && b.new_actions.empty() && b.compensations.empty() && b.breaks.empty() &&
-           b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.nettings.empty() && b.netted.empty() && b.rule_changes.empty() &&
-           b.records.empty() && b.incidents.empty());
+           b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.nettings.empty() &&
+           b.netted.empty() && b.rule_changes.empty() && b.records.empty() && b.incidents.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {

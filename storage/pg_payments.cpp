@@ -33,12 +33,12 @@ std::string array_of(const std::vector<Uuid>& ids) {
 /// The payments that begin with these settlements, in their order.
 std::vector<PaymentView> whole_payments(pqxx::transaction_base& tx, const std::vector<Uuid>& first) {
   std::vector<PaymentView> payments(first.size());
-  const auto rows = tx.exec_params("with recursive chain(first, id) as (select id, id from unnest($1::uuid[]) t(id) "
-                                   "union all select chain.first, s.id from chain join settlement_transactions s on "
-                                   "s.parent = chain.id) select " +
-                                       settlement_columns +
-                                       ", first from chain join settlement_transactions using (id) order by id",
-                                   array_of(first));
+  const auto rows = tx.exec_params(
+      "with recursive chain(first, id) as (select id, id from unnest($1::uuid[]) t(id) "
+      "union all select chain.first, s.id from chain join settlement_transactions s on "
+      "s.parent = chain.id) select " +
+          settlement_columns + ", first from chain join settlement_transactions using (id) order by id",
+      array_of(first));
   for (const auto& row : rows) {
     const auto at = std::find(first.begin(), first.end(), uuid_from(row["first"].c_str()).value());
     payments[static_cast<std::size_t>(at - first.begin())].legs.push_back(settlement_from_row(row));
@@ -55,7 +55,8 @@ PaymentPage read_payment(pqxx::transaction_base& tx, const ReadPayment& q) {
   const auto first = first_leg(tx, q.id);
   if (!first) return {};
   PaymentPage page{.payments = whole_payments(tx, {*first})};
-  if (const auto& order = page.payments[0].legs.at(0).order; !order.payer_phone && !order.payee_phone) return {};
+  if (const auto& order = page.payments[0].legs.at(0).order; !order.payer_phone && !order.payee_phone)
+    return {};
   return page;
 }
 
@@ -75,8 +76,8 @@ PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
         and ($9::bigint = 0 or created_at >= to_timestamp(0) + $9::bigint * interval '1 microsecond')
         and ($10::bigint = 0 or created_at < to_timestamp(0) + $10::bigint * interval '1 microsecond')
       order by id desc limit $11)",
-      or_null(q.before), phone(q.payer), phone(q.payee), phone(q.either), q.currency, q.operator_code, q.reference,
-      or_null(q.account.uuid), q.created.from, q.created.to, q.limit + 1);
+      or_null(q.before), phone(q.payer), phone(q.payee), phone(q.either), q.currency, q.operator_code,
+      q.reference, or_null(q.account.uuid), q.created.from, q.created.to, q.limit + 1);
   std::vector<Uuid> first;
   for (const auto& row : rows) first.push_back(uuid_from(row[0].c_str()).value());
   PaymentPage page;
@@ -92,15 +93,14 @@ EventPage read_payment_timeline(pqxx::transaction_base& tx, const ReadPaymentTim
   const auto first = first_leg(tx, q.id);
   EventPage page;
   if (!first) return page;
-  for (const auto& row :
-       tx.exec_params(std::string("select ") + event_columns + R"(
+  for (const auto& row : tx.exec_params(std::string("select ") + event_columns + R"(
              where subject in (
                with recursive chain(id) as (
                  select $1::uuid union all
                  select s.id from chain join settlement_transactions s on s.parent = chain.id)
                select id from chain)
              and seq > $2 order by seq limit $3)",
-                      to_string(*first), q.after, q.limit + 1))
+                                        to_string(*first), q.after, q.limit + 1))
     page.events.push_back(event_from_row(row));
   if (page.events.size() > static_cast<std::size_t>(q.limit)) {
     page.events.resize(static_cast<std::size_t>(q.limit));

@@ -153,8 +153,9 @@ template <class Question, class... Others>
 constexpr bool is_one_of = (std::is_same_v<Question, Others> || ...);
 /// These read as many rows as their filters leave.
 template <class Question>
-constexpr bool is_search = is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements,
-                                     SumRecords, FindText, ReadShift, ReadDay, ReadStatement, ListPayments, ReadWays>;
+constexpr bool is_search =
+    is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
+              ReadShift, ReadDay, ReadStatement, ListPayments, ReadWays>;
 
 /// For a question that searches among the settlements, the filters that need the index settlement_search.
 const ListSettlements* filters_of(const ListSettlements& q) { return &q; }

@@ -46,7 +46,9 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
 
 RiskPayment risk_payment_from(std::span<const PgText> row) {
   const auto text = [&](std::size_t column) { return row[column].value_or(""); };
-  const auto phone = [&](std::size_t column) { return PhoneNumber(integer_from<std::uint64_t>(row[column])); };
+  const auto phone = [&](std::size_t column) {
+    return PhoneNumber(integer_from<std::uint64_t>(row[column]));
+  };
   const auto kind = order_kind_from(text(1));
   const auto currency = currency_from(text(8));
   ensure(kind && currency, "a recorded payment has a kind and a currency that we know");

@@ -232,7 +232,8 @@ struct Metrics::Impl {
   prometheus::Counter& spans_dropped =
       counters("settled_spans_dropped_total", "Parts of traces that the collector did not get").Add({});
 
-  Counters<1> hub_events{counters("settled_hub_events_total", "Events about settlements of the hub"), {"kind"}};
+  Counters<1> hub_events{counters("settled_hub_events_total", "Events about settlements of the hub"),
+                         {"kind"}};
   Gauges<1> hub_reachable{gauges("settled_hub_reachable", "1 while the hub answers"), {"hub"}};
 
   Children<prometheus::Histogram, 3, Buckets> http{

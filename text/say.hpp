@@ -2,10 +2,10 @@
 //
 //   say("bank_suspended", bic)
 //
-// The compiler refuses an id that the catalogue does not have, and a wrong number of values. The values come in
-// the order in which the English words name the slots. ⚠ So if you change that order, change the calls. A slot may
-// stand twice, and other languages may name the slots in another order. tests/text/catalogue_test.cpp checks that
-// all languages have the same slots.
+// The compiler refuses an id that the catalogue does not have, and a wrong number of values. The values come
+// in the order in which the English words name the slots. ⚠ So if you change that order, change the calls. A
+// slot may stand twice, and other languages may name the slots in another order.
+// tests/text/catalogue_test.cpp checks that all languages have the same slots.
 #pragma once
 #include "text/text.hpp"
 
@@ -41,7 +41,8 @@ inline Text as_value(Text text) { return text; }
 inline Text as_value(std::string_view text) { return verbatim(std::string(text)); }
 inline Text as_value(std::integral auto number) { return verbatim(std::to_string(number)); }
 
-/// Makes texts of one catalogue. The values are texts, names or whole numbers, already in the form for people.
+/// Makes texts of one catalogue. The values are texts, names or whole numbers, already in the form for
+/// people.
 template <const auto& phrases>
 struct Says {
   template <class... Values>

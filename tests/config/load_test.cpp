@@ -345,7 +345,8 @@ BOOST_AUTO_TEST_CASE(a_variable_of_a_connector_makes_one_or_changes_the_one_of_t
   BOOST_TEST(loaded.config.connectors[1].name == "scheme");
   BOOST_TEST(entry(loaded, "connector[1].url").value == "https://sdk.example");
 
-  BOOST_TEST(contains(only_problem(load({}, {"MOJALOOP_SDK_URL=http://192.0.2.1"})), "plain HTTP to another machine"));
+  BOOST_TEST(contains(only_problem(load({}, {"MOJALOOP_SDK_URL=http://192.0.2.1"})),
+                      "plain HTTP to another machine"));
 }
 
 BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that_follow_from_it) {
@@ -435,8 +436,10 @@ BOOST_AUTO_TEST_CASE(a_hub_has_an_address_and_a_quorum_that_can_be_reached) {
   BOOST_TEST(loaded.problems.empty());
   BOOST_TEST(loaded.config.hub.base_url == "http://localhost:3000/v2");
   BOOST_TEST((loaded.config.hub.policy.quorum == HubQuorum::net_debtors));
-  BOOST_TEST(contains(only_problem(load({}, {"HUB_BASE_URL=localhost:3000"})), "hub.base_url does not begin with"));
-  BOOST_TEST(contains(only_problem(load({}, {"SETTLED_HUB_QUORUM=notice_and_evidence"})), "cannot be chosen yet"));
+  BOOST_TEST(
+      contains(only_problem(load({}, {"HUB_BASE_URL=localhost:3000"})), "hub.base_url does not begin with"));
+  BOOST_TEST(
+      contains(only_problem(load({}, {"SETTLED_HUB_QUORUM=notice_and_evidence"})), "cannot be chosen yet"));
 }
 
 BOOST_AUTO_TEST_CASE(the_command_line_says_what_to_do) {

@@ -1,5 +1,6 @@
-#include "domain/account.hpp"
 #include "domain/fees.hpp"
+
+#include "domain/account.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,6 @@
-#include "domain/operators.hpp"
 #include "domain/way.hpp"
+
+#include "domain/operators.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -46,7 +47,9 @@ BOOST_AUTO_TEST_CASE(an_excluded_way_is_never_chosen_and_names_decide_between_eq
 
 BOOST_AUTO_TEST_CASE(a_stored_choice_computes_to_the_same_choice_again) {
   std::mt19937_64 chance(7);
-  const auto below = [&](std::int64_t most) { return static_cast<std::int64_t>(chance() % static_cast<std::uint64_t>(most)); };
+  const auto below = [&](std::int64_t most) {
+    return static_cast<std::int64_t>(chance() % static_cast<std::uint64_t>(most));
+  };
   for (int i = 0; i < 5'000; ++i) {
     WayChoice choice{.amount = {1 + below(100'000), ghs}, .collects = below(2) == 0};
     for (int& weight : choice.weights) weight = static_cast<int>(below(100));
@@ -72,7 +75,8 @@ BOOST_AUTO_TEST_CASE(a_stored_choice_computes_to_the_same_choice_again) {
 BOOST_AUTO_TEST_CASE(a_number_fits_to_the_operator_that_it_began_with) {
   const auto known = operators(Records{}, 1);
   const auto fits = [&](std::string_view code, std::uint64_t phone) {
-    const auto at = std::find_if(known.begin(), known.end(), [&](const auto& one) { return one.code == code; });
+    const auto at =
+        std::find_if(known.begin(), known.end(), [&](const auto& one) { return one.code == code; });
     BOOST_REQUIRE((at != known.end()));
     return fit(*at, PhoneNumber(phone)).value_or(-1);
   };

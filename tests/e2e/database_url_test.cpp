@@ -86,8 +86,8 @@ BOOST_AUTO_TEST_CASE(in_production_the_databases_password_is_in_no_file_and_the_
   const TempDir folder;
   std::ofstream(folder.path() / "key") << std::string(32, 'k') << '\n';
   std::ofstream(folder.path() / "settled.toml")
-      << "[security]\napi_key = \"file:" << (folder.path() / "key").string() << "\"\nsecret_key = \"file:"
-      << (folder.path() / "key").string() << "\"\n";
+      << "[security]\napi_key = \"file:" << (folder.path() / "key").string()
+      << "\"\nsecret_key = \"file:" << (folder.path() / "key").string() << "\"\n";
   for (const std::string environment : {"production", "development"}) {
     Settled settled({"--config", (folder.path() / "settled.toml").string(), "--environment", environment,
                      "--database-url", url + "&password=S3cretPw"});

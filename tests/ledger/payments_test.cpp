@@ -1,5 +1,5 @@
-// Payments from and to wallets at operators: the way that the ledger chooses, what it books, and what becomes of
-// money that comes too late. Each commit passes the rules of the database (MemoryBooks::check).
+// Payments from and to wallets at operators: the way that the ledger chooses, what it books, and what becomes
+// of money that comes too late. Each commit passes the rules of the database (MemoryBooks::check).
 #include "domain/kinds.hpp"
 #include "tests/ledger/ledger_by_hand.hpp"
 
@@ -51,8 +51,8 @@ struct Payments : tests::LedgerByHand {
     return answer.settlement;
   }
   SettlementPtr collect(std::int64_t minor, PhoneNumber from = ama) {
-    return taken(send(
-        {.amount = {minor, ghs}, .kind = OrderKind::collection, .payer_phone = from, .account = shop}));
+    return taken(
+        send({.amount = {minor, ghs}, .kind = OrderKind::collection, .payer_phone = from, .account = shop}));
   }
   Submission pay(std::int64_t minor, PhoneNumber to = ama) {
     return send({.amount = {minor, ghs}, .kind = OrderKind::payout, .payee_phone = to, .account = shop});
@@ -101,8 +101,8 @@ struct Payments : tests::LedgerByHand {
   std::string_view state_of(const SettlementPtr& payment) const {
     std::vector<Settlement> legs;
     for (const auto& [id, row] : disk.settlements) {
-      const bool follows = std::any_of(legs.begin(), legs.end(),
-                                       [&](const auto& leg) { return leg.id == row.settlement->order.parent; });
+      const bool follows = std::any_of(
+          legs.begin(), legs.end(), [&](const auto& leg) { return leg.id == row.settlement->order.parent; });
       if (follows || row.settlement->id == payment->id) legs.push_back(row.settlement);
     }
     return payment_state(legs);
@@ -259,8 +259,10 @@ BOOST_AUTO_TEST_CASE(only_a_customers_payment_is_given_up_without_a_verdict) {
 }
 
 BOOST_AUTO_TEST_CASE(a_payment_that_no_operator_can_take_is_refused_with_each_reason) {
-  const auto refused =
-      send({.amount = {500, ghs}, .kind = OrderKind::collection, .payer_phone = PhoneNumber(221771234567), .account = shop});
+  const auto refused = send({.amount = {500, ghs},
+                             .kind = OrderKind::collection,
+                             .payer_phone = PhoneNumber(221771234567),
+                             .account = shop});
   BOOST_CHECK(refused.refusal.code == Errc::no_operator);
   BOOST_TEST(refused.refusal.detail.in(Lang::en).find("MTN-GH: country") != std::string::npos);
   rails.clear();

@@ -233,7 +233,8 @@ void Scenario::open_accounts() {
 /// Over an operator of wallets: to the shop, from the shop, or from one customer to another.
 SettlementOrder Scenario::payment(const SettlementOrder& like) {
   auto& chance = world_.chance();
-  SettlementOrder order{.obligation_id = like.obligation_id, .amount = like.amount, .kind = OrderKind::collection};
+  SettlementOrder order{
+      .obligation_id = like.obligation_id, .amount = like.amount, .kind = OrderKind::collection};
   const bool pays = chance.per_mille(250), to_shop = !pays && chance.per_mille(600);
   if (pays) order.kind = OrderKind::payout;
   if (!pays) order.payer_phone = PhoneNumber(2250512345678);

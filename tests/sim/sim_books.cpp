@@ -83,8 +83,7 @@ std::string wrong_with_refunds(const MemoryBooks& books) {
   for (const auto& [id, row] : books.settlements) {
     const Settlement& s = row.settlement;
     const bool gives_back = s.order.kind == OrderKind::refund || s.order.kind == OrderKind::repayment;
-    if (gives_back && s.status == Status::COMPLETED)
-      given_back[s.order.parent] += s.order.amount.minor;
+    if (gives_back && s.status == Status::COMPLETED) given_back[s.order.parent] += s.order.amount.minor;
   }
   for (const auto& [id, row] : books.settlements)
     if (row.settlement->refunded != given_back[id])

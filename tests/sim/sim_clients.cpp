@@ -97,8 +97,8 @@ void SimClients::answered(std::size_t i, const Submission& answer) {
   }
 }
 
-/// Some transfers and payments are given back in parts. All parts together may be more than was paid. A payment may
-/// not have come in yet; then its refund is refused.
+/// Some transfers and payments are given back in parts. All parts together may be more than was paid. A
+/// payment may not have come in yet; then its refund is refused.
 void SimClients::maybe_refund(const std::string& caller, const Settlement& paid) {
   const bool collected = needs_approval(paid.order) && paid.order.account;
   if ((paid.order.kind != OrderKind::transfer && !collected) || !world_.chance().per_mille(500)) return;

@@ -55,11 +55,12 @@ void SimProcess::start() {
   };
   store.steady = world_.steady();
   store.on_proved = [this](Micros since) { proven_ = since; };
-  const LedgerWriterSettings writer{.make_store = [store] { return make_memory_ledger_store(store); },
-                                    .book = {.clock = world_.wall(),
-                                             .ids = world_.ids(),
-                                             .wallet_rails = [] { return std::vector<WalletRail>{operators}; },
-                                             .connector_for = [](const SettlementOrder&) { return "bank"; }}};
+  const LedgerWriterSettings writer{
+      .make_store = [store] { return make_memory_ledger_store(store); },
+      .book = {.clock = world_.wall(),
+               .ids = world_.ids(),
+               .wallet_rails = [] { return std::vector<WalletRail>{operators}; },
+               .connector_for = [](const SettlementOrder&) { return "bank"; }}};
   ledger_ = caf::actor_cast<LedgerActor>(supervised(
       "ledger_writer",
       [writer](caf::event_based_actor* self) {

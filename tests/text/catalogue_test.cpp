@@ -1,5 +1,6 @@
 // Every row of the catalogues, in all languages.
 #include "text/catalogue.hpp"
+
 #include "text/catalogues.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -173,7 +173,8 @@ Order draw_payment(const Town& town, std::mt19937_64& chance, int round, int num
   order.path = "/api/v1/payments/initiate";
   order.currency = "GHS";
   set_amount(order, between(chance, 100, 2'000));
-  ordered_json body{{"amount", order.amount}, {"currency", order.currency}, {"reference", "pay " + order.key}};
+  ordered_json body{
+      {"amount", order.amount}, {"currency", order.currency}, {"reference", "pay " + order.key}};
   const int type = between(chance, 0, 2);
   body["type"] = type == 0 ? "collect" : type == 1 ? "disburse" : "transfer";
   if (type != 1) body["payer_msisdn"] = phone();

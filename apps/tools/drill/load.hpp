@@ -27,7 +27,7 @@ struct Town {
   std::vector<Bank> banks;
   std::string poor_account;          // acc_… of the vostro with too little money
   std::vector<std::string> wallets;  // phone numbers
-  std::string shop;                  // acc_… of a wallet with enough money, to which customers of operators pay
+  std::string shop;  // acc_… of a wallet with enough money, to which customers of operators pay
 
   /// Opens and funds all accounts. REQUIRES: it is called once, and there are no faults.
   static Town build(const Site& site);

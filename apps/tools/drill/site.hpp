@@ -1,5 +1,5 @@
-// The programs of one drill: settled, its PostgreSQL and the sandbox's bank. The drill starts them, kills them, and
-// starts them again on the same folder.
+// The programs of one drill: settled, its PostgreSQL and the sandbox's bank. The drill starts them, kills
+// them, and starts them again on the same folder.
 #pragma once
 #include "apps/tools/harness/running_settled.hpp"
 

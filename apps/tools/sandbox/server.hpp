@@ -1,5 +1,5 @@
-// The sandbox's parts in one process: a port, fault scripts, a bank, operators of wallets that share its log, and
-// the hub of a payment scheme.
+// The sandbox's parts in one process: a port, fault scripts, a bank, operators of wallets that share its log,
+// and the hub of a payment scheme.
 #pragma once
 #include "apps/tools/sandbox/bank.hpp"
 #include "apps/tools/sandbox/callbacks.hpp"
