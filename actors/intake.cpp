@@ -155,6 +155,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const ApproveAction& request) { return approve(self, request); },
       [=](const CancelSettlement& request) { return cancel(self, request); },
       [=](const ChangeRules& request) { return change_rules(self, request); },
+      [=](const DecideRecord& request) { return decide_rule(self, request); },
       [=](const ReadWindow& question) { return read_window(self->state, question); },
       [=](const RetryParked&) { return retry_parked(self); },
       [=](const LookAfterLocks& request) { return look_after_locks(self, request); },

@@ -198,6 +198,12 @@ caf::result<RulesFound> change_rules(IntakeSelf self, const ChangeRules& request
   return promise;
 }
 
+caf::result<RecordsFound> decide_rule(IntakeSelf self, const DecideRecord& request) {
+  const auto answered = self->delegate(self->state.settings.ledger, request);
+  load_rules(self);  // the ledger writer answers this after the decision
+  return answered;
+}
+
 std::string calendars_to_look_at(const IntakeState& state) {
   if (state.settings.policy->windows_always_open) return {};
   constexpr std::chrono::days ahead{90};  // announcements are expected by then

@@ -90,6 +90,8 @@ struct RecordType {
   bool at_once = false;
   /// It has routes of its own, and the general ones do not show or change it.
   bool own_routes = false;
+  /// Only this route changes it. The general routes show and approve it.
+  std::string_view changed_at = {};
   /// The events of a change that holds without a second person.
   std::string_view changed_event = "record.changed", removed_event = "record.removed";
 };

@@ -6,6 +6,7 @@
 #include "text/utf8.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 namespace settled {
 namespace {
@@ -31,8 +32,10 @@ Text words_of(JsonValue::Kind kind) {
 RecordFields::RecordFields(const JsonValue& object, std::string pointer,
                            const std::vector<std::string_view>& known, std::vector<Refusal>& problems)
     : object_(object), pointer_(std::move(pointer)), problems_(problems) {
+  int unknown_left = 20;  // a body may have thousands
   for (const JsonValue& field : object.below) {
     if (std::find(known.begin(), known.end(), field.name) != known.end()) continue;
+    if (unknown_left-- == 0) break;
     const auto close = closest_name(field.name, known);
     refuse(field.name, Errc::unknown_field,
            close.empty() ? say("unknown_field") : say("unknown_field_near", close), verbatim(listed(known)));
@@ -47,9 +50,47 @@ const JsonValue* RecordFields::find(std::string_view name, bool required) {
 
 const JsonValue* RecordFields::find(std::string_view name, bool required, JsonValue::Kind kind) {
   const JsonValue* found = find(name, required);
-  if (!found || found->kind == kind) return found;
-  refuse(name, Errc::wrong_type, say("wrong_type", words_of(found->kind), words_of(kind)), words_of(kind));
-  return nullptr;
+  return found && is(*found, name, kind) ? found : nullptr;
+}
+
+bool RecordFields::is(const JsonValue& value, std::string_view place, JsonValue::Kind kind) {
+  if (value.kind != kind)
+    refuse(place, Errc::wrong_type, say("wrong_type", words_of(value.kind), words_of(kind)), words_of(kind));
+  return value.kind == kind;
+}
+
+bool RecordFields::given(std::string_view name) const {
+  const JsonValue* found = object_.member(name);
+  return found && found->kind != JsonValue::Kind::null;
+}
+
+std::optional<int> RecordFields::whole(std::string_view name, bool required, int least, int most) {
+  const JsonValue* found = find(name, required);
+  return found ? whole(*found, name, least, most) : std::nullopt;
+}
+
+std::optional<int> RecordFields::whole(const JsonValue& item, std::string_view place, int least, int most) {
+  if (!is(item, place, JsonValue::Kind::number)) return std::nullopt;
+  int value = 0;
+  const char* last = item.text.data() + item.text.size();
+  const auto [end, error] = std::from_chars(item.text.data(), last, value);
+  if (error == std::errc{} && end == last && value >= least && value <= most) return value;
+  refuse(place, Errc::invalid_value, say("out_of_range", excerpt(item.text)),
+         say("whole_from_to", least, most));
+  return std::nullopt;
+}
+
+std::optional<Date> RecordFields::date(std::string_view name, bool required) {
+  const JsonValue* found = find(name, required, JsonValue::Kind::text);
+  if (!found) return std::nullopt;
+  const auto day = date_from(found->text);
+  if (!day) refuse(name, Errc::invalid_value, say("not_a_day", excerpt(found->text)), say("day_form"));
+  return day;
+}
+
+void RecordFields::expect_name(const std::string& name) {
+  if (const JsonValue* own = find("name", false, JsonValue::Kind::text); own && own->text != name)
+    refuse("name", Errc::invalid_value, say("not_the_name", excerpt(own->text)), verbatim(name));
 }
 
 std::string RecordFields::text(std::string_view name, bool required, std::size_t most) {

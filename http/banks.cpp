@@ -31,9 +31,10 @@ Task put(Call& call) {
   }
   const auto bank = body_of(call, parse_bank(call.request.body, std::move(*bic)));
   if (!bank) return {};
-  return change_rules(call, {.put_bank = *bank}, [bank = *bank](Ticket& ticket, const Rules&) {
-    answer_json(ticket, 200, [&](std::string& out) { append_bank(out, bank); });
-  });
+  return change_rules(call, bank_type, bank->bic, {.put_bank = *bank},
+                      [bank = *bank](Ticket& ticket, const Rules&) {
+                        answer_json(ticket, 200, [&](std::string& out) { append_bank(out, bank); });
+                      });
 }
 }  // namespace
 
@@ -58,6 +59,7 @@ Resource bank_resource() {
                .needs = Scope::settings_write,
                .body = "BankChange",
                .answer = "Bank",
+               .other_answers = {waits_for_second_person()},
                .read = put},
           }};
 }

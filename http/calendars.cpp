@@ -1,5 +1,4 @@
 // Holiday calendars.
-#include "http/json_in_calendar.hpp"
 #include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
 #include "http/rule_changes.hpp"
@@ -7,6 +6,24 @@
 
 namespace settled {
 namespace {
+/// With its holidays of `year` and the next one.
+void append_calendar(std::string& out, const Calendar& calendar, int year) {
+  out += value_of(calendar);
+  out.pop_back();  // one more member
+  append_json_name(out, "next");
+  out += '[';
+  for (const int each : {year, year + 1})
+    for (const Holiday& holiday : holidays_in(calendar, each)) {
+      out += out.back() == '[' ? "{" : ",{";
+      append_json_member(out, "date", to_string(holiday.date));
+      append_json_member(out, "name", holiday.name);
+      append_json_bool(out, "substitute", holiday.substitute);
+      append_json_bool(out, "provisional", holiday.provisional);
+      out += '}';
+    }
+  out += "]}";
+}
+
 Task list(Call& call) {
   query_of(call);
   return ask_rules([year = call.year()](Ticket& ticket, const Rules& rules) {
@@ -20,7 +37,7 @@ Task put(Call& call) {
   if (!call.errors.empty()) return {};
   const auto calendar = body_of(call, parse_calendar(call.request.body, std::move(name)));
   if (!calendar) return {};
-  return change_rules(call, {.put_calendar = *calendar},
+  return change_rules(call, calendar_type, calendar->name, {.put_calendar = *calendar},
                       [calendar = *calendar, year = call.year()](Ticket& ticket, const Rules&) {
                         answer_json(ticket, 200,
                                     [&](std::string& out) { append_calendar(out, calendar, year); });
@@ -32,7 +49,7 @@ Task add_holiday(Call& call) {
   if (!call.errors.empty()) return {};
   const auto holiday = body_of(call, parse_holiday(call.request.body));
   if (!holiday) return {};
-  return change_rules(call, {.calendar = name, .put_holiday = *holiday},
+  return change_rules(call, calendar_type, name, {.calendar = name, .put_holiday = *holiday},
                       [name, year = call.year()](Ticket& ticket, const Rules& rules) {
                         const auto* calendar = find_calendar(rules.calendars, name);
                         answer_json(ticket, 201, [&](std::string& out) {
@@ -48,7 +65,7 @@ Task drop_holiday(Call& call) {
   if (!query) return {};
   const auto date = date_from((*query)["date"]);
   if (!date) call.errors.push_back(not_allowed("date", (*query)["date"], say("day_form")));
-  return change_rules(call, {.calendar = name, .drop_holiday = date}, show_gone);
+  return change_rules(call, calendar_type, name, {.calendar = name, .drop_holiday = date}, show_gone);
 }
 }  // namespace
 
@@ -87,6 +104,7 @@ Resource calendar_resource() {
                .needs = Scope::settings_write,
                .body = "CalendarRules",
                .answer = "Calendar",
+               .other_answers = {waits_for_second_person()},
                .read = put},
               {.method = "POST",
                .pattern = "/api/v1/calendars/{name}/holidays",
@@ -96,6 +114,7 @@ Resource calendar_resource() {
                .status = 201,
                .answer = "Calendar",
                .refusals = {Errc::not_found},
+               .other_answers = {waits_for_second_person()},
                .read = add_holiday},
               {.method = "DELETE",
                .pattern = "/api/v1/calendars/{name}/holidays",
@@ -104,6 +123,7 @@ Resource calendar_resource() {
                .status = 204,
                .parameters = {"date"},
                .refusals = {Errc::not_found},
+               .other_answers = {waits_for_second_person()},
                .read = drop_holiday},
           }};
 }

@@ -1,6 +1,7 @@
 #include "http/json_in_operating.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/rule_records.hpp"
 #include "http/json_values.hpp"
 #include "text/catalogue.hpp"
 
@@ -211,14 +212,38 @@ Parsed<AccountChangeIn> parse_account_change(std::string& body) {
       });
 }
 
+namespace {
+/// The body is the value of a record.
+template <class Rule>
+Parsed<Rule> parse_rule(std::string& body, std::string name,
+                        Rule (*read)(const JsonValue&, std::string, std::vector<Refusal>&)) {
+  Parsed<Rule> parsed;
+  const auto* tree = object_of(body, parsed.errors);
+  if (!tree) return parsed;
+  std::string json;
+  append_json(json, *tree, 0);
+  auto rule = read(json_value_from(json).value_or(JsonValue{}), std::move(name), parsed.errors);
+  if (parsed.errors.empty()) parsed.value = std::move(rule);
+  return parsed;
+}
+}  // namespace
+
 Parsed<BankProfile> parse_bank(std::string& body, std::string bic) {
-  return parse_object<BankProfile>(body, {"name", "status"}, [&](JsonFields& fields, const JsonTree&, auto&) {
-    BankProfile bank;
-    bank.bic = std::move(bic);
-    bank.name = fields.line("name", false, 0, 140).value_or("");
-    read_choice(fields, "status", true, bank_status_from, "active, suspended", bank.status);
-    return bank;
-  });
+  return parse_rule(body, std::move(bic), read_bank);
+}
+
+Parsed<WindowDefinition> parse_window(std::string& body, std::string name) {
+  return parse_rule(body, std::move(name), read_window);
+}
+
+Parsed<Calendar> parse_calendar(std::string& body, std::string name) {
+  auto parsed = parse_rule(body, std::move(name), read_calendar);
+  if (parsed.value && parsed.value->rules.empty()) {
+    parsed.value.reset();
+    parsed.errors.push_back(
+        {Errc::invalid_value, "/rules", say("no_rule"), say("rules_count", calendar_rules_max)});
+  }
+  return parsed;
 }
 
 Parsed<HolidayRule> parse_holiday(std::string& body) {

@@ -1,5 +1,5 @@
 // What operators send: reasons, verdicts, approvals, changes of accounts, banks and calendars, obligations to
-// net. Everything that is wrong with a body is told at once. Windows: json_in_window.hpp.
+// net. Everything that is wrong with a body is told at once.
 #pragma once
 #include "domain/action.hpp"
 #include "domain/netting.hpp"
@@ -30,6 +30,9 @@ struct AccountChangeIn {
 Parsed<AccountChangeIn> parse_account_change(std::string& body);
 
 Parsed<BankProfile> parse_bank(std::string& body, std::string bic);
+/// Only the form is checked here. The intake checks the rest: overlaps, zones, days that do not exist.
+Parsed<WindowDefinition> parse_window(std::string& body, std::string name);
+Parsed<Calendar> parse_calendar(std::string& body, std::string name);
 /// A holiday on one day.
 Parsed<HolidayRule> parse_holiday(std::string& body);
 

@@ -1,4 +1,7 @@
 // Records: settings that people change while the program runs (domain/record.hpp).
+#include "http/records.hpp"
+
+#include "domain/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_in_operating.hpp"
@@ -98,20 +101,14 @@ Task show(Call& call) {
       });
 }
 
-/// Answers with the record after a change: 202 if the change waits for a second person.
-template <class Question>
-Task ask_change(const Call& call, Question question) {
+template <class Actor, class Question>
+Task ask_change(const Call& call, Actor FrontActors::*actor, Question question) {
   const auto kind = question.kind, name = question.name;
-  return ask<RecordsFound>(&FrontActors::ledger, std::move(question),
+  return ask<RecordsFound>(actor, std::move(question),
                            [kind, name, now = call.now](Ticket& ticket, const RecordsFound& found) {
                              if (!found.refusals.empty())
                                return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
-                             const bool waits = found.records.proposed(kind, name) != nullptr;
-                             // The change may be a moment younger than the request.
-                             const auto newest = found.records.history(kind, name).back().at;
-                             answer_json(ticket, waits ? 202 : 200, [&](std::string& out) {
-                               append_story(out, found.records, kind, name, std::max(now, newest));
-                             });
+                             answer_changed_record(ticket, found.records, kind, name, now);
                            });
 }
 
@@ -122,6 +119,9 @@ const RecordType* type_to_change(Call& call) {
     call.errors.push_back({Errc::forbidden, "header:X-API-Key",
                            say("no_scope", call.caller(), to_string(type->changed_with)),
                            say("client_with_scope")});
+  if (type && !type->changed_at.empty())
+    call.errors.push_back({Errc::invalid_value, "path:kind", say("record_has_route", type->name),
+                           verbatim(std::string(type->changed_at))});
   return type;
 }
 
@@ -148,19 +148,20 @@ Task put(Call& call) {
   change->by_person = call.client().person;
   change->kind = type->name;
   change->name = name;
-  return ask_change(call, std::move(*change));
+  return ask_change(call, &FrontActors::ledger, std::move(*change));
 }
 
 Task drop(Call& call) {
   const RecordType* type = type_to_change(call);
   auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
-  return ask_change(call, ChangeRecord{.caller = call.caller(),
-                                       .by_person = call.client().person,
-                                       .kind = std::string(type->name),
-                                       .name = std::move(name),
-                                       .value = {},
-                                       .reason = {}});
+  return ask_change(call, &FrontActors::ledger,
+                    ChangeRecord{.caller = call.caller(),
+                                 .by_person = call.client().person,
+                                 .kind = std::string(type->name),
+                                 .name = std::move(name),
+                                 .value = {},
+                                 .reason = {}});
 }
 
 Task decide(Call& call, bool approve) {
@@ -176,15 +177,24 @@ Task decide(Call& call, bool approve) {
     decision.reason = body_of(call, parse_reason(call.request.body)).value_or("");
   if (!call.errors.empty()) return {};
   decision.kind = type->name;
-  return ask_change(call, std::move(decision));
+  // The intake judges each order by the rules, so it must learn of their changes.
+  if (is_rule(type->name)) return ask_change(call, &FrontActors::intake, std::move(decision));
+  return ask_change(call, &FrontActors::ledger, std::move(decision));
 }
 Task approve(Call& call) { return decide(call, true); }
 Task reject(Call& call) { return decide(call, false); }
 
 const std::vector<Errc> decision_refusals{Errc::not_found, Errc::already_resolved, Errc::same_person,
                                           Errc::digest_mismatch};
-const Route::OtherAnswer waits{202, "The change waits for a second person", "RecordStory"};
 }  // namespace
+
+void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
+                           std::string_view name, Micros now) {
+  // The change may be a moment younger than the request.
+  const auto at = std::max(now, records.history(kind, name).back().at);
+  answer_json(ticket, records.proposed(kind, name) ? 202 : 200,
+              [&](std::string& out) { append_story(out, records, kind, name, at); });
+}
 
 Resource record_resource() {
   return {.schemas = R"json({
@@ -228,7 +238,7 @@ Resource record_resource() {
                .body = "RecordChange",
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::forbidden},
-               .other_answers = {waits},
+               .other_answers = {waits_for_second_person()},
                .read = put},
               {.method = "DELETE",
                .pattern = "/api/v1/records/{kind}/{name}",
@@ -236,7 +246,7 @@ Resource record_resource() {
                .needs = Scope::settings_read,
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::forbidden},
-               .other_answers = {waits},
+               .other_answers = {waits_for_second_person()},
                .read = drop},
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/approve",

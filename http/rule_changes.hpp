@@ -1,8 +1,10 @@
 // Windows, calendars and banks are rules. The ledger keeps them; the intake checks each change and applies
 // it.
 #pragma once
+#include "domain/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
+#include "http/records.hpp"
 
 namespace settled {
 
@@ -15,14 +17,21 @@ Task ask_rules(Show show) {
                                   });
 }
 
-/// `show(ticket, rules)` answers with the rules as they are after the change.
+/// `show(ticket, rules)` answers with the rules as they are after the change. If the change waits for a
+/// second person, the answer is the proposal instead.
 template <class Show>
-Task change_rules(const Call& call, ChangeRules change, Show show) {
+Task change_rules(const Call& call, const RecordType& type, const std::string& name, ChangeRules change,
+                  Show show) {
   change.caller = call.caller();
-  return ask<RulesFound>(&FrontActors::intake, std::move(change),
-                         [show](Ticket& ticket, const RulesFound& found) {
-                           if (!refused(ticket, found.refusal)) show(ticket, found.rules);
-                         });
+  change.by_person = call.client().person;
+  return ask<RulesFound>(
+      &FrontActors::intake, std::move(change),
+      [show, kind = type.name, name, now = call.now](Ticket& ticket, const RulesFound& found) {
+        if (refused(ticket, found.refusal)) return;
+        if (found.changed.proposed(kind, name))
+          return answer_changed_record(ticket, found.changed, kind, name, now);
+        show(ticket, found.rules);
+      });
 }
 
 /// 204: it is gone.

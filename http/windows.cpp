@@ -1,11 +1,13 @@
 // Settlement windows: when orders of a currency and method are sent.
-#include "http/json_in_window.hpp"
+#include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
 #include "http/rule_changes.hpp"
 #include "text/catalogue.hpp"
 
 namespace settled {
 namespace {
+void append_window(std::string& out, const WindowDefinition& window) { out += value_of(window); }
+
 Task list(Call& call) {
   query_of(call);
   return ask_rules([](Ticket& ticket, const Rules& rules) {
@@ -52,12 +54,16 @@ Task put(Call& call) {
   if (!call.errors.empty()) return {};
   const auto window = body_of(call, parse_window(call.request.body, std::move(name)));
   if (!window) return {};
-  return change_rules(call, {.put_window = *window}, [window = *window](Ticket& ticket, const Rules&) {
-    answer_json(ticket, 200, [&](std::string& out) { append_window(out, window); });
-  });
+  return change_rules(call, window_type, window->name, {.put_window = *window},
+                      [window = *window](Ticket& ticket, const Rules&) {
+                        answer_json(ticket, 200, [&](std::string& out) { append_window(out, window); });
+                      });
 }
 
-Task drop(Call& call) { return change_rules(call, {.drop_window = name_in_path(call)}, show_gone); }
+Task drop(Call& call) {
+  const auto name = name_in_path(call);
+  return change_rules(call, window_type, name, {.drop_window = name}, show_gone);
+}
 }  // namespace
 
 Resource window_resource() {
@@ -103,6 +109,7 @@ Resource window_resource() {
                .body = "Window",
                .answer = "Window",
                .refusals = {Errc::unknown_currency},
+               .other_answers = {waits_for_second_person()},
                .read = put},
               {.method = "DELETE",
                .pattern = "/api/v1/windows/{name}",
@@ -110,6 +117,7 @@ Resource window_resource() {
                .needs = Scope::settings_write,
                .status = 204,
                .refusals = {Errc::not_found},
+               .other_answers = {waits_for_second_person()},
                .read = drop},
           }};
 }

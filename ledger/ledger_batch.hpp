@@ -167,7 +167,6 @@ struct LedgerBatch {
   std::vector<BookedLateRow> booked_late;     // among `changed` as well
   std::vector<PaidTooLateRow> paid_too_late;  // among `changed` as well
   std::vector<RepaidRow> repaid;
-  std::vector<ChangeRules> rule_changes;
   std::vector<Record> records;               // new versions
   std::map<IncidentId, Incident> incidents;  // new, or changed
   std::vector<EventRow> events;

@@ -2,6 +2,7 @@
 #include "ledger/ledger_book.hpp"
 
 #include "domain/kinds.hpp"
+#include "domain/rule_records.hpp"
 #include "ledger/bank_reference.hpp"
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
@@ -109,7 +110,7 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       actions_(snapshot.pending_actions),
       breaks_(snapshot.open_breaks),
       incidents_(std::move(snapshot.open_incidents)),
-      rules_(std::move(snapshot.rules)),
+      rules_(rules_from(snapshot.records)),
       records_(std::move(snapshot.records)),
       risk_(std::move(snapshot.recent_payments)) {
   for (const SettlementPtr& s : snapshot.open) {

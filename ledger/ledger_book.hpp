@@ -303,7 +303,7 @@ class LedgerBook {
   PendingActions actions_;
   Breaks breaks_;
   Incidents incidents_;
-  Rules rules_;
+  Rules rules_;  // as `records_` has them
   RecordBook records_;
   RiskBook risk_;
   std::vector<Operator> operators_;

@@ -1,4 +1,5 @@
 // Accounts: how one is opened, funded and changed.
+#include "domain/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue.hpp"
@@ -176,7 +177,11 @@ std::optional<Funding> LedgerBook::funding_to_approve(const DecideRecord& reques
 RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch) {
   risk_.rules_may_change();
   const auto funding = funding_to_approve(request);
-  if (!funding) return records_.decide(request, settings_.clock(), core_, batch);
+  if (!funding) {
+    auto decided = records_.decide(request, settings_.clock(), core_, batch);
+    if (is_rule(request.kind)) rules_ = rules_from(records_.records());
+    return decided;
+  }
   const Record proposal = *records_.records().proposed(request.kind, request.name);
   const FundAccount approved{
       .caller = proposal.changed_by,

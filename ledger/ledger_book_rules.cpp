@@ -1,72 +1,78 @@
-// Rules: settlement windows, calendars and profiles of banks.
+// Rules: settlement windows, calendars and profiles of banks. Each change becomes a version of a record.
+#include "domain/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
 #include "text/catalogue.hpp"
-#include "text/json_text.hpp"
 
 #include <algorithm>
 
 namespace settled {
 namespace {
-/// What the event says of a change.
 struct RuleChange {
-  std::string kind, name;
+  std::string_view kind;
+  std::string name, value;
+  std::string event;  // if it holds without a second person
+  std::string reason = {};
 };
 
-template <class Items>
-bool drop(Items& items, const std::string& name) {
-  return std::erase_if(items, [&](const auto& item) { return item.name == name; }) > 0;
-}
-
-Result<RuleChange> change_holiday(Rules& rules, const ChangeRules& request) {
-  const auto calendar = std::find_if(rules.calendars.begin(), rules.calendars.end(),
-                                     [&](const auto& c) { return c.name == request.calendar; });
-  if (calendar == rules.calendars.end())
+Result<RuleChange> change_holiday(const Rules& rules, const Records& records, const ChangeRules& request) {
+  const Calendar* current = find_calendar(rules.calendars, request.calendar);
+  if (!current)
     return Refusal{Errc::not_found, "path:id", say("no_calendar", request.calendar), say("a_calendar")};
-  if (request.put_holiday) {
-    calendar->rules.push_back(*request.put_holiday);
-    return RuleChange{"rules.holiday_set", request.calendar};
-  }
-  if (std::erase_if(calendar->rules, [&](const auto& rule) { return rule.date == request.drop_holiday; }) ==
-      0)
-    return Refusal{Errc::not_found, "/date", say("no_such_holiday")};
-  return RuleChange{"rules.holiday_dropped", request.calendar};
+  // A person may change several days before the second person looks at them.
+  const Record* proposal = records.proposed(calendar_type.name, request.calendar);
+  const bool goes_on = proposal && proposal->changed_by == request.caller;
+  Calendar calendar = goes_on ? read_recorded(*proposal, read_calendar) : *current;
+  std::string reason = goes_on ? proposal->reason + "; " : "";
+  const auto day = request.put_holiday ? request.put_holiday->date : request.drop_holiday;
+  const auto removed = std::erase_if(calendar.rules, [&](const auto& rule) { return rule.date == day; });
+  if (!request.put_holiday && removed == 0) return Refusal{Errc::not_found, "/date", say("no_such_holiday")};
+  if (request.put_holiday) calendar.rules.push_back(*request.put_holiday);
+  reason += (request.put_holiday ? "add " : "remove ") + to_string(*day);
+  return RuleChange{calendar_type.name, calendar.name, value_of(calendar),
+                    request.put_holiday ? "rules.holiday_set" : "rules.holiday_dropped", std::move(reason)};
 }
 
-/// Makes the change, or says why it is not possible.
-Result<RuleChange> change(Rules& rules, const ChangeRules& request) {
-  if (const auto& window = request.put_window) {
-    drop(rules.windows, window->name);
-    rules.windows.push_back(*window);
-    return RuleChange{"rules.window_set", window->name};
+Result<RuleChange> change_of(const Rules& rules, const Records& records, const ChangeRules& request) {
+  if (const auto& window = request.put_window)
+    return RuleChange{window_type.name, window->name, value_of(*window), "rules.window_set"};
+  if (const auto& name = request.drop_window; !name.empty()) {
+    if (std::none_of(rules.windows.begin(), rules.windows.end(),
+                     [&](const auto& w) { return w.name == name; }))
+      return Refusal{Errc::not_found, "path:id", say("no_window", name), say("a_window")};
+    return RuleChange{window_type.name, name, "", "rules.window_dropped"};
   }
-  if (!request.drop_window.empty()) {
-    if (!drop(rules.windows, request.drop_window))
-      return Refusal{Errc::not_found, "path:id", say("no_window", request.drop_window), say("a_window")};
-    return RuleChange{"rules.window_dropped", request.drop_window};
-  }
-  if (const auto& calendar = request.put_calendar) {
-    drop(rules.calendars, calendar->name);
-    rules.calendars.push_back(*calendar);
-    return RuleChange{"rules.calendar_set", calendar->name};
-  }
-  if (const auto& bank = request.put_bank) {
-    rules.banks[bank->bic] = *bank;
-    return RuleChange{"rules.bank_" + std::string(to_string(bank->status)), bank->bic};
-  }
-  return change_holiday(rules, request);
+  if (const auto& calendar = request.put_calendar)
+    return RuleChange{calendar_type.name, calendar->name, value_of(*calendar), "rules.calendar_set",
+                      "replace all rules"};
+  if (const auto& bank = request.put_bank)
+    return RuleChange{bank_type.name, bank->bic, value_of(*bank),
+                      "rules.bank_" + std::string(to_string(bank->status))};
+  return change_holiday(rules, records, request);
+}
+
+/// A bank's name moves no money, and a suspension cannot wait for a second person.
+bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
+  const auto& bank = request.put_bank;
+  return !bank || (bank->status == BankStatus::active && suspended(rules, bank->bic));
 }
 }  // namespace
 
 RulesFound LedgerBook::change_rules(const ChangeRules& request, LedgerBatch& batch) {
-  Rules changed = rules_;
-  const auto done = change(changed, request);
-  if (!done) return {rules_, done.refusal()};
+  const auto change = change_of(rules_, records_.records(), request);
+  if (!change) return {rules_, change.refusal()};
+  const ChangeRecord record{.caller = request.caller,
+                            .by_person = request.by_person,
+                            .kind = std::string(change->kind),
+                            .name = change->name,
+                            .value = change->value,
+                            .reason = change->reason};
+  auto found = settings_.rules_need_two_people && can_let_money_go(rules_, request)
+                   ? records_.change(record, settings_.clock(), core_, batch)
+                   : records_.change_alone(record, change->event, settings_.clock(), core_, batch);
+  if (!found.refusals.empty()) return {rules_, std::move(found.refusals.front())};
 
   // From here on it cannot fail.
-  rules_ = std::move(changed);
-  core_.event(batch, settings_.clock(), done->kind, Uuid{},
-              JsonObject{}.text("name", done->name).text("by", request.caller).done());
-  batch.rule_changes.push_back(request);
-  return {rules_, {}};
+  rules_ = rules_from(records_.records());
+  return {rules_, {}, std::move(found.records)};
 }
 }  // namespace settled

@@ -21,6 +21,8 @@ struct LedgerBookSettings {
   std::function<std::int64_t(Currency)> funding_alone_max = [](Currency) { return largest_balance; };
   /// Without its reference the same money could be recorded twice.
   bool funding_needs_reference = false;
+  /// A second person approves windows, calendars, and the end of a bank's suspension.
+  bool rules_need_two_people = false;
   /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked
   /// about it.
   std::function<bool()> quarantined = [] { return false; };

@@ -37,7 +37,6 @@ struct LedgerSnapshot {
   std::vector<OperatorAction> pending_actions;
   std::vector<OpenBreak> open_breaks;
   std::vector<SettlementId> released;  // among `open`: two people have released it after a review
-  Rules rules;
   Records records = {};
   std::vector<Incident> open_incidents = {};
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.

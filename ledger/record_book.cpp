@@ -85,19 +85,32 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
                                 LedgerBatch& batch) {
   const RecordType* type = this->type(request.kind);
   if (!type) return refused({Errc::not_found, "path:kind", say("no_kind_of_record", excerpt(request.kind))});
+  if (!type->two_people)
+    return change_alone(request, request.value.empty() ? type->removed_event : type->changed_event, now, core,
+                        batch);
+  if (!request.by_person) return refused(not_a_person(request.caller));
+  return new_version(request, RecordState::proposed, "record.proposed", now, core, batch);
+}
+
+RecordsFound RecordBook::change_alone(const ChangeRecord& request, std::string_view event, Micros now,
+                                      LedgerCore& core, LedgerBatch& batch) {
+  return new_version(request, RecordState::in_force, event, now, core, batch);
+}
+
+RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState state, std::string_view event,
+                                     Micros now, LedgerCore& core, LedgerBatch& batch) {
   const auto versions = records_.history(request.kind, request.name);
   Record change{.kind = request.kind,
                 .name = request.name,
                 .version = static_cast<std::int64_t>(versions.size()) + 1,
-                .state = type->two_people ? RecordState::proposed : RecordState::in_force,
+                .state = state,
                 .value = request.value,
                 .valid_from = std::max(request.valid_from, now),
                 .changed_by = request.caller,
                 .approved_by = {},
                 .reason = request.reason,
                 .at = now};
-  if (type->two_people && !request.by_person) return refused(not_a_person(request.caller));
-  if (auto problems = problems_of(*type, change, records_, now); !problems.empty())
+  if (auto problems = problems_of(*type(request.kind), change, records_, now); !problems.empty())
     return refused(std::move(problems));
   // The same value again is no change.
   if (const Record* same = records_.in_force(request.kind, request.name, now);
@@ -105,11 +118,7 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
     return found(records_, request.kind, request.name);
 
   // From here on it cannot fail.
-  add(std::move(change),
-      type->two_people        ? "record.proposed"
-      : request.value.empty() ? type->removed_event
-                              : type->changed_event,
-      core, batch);
+  add(std::move(change), event, core, batch);
   return found(records_, request.kind, request.name);
 }
 

@@ -16,10 +16,15 @@ class RecordBook {
   const Records& records() const { return records_; }
   RecordsFound read(const ReadRecords& question) const;
   RecordsFound change(const ChangeRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
+  /// A change that needs no second person, whatever its type says. `event` reports it.
+  RecordsFound change_alone(const ChangeRecord& request, std::string_view event, Micros now, LedgerCore& core,
+                            LedgerBatch& batch);
   RecordsFound decide(const DecideRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
 
  private:
   const RecordType* type(std::string_view name) const;
+  RecordsFound new_version(const ChangeRecord& request, RecordState state, std::string_view event, Micros now,
+                           LedgerCore& core, LedgerBatch& batch);
   void add(Record record, std::string_view event, LedgerCore& core, LedgerBatch& batch);
 
   Records records_;

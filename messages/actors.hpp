@@ -20,10 +20,10 @@ using IntakeActor = caf::typed_actor<
     caf::replies_to<AwaitSettlement>::with<SettlementFound>, caf::reacts_to<AskedOnce>,
     caf::reacts_to<SettlementFollows>, caf::replies_to<ApproveAction>::with<ActionAnswered>,
     caf::replies_to<CancelSettlement>::with<ActionAnswered>, caf::replies_to<ChangeRules>::with<RulesFound>,
-    caf::replies_to<ReadWindow>::with<WindowFound>, caf::replies_to<RetryParked>::with<Count>,
-    caf::replies_to<WatchEnded>::with<Count>, caf::replies_to<LookAfterLocks>::with<Count>,
-    caf::replies_to<ReadRecovery>::with<RecoveryReport>, caf::replies_to<BookNetting>::with<NettingBooked>,
-    caf::replies_to<ReadHealth>::with<HealthReport>>;
+    caf::replies_to<DecideRecord>::with<RecordsFound>, caf::replies_to<ReadWindow>::with<WindowFound>,
+    caf::replies_to<RetryParked>::with<Count>, caf::replies_to<WatchEnded>::with<Count>,
+    caf::replies_to<LookAfterLocks>::with<Count>, caf::replies_to<ReadRecovery>::with<RecoveryReport>,
+    caf::replies_to<BookNetting>::with<NettingBooked>, caf::replies_to<ReadHealth>::with<HealthReport>>;
 
 /// actors/settlement: one per settlement in flight. It sends the payment and asks the bank until the end.
 using SettlementActor =

@@ -2,6 +2,7 @@
 // and work lists. The API sends them to actors/intake, ledger/ledger_writer or actors/scheduler.
 #pragma once
 #include "domain/netting.hpp"
+#include "domain/record.hpp"
 #include "domain/rules.hpp"
 #include "messages/accounts.hpp"
 
@@ -181,12 +182,14 @@ struct MeansFound {
 struct ReadRules {};
 struct RulesFound {
   Rules rules;
-  Refusal refusal;  // why a change was not made
+  Refusal refusal;       // why a change was not made
+  Records changed = {};  // the versions of the changed rule; the newest may wait for a second person
 };
 /// Changes one rule: exactly one member is set. The API sends it to actors/intake, which checks it and passes
 /// it on to ledger/ledger_writer. Answered with RulesFound: all rules after the change.
 struct ChangeRules {
   std::string caller;
+  bool by_person = false;
   std::optional<WindowDefinition> put_window;
   std::string drop_window;
   std::optional<BankProfile> put_bank;

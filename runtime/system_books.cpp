@@ -51,6 +51,7 @@ void System::Impl::start_ledger() {
                      return at != limits.end() ? at->second : production ? 0 : largest_balance;
                    },
                .funding_needs_reference = production,
+               .rules_need_two_people = production,
                .quarantined = [this] { return books.quarantined(); },
                .wallet_rails = [this] { return board.now(); },
                .connector_for =

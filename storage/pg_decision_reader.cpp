@@ -1,11 +1,11 @@
 #include "storage/pg_decision_reader.hpp"
 
+#include "domain/rule_records.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_decision_writer.hpp"
 #include "storage/pg_incidents.hpp"
 
 #include <algorithm>
-#include <map>
 
 namespace settled {
 namespace {
@@ -13,18 +13,6 @@ template <class T>
 T known(std::optional<T> value, const char* what) {
   ensure(value.has_value(), what);
   return *value;
-}
-
-std::optional<Date> date_of(const pqxx::field& field) {
-  return field.is_null() ? std::nullopt : date_from(field.c_str());
-}
-
-std::vector<int> ints(const pqxx::field& field) {
-  std::vector<int> values;
-  auto parser = field.as_array();
-  for (auto item = parser.get_next(); item.first != pqxx::array_parser::done; item = parser.get_next())
-    if (item.first == pqxx::array_parser::string_value) values.push_back(std::stoi(item.second));
-  return values;
 }
 
 OperatorAction action_from(const pqxx::row& row) {
@@ -48,63 +36,6 @@ OperatorAction action_from(const pqxx::row& row) {
   a.requested_by = row[8].c_str();
   a.requested_at = row[9].as<std::int64_t>();
   return a;
-}
-
-WindowDefinition window_from(const pqxx::row& row) {
-  WindowDefinition w;
-  w.name = row[0].c_str();
-  if (!row[1].is_null()) {
-    const auto currency = currency_from(row[1].c_str());
-    ensure(static_cast<bool>(currency), "a recorded currency is one we know");
-    w.currency = *currency;
-  }
-  if (!row[2].is_null()) w.method = known(method_from(row[2].c_str()), "a recorded method is one we know");
-  w.zone = row[3].c_str();
-  w.weekdays = ints(row[4]);
-  w.calendar = row[5].c_str();
-  w.effective_from = date_of(row[6]);
-  w.effective_to = date_of(row[7]);
-  const auto opens = ints(row[8]), closes = ints(row[9]), cut_offs = ints(row[10]);
-  for (std::size_t i = 0; i < opens.size(); ++i)
-    w.sessions.push_back({opens[i], closes.at(i), cut_offs.at(i)});
-  return w;
-}
-
-HolidayRule holiday_from(const pqxx::row& row) {
-  HolidayRule h;
-  h.name = row["name"].c_str();
-  h.kind = known(holiday_kind_from(row["kind"].c_str()), "a recorded kind of holiday is one we know");
-  h.month = row["month"].as<int>();
-  h.day = row["day"].as<int>();
-  h.days = row["days"].as<int>();
-  h.nth = row["nth"].as<int>();
-  h.weekday = row["weekday"].as<int>();
-  h.date = date_of(row["date"]);
-  h.observance = known(observance_from(row["observance"].c_str()), "a recorded observance is one we know");
-  h.first_year = row["first_year"].as<int>();
-  h.last_year = row["last_year"].as<int>();
-  h.provisional = row["provisional"].as<bool>();
-  return h;
-}
-
-Rules read_rules(pqxx::transaction_base& tx) {
-  Rules rules;
-  for (const auto& row : tx.exec(R"(
-         select name, currency, method, zone, weekdays, calendar, effective_from, effective_to,
-                opens, closes, cut_offs
-         from settlement_windows order by name)"))
-    rules.windows.push_back(window_from(row));
-  std::map<std::string, std::vector<HolidayRule>> holidays;
-  for (const auto& row : tx.exec("select * from holiday_rules order by calendar, position"))
-    holidays[row["calendar"].c_str()].push_back(holiday_from(row));
-  for (const auto& row : tx.exec("select name from calendars order by name"))
-    rules.calendars.push_back({row[0].c_str(), std::move(holidays[row[0].c_str()])});
-  for (const auto& row : tx.exec("select bic, name, status from bank_profiles")) {
-    BankProfile bank{row[0].c_str(), row[1].c_str(),
-                     known(bank_status_from(row[2].c_str()), "a recorded status is one we know")};
-    rules.banks.emplace(bank.bic, bank);
-  }
-  return rules;
 }
 
 Records read_records(pqxx::transaction_base& tx) {
@@ -190,10 +121,7 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
     snapshot.released.push_back({known(uuid_from(row[0].c_str()), "a recorded id is a uuid")});
   snapshot.records = read_records(tx);
   snapshot.open_incidents = read_open_incidents(tx);
-  snapshot.rules = read_rules(tx);
-  if (snapshot.rules.windows.empty() && snapshot.rules.calendars.empty()) {
-    write_default_rules(tx);
-    snapshot.rules = read_rules(tx);
-  }
+  if (snapshot.records.names(window_type.name).empty() && snapshot.records.names(calendar_type.name).empty())
+    write_default_rules(tx, snapshot.records);
 }
 }  // namespace settled

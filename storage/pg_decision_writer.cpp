@@ -1,6 +1,6 @@
 #include "storage/pg_decision_writer.hpp"
 
-#include "domain/default_windows.hpp"
+#include "domain/rule_records.hpp"
 #include "ledger/event_chain.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_incidents.hpp"
@@ -15,23 +15,7 @@ std::string time_param(int n) {
   return at_micros + std::to_string(n) + "::bigint * interval '1 microsecond'";
 }
 
-std::optional<std::string> date_or_null(const std::optional<Date>& date) {
-  return date ? std::optional(to_string(*date)) : std::nullopt;
-}
 pqxx::binarystring bytes(const Digest& digest) { return {digest.data(), digest.size()}; }
-
-std::string int_array(const std::vector<int>& values) {
-  std::string text = "{";
-  for (const int value : values) text += (text.size() > 1 ? "," : "") + std::to_string(value);
-  return text + '}';
-}
-template <class Field>
-std::string session_times(const std::vector<Session>& sessions, Field field) {
-  std::vector<int> values;
-  values.reserve(sessions.size());
-  for (const Session& s : sessions) values.push_back(s.*field);
-  return int_array(values);
-}
 
 /// "{0192f0c1-…,0192f0c2-…}"
 std::string ids_text(const std::vector<SettlementId>& ids) {
@@ -174,56 +158,6 @@ void insert_netting(pqxx::transaction_base& tx, const NettingRow& n) {
       to_string(n.id.uuid));
 }
 
-void put_window(pqxx::transaction_base& tx, const WindowDefinition& w) {
-  tx.exec_params0("delete from settlement_windows where name = $1", w.name);
-  tx.exec_params(
-      "insert into settlement_windows(name, currency, method, zone, weekdays, calendar, effective_from, "
-      "effective_to, opens, closes, cut_offs) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
-      w.name, w.currency ? std::optional(std::string(w.currency->code())) : std::nullopt,
-      w.method ? std::optional(std::string(to_string(*w.method))) : std::nullopt, w.zone,
-      int_array(w.weekdays), w.calendar, date_or_null(w.effective_from), date_or_null(w.effective_to),
-      session_times(w.sessions, &Session::opens), session_times(w.sessions, &Session::closes),
-      session_times(w.sessions, &Session::cut_off));
-}
-
-void add_holiday(pqxx::transaction_base& tx, const std::string& calendar, const HolidayRule& h) {
-  tx.exec_params(
-      R"(
-      insert into holiday_rules(calendar, position, name, kind, month, day, days, nth, weekday, date,
-                                observance, first_year, last_year, provisional)
-      select $1, coalesce(max(position), 0) + 1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
-      from holiday_rules where calendar = $1)",
-      calendar, h.name, std::string(to_string(h.kind)), h.month, h.day, h.days, h.nth, h.weekday,
-      date_or_null(h.date), std::string(to_string(h.observance)), h.first_year, h.last_year, h.provisional);
-}
-
-/// The calendar exists even if it has no rule.
-void keep_calendar(pqxx::transaction_base& tx, const std::string& name) {
-  tx.exec_params0("insert into calendars(name) values ($1) on conflict do nothing", name);
-}
-
-void change_rules(pqxx::transaction_base& tx, const ChangeRules& change) {
-  if (change.put_window) return put_window(tx, *change.put_window);
-  if (!change.drop_window.empty())
-    return static_cast<void>(
-        tx.exec_params0("delete from settlement_windows where name = $1", change.drop_window));
-  if (change.put_calendar) {
-    keep_calendar(tx, change.put_calendar->name);
-    tx.exec_params0("delete from holiday_rules where calendar = $1", change.put_calendar->name);
-    for (const HolidayRule& rule : change.put_calendar->rules)
-      add_holiday(tx, change.put_calendar->name, rule);
-    return;
-  }
-  if (change.put_bank)
-    return static_cast<void>(tx.exec_params0(
-        "insert into bank_profiles(bic, name, status) values ($1, $2, $3) on conflict (bic) do "
-        "update set name = $2, status = $3",
-        change.put_bank->bic, change.put_bank->name, std::string(to_string(change.put_bank->status))));
-  if (change.put_holiday) return add_holiday(tx, change.calendar, *change.put_holiday);
-  tx.exec_params0("delete from holiday_rules where calendar = $1 and date = $2", change.calendar,
-                  date_or_null(change.drop_holiday));
-}
-
 void insert_record(pqxx::transaction_base& tx, const Record& r) {
   tx.exec_params(
       "insert into records(kind, name, version, state, value, valid_from, changed_by, approved_by, reason, "
@@ -239,7 +173,7 @@ void insert_record(pqxx::transaction_base& tx, const Record& r) {
 bool has_decisions(const LedgerBatch& b) {
   return !(b.ended_actions.empty() && b.new_actions.empty() && b.compensations.empty() && b.breaks.empty() &&
            b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.nettings.empty() &&
-           b.netted.empty() && b.rule_changes.empty() && b.records.empty() && b.incidents.empty());
+           b.netted.empty() && b.records.empty() && b.incidents.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
@@ -252,16 +186,15 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   for (const RepaidRow& row : batch.repaid) count_repayment(tx, row);
   for (const NettingRow& n : batch.nettings) insert_netting(tx, n);
   change_netted(tx, batch.netted);
-  for (const ChangeRules& change : batch.rule_changes) change_rules(tx, change);
   for (const Record& record : batch.records) insert_record(tx, record);
   for (const auto& [id, incident] : batch.incidents) write_incident(tx, incident);
 }
 
-void write_default_rules(pqxx::transaction_base& tx) {
-  for (const WindowDefinition& window : default_windows()) put_window(tx, window);
-  for (const Calendar& calendar : default_calendars()) {
-    keep_calendar(tx, calendar.name);
-    for (const HolidayRule& rule : calendar.rules) add_holiday(tx, calendar.name, rule);
+void write_default_rules(pqxx::transaction_base& tx, Records& records) {
+  const auto now = tx.exec1("select (extract(epoch from now()) * 1000000)::bigint")[0].as<Micros>();
+  for (Record& record : default_rule_records(now)) {
+    insert_record(tx, record);
+    records.add(std::move(record));
   }
 }
 }  // namespace settled

@@ -70,6 +70,17 @@ void print_json(const std::vector<json>& items) {
   for (const auto& item : items) std::puts(dumped(item).c_str());
 }
 
+void print_proposal(const json& story) {
+  const auto &proposal = story.at("proposal"), &newest = story.at("history").at(0);
+  auto name = text(newest, "name");
+  if (name.find(' ') != std::string::npos) name = '"' + name + '"';
+  std::printf(
+      "%s\n\ndigest %s\n\nNothing has changed yet. A second person, with a key of their own:\n"
+      "  settlectl record approve %s %s\n",
+      text(proposal, "shown").c_str(), text(proposal, "digest").c_str(), text(newest, "kind").c_str(),
+      name.c_str());
+}
+
 bool confirmed(const std::string& question, const std::string& instead) {
   if (!is_terminal(0)) throw Stop(exit_usage, "Nobody can be asked here. " + instead);
   std::fprintf(stderr, "%s %s ", question.c_str(), say("ctl_type_yes").in(own_lang()).c_str());

@@ -35,6 +35,9 @@ std::string filter(std::string_view name, const std::string& value);
 /// Prints one item per line.
 void print_json(const std::vector<json>& items);
 
+/// Prints the change of a record that waits for a second person, and the command that approves it.
+void print_proposal(const json& story);
+
 /// Asks a question on stderr. Only the answers "yes" and "oui" count as yes. Throws Stop if there is no
 /// terminal to ask on; `instead` then says what to do.
 bool confirmed(const std::string& question, const std::string& instead);

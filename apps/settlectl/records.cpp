@@ -35,17 +35,10 @@ int told(const Context& context, const json& story, const std::string& what) {
     std::puts(dumped(story).c_str());
     return exit_ok;
   }
-  const auto& proposal = story.at("proposal");
-  if (proposal.is_null()) {
-    std::printf("%s\n", what.c_str());
-    return exit_ok;
-  }
-  const auto& newest = story.at("history").at(0);
-  std::printf(
-      "%s\n\ndigest %s\n\nNothing has changed yet. A second person, with a key of their own:\n"
-      "  settlectl record approve %s %s\n",
-      text(proposal, "shown").c_str(), text(proposal, "digest").c_str(), text(newest, "kind").c_str(),
-      text(newest, "name").c_str());
+  if (story.at("proposal").is_null())
+    std::puts(what.c_str());
+  else
+    print_proposal(story);
   return exit_ok;
 }
 

@@ -112,6 +112,16 @@ std::vector<json> windows_of(const std::string& path) {
   return windows;
 }
 
+/// True if the change waits for a second person. Then this says so.
+bool only_proposed(const Context& context, const Answer& answer) {
+  if (answer.status != 202) return false;
+  if (context.json)
+    std::puts(answer.body.c_str());
+  else
+    print_proposal(json::parse(answer.body));
+  return true;
+}
+
 int set_windows(const Context& context, const Options& o) {
   auto windows = windows_of(o.file);
   if (!o.name.empty() && windows.size() != 1)
@@ -129,18 +139,20 @@ int set_windows(const Context& context, const Options& o) {
     if (!answer.ok() && !set.empty())
       std::fprintf(stderr, "%zu of %zu windows are set; this one is not: %s\n", set.size(), windows.size(),
                    text(window, "name").c_str());
-    set.push_back(parsed(answer, client.url()));
+    if (!only_proposed(context, answer)) set.push_back(parsed(answer, client.url()));
   }
   if (context.json)
     print_json(set);
-  else
+  else if (!set.empty())
     print_windows(set);
   return exit_ok;
 }
 
 int drop_window(const Context& context, const Options& o) {
   ApiClient client(context);
-  require(client.send("DELETE", "/api/v1/windows/" + percent_encoded(o.name), ""), client.url());
+  const auto answer = client.send("DELETE", "/api/v1/windows/" + percent_encoded(o.name), "");
+  if (only_proposed(context, answer)) return exit_ok;
+  require(answer, client.url());
   if (!context.json)
     std::printf("%s is gone. Orders that wait for it wait for the next that fits.\n", o.name.c_str());
   return exit_ok;
@@ -187,9 +199,10 @@ json rules_of(const std::string& path, const std::string& name) {
 int put_calendar(const Context& context, const Options& o) {
   const auto rules = rules_of(o.file, o.name);
   ApiClient client(context);
-  const auto calendar =
-      parsed(client.send("PUT", "/api/v1/calendars/" + percent_encoded(o.name), dumped({{"rules", rules}})),
-             client.url());
+  const auto answer =
+      client.send("PUT", "/api/v1/calendars/" + percent_encoded(o.name), dumped({{"rules", rules}}));
+  if (only_proposed(context, answer)) return exit_ok;
+  const auto calendar = parsed(answer, client.url());
   if (context.json) {
     std::puts(dumped(calendar).c_str());
     return exit_ok;
@@ -202,9 +215,10 @@ int put_calendar(const Context& context, const Options& o) {
 
 int add_holiday(const Context& context, const Options& o, const std::string& name) {
   ApiClient client(context);
-  const auto calendar = parsed(client.post("/api/v1/calendars/" + percent_encoded(o.name) + "/holidays",
-                                           dumped({{"date", o.date}, {"name", name}})),
-                               client.url());
+  const auto answer = client.post("/api/v1/calendars/" + percent_encoded(o.name) + "/holidays",
+                                  dumped({{"date", o.date}, {"name", name}}));
+  if (only_proposed(context, answer)) return exit_ok;
+  const auto calendar = parsed(answer, client.url());
   if (context.json)
     std::puts(dumped(calendar).c_str());
   else
@@ -214,11 +228,11 @@ int add_holiday(const Context& context, const Options& o, const std::string& nam
 
 int drop_holiday(const Context& context, const Options& o) {
   ApiClient client(context);
-  require(
-      client.send(
-          "DELETE",
-          "/api/v1/calendars/" + percent_encoded(o.name) + "/holidays?date=" + percent_encoded(o.date), ""),
-      client.url());
+  const auto answer = client.send(
+      "DELETE", "/api/v1/calendars/" + percent_encoded(o.name) + "/holidays?date=" + percent_encoded(o.date),
+      "");
+  if (only_proposed(context, answer)) return exit_ok;
+  require(answer, client.url());
   if (!context.json) std::printf("%s is no single holiday of %s any more.\n", o.date.c_str(), o.name.c_str());
   return exit_ok;
 }
@@ -251,9 +265,10 @@ int set_bank(const Context& context, const Options& o) {
   if (name.empty())
     for (const auto& bank : fetch(client, "/api/v1/banks").value("banks", json::array()))
       if (text(bank, "bic") == o.bic) name = text(bank, "name");
-  const auto bank = parsed(client.send("PUT", "/api/v1/banks/" + percent_encoded(o.bic),
-                                       dumped({{"name", name}, {"status", o.status}})),
-                           client.url());
+  const auto answer = client.send("PUT", "/api/v1/banks/" + percent_encoded(o.bic),
+                                  dumped({{"name", name}, {"status", o.status}}));
+  if (only_proposed(context, answer)) return exit_ok;
+  const auto bank = parsed(answer, client.url());
   if (context.json)
     std::puts(dumped(bank).c_str());
   else

@@ -113,6 +113,7 @@ IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, BooksPtr books
       [](const ApproveAction&) { return ActionAnswered{}; },
       [](const CancelSettlement&) { return ActionAnswered{}; },
       [](const ChangeRules&) { return RulesFound{}; },
+      [](const DecideRecord&) { return RecordsFound{}; },
       [](const ReadWindow&) { return WindowFound{}; },
       [](const RetryParked&) { return Count{}; },
       [](const WatchEnded&) { return Count{}; },

@@ -58,6 +58,7 @@ IntakeActor::behavior_type silent_intake(IntakeActor::stateful_pointer<Promises>
       [](const ApproveAction&) { return ActionAnswered{}; },
       [](const CancelSettlement&) { return ActionAnswered{}; },
       [](const ChangeRules&) { return RulesFound{}; },
+      [](const DecideRecord&) { return RecordsFound{}; },
       [](const ReadWindow&) { return WindowFound{}; },
       [](const RetryParked&) { return Count{}; },
       [](const WatchEnded&) { return Count{}; },

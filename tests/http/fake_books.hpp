@@ -272,6 +272,7 @@ inline IntakeActor::behavior_type fake_intake(IntakeActor::stateful_pointer<Fake
             const std::lock_guard lock(books->mutex);
             return books->cancel(q);
           },
+          [](const DecideRecord&) { return RecordsFound{}; },
           [=](const ChangeRules& q) -> RulesFound {
             const std::lock_guard lock(books->mutex);
             return books->change(q);

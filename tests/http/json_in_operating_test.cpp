@@ -1,8 +1,8 @@
 // What operators may get wrong in a body is told by name, with a pointer to the place.
 #include "http/json_in_operating.hpp"
 
+#include "domain/rule_records.hpp"
 #include "http/digest.hpp"
-#include "http/json_in_window.hpp"
 #include "text/utf8.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -177,14 +177,14 @@ BOOST_AUTO_TEST_CASE(a_window_comes_back_as_it_was_written) {
   BOOST_TEST(!w.currency);
   BOOST_TEST((w.method == Method::SWIFT));
   std::string out;
-  append_window(out, w);
+  out = value_of(w);
   const auto again = parse_window(out, "NIGHT");
   BOOST_REQUIRE(again);
   BOOST_TEST((*again.value == w));
   // The end of a day is the midnight after it.
   WindowDefinition whole = always_open();
   out.clear();
-  append_window(out, whole);
+  out = value_of(whole);
   BOOST_TEST(out.find(R"("closes":"00:00","closes_day":1)") != std::string::npos);
   BOOST_TEST((*parse_window(out, whole.name).value == whole));
 }

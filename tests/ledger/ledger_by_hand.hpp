@@ -84,7 +84,7 @@ struct LedgerByHand {
     commit();
   }
   void set_bank(const std::string& bic, BankStatus status) {
-    ChangeRules change;
+    ChangeRules change{.caller = "ops"};
     change.put_bank = BankProfile{.bic = bic, .status = status};
     book.change_rules(change, batch);
     commit();

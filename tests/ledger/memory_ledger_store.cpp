@@ -308,7 +308,6 @@ class MemoryLedgerStore final : public LedgerStore {
         snapshot.released.push_back(action.settlement);
     for (const auto& [id, one] : books_.breaks)
       if (one.open) snapshot.open_breaks.push_back({id, one.row.kind, one.row.settlement->id});
-    snapshot.rules = books_.rules;
     for (const Record& record : books_.records) snapshot.records.add(record);
     for (const auto& [id, incident] : books_.incidents)
       if (incident.closed_at == 0) snapshot.open_incidents.push_back(incident);

@@ -66,7 +66,6 @@ struct MemoryBooks {
   std::map<Key, NettingRow> nettings;
   using Owed = std::array<std::string, 3>;  // obligation, payer, payee
   std::map<Owed, JournalId> netted_obligations;
-  Rules rules;
   std::vector<Record> records;  // all versions, in the order of the commits
   std::map<IncidentId, Incident> incidents;
   std::map<std::int64_t, StoredEvent> events;  // by sequence number

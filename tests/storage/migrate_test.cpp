@@ -1,4 +1,5 @@
 // Databases of older versions, and empty ones, get the same schema.
+#include "domain/rule_records.hpp"
 #include "postgres/postgres_cluster.hpp"
 #include "storage/migrations.hpp"
 #include "storage/pg_ledger_store.hpp"
@@ -95,6 +96,41 @@ BOOST_FIXTURE_TEST_CASE(each_start_replaces_the_views_of_the_work_lists, Databas
       "create view lists.another as select * from fund_locks");
   migrate(url);
   BOOST_TEST(schema_of(url) == of_this_version, boost::test_tools::per_element());
+}
+
+BOOST_FIXTURE_TEST_CASE(windows_calendars_and_banks_of_an_older_database_become_records, Older) {
+  execute(R"(
+    insert into calendars values ('House'), ('Empty');
+    insert into holiday_rules(calendar, position, name, kind, month, day, days, date, observance, provisional)
+    values ('House', 2, 'Easter', 'easter', 0, 0, 0, null, 'as_it_falls', false),
+           ('House', 1, 'New Year', 'fixed', 1, 1, 0, null, 'sunday_to_monday', false),
+           ('House', 3, 'Tabaski', 'single', 0, 0, 0, '2027-05-16', 'as_it_falls', true);
+    insert into settlement_windows values ('Night', 'XOF', null, 'Africa/Abidjan', '{1,5}', 'House', '2026-01-02', null,
+                                           '{-180,600}', '{305,1500}', '{0,1440}');
+    insert into bank_profiles values ('DAKRSNDA', '', 'suspended'))");
+  migrate(url);
+  const auto rules =
+      rules_from(make_pg_ledger_store({.database_url = url, .owner = "test"})->take_over().records);
+  const WindowDefinition night{.name = "Night",
+                               .currency = *currency_from("XOF"),
+                               .zone = "Africa/Abidjan",
+                               .weekdays = {1, 5},
+                               .calendar = "House",
+                               .effective_from = date_from("2026-01-02"),
+                               .sessions = {{-180, 305, 0}, {600, 1500, 1440}}};
+  const Calendar house{
+      "House",
+      {{.name = "New Year", .month = 1, .day = 1, .observance = Observance::sunday_to_monday},
+       {.name = "Easter", .kind = HolidayKind::easter},
+       {.name = "Tabaski",
+        .kind = HolidayKind::single,
+        .date = date_from("2027-05-16"),
+        .provisional = true}}};
+  BOOST_TEST((rules.windows == std::vector{night}));
+  BOOST_TEST((rules.calendars == std::vector{Calendar{"Empty", {}}, house}));
+  BOOST_TEST(suspended(rules, "DAKRSNDA"));
+  BOOST_TEST(
+      query("select count(*) from settlement_windows where currency = 'XOF' and weekdays = '{1,5}'") == 1);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

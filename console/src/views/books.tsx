@@ -112,7 +112,7 @@ function Accounts({ all }: { all: Account[] }) {
 }
 
 function Currency({ currency, all, wanted }: { currency: string; all: Account[]; wanted: string }) {
-  const window = useAsked<Window>(`/api/v1/windows/next?currency=${currency}`, 60, ["rules."]);
+  const window = useAsked<Window>(`/api/v1/windows/next?currency=${currency}`, 60, ["rules.", "record."]);
   const end = window.data?.next_cut_off;
   const most = Math.max(...all.map((account) => Number(account.balance)), 1);
   if (!all.length) return null;

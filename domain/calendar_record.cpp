@@ -1,6 +1,6 @@
-#include "http/json_in_calendar.hpp"
-
-#include "http/json_values.hpp"
+// A holiday calendar as JSON, in both directions.
+#include "domain/record_fields.hpp"
+#include "domain/rule_records.hpp"
 #include "text/catalogue.hpp"
 #include "text/json_text.hpp"
 
@@ -32,31 +32,29 @@ std::vector<std::string_view> fields_of(HolidayKind kind) {
   return known;
 }
 
-std::optional<HolidayKind> kind_in(const JsonTree& tree, std::uint32_t object, const std::string& pointer,
+std::optional<HolidayKind> kind_in(const JsonValue& object, const std::string& pointer,
                                    std::vector<Refusal>& errors) {
   static const std::vector<std::string_view> every{"name",       "kind",       "month",     "day",
                                                    "days",       "nth",        "weekday",   "date",
                                                    "observance", "first_year", "last_year", "provisional"};
   const auto before = errors.size();
-  JsonFields fields(tree, object, pointer, every, errors);
-  HolidayKind kind{};
-  read_choice(fields, "kind", true, holiday_kind_from, "fixed, easter, nth_weekday, last_weekday, single",
-              kind);
-  return errors.size() == before ? std::optional(kind) : std::nullopt;
+  RecordFields fields(object, pointer, every, errors);
+  const auto kind =
+      fields.choice("kind", true, holiday_kind_from, "fixed, easter, nth_weekday, last_weekday, single");
+  return errors.size() == before ? kind : std::nullopt;
 }
 
-HolidayRule read_rule(const JsonTree& tree, std::uint32_t object, const std::string& pointer,
-                      std::vector<Refusal>& errors) {
+HolidayRule read_rule(const JsonValue& object, const std::string& pointer, std::vector<Refusal>& errors) {
   HolidayRule rule;
-  const auto kind = kind_in(tree, object, pointer, errors);
+  const auto kind = kind_in(object, pointer, errors);
   if (!kind) return rule;
   rule.kind = *kind;
-  JsonFields fields(tree, object, pointer, fields_of(*kind), errors);
+  RecordFields fields(object, pointer, fields_of(*kind), errors);
   // How large each may be is the calendar's own rule (domain/calendar.cpp).
   const auto whole = [&fields](std::string_view name, bool required, int& value) {
-    value = read_whole(fields, name, required, -9'999, 9'999).value_or(0);
+    value = fields.whole(name, required, -9'999, 9'999).value_or(0);
   };
-  rule.name = fields.line("name", true, 1, 140).value_or("");
+  rule.name = fields.text("name", true);
   switch (*kind) {
     case HolidayKind::fixed:
       whole("month", true, rule.month);
@@ -73,14 +71,16 @@ HolidayRule read_rule(const JsonTree& tree, std::uint32_t object, const std::str
       whole("month", true, rule.month);
       break;
     case HolidayKind::single:
-      rule.date = read_date(fields, "date", true);
+      rule.date = fields.date("date", true);
       break;
   }
-  read_choice(fields, "observance", false, observance_from,
-              "as_it_falls, sunday_to_monday, weekend_to_next_weekday", rule.observance);
+  rule.observance = fields
+                        .choice("observance", false, observance_from,
+                                "as_it_falls, sunday_to_monday, weekend_to_next_weekday")
+                        .value_or(rule.observance);
   whole("first_year", false, rule.first_year);
   whole("last_year", false, rule.last_year);
-  rule.provisional = fields.boolean("provisional").value_or(false);
+  rule.provisional = fields.flag("provisional");
   return rule;
 }
 
@@ -116,36 +116,26 @@ void append_rule(std::string& out, const HolidayRule& rule) {
 }
 }  // namespace
 
-Parsed<Calendar> parse_calendar(std::string& body, std::string name) {
-  static const std::vector<std::string_view> known{"name", "rules", "next"};
-  Parsed<Calendar> parsed;
-  const auto* tree = object_of(body, parsed.errors);
-  if (!tree) return parsed;
-  JsonFields fields(*tree, 0, "", known, parsed.errors);
+Calendar read_calendar(const JsonValue& object, std::string name, std::vector<Refusal>& problems) {
+  RecordFields fields(object, "", {"name", "rules", "next"}, problems);  // "next" is shown, and ignored here
+  fields.expect_name(name);
   Calendar calendar{std::move(name), {}};
-  if (const auto own = fields.text("name", false); own && *own != calendar.name)
-    fields.refuse("name",
-                  {Errc::invalid_value, "", say("not_the_name", excerpt(*own)), verbatim(calendar.name)});
-  if (const auto list = read_array(fields, "rules", true, say("array_of_rules"))) {
-    for (auto i = *list + 1; i < (*tree)[*list].end && calendar.rules.size() <= calendar_rules_max;
-         i = (*tree)[i].end) {
-      const auto pointer = "/rules/" + std::to_string(calendar.rules.size());
-      if ((*tree)[i].kind != JsonKind::object)
-        parsed.errors.push_back(not_an_object((*tree)[i].kind, pointer));
-      calendar.rules.push_back(
-          (*tree)[i].kind == JsonKind::object ? read_rule(*tree, i, pointer, parsed.errors) : HolidayRule{});
-    }
-    if (calendar.rules.empty() || calendar.rules.size() > calendar_rules_max)
-      fields.refuse("rules",
-                    {Errc::invalid_value, "", calendar.rules.empty() ? say("no_rule") : say("too_many_rules"),
-                     say("rules_count", calendar_rules_max)});
+  const JsonValue* list = fields.find("rules", true, JsonValue::Kind::array);
+  if (!list) return calendar;
+  if (list->below.size() > calendar_rules_max) {
+    fields.refuse("rules", Errc::invalid_value, say("too_many_rules"),
+                  say("rules_count", calendar_rules_max));
+    return calendar;
   }
-  if (parsed.errors.empty()) parsed.value = std::move(calendar);
-  return parsed;
+  for (std::size_t i = 0; i < list->below.size(); ++i)
+    if (const auto place = "rules/" + std::to_string(i);
+        fields.is(list->below[i], place, JsonValue::Kind::object))
+      calendar.rules.push_back(read_rule(list->below[i], '/' + place, problems));
+  return calendar;
 }
 
-void append_calendar(std::string& out, const Calendar& calendar, int year) {
-  out += '{';
+std::string value_of(const Calendar& calendar) {
+  std::string out = "{";
   append_json_member(out, "name", calendar.name);
   append_json_name(out, "rules");
   out += '[';
@@ -153,18 +143,6 @@ void append_calendar(std::string& out, const Calendar& calendar, int year) {
     if (out.back() != '[') out += ',';
     append_rule(out, rule);
   }
-  out += ']';
-  append_json_name(out, "next");
-  out += '[';
-  for (const int each : {year, year + 1})
-    for (const Holiday& holiday : holidays_in(calendar, each)) {
-      out += out.back() == '[' ? "{" : ",{";
-      append_json_member(out, "date", to_string(holiday.date));
-      append_json_member(out, "name", holiday.name);
-      append_json_bool(out, "substitute", holiday.substitute);
-      append_json_bool(out, "provisional", holiday.provisional);
-      out += '}';
-    }
-  out += "]}";
+  return out + "]}";
 }
 }  // namespace settled

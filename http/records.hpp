@@ -1,0 +1,17 @@
+// What all routes share that change a record.
+#pragma once
+#include "domain/record.hpp"
+#include "http/routes.hpp"
+#include "http/ticket.hpp"
+
+namespace settled {
+
+/// Answers with the record and its history after a change: 202 if the change waits for a second person.
+void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
+                           std::string_view name, Micros now);
+
+inline Route::OtherAnswer waits_for_second_person() {
+  return {202, "The change waits for a second person", "RecordStory"};
+}
+
+}  // namespace settled
