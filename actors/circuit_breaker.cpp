@@ -18,6 +18,8 @@ constexpr std::chrono::microseconds answers_count_for = 5min;
 constexpr std::size_t answers_max = 1'000;
 constexpr std::chrono::microseconds shortest_look = 10ms, stopped_look = 100ms, usual_look = 1s;
 
+constexpr Micros second = 1'000'000;
+
 Breaker::Time now(const CircuitBreakerState& state) {
   return Breaker::Time{std::chrono::microseconds(state.settings.clock())};
 }
@@ -48,6 +50,7 @@ bool healthy(const RailAnswer& answer) {
 
 void judge(CircuitBreakerState& state, BreakerTicket ticket, const RailAnswer& answer) {
   const bool answered = healthy(answer);
+  if (answer.pause_s > 0) state.next_inquiry = state.settings.clock() + answer.pause_s * second;
   if (answered)
     state.breaker.succeeded(ticket, now(state));
   else if (answer.reached == Reached::held_back)
@@ -247,6 +250,15 @@ void go_on(Self self) {
   look_soon(self);
 }
 
+/// Counts an inquiry against the bank's limit. Those of one second may go at once.
+bool may_inquire(CircuitBreakerState& state) {
+  const Micros time = state.settings.clock();
+  if (time < state.next_inquiry) return false;
+  if (const auto limit = static_cast<Micros>(state.settings.inquiries_per_s); limit > 0)
+    state.next_inquiry = std::max(state.next_inquiry, time - second + 1) + second / limit;
+  return true;
+}
+
 std::string words_for_operators(const CircuitBreakerState& state) {
   auto waiting = std::to_string(state.line.size() + state.sends.size()) + " payments wait for it";
   switch (state.breaker.state()) {
@@ -283,6 +295,8 @@ BreakerActor::behavior_type circuit_breaker(Self self, ConnectorActor connector,
       },
       [=](const InquirePayment& inquiry) -> caf::result<RailAnswer> {
         auto& s = self->state;
+        if (!may_inquire(s))
+          return RailAnswer{.code = "not_asked", .reached = Reached::held_back, .pause_s = 1};
         const auto ticket = s.breaker.may_call(now(s), CallKind::question);
         if (!ticket)
           return RailAnswer{

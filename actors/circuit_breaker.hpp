@@ -36,6 +36,7 @@ struct CircuitBreakerSettings {
   Clock wall = [] { return Micros(0); };  // for the times that people see
   /// The longest wait for the connector's answer.
   std::chrono::milliseconds answer_max{45'000};
+  std::size_t inquiries_per_s = 0;  // 0: no limit
   /// Why no payment may be sent, even to a healthy bank. Empty: payments may go. Inquiries may always go.
   std::function<std::string()> sends_stopped = [] { return std::string(); };
   std::function<void(BreakerState)> on_state = [](BreakerState) {};
@@ -69,7 +70,8 @@ struct CircuitBreakerState {
   /// intent is recorded.
   std::unordered_map<SettlementId, Micros> expected;
   Place last_asked;
-  bool looks = false;  // a LookAtRail is on its way
+  Micros next_inquiry = 0;  // none before this time
+  bool looks = false;       // a LookAtRail is on its way
   /// What people want to know. The times are of the wall clock.
   RailStatus status;
   struct Answered {

@@ -27,6 +27,15 @@ std::size_t rail_for(const IntakeState& state, const SettlementOrder& order) {
   return best;
 }
 
+/// Connectors to operators that have no room for a new order.
+std::vector<std::string> full_wallet_rails(const IntakeState& state) {
+  std::vector<std::string> full;
+  const auto& rules = state.settings.rules;
+  for (std::size_t i = 0; i < rules.size(); ++i)
+    if (rules[i].wallets && room_on(state, i) == 0) full.push_back(rules[i].connector);
+  return full;
+}
+
 /// After the ledger writer's answer: starts an actor for what is in flight, and counts what waits.
 void take_over(Self self, const Submissions& answer) {
   auto& state = self->state;
@@ -64,6 +73,7 @@ caf::result<Submissions> submit(Self self, SubmitSettlements& call) {
   open.items.reserve(call.orders.size());
   std::vector<std::pair<std::size_t, Submission>> full;           // place in the call
   std::vector<std::size_t> taken(state.in_flight.load().size());  // places, per rail
+  const auto full_rails = full_wallet_rails(state);
   for (std::size_t i = 0; i < call.orders.size(); ++i) {
     NewSettlement& order = call.orders[i];
     const bool inside = stays_inside(order.order.kind);
@@ -88,7 +98,7 @@ caf::result<Submissions> submit(Self self, SubmitSettlements& call) {
                           inside  ? std::string(house_connector)
                           : known ? rules[rail].connector
                                   : "",
-                          std::move(admission), inside || (known && rules[rail].on_us)});
+                          std::move(admission), inside || (known && rules[rail].on_us), full_rails});
   }
   const auto answer_with = [full = std::move(full)](Submissions& answer) {
     for (const auto& [place, refused] : full)  // in ascending order: each finds its place

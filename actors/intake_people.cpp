@@ -102,13 +102,19 @@ Count watch(IntakeSelf self, const WatchEnded& ended) {
     const Micros started = context->clock();
     self->request(context->rail, context->settings.answer_max, InquirePayment{s})
         .then(
-            [=, id = s.id, paid = s.status == Status::COMPLETED](const RailAnswer& answer) {
+            [=](RailAnswer& answer) {
+              if (answer.not_asked()) {  // spread over a minute
+                const std::chrono::seconds pause(answer.pause_s + context->chance() % 60);
+                return self->delayed_anon_send(caf::actor_cast<IntakeActor>(self), pause, WatchEnded{{s}});
+              }
+              hide_numbers(answer, s.order);
+              const bool paid = s.status == Status::COMPLETED;
               const bool denied = answer.outcome == Outcome::rejected || answer.outcome == Outcome::not_found;
               if (answer.outcome != Outcome::completed && !denied) return;
-              if (paid != denied) return;  // the bank agrees
-              // The ledger writer sees that the settlement has ended otherwise, and opens a break.
+              if (paid != denied && !abandoned(s)) return;  // the bank agrees
+              // The ledger writer compares the answer with the end of the settlement.
               const AdvanceSettlement late{
-                  .id = id,
+                  .id = s.id,
                   .path = {Event::confirm},
                   .attempt = {Attempt::Kind::inquiry, answer, started, context->clock()}};
               self->request(context->ledger, caf::infinite, late)

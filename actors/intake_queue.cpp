@@ -83,7 +83,11 @@ void look_at_queue(IntakeSelf self) {
   ReleaseWaiting request;
   // Twice as many as the bank takes at once, so that the next ones are ready when it has finished some.
   for (std::size_t i = 0; i < state.settings.rails.size(); ++i)
-    if (!state.settings.rules[i].on_us) {
+    if (state.settings.rules[i].wallets) {  // most of its load waits for customers, and not for the operator
+      request.rooms.push_back(
+          {state.settings.rules[i].connector,
+           static_cast<std::int64_t>(std::min(room_on(state, i), state.settings.rails[i]->payments_max))});
+    } else if (!state.settings.rules[i].on_us) {
       const auto most = static_cast<std::int64_t>(2 * state.settings.rails[i]->payments_max);
       request.rooms.push_back(
           {state.settings.rules[i].connector, most - static_cast<std::int64_t>(state.in_flight.load()[i])});

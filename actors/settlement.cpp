@@ -23,7 +23,7 @@ void wait(Self self, const BackoffSettings& pause) {
   if (std::exchange(state.held_back, false))
     return state.settlement->status == Status::FUNDS_LOCKED && state.asked ? next_step(self)
                                                                            : stand_in_line(self, true);
-  self->delayed_send(self, backoff(pause, ++state.tries, state.context->chance()), NextStep{});
+  self->delayed_send(self, backoff(pause, ++state.tries, state.context->chance()), NextStep{++state.pauses});
 }
 
 void finish(Self self) {
@@ -114,6 +114,8 @@ std::string proof_of_absence(const SettlementState& state, Micros asked_at) {
 /// asked late enough after the last send.
 bool final_absence(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
   const auto& bank = state.context->capability;
+  // After a restored backup such a connector is held, and we may be asking about the wrong id.
+  if (bank.names_payments_itself && state.context->hold().held()) return false;
   return attempt.answer.outcome == Outcome::not_found && attempt.kind == Attempt::Kind::inquiry &&
          bank.status_by_reference &&
          asked_at - last_send_over(state) >= std::chrono::microseconds(bank.not_found_final_after).count();
@@ -135,6 +137,13 @@ Text refusal_text(const RailAnswer& answer) {
     return answer.code.empty() ? say("bank_refused") : say("bank_refused_with", answer.code);
   return answer.code.empty() ? say("bank_refused_because", answer.detail)
                              : say("bank_refused_with_because", answer.code, answer.detail);
+}
+
+void reject(AdvanceSettlement& step, const RailAnswer& refusal) {
+  step.path.push_back(Event::reject);
+  step.failure_code = to_string(Errc::bank_refused);
+  step.failure_detail = refusal_text(refusal);
+  step.attempt.answer.try_elsewhere = refusal.try_elsewhere;
 }
 
 /// The operator still waits for its customer. After a restart, the customer has the whole time again.
@@ -177,9 +186,7 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
       }
       break;
     case Outcome::rejected:
-      step.path = {Event::reject};
-      step.failure_code = to_string(Errc::bank_refused);
-      step.failure_detail = refusal_text(attempt.answer);
+      reject(step, attempt.answer);
       break;
     case Outcome::not_sent:
       step.path = {attempt.kind == Attempt::Kind::send ? Event::not_sent : Event::doubt};
@@ -187,7 +194,10 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
     case Outcome::not_found:
       if (executing) step.path.push_back(Event::doubt);
       if (final_absence(state, attempt, asked_at)) {
-        step.path.insert(step.path.end(), {Event::absent, Event::send});
+        if (state.refusal)
+          reject(step, *state.refusal);
+        else
+          step.path.insert(step.path.end(), {Event::absent, Event::send});
         step.proof = proof_of_absence(state, asked_at);
       } else if (!executing) {
         step.path.push_back(Event::doubt);
@@ -216,9 +226,13 @@ void call_rail(Self self, Attempt::Kind kind, std::chrono::milliseconds limit, C
   const auto answered = [=](RailAnswer answer) {
     auto& s = self->state;
     s.busy = false;
+    if (answer.not_asked())
+      return final_status(s.settlement->status) ? finish(self) : wait(self, s.context->settings.inquiry);
+    hide_numbers(answer, s.settlement->order);
     s.held_back = answer.reached == Reached::held_back;
     if (kind == Attempt::Kind::send) {
       s.send_ended_at = s.context->steady();
+      s.refusal = answer.resend_refused ? std::make_unique<RailAnswer>(answer) : nullptr;
       if (answer.outcome != Outcome::not_sent || s.held_back) s.refused_since = 0;
       failpoint_of("answer_read_before_record", s.settlement->order.obligation_id);
     } else {
@@ -382,6 +396,10 @@ void wait_for_bank(Self self) {
   const auto& connector = state.settlement->connector;
   const auto hold = state.context->hold();
   if (hold.held()) return stand_in_line(self, false);
+  // A customer must not be asked hours after leaving the shop.
+  if (needs_approval(state.settlement->order) && state.context->clock() - state.settlement->locked_at >=
+                                                     std::chrono::microseconds(settings.approval_max).count())
+    return give_up(self, say_payment("customer_not_reached", connector, minutes_of(settings.approval_max)));
   if (state.refused_for >= most)
     return give_up(self, say("turned_away", connector, state.refused_for / 1'000'000));
   if (state.refused_for >= most / 2 && !std::exchange(state.warned, true))
@@ -430,7 +448,9 @@ SettlementActor::behavior_type settlement(Self self, std::shared_ptr<const Settl
         self->delayed_send(self, wish.patience, PatienceOver{s.next_waiter});
         return promise;
       },
-      [=](const NextStep&) { next_step(self); },
+      [=](const NextStep& due) {
+        if (due.pause == 0 || due.pause == self->state.pauses) next_step(self);
+      },
       [=](const SettlementMoved& moved) {
         self->state.settlement = moved.settlement;
         // A call in progress, or an answer that is not recorded yet, may contradict what people decided. The

@@ -97,6 +97,8 @@ struct SettlementState {
   Micros began_at = 0;       // steady: start of this actor
   Micros send_ended_at = 0;  // steady: end of the last send that this actor made
   int record_failures = 0;   // in a row
+  std::uint32_t pauses = 0;  // only the end of the last one counts
+  std::unique_ptr<RailAnswer> refusal;            // of the last send; it holds if no earlier send has paid
   std::unique_ptr<AdvanceSettlement> unrecorded;  // a step that could not be recorded; it goes first
   std::uint64_t next_waiter = 0;
   std::map<std::uint64_t, caf::typed_response_promise<SettlementFound>> waiters;

@@ -161,6 +161,7 @@ struct ConnectorConfig {
   std::chrono::milliseconds inquiry_timeout{5'000};
   std::chrono::milliseconds not_found_final_after{30'000};
   std::size_t in_flight_max = 256;
+  std::size_t inquiries_per_s = 0;  // 0: no limit
 };
 
 /// [telemetry]

@@ -268,6 +268,8 @@ std::vector<Setting<ConnectorConfig>> connector_settings(const std::vector<Conne
                  "that is too short can pay twice"),
       number<C>("in_flight_max", &C::in_flight_max, 1, 100'000)
           .means("payments that are sent and not answered; beyond it, orders wait with their money held"),
+      number<C>("inquiries_per_s", &C::inquiries_per_s, 0, 100'000)
+          .means("the bank is asked about payments at most this often; 0: no limit"),
   };
   if (!type) return all;
   auto place = all.begin() + 2;  // behind `type`

@@ -87,6 +87,9 @@ void check_schedule(const RecordCheck& check) {
   if (ending == name_endings[1] && !schedule.payee_pays)
     check.problems.push_back(
         {Errc::invalid_value, "/paid_by", say_payment("collection_fee_payer"), verbatim("receiver")});
+  if (ending == name_endings[2] && schedule.payee_pays)
+    check.problems.push_back(
+        {Errc::invalid_value, "/paid_by", say_payment("payout_fee_payer"), verbatim("sender")});
 }
 }  // namespace
 

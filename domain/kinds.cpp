@@ -1,5 +1,7 @@
 #include "domain/kinds.hpp"
 
+#include "domain/rail.hpp"
+
 #include <utility>
 
 namespace settled {
@@ -22,6 +24,11 @@ SettlementOrder back(const Settlement& s) {
   return order;
 }
 }  // namespace
+
+bool abandoned(const Settlement& s) {
+  return s.status == Status::ROLLED_BACK && needs_approval(s.order) &&
+         s.last_outcome == to_string(Outcome::accepted);
+}
 
 std::optional<SettlementOrder> successor_of(const Settlement& s, bool booked_late) {
   const bool paid = s.status == Status::COMPLETED && !s.compensated_by;

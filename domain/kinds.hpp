@@ -33,10 +33,22 @@ inline bool at_operators(const SettlementOrder& order) { return order.payer_phon
 inline bool has_window(const SettlementOrder& order) {
   return !stays_inside(order.kind) && !at_operators(order);
 }
+/// True for a transfer from a wallet of this ledger to a number at another house. It is recorded as a payout.
+inline bool to_another_house(const SettlementOrder& order) {
+  return order.kind == OrderKind::payout && order.account && order.payer_phone;
+}
+/// True if another connector may take it after a refusal. Clients know a refund or a transfer as one
+/// settlement, so these end with their first refusal.
+inline bool may_go_elsewhere(const SettlementOrder& order) {
+  return at_operators(order) && order.kind != OrderKind::repayment && !to_another_house(order);
+}
 /// True if a customer has to approve it at an operator.
 inline bool needs_approval(const SettlementOrder& order) {
   return order.kind == OrderKind::collection && at_operators(order);
 }
+
+/// True if we gave it up while its operator still waited for the customer, who may approve it yet.
+bool abandoned(const Settlement& s);
 
 /// The order that the commit opens which ends or compensates `s`. Nothing: the money has arrived, or it never
 /// left its payer. `booked_late`: `s` had failed, and its bank has paid all the same. REQUIRES: `s` is final.

@@ -12,6 +12,8 @@ struct Country {
   std::string_view code;
   std::string_view name;
   std::size_t digits;  // after the country code
+  /// Of a country that has a currency of its own, and writes a 0 before its numbers at home.
+  std::string_view currency = {};
 };
 // The franc zone and its neighbours. No library: the one in Debian 12 does not know the 10 digits that Benin
 // has since November 2024 (docs/decisions/0028-phone-numbers.md).
@@ -26,10 +28,10 @@ constexpr auto countries = std::to_array<Country>({
     {"227", "Niger", 8},
     {"228", "Togo", 8},
     {"229", "Benin", 10},
-    {"231", "Liberia", 9},
-    {"232", "Sierra Leone", 8},
-    {"233", "Ghana", 9},
-    {"234", "Nigeria", 10},
+    {"231", "Liberia", 9, "LRD"},
+    {"232", "Sierra Leone", 8, "SLE"},
+    {"233", "Ghana", 9, "GHS"},
+    {"234", "Nigeria", 10, "NGN"},
     {"235", "Chad", 8},
     {"236", "Central Africa", 8},
     {"237", "Cameroon", 9},
@@ -64,11 +66,21 @@ Result<PhoneNumber> phone_from(std::string_view text) {
   const auto country = std::find_if(countries.begin(), countries.end(),
                                     [&](const Country& c) { return digits.starts_with(c.code); });
   if (country == countries.end()) return wrong(say("phone_country", excerpt(text)));
+  if (!country->currency.empty() && digits[country->code.size()] == '0')
+    digits.erase(country->code.size(), 1);
   const auto length = digits.size() - country->code.size();
   if (length != country->digits)
     return wrong(say("phone_length", excerpt(text), length, country->name, country->digits));
   std::uint64_t number = 0;
   for (const char c : digits) number = number * 10 + static_cast<std::uint64_t>(c - '0');
   return PhoneNumber(number);
+}
+
+Result<PhoneNumber> phone_from(std::string_view text, std::string_view currency) {
+  if (text.starts_with('0') && !text.starts_with("00") && !currency.empty())
+    for (const Country& country : countries)
+      if (country.currency == currency)
+        return phone_from('+' + std::string(country.code) + ' ' + std::string(text));
+  return phone_from(text);
 }
 }  // namespace settled

@@ -13,4 +13,15 @@ std::string_view to_string(Reached reached) {
   constexpr std::array<std::string_view, 4> names{"held_back", "nowhere", "perhaps", "bank"};
   return names.at(static_cast<std::size_t>(reached));
 }
+
+void hide_numbers(RailAnswer& answer, const SettlementOrder& order) {
+  for (const PhoneNumber phone : {order.payer_phone, order.payee_phone}) {
+    if (!phone || answer.detail.empty()) continue;
+    constexpr std::size_t country = 4;  // "+233"
+    const auto national = phone.text().substr(country);
+    for (std::size_t at = 0; (at = answer.detail.find(national, at)) != std::string::npos;
+         at += national.size())
+      answer.detail.replace(at, national.size(), phone.masked().substr(country));
+  }
+}
 }  // namespace settled

@@ -40,7 +40,16 @@ struct RailAnswer {
   /// With `rejected`: another connector may pay it, because the number has no wallet at this operator, or the
   /// operator is closed.
   bool try_elsewhere = false;
+  /// With `unknown`: the bank has refused this send, but an earlier one may have paid.
+  bool resend_refused = false;
+  /// No inquiry is wanted for this many seconds.
+  std::uint8_t pause_s = 0;
+
+  /// We did not ask, because the bank has had as many inquiries as it takes.
+  bool not_asked() const { return reached == Reached::held_back && pause_s > 0; }
 };
+/// An operator may quote a phone number, and its words go into events that are never erased.
+void hide_numbers(RailAnswer& answer, const SettlementOrder& order);
 
 /// What the connector's bank offers for a payment in doubt.
 struct Capability {
@@ -48,6 +57,8 @@ struct Capability {
   bool status_by_reference = false;      // we can ask the bank about a payment by our reference
   /// A 'not found' is final if we ask later than this after the end of the last send.
   std::chrono::milliseconds not_found_final_after{30'000};
+  /// It finds a payment only by an id of its own. A restored backup may have lost that id.
+  bool names_payments_itself = false;
 };
 
 }  // namespace settled

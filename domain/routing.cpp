@@ -34,13 +34,10 @@ std::size_t room_on_rail(const std::vector<RailRule>& rails, const std::vector<s
   const auto sending = static_cast<std::size_t>(
       std::count_if(rails.begin(), rails.end(), [](const RailRule& rail) { return !rail.on_us; }));
   const std::size_t share = sending == 0 ? 0 : most / 2 / sending;
-  const auto reserve_of = [&](std::size_t rail) {
-    return rail < rails.size() && !rails[rail].on_us ? share : 0;
-  };
+  // What stays in our ledger needs its place for one commit only. So its reserve comes on top of `most`.
   std::size_t shared = most - share * sending;
   for (std::size_t i = 0; i < load.size(); ++i)
-    shared -= std::min(shared, load[i] - std::min(load[i], reserve_of(i)));
-  const auto reserve = reserve_of(which);
-  return reserve - std::min(reserve, load.at(which)) + shared;
+    shared -= std::min(shared, load[i] - std::min(load[i], share));
+  return share - std::min(share, load.at(which)) + shared;
 }
 }  // namespace settled

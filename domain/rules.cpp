@@ -37,6 +37,8 @@ std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedLi
     else
       for (const auto& text : texts_in(value)) look(text);
   }
+  for (const PhoneNumber phone : {order.payer_phone, order.payee_phone})
+    if (phone) look(phone.text());
   return surest;
 }
 

@@ -116,7 +116,8 @@ WayWeights way_weights(const Records& records, Currency currency, Micros now) {
 void WayChoice::choose() {
   chosen.reset();
   const auto rank = [this](const Way& way) {
-    return std::tuple(way.working, collects || way.funds >= amount.minor, way.score);
+    return std::tuple(way.number > 0 || weights[0] == 0, way.working, collects || way.funds >= amount.minor,
+                      way.score);
   };
   for (std::size_t i = 0; i < ways.size(); ++i) {
     Way& way = ways[i];

@@ -55,8 +55,9 @@ struct WayChoice {
   std::vector<Way> ways;
   std::optional<std::size_t> chosen;  // nothing: all are excluded
 
-  /// Computes terms, scores and `chosen`. A way that works goes before one that does not, and one whose
-  /// account can pay before one that cannot; then the score decides, then the names.
+  /// Computes terms, scores and `chosen`. First comes a way that probably reaches the number, unless the
+  /// number has no weight: an outage of one operator moves no wallet to another. Then one that works, then
+  /// one whose account can pay; then the score decides, then the names.
   void choose();
 };
 

@@ -45,15 +45,6 @@ bool takes_part(JsonFields& fields, std::string_view name, const Type* type, boo
   return false;
 }
 
-PhoneNumber read_phone(JsonFields& fields, std::string_view name, bool required) {
-  const auto text = fields.text(name, required);
-  if (!text) return {};
-  auto phone = phone_from(*text);
-  if (phone) return *phone;
-  fields.refuse(name, std::move(phone.refusal()));
-  return {};
-}
-
 std::string read_operator(JsonFields& fields, std::string_view name) {
   const auto text = fields.text(name, false);
   if (!text || operator_code(*text)) return std::string(text.value_or(""));
@@ -118,6 +109,30 @@ SettlementOrder read_payment(JsonFields& fields, const JsonTree& tree, std::vect
   return order;
 }
 
+std::vector<SettlementOrder> read_payments(const JsonTree& tree, JsonFields& all,
+                                           std::vector<Refusal>& errors) {
+  const auto allowed = say_payment("array_of_payments", what_if_payments_max);
+  const auto list = read_array(all, "payments", false, allowed);
+  if (!list) return {};
+  if (all.find("last", false))
+    all.refuse("last", {Errc::invalid_value, "", say_payment("last_or_payments"), say("leave_it_out")});
+  std::vector<SettlementOrder> payments;
+  std::size_t count = 0;
+  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end, ++count) {
+    if (count >= what_if_payments_max || !errors.empty()) continue;
+    const auto pointer = "/payments/" + std::to_string(count);
+    if (tree[i].kind != JsonKind::object) {
+      errors.push_back(not_an_object(tree[i].kind, pointer));
+      continue;
+    }
+    JsonFields fields(tree, i, pointer, payment_fields, errors);
+    payments.push_back(read_payment(fields, tree, errors));
+  }
+  if (count == 0 || count > what_if_payments_max)
+    all.refuse("payments", {Errc::invalid_value, "", say("out_of_range", count), allowed});
+  return payments;
+}
+
 WayWeights read_weights(const JsonTree& tree, JsonFields& all, std::vector<Refusal>& errors) {
   WayWeights weights{};
   const auto at = all.find("weights", true);
@@ -154,11 +169,12 @@ Parsed<SettlementOrder> parse_repayment(std::string& body) {
 }
 
 Parsed<WhatIf> parse_what_if(std::string& body) {
-  return parse_object<WhatIf>(body, {"last", "weights"},
+  return parse_object<WhatIf>(body, {"last", "payments", "weights"},
                               [](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
                                 WhatIf in;
                                 in.last = read_whole(fields, "last", false, 1, what_if_max).value_or(in.last);
                                 in.weights = read_weights(tree, fields, errors);
+                                in.payments = read_payments(tree, fields, errors);
                                 return in;
                               });
 }

@@ -17,8 +17,11 @@ Parsed<SettlementOrder> parse_repayment(std::string& body);
 struct WhatIf {
   int last = 1'000;
   WayWeights weights = WayChoice{}.weights;
+  std::vector<SettlementOrder> payments = {};  // in place of the last ones
 };
 inline constexpr int what_if_max = 10'000;
+/// The ledger writer plans them, and settles nothing meanwhile.
+inline constexpr std::size_t what_if_payments_max = 1'000;
 Parsed<WhatIf> parse_what_if(std::string& body);
 
 }  // namespace settled

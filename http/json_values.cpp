@@ -42,6 +42,16 @@ std::optional<Currency> read_currency(JsonFields& fields, bool required) {
   return std::nullopt;
 }
 
+PhoneNumber read_phone(JsonFields& fields, std::string_view name, bool required) {
+  const auto text = fields.text(name, required);
+  if (!text) return {};
+  const auto currency = fields.find("currency", false);
+  auto phone = phone_from(*text, currency ? fields.node(*currency).text : std::string_view());
+  if (phone) return *phone;
+  fields.refuse(name, std::move(phone.refusal()));
+  return {};
+}
+
 std::optional<Money> read_amount(JsonFields& fields, std::optional<Currency> in) {
   const auto text = fields.digits("amount", true);
   if (!text) return std::nullopt;

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/calendar.hpp"
 #include "domain/money.hpp"
+#include "domain/phone.hpp"
 #include "http/json_fields.hpp"
 #include "http/json_in.hpp"
 #include "text/catalogue.hpp"
@@ -34,6 +35,8 @@ Parsed<T> parse_object(std::string& body, const std::vector<std::string_view>& k
 /// A BIC; empty when it is absent or wrong.
 std::string read_bic(JsonFields& fields, std::string_view name, bool required);
 std::optional<Currency> read_currency(JsonFields& fields, bool required = true);
+/// None if it is absent or wrong. The field "currency" may say which country a number without a code is of.
+PhoneNumber read_phone(JsonFields& fields, std::string_view name, bool required);
 /// More than zero. Without its currency only the form is checked.
 std::optional<Money> read_amount(JsonFields& fields, std::optional<Currency> in);
 /// YYYY-MM-DD of a day that exists.

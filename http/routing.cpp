@@ -112,7 +112,7 @@ void append_comparison(std::string& out, const Comparison& result) {
   out += '[';
   for (const auto& one : result.examples) {
     out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "payment", one.payment.text());
+    if (one.payment) append_json_member(out, "payment", one.payment.text());
     append_json_member(out, "amount", format_amount(one.amount.minor, one.amount.currency));
     append_json_member(out, "currency", one.amount.currency.code());
     append_way(out, "before", one.before);
@@ -137,6 +137,8 @@ Task what_if(Call& call) {
       const auto answer = [=](Ticket& t) { answer_what_if(t, found, in.weights); };
       desk.self->send(desk.self->state.answer_maker, MakeAnswer{ticket, answer});
     };
+    if (!in.payments.empty())
+      return desk.ask<WaysFound>(&FrontActors::ledger, PlanWays{in.payments}, ticket, compare);
     desk.search<WaysFound>(ReadWays{.limit = in.last}, ticket, compare, say_payment("fewer_payments"));
   };
 }
@@ -161,6 +163,7 @@ Resource routing_resource() {
   "choice": {"$ref": "#/components/schemas/WayChoice"}}}}}},
 "WhatIf": {"type": "object", "additionalProperties": false, "required": ["weights"], "properties": {
   "last": {"type": "integer", "minimum": 1, "maximum": 10000, "default": 1000, "description": "How many payments."},
+  "payments": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/NewPayment"}, "description": "In place of the last ones. They are not sent."},
   "weights": {"type": "object", "additionalProperties": false, "required": ["number", "success", "cost", "funds", "speed"], "properties": {
     "number": {"type": "integer", "minimum": 0, "maximum": 1000}, "success": {"type": "integer", "minimum": 0, "maximum": 1000}, "cost": {"type": "integer", "minimum": 0, "maximum": 1000},
     "funds": {"type": "integer", "minimum": 0, "maximum": 1000}, "speed": {"type": "integer", "minimum": 0, "maximum": 1000}}}}},

@@ -28,8 +28,9 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   append_json_member(out, "transfer_id", transfer_id(s));
   append_json_member(out, "id", s.id.text());
   append_json_member(out, "status", as_opened ? public_state(s.opened_as) : public_state(s));
-  append_json_member(out, "sender_msisdn", s.order.from_bank);
-  append_json_member(out, "receiver_msisdn", s.order.to_bank);
+  const bool leaves = to_another_house(s.order);
+  append_json_member(out, "sender_msisdn", leaves ? s.order.payer_phone.text() : s.order.from_bank);
+  append_json_member(out, "receiver_msisdn", leaves ? s.order.payee_phone.text() : s.order.to_bank);
   append_json_member(out, "amount", format_amount(s.order.amount.minor, currency));
   append_json_member(out, "currency", currency.code());
   append_json_member(out, "fee", format_amount(s.fee, currency));
@@ -69,15 +70,6 @@ Response answer_to(const Submission& submission, Lang lang) {
   return response;
 }
 
-std::string read_phone(JsonFields& fields, std::string_view name) {
-  const auto text = fields.text(name, true);
-  if (!text) return {};
-  auto phone = phone_from(*text);
-  if (phone) return phone->text();
-  fields.refuse(name, std::move(phone.refusal()));
-  return {};
-}
-
 /// The digest of a request tells whether a repeated key stands for the same request.
 Digest digest_of(const SettlementOrder& order) {
   std::string text = std::string(to_string(order.kind)) + "/1\n";
@@ -109,8 +101,10 @@ void send(Call& call, NewOrders& orders) {
                       fields.refuse("transfer_id", {Errc::invalid_value, "", say("not_a_uuid", excerpt(*id)),
                                                     say("uuid_form")});
                   }
-                  order.from_bank = read_phone(fields, "sender_msisdn");
-                  order.to_bank = read_phone(fields, "receiver_msisdn");
+                  if (const auto phone = read_phone(fields, "sender_msisdn", true))
+                    order.from_bank = phone.text();
+                  if (const auto phone = read_phone(fields, "receiver_msisdn", true))
+                    order.to_bank = phone.text();
                   if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
                   order.purpose = fields.line("purpose", false, 1, 140).value_or("");
                   if (!order.to_bank.empty() && order.from_bank == order.to_bank)
@@ -155,6 +149,7 @@ void refund(Call& call, NewOrders& orders) {
 ListSettlements transfers() {
   ListSettlements question;
   question.kinds = {OrderKind::transfer, OrderKind::refund};
+  question.to_other_houses = true;
   return question;
 }
 
@@ -171,19 +166,19 @@ Task show(Call& call) {
   by_own_id.obligation_id = to_string(*uuid);
   by_own_id.limit = 1;
   return [id = SettlementId{*uuid}, by_own_id](Desk desk, const TicketPtr& ticket) {
-    desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, ticket,
-                              [=](Ticket& t, const SettlementFound& found) {
-                                if (found.found && stays_inside(found.settlement->order.kind))
-                                  return show_one(t, found.settlement);
-                                desk.search<SettlementPage>(
-                                    by_own_id, ticket,
-                                    [](Ticket& asked, const SettlementPage& page) {
-                                      if (page.settlements.empty())
-                                        return asked.refuse(nothing_here(say("no_transfer")));
-                                      show_one(asked, page.settlements.front());
-                                    },
-                                    Text());
-                              });
+    desk.ask<SettlementFound>(
+        &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
+          if (found.found &&
+              (stays_inside(found.settlement->order.kind) || to_another_house(found.settlement->order)))
+            return show_one(t, found.settlement);
+          desk.search<SettlementPage>(
+              by_own_id, ticket,
+              [](Ticket& asked, const SettlementPage& page) {
+                if (page.settlements.empty()) return asked.refuse(nothing_here(say("no_transfer")));
+                show_one(asked, page.settlements.front());
+              },
+              Text());
+        });
   };
 }
 

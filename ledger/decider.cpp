@@ -269,6 +269,12 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   if (!may_step(action->settlement)) return std::nullopt;
   const auto s = recorded(action->settlement);
   ensure(s.has_value(), "an action is about a recorded settlement");
+  if (const Settlement& one = *s;
+      one.order.kind == OrderKind::repayment && one.status == Status::ROLLED_BACK) {
+    if (repaid_just_now(one.order.parent)) return std::nullopt;
+    if (auto refusal = book_.cannot_repay_late(one, recorded(one.order.parent).value()))
+      return ActionAnswered{.refusal = std::move(*refusal)};
+  }
   return book_.approve({new_id_()}, request, *s, batch_.rows);
 }
 

@@ -143,18 +143,19 @@ std::vector<SettlementPtr> LedgerBook::open_settlements() const {
 Submission LedgerBook::open(const std::string& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                             const SettlementPtr& original) {
   const auto& order = item.order.order;
-  if (item.connector.empty()) return {.refusal = no_connector(order)};
+  if (item.connector.empty() && !at_operators(order)) return {.refusal = no_connector(order)};
   if (order.kind == OrderKind::collection && !at_operators(order)) {
     auto on = order;
     on.kind = OrderKind::payout;
     if (settings_.connector_for(on).empty()) return {.refusal = no_connector(order)};
   }
   Settlement s = new_settlement(caller, item, settings_.clock());
+  if (order.kind == OrderKind::transfer) look_for_another_house(s);
   std::string way;
-  if (at_operators(order) || order.kind == OrderKind::repayment) {
+  if (at_operators(s.order) || order.kind == OrderKind::repayment) {
     if (order.kind == OrderKind::repayment)
       if (auto refusal = find_repayment(s.order, original)) return {.refusal = std::move(*refusal)};
-    auto chosen = choose_way(s);
+    auto chosen = choose_way(s, item.full_rails);
     if (!chosen) return {.refusal = std::move(chosen.refusal())};
     way = std::move(*chosen);
     if (needs_approval(s.order) && !s.order.account)
@@ -257,7 +258,7 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
   }
   open_.erase(found);
   end_doubt(row, batch);
-  if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere && at_operators(row->order))
+  if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere && may_go_elsewhere(row->order))
     if (auto other = try_elsewhere(row, batch); other->id)
       return SettlementFound{true, row, true, std::move(other)};
   return SettlementFound{true, row, true, open_successor(row, batch)};

@@ -24,6 +24,7 @@
 #include "ledger/risk_book.hpp"
 #include "ledger/waiting_orders.hpp"
 #include "messages/hub.hpp"
+#include "messages/payments.hpp"
 
 #include <functional>
 #include <unordered_map>
@@ -93,6 +94,14 @@ class LedgerBook {
   ActionAnswered close_break(const CloseBreak& request, LedgerBatch& batch);
   ActionAnswered note_break(const NoteBreak& request, LedgerBatch& batch);
 
+  // Payments over operators (ledger_book_ways.cpp).
+
+  /// The ways that these payments would take now. Those that no operator can take are left out.
+  WaysFound plan_ways(const PlanWays& question) const;
+  /// Why a refund that had failed cannot be booked after all: other refunds of `collection` have taken its
+  /// place.
+  std::optional<Refusal> cannot_repay_late(const Settlement& refund, const SettlementPtr& collection) const;
+
   // Rules against fraud (ledger_book_risk.cpp).
 
   /// The payer and the payee of this order, if a rule asks whether it would be the first payment between
@@ -154,7 +163,8 @@ class LedgerBook {
   std::optional<Refusal> find_accounts(Settlement& s, bool on_us, const SettlementPtr& original) const;
   std::optional<Refusal> find_wallets(Settlement& s) const;
   /// Is the amount more than the sender's tier may send, or the receiver's may hold?
-  std::optional<Refusal> beyond_tier(const Settlement& s) const;
+  /// `field` names the receiver in a refusal.
+  std::optional<Refusal> beyond_tier(const Settlement& s, const char* field) const;
   std::optional<Refusal> find_refund(Settlement& s, const SettlementPtr& original) const;
   /// Of a payment from or to wallets at operators. REQUIRES: its way was chosen.
   std::optional<Refusal> find_payment(Settlement& s, const SettlementPtr& original) const;
@@ -179,11 +189,15 @@ class LedgerBook {
   // The way of a payment to or from a wallet at an operator (ledger_book_ways.cpp).
   /// Chooses operator and connector, and notes them in the settlement. Returns the choice with its reasons,
   /// for an event. Refuses with no_operator if none can take it.
-  Result<std::string> choose_way(Settlement& s);
+  /// Refuses with overloaded if the best way is over one of `full_rails`.
+  Result<std::string> choose_way(Settlement& s, const std::vector<std::string>& full_rails = {}) const;
+  /// Turns a transfer into a payout if its receiver has no wallet here, and a payment scheme reaches the
+  /// number.
+  void look_for_another_house(Settlement& s) const;
   /// The same for a collection that will be paid on: can anybody pay the payee?
-  std::optional<Refusal> no_way_on(const Settlement& s);
+  std::optional<Refusal> no_way_on(const Settlement& s) const;
   Way way_over(const WalletRail& rail, const Operator& one, const Settlement& s) const;
-  const std::vector<Operator>& operators_now();
+  const std::vector<Operator>& operators_now() const;
   Result<AccountId> vostro_of(const SettlementOrder& order) const;
   /// REQUIRES: the bank has a vostro in this currency.
   const AccountRow& vostro_of(std::string_view bank, Currency currency) const;
@@ -306,8 +320,8 @@ class LedgerBook {
   Rules rules_;  // as `records_` has them
   RecordBook records_;
   RiskBook risk_;
-  std::vector<Operator> operators_;
-  Micros operators_read_at_ = 0;
+  mutable std::vector<Operator> operators_;  // as the records had them at that time
+  mutable Micros operators_read_at_ = 0;
 };
 
 }  // namespace settled

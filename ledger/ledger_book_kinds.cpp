@@ -71,7 +71,7 @@ std::optional<Refusal> LedgerBook::find_wallets(Settlement& s) const {
       return Refusal{Errc::account_closed, field, say("wallet_closed", *phone), say("open_wallet")};
     *place = wallet->id;
   }
-  if (auto refusal = beyond_tier(s)) return refusal;
+  if (auto refusal = beyond_tier(s, "/receiver_msisdn")) return refusal;
   auto fee = fee_for(records_.records(), order.amount, s.created_at);
   if (!fee) return std::move(fee.refusal());
   s.fee = fee->minor;
@@ -81,7 +81,7 @@ std::optional<Refusal> LedgerBook::find_wallets(Settlement& s) const {
   return too_much_for(accounts().at(s.credit_account), order.amount);
 }
 
-std::optional<Refusal> LedgerBook::beyond_tier(const Settlement& s) const {
+std::optional<Refusal> LedgerBook::beyond_tier(const Settlement& s, const char* field) const {
   const Money& amount = s.order.amount;
   const auto limits_of = [&](const AccountRow& wallet) {
     return wallet_limits(records_.records(), amount.currency, wallet.tier(), s.created_at);
@@ -93,8 +93,9 @@ std::optional<Refusal> LedgerBook::beyond_tier(const Settlement& s) const {
                    say("tier_sends_less", format_for_people(amount.minor, amount.currency), sender.tier()),
                    say("at_most", format_amount(most, amount.currency))};
   const AccountRow& receiver = accounts().at(s.credit_account);
-  if (const auto most = limits_of(receiver).balance_max; receiver.balance > most - amount.minor)
-    return Refusal{Errc::amount_above_max, "/receiver_msisdn", say("tier_holds_less", receiver.tier()),
+  if (const auto most = limits_of(receiver).balance_max;
+      receiver.kind == AccountKind::wallet && receiver.balance > most - amount.minor)
+    return Refusal{Errc::amount_above_max, field, say("tier_holds_less", receiver.tier()),
                    say("smaller_amount_or_tier")};
   return std::nullopt;
 }
@@ -253,6 +254,7 @@ SettlementPtr LedgerBook::open_after(const SettlementPtr& ended, SettlementOrder
     s.connector = settings_.connector_for(s.order);
   }
   if (!refusal) refusal = find_accounts(s, false, {});
+  if (s.fee != 0) open_house_accounts(s, batch);  // the fee schedule may be newer than the first try
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = barred(s);
   if (!refusal) refusal = check_banks(s.order, rules_);

@@ -49,7 +49,8 @@ std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const S
         return Refusal{Errc::illegal_transition, "path:id", say("no_doubt", id, status), say("one_in_doubt")};
       return std::nullopt;
     case ActionKind::compensate:
-      if (stays_inside(s.order.kind) || s.order.kind == OrderKind::collection)
+      if (stays_inside(s.order.kind) || s.order.kind == OrderKind::collection ||
+          s.order.kind == OrderKind::repayment)
         return Refusal{Errc::illegal_transition, "path:id", say("not_for_kind", id, to_string(s.order.kind)),
                        say("refund_of_transfer")};
       if (s.compensated_by)
@@ -294,6 +295,12 @@ SettlementPtr LedgerBook::compare_late_answer(
   const auto& answer = attempt.answer;
   if (answer.outcome == Outcome::completed && s.status == Status::ROLLED_BACK && needs_approval(s.order))
     return send_back_late_money(settlement, attempt, batch);
+  if (answer.outcome == Outcome::rejected &&
+      abandoned(s)) {  // no money can come any more, so nobody has to ask again
+    batch.attempts.push_back({s.id, attempt, {}});
+    core_.event(batch, settings_.clock(), "settlement.inquired", s.id.uuid,
+                advanced_payload(s, {.attempt = attempt}, "[]"));
+  }
   const auto words = s.reference + " (bank reference " +
                      (answer.bank_reference.empty() ? "unknown" : answer.bank_reference) + ")";
   const auto open = [&](const char* kind, std::string detail) {

@@ -41,7 +41,7 @@ std::string reasons_of(const WayChoice& choice) {
 }
 }  // namespace
 
-const std::vector<Operator>& LedgerBook::operators_now() {
+const std::vector<Operator>& LedgerBook::operators_now() const {
   const Micros now = settings_.clock();
   if (operators_.empty() || now - operators_read_at_ >= operators_valid || now < operators_read_at_) {
     operators_ = operators(records_.records(), now);
@@ -87,12 +87,16 @@ Way LedgerBook::way_over(const WalletRail& rail, const Operator& one, const Sett
   return way;
 }
 
-Result<std::string> LedgerBook::choose_way(Settlement& s) {
+Result<std::string> LedgerBook::choose_way(Settlement& s, const std::vector<std::string>& full_rails) const {
+  const auto full = [&](const std::string& connector) {
+    return std::find(full_rails.begin(), full_rails.end(), connector) != full_rails.end();
+  };
   const std::string wished = operator_of(s.order);
   WayChoice choice{.amount = s.order.amount,
                    .collects = comes_in(s.order),
                    .weights = way_weights(records_.records(), s.order.amount.currency, settings_.clock())};
-  const auto rails = settings_.wallet_rails();
+  auto rails = settings_.wallet_rails();
+  for (WalletRail& rail : rails) rail.working = rail.working && !full(rail.connector);
   for (const WalletRail& rail : rails)
     for (const std::string& code : rail.operators) {
       if (!wished.empty() && code != wished) continue;
@@ -113,13 +117,50 @@ Result<std::string> LedgerBook::choose_way(Settlement& s) {
     return Refusal{Errc::no_operator, field, say_payment("no_way", reasons_of(choice)),
                    say_payment("another_number_or_operator")};
   const Way& way = choice.ways[*choice.chosen];
+  if (full(way.connector)) return Refusal{Errc::overloaded, "", say_payment("operator_full", way.connector)};
   s.connector = way.connector;
   s.order.named_operator = !wished.empty();
   operator_of(s.order) = way.operator_code;
   return explained(choice);
 }
 
-std::optional<Refusal> LedgerBook::no_way_on(const Settlement& s) {
+void LedgerBook::look_for_another_house(Settlement& s) const {
+  const Currency currency = s.order.amount.currency;
+  const auto receiver = phone_from(s.order.to_bank);
+  if (s.order.account || !receiver || accounts().wallet(*receiver, currency)) return;
+  const auto sender = phone_from(s.order.from_bank);
+  const AccountRow* wallet = sender ? accounts().wallet(*sender, currency) : nullptr;
+  if (!wallet || wallet->status != AccountStatus::open) return;
+  // A scheme has no numbers of its own. We take part in it if we have a position there.
+  const auto& known = operators_now();
+  const auto scheme = std::find_if(known.begin(), known.end(), [&](const Operator& one) {
+    return one.prefixes.empty() && fit(one, *receiver) && !core_.nostros(one.code, currency).empty();
+  });
+  if (scheme == known.end()) return;
+  s.order.kind = OrderKind::payout;
+  s.order.account = wallet->id;
+  s.order.payer_phone = *sender;
+  s.order.payee_phone = *receiver;
+  s.order.from_bank.clear();
+  s.order.to_bank = scheme->code;
+}
+
+WaysFound LedgerBook::plan_ways(const PlanWays& question) const {
+  WaysFound found;
+  for (const SettlementOrder& order : question.payments) {
+    Settlement s{.order = order};
+    if (auto way = choose_way(s)) found.choices.push_back({{}, std::move(*way)});
+  }
+  return found;
+}
+
+std::optional<Refusal> LedgerBook::cannot_repay_late(const Settlement& refund,
+                                                     const SettlementPtr& collection) const {
+  auto again = refund.order;
+  return find_repayment(again, collection);
+}
+
+std::optional<Refusal> LedgerBook::no_way_on(const Settlement& s) const {
   Settlement on = s;
   on.order.kind = OrderKind::payout;
   auto way = choose_way(on);
@@ -200,6 +241,7 @@ std::optional<Refusal> LedgerBook::find_payment(Settlement& s, const SettlementP
     s.fee =
         -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + order.amount.minor);
   } else if (order.account) {
+    if (auto refusal = beyond_tier(s, "/account")) return refusal;
     auto fee =
         fee_for(records_.records(), order.amount, s.created_at, in ? Charged::collection : Charged::payout);
     if (!fee) return std::move(fee.refusal());

@@ -365,6 +365,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
                           }),
       question<ReadRecords>(self,
                             [](const auto& book, const auto& asked) { return book.records().read(asked); }),
+      question<PlanWays>(self, [](const auto& book, const auto& asked) { return book.plan_ways(asked); }),
       question<ReadInFlight>(self,
                              [](const auto& book, const auto&) { return InFlight{book.open_settlements()}; }),
       [=](const WriteBatch& due) {

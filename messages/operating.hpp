@@ -288,7 +288,8 @@ struct ArchiveFinished {
   Micros before = 0;
 };
 /// Asks for settlements that ended since `since` and that the bank may see differently: all that two people
-/// resolved, and up to 200 that were rolled back after a send. Answered by storage/pg_keeper with WatchEnded.
+/// resolved, up to 2,000 that a customer may still approve, and up to 200 others that were rolled back after
+/// a send. Answered by storage/pg_keeper with WatchEnded.
 struct ReadEnded {
   Micros since = 0;
 };

@@ -62,6 +62,8 @@ struct OpenSettlements {
     std::string connector;  // the connector that will send it
     Admission admission;    // the result of the rules; a refusal counts only if the key is new
     bool on_us = false;     // the payee's bank has its vostro here, too: the ledger settles the order
+    /// If the ledger chooses the way: connectors that have no room for a new order.
+    std::vector<std::string> full_rails = {};
   };
   std::string caller;
   std::vector<Item> items;
@@ -138,7 +140,9 @@ struct LookAtQueue {};
 struct RecoveryWaited {};
 
 /// Starts the next send or inquiry. A settlement sends it to itself. After a start, the intake sends it.
-struct NextStep {};
+struct NextStep {
+  std::uint32_t pause = 0;  // the number of the pause that has ended; 0: do not wait for one
+};
 /// Settlement to itself: the client that waits as number `waiter` has waited long enough.
 struct PatienceOver {
   std::uint64_t waiter = 0;

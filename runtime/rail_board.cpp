@@ -25,6 +25,7 @@ void RailBoard::sent(const std::string& connector, bool clear_answer, std::chron
   const std::lock_guard lock(mutex_);
   Entry* entry = find(connector);
   if (!entry) return;
+  entry->last_send = std::chrono::steady_clock::now();
   entry->sends.emplace_back(clear_answer, static_cast<int>(std::min<std::int64_t>(took.count(), 1'000'000)));
   if (entry->sends.size() > remembered) entry->sends.pop_front();
   std::vector<int> times;
@@ -43,6 +44,12 @@ std::vector<WalletRail> RailBoard::now() {
   const std::lock_guard lock(mutex_);
   rails.reserve(entries_.size());
   for (Entry& entry : entries_) {
+    // A connector with a bad record gets no payments, and so could never improve it.
+    if (time - entry.last_send > std::chrono::minutes(10)) {
+      entry.sends.clear();
+      entry.rail.success = WalletRail{}.success;
+      entry.rail.answer_ms = 0;
+    }
     rails.push_back(entry.rail);
     const bool trial =
         entry.breaker == BreakerState::HALF_OPEN && time - entry.tried >= std::chrono::seconds(1);

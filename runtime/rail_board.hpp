@@ -33,7 +33,7 @@ class RailBoard {
   struct Entry {
     WalletRail rail;
     BreakerState breaker = BreakerState::CLOSED;
-    std::chrono::steady_clock::time_point tried{};
+    std::chrono::steady_clock::time_point tried{}, last_send{};
     std::deque<std::pair<bool, int>> sends;  // clear answer, milliseconds
   };
   Entry* find(const std::string& connector);

@@ -101,6 +101,7 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
       .clock = steady,
       .wall = clock,
       .answer_max = rail_answer_max(c),
+      .inquiries_per_s = c.inquiries_per_s,
       .sends_stopped =
           [this, name = c.name] {
             auto why = books.sends_held();

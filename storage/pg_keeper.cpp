@@ -17,7 +17,7 @@ namespace {
 using Self = PgKeeperActor::stateful_pointer<PgKeeperState>;
 using Seconds = std::chrono::duration<double>;
 constexpr auto no_limit = Seconds(std::numeric_limits<double>::max());
-constexpr int watched_at_once = 200;
+constexpr int watched_at_once = 200, abandoned_at_once = 2'000;
 constexpr int archived_at_once = 5'000;
 
 std::string time_of(std::int64_t micros) {
@@ -114,9 +114,16 @@ WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
       "approved_at >= " +
       time_of(q.since) + ")");
   // At random, so that each one gets its turn if there are very many.
-  add("status = 'ROLLED_BACK' and attempts > 0 and failure_code <> 'resolved_not_executed' and finalized_at "
-      ">= " +
-      time_of(q.since) + " order by random() limit " + std::to_string(watched_at_once));
+  const auto rolled_back = "status = 'ROLLED_BACK' and finalized_at >= " + time_of(q.since);
+  const std::string abandoned =
+      "(kind = 'collection' and payer_msisdn is not null and last_outcome = 'accepted')";
+  add(rolled_back + " and attempts > 0 and failure_code <> 'resolved_not_executed' and not " + abandoned +
+      " order by random() limit " + std::to_string(watched_at_once));
+  // Their customers may still pay, until the operator has refused them.
+  add(rolled_back + " and " + abandoned + R"( and not exists (
+        select from settlement_attempts a where a.settlement_id = settlement_transactions.id and a.outcome = 'rejected')
+      order by random() limit )" +
+      std::to_string(abandoned_at_once));
   tx.commit();
   return ended;
 }

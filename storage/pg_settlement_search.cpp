@@ -76,8 +76,12 @@ Conditions::Conditions(const ListSettlements& q) {
     other("hashtextextended(obligation_id, 0) = hashtextextended(" + value +
           ", 0) and obligation_id = " + value);
   }
-  equal("from_bank", q.from_bank);
-  equal("to_bank", q.to_bank);
+  const auto party = [&](const std::string& column, const char* phone, const std::string& value) {
+    if (!q.to_other_houses || value.empty()) return equal(column.c_str(), value);
+    other('(' + column + " = " + parameter(value) + " or " + phone + " = " + parameter(value) + "::bigint)");
+  };
+  party("from_bank", "payer_msisdn", q.from_bank);
+  party("to_bank", "payee_msisdn", q.to_bank);
   equal("currency", q.currency);
   of_bank(q.bank);
   of_bank(q.only_bank);
@@ -88,7 +92,11 @@ Conditions::Conditions(const ListSettlements& q) {
   equal("trace_id", q.trace_id);
   of_amount(q.amount, q.currency);
   within("finalized_at", q.finalized);
-  if (!q.kinds.empty()) other("kind = any(string_to_array(" + parameter(joined(q.kinds)) + ", ','))");
+  const char* const leaving =
+      " or (kind = 'payout' and own_account is not null and payer_msisdn is not null)";
+  if (!q.kinds.empty())
+    other("(kind = any(string_to_array(" + parameter(joined(q.kinds)) + ", ','))" +
+          (q.to_other_houses ? leaving : "") + ')');
 }
 
 void Conditions::of_bank(const std::string& bank) {

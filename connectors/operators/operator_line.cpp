@@ -38,7 +38,11 @@ void call(const OperatorLine& line, const TokenClient& client, Asked asked, Http
                            done = std::move(done), read = std::move(read)](const HttpResponse& response) {
         const bool send = asked.attempt > 0;
         RailAnswer answer = response.kind == Kind::answered ? read(response) : no_answer(response, send);
-        if (asked.attempt > 1 && answer.outcome == Outcome::rejected) answer.outcome = Outcome::unknown;
+        answer.resend_refused = asked.attempt > 1 && answer.outcome == Outcome::rejected;
+        if (answer.resend_refused) answer.outcome = Outcome::unknown;
+        if (response.retry_after)
+          answer.pause_s =
+              static_cast<std::uint8_t>(std::clamp<std::int64_t>(response.retry_after->count(), 0, 120));
         if (on_call)
           on_call({name, asked.operation, asked.reference, asked.trace_id, asked.attempt, answer.outcome,
                    answer.code, response.status, response.duration});

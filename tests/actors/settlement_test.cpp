@@ -97,6 +97,43 @@ BOOST_AUTO_TEST_CASE(a_rail_names_a_payment_before_money_can_move) {
   BOOST_TEST(recorded(s.id).attempts == 1);
 }
 
+BOOST_AUTO_TEST_CASE(a_refused_resend_ends_the_payment_when_no_earlier_send_has_paid) {
+  const auto s = row();
+  rail->on_send = [&] {
+    return Reply{RailAnswer{.code = "NO_WALLET", .resend_refused = rail->sends.size() > 1}};
+  };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(10min);
+  BOOST_TEST(rail->sends.size() == 2U);
+  BOOST_TEST(recorded(s.id).failure_code == "bank_refused");
+}
+
+BOOST_AUTO_TEST_CASE(call_backs_do_not_make_a_settlement_ask_more_often_afterwards) {
+  rail->on_send = rail->on_inquiry = [] { return reply(Outcome::accepted); };
+  const auto actor = start(row());
+  for (int i = 0; i < 50; ++i) {
+    world.advance(1s);
+    caf::anon_send(actor, NextStep{});
+  }
+  world.advance(1s);
+  rail->inquiries.clear();
+  world.advance(2 * settings.inquiry.max);
+  BOOST_TEST(rail->inquiries.size() < 10U);
+}
+
+BOOST_AUTO_TEST_CASE(an_inquiry_beyond_the_limit_of_the_bank_puts_no_payment_in_doubt) {
+  const auto s = row();
+  rail->on_send = [] { return reply(Outcome::accepted); };
+  rail->on_inquiry = [] { return Reply{RailAnswer{.reached = Reached::held_back, .pause_s = 1}}; };
+  start(s);
+  world.advance(1min);
+  BOOST_TEST(recorded(s.id).unknown_since == 0);
+  rail->on_inquiry = [] { return reply(Outcome::completed); };
+  world.advance(1min);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
+}
+
 BOOST_AUTO_TEST_CASE(an_ended_settlement_leaves_nothing_behind) {
   const auto address = start(row()).address();
   world.advance(1s);

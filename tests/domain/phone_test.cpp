@@ -1,5 +1,7 @@
 #include "domain/phone.hpp"
 
+#include "domain/rail.hpp"
+
 #include <boost/test/unit_test.hpp>
 
 namespace settled {
@@ -29,6 +31,18 @@ BOOST_AUTO_TEST_CASE(a_wrong_length_or_an_unknown_country_is_refused_by_name) {
 BOOST_AUTO_TEST_CASE(a_masked_number_shows_country_and_last_digits) {
   BOOST_TEST(phone_from("+221771234567")->masked() == "+221*****4567");
   BOOST_TEST(phone_from("+2207123456")->masked() == "+220***3456");
+}
+
+BOOST_AUTO_TEST_CASE(a_number_of_ghana_may_be_written_as_at_home) {
+  BOOST_TEST(phone_from("+233 (0)24 123 4567")->text() == "+233241234567");
+  BOOST_TEST(phone_from("024 123 4567", "GHS")->text() == "+233241234567");
+  BOOST_TEST(!phone_from("07 01 02 03 04", "XOF"));
+}
+
+BOOST_AUTO_TEST_CASE(a_number_in_the_words_of_an_operator_is_masked) {
+  RailAnswer answer{.detail = "0241234567 (233241234567) is barred"};
+  hide_numbers(answer, {.payee_phone = PhoneNumber(233241234567)});
+  BOOST_TEST(answer.detail == "0*****4567 (233*****4567) is barred");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

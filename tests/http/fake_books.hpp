@@ -405,6 +405,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
         if (!q.note.empty()) books->incident.notes.push_back({books->now, q.caller, q.note});
         return {books->incident, {}};
       },
+      [](const PlanWays&) { return WaysFound{}; },
       [](const NoteEvent&) { return EventNoted{}; },
       [](const ReadInFlight&) { return InFlight{}; }};
 }

@@ -13,6 +13,7 @@ struct Payments : tests::LedgerByHand {
   std::vector<WalletRail> rails{{.connector = "mtn", .operators = {"MTN-GH"}},
                                 {.connector = "telecel", .operators = {"TELECEL-GH"}}};
   AccountId mtn, telecel, shop;
+  std::vector<std::string> full_rails;
 
   Payments() {
     settings.wallet_rails = [this] { return rails; };
@@ -38,7 +39,7 @@ struct Payments : tests::LedgerByHand {
     restart();
   }
   Submission send(SettlementOrder order, const SettlementPtr& original = {}) {
-    OpenSettlements::Item item{.id = {id()}, .order = {}, .connector = "any"};
+    OpenSettlements::Item item{.id = {id()}, .order = {}, .connector = "any", .full_rails = full_rails};
     order.obligation_id = "order 7";
     item.order.order = std::move(order);
     item.order.idempotency_key = to_string(item.id.uuid);
@@ -275,7 +276,7 @@ BOOST_AUTO_TEST_CASE(an_operator_that_does_not_answer_gets_no_new_payment_if_ano
   rails[0].working = false;
   BOOST_TEST(collect(1)->connector == "mtn_2");
   rails[2].working = false;
-  BOOST_TEST(collect(1)->connector == "telecel");
+  BOOST_TEST(collect(1)->connector == "mtn");  // it waits: Telecel does not have this wallet
 }
 
 BOOST_AUTO_TEST_CASE(an_account_of_another_kind_or_currency_takes_part_in_no_payment) {
@@ -299,6 +300,81 @@ BOOST_AUTO_TEST_CASE(the_choice_is_an_event_that_gives_the_same_choice_again) {
   choice->choose();
   BOOST_TEST(choice->ways.at(*choice->chosen).connector == payment->connector);
   BOOST_TEST(explained(*choice) == routed->second.row.payload);
+}
+
+BOOST_AUTO_TEST_CASE(a_refund_that_one_connector_refuses_ends_and_is_not_passed_to_the_next) {
+  rails.push_back({.connector = "mtn_2", .operators = {"MTN-GH"}});
+  const auto payment = collect(400);
+  ends(payment, true);
+  BOOST_TEST(!ends(taken(refund(payment, 400)), false, true)->id);
+  BOOST_TEST(disk.accounts.at(shop).held == 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_failed_refund_is_not_booked_late_when_another_one_has_taken_its_place) {
+  const auto payment = collect(400);
+  ends(payment, true);
+  const auto first = taken(refund(payment, 400));
+  ends(first, false);
+  BOOST_CHECK(!book.cannot_repay_late(first, recorded(payment)));
+  const auto second = taken(refund(payment, 400));
+  BOOST_CHECK(book.cannot_repay_late(first, recorded(payment)));
+  ends(second, true);
+  BOOST_CHECK(book.cannot_repay_late(first, recorded(payment)));
+}
+
+BOOST_AUTO_TEST_CASE(the_receiver_cannot_pay_the_fee_of_a_payout) {
+  const auto answer = book.change_record({.caller = "ada",
+                                          .by_person = true,
+                                          .kind = "fee_schedule",
+                                          .name = "GHS-payout",
+                                          .value = R"({"paid_by":"receiver","bands":[{"percent":"2"}]})"},
+                                         batch);
+  BOOST_TEST(answer.refusals.at(0).field == "/value/paid_by");
+}
+
+BOOST_AUTO_TEST_CASE(a_fee_that_begins_between_two_tries_has_its_account) {
+  ends(collect(1'000), true);
+  const auto first = taken(pay(500));
+  set("fee_schedule", "GHS-payout", R"({"bands":[{"flat":"0.10"}]})");
+  ends(ends(first, false, true), true);
+  BOOST_TEST(house_balance(AccountKind::fee) == 10);
+}
+
+BOOST_AUTO_TEST_CASE(the_limits_of_a_tier_also_hold_towards_operators) {
+  set("wallet_limits", "GHS-0", R"({"transfer_max":"5","balance_max":"10"})");
+  ends(collect(1'000), true);
+  BOOST_CHECK(pay(501).refusal.code == Errc::amount_above_max);
+  BOOST_TEST(send({.amount = {1, ghs}, .kind = OrderKind::collection, .payer_phone = ama, .account = shop})
+                 .refusal.field == "/account");
+}
+
+BOOST_AUTO_TEST_CASE(a_full_connector_gets_no_new_payment) {
+  full_rails = {"mtn"};
+  BOOST_CHECK(pay(1).refusal.code == Errc::overloaded);
+  rails.push_back({.connector = "mtn_2", .operators = {"MTN-GH"}});
+  BOOST_TEST(collect(1)->connector == "mtn_2");
+}
+
+BOOST_AUTO_TEST_CASE(a_transfer_to_a_number_without_a_wallet_here_goes_over_the_scheme) {
+  ends(collect(1'000), true);
+  const SettlementOrder order{
+      .from_bank = "+233551112223", .to_bank = ama.text(), .amount = {300, ghs}, .kind = OrderKind::transfer};
+  BOOST_CHECK(send(order).refusal.code == Errc::unknown_account);
+  rails.push_back({.connector = "scheme", .operators = {"MOJA-GH"}, .collects = false});
+  const auto position = opened({.kind = AccountKind::nostro, .bank = "MOJA-GH", .currency = ghs}, 500);
+  const auto sent = taken(send(order));
+  BOOST_TEST(sent->connector == "scheme");
+  BOOST_TEST(!ends(sent, true)->id);
+  BOOST_TEST(balance(shop) == 700);
+  BOOST_TEST(balance(position) == 200);
+}
+
+BOOST_AUTO_TEST_CASE(ways_are_planned_for_payments_that_nobody_has_sent) {
+  const auto found =
+      book.plan_ways({{{.amount = {5, ghs}, .kind = OrderKind::payout, .payee_phone = kwame}}});
+  auto choice = way_choice_from(found.choices.at(0).choice).value();
+  choice.choose();
+  BOOST_TEST(choice.ways.at(*choice.chosen).connector == "telecel");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
