@@ -65,7 +65,8 @@ void start(Self self, BulkId id) {
 }
 
 void take_up(Self self, const TakeUpBulks& wish) {
-  self->request(self->state.settings.store, caf::infinite, ReadRunningBulks{wish.at_start})
+  self->request(self->state.settings.store, caf::infinite,
+                ReadRunningBulks{wish.at_start, wish.at_start && self->state.settings.quarantined()})
       .then(
           [self](const BulkPage& running) {
             for (const BulkView& one : running.jobs)

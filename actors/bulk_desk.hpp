@@ -29,6 +29,8 @@ struct BulkDeskSettings {
   BulkJobSettings job;
   /// The largest sum, in minor units, that the person who has uploaded a file may approve alone.
   std::function<std::int64_t(Currency)> alone_max;
+  /// True if the database may be older than what the operators have seen.
+  std::function<bool()> quarantined = [] { return false; };
   /// Files that are read at the same time.
   std::size_t files_max = 4;
   int restarts_max = 5;

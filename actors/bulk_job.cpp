@@ -67,7 +67,10 @@ void take_answer(Self self, std::vector<BulkRow>& rows, const Submissions& answe
     const Submission& one = answer.results.at(i);
     const Settlement& payment = one.settlement;
     if (one.kind != Submission::Kind::refused) {
-      if (!final_status(payment.status)) ++state.open;
+      if (!final_status(payment.status)) {
+        ++state.open;
+        ++state.opened;
+      }
       if (!payment.failure_code.empty())
         note_failure(state, rows[i], payment.failure_code,
                      Text::from_stored(payment.phrase).value_or(verbatim(payment.failure_detail)));
@@ -153,9 +156,16 @@ bool all_sent(const BulkJobState& s) {
   return s.read_all && s.ready.empty() && s.to_keep.empty() && !s.sending && !s.changing;
 }
 
+void take_counts(BulkJobState& s, const BulkCounts& counts) {
+  s.open = counts.open;
+  if (s.job.policy != BulkPolicy::go_on && s.trouble.empty() && counts.failed > s.job.failures_seen)
+    s.trouble = say_bulk("bulk_more_failed", counts.failed - s.job.failures_seen);
+}
+
 void look(Self self) {
   if (self->state.held || std::exchange(self->state.looking, true)) return;
   const auto began = self->clock().now();
+  const auto opened_before = self->state.opened;
   const auto look_again = [=] {
     auto& s = self->state;
     s.looking = false;
@@ -173,9 +183,8 @@ void look(Self self) {
             s.pause = moved ? std::chrono::nanoseconds(0) : 2 * s.pause;
             look_again();
             if (moved) self->send(s.desk, BulkMoved{*now.found});
-            s.open = counts.open;
-            if (s.job.policy != BulkPolicy::go_on && s.trouble.empty() && counts.failed > s.failed_before)
-              s.trouble = say_bulk("bulk_more_failed", counts.failed - s.failed_before);
+            take_counts(s, counts);
+            s.open += s.opened - opened_before;  // the store may not have seen these
             if (all_sent(s) && counts.open == 0 && s.trouble.empty() && !s.held)
               return change(self, BulkStep::finish);
             go_on(self);
@@ -199,7 +208,8 @@ void go_on(Self self) {
     return;
   }
   if (!state.reading && !state.read_all && state.ready.size() < 2) read(self);
-  if (!state.sending && !state.ready.empty() && state.open < state.settings.open_max) send(self);
+  const auto open_max = state.job.policy == BulkPolicy::go_on ? state.settings.open_max : 1;
+  if (!state.sending && !state.ready.empty() && state.open < open_max) send(self);
 }
 
 void begin(Self self, BulkId job) {
@@ -210,7 +220,7 @@ void begin(Self self, BulkId job) {
             if (!found.found) return self->quit();
             state.job = found.found->job;
             state.last_read = state.job.last_row;
-            state.failed_before = found.found->counts.failed;
+            take_counts(state, found.found->counts);
             state.held = state.job.state != BulkState::APPROVED && state.job.state != BulkState::RUNNING;
             self->send(self, LookAtBulk{});
             go_on(self);

@@ -2,12 +2,12 @@
 //
 // Spawned by   actors/bulk_desk, one for each job that is approved or running, and again after a restart.
 // Remembers    nothing that the store does not have, but for the portions in progress. It can end at any
-// moment: a row
-//              that is sent again has the same key, and gets the settlement that it has already.
-// Waits for    the intake, if it has no room, and for the operators: at most `open_max` payments are on their
-// way. Pauses       the job if the account has no money left, and if the policy of the job says that errors
-// stop it. Ends         when each row has ended, or when the job does not run any more. On failure   the desk
-// starts it again.
+//              moment: a row that is sent again has the same key, and gets the settlement that it has.
+// Waits for    the intake, if it has no room, and for the operators: at most `open_max` payments are on
+//              their way. If an error stops the job, a portion waits for the end of the one before.
+// Pauses       the job if the account has no money left, and if its policy says that errors stop it.
+// Ends         when each row has ended, or when the job does not run any more.
+// On failure   the desk starts it again.
 #pragma once
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
@@ -56,7 +56,7 @@ struct BulkJobState {
   bool held = false;                  // it does not run any more
   std::int64_t last_read = 0;         // row
   std::int64_t open = 0;              // payments on their way, about
-  std::int64_t failed_before = 0;     // when this actor began
+  std::int64_t opened = 0;            // all that this actor has put on their way
   BulkCounts seen;                    // at the last look
   std::chrono::nanoseconds pause{0};  // until the next one
   Text trouble;                       // why the job has to pause

@@ -128,7 +128,7 @@ void begin(Self self) {
 caf::result<BulkFound> upload(Self self, const UploadBulk& q) {
   auto& state = self->state;
   state.content = q.content;
-  state.file = std::make_unique<PayrollFile>(*state.content);
+  state.file = std::make_unique<PayrollFile>(*state.content, rfc3339(state.settings.clock()).substr(0, 10));
   if (const auto& refusal = state.file->refusal()) {
     self->quit();
     return BulkFound{.found = {}, .refusals = {*refusal}};
@@ -139,6 +139,7 @@ caf::result<BulkFound> upload(Self self, const UploadBulk& q) {
   state.job.digest = q.digest;
   state.job.account = q.account;
   state.job.uploaded_by = q.caller;
+  if (q.by_person) state.job.first_person = q.caller;
   state.asked = self->make_response_promise<BulkFound>();
   begin(self);
   return state.asked;
@@ -148,6 +149,7 @@ caf::result<BulkFound> rerun(Self self, const RerunBulk& q) {
   auto& state = self->state;
   state.asked = self->make_response_promise<BulkFound>();
   state.job.uploaded_by = q.caller;
+  if (q.by_person) state.job.first_person = q.caller;
   self->request(state.settings.store, caf::infinite, ReadBulk{q.job})
       .then(
           [self](BulkFound& found) {

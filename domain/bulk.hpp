@@ -130,6 +130,9 @@ struct BulkJob {
   std::int64_t refused = 0;   // rows that the ledger refused
   Text note;                  // why it is paused or refused
   std::string uploaded_by, approved_by;
+  /// Of the two that a large file needs: who has uploaded it or, if that was a system, who approved it first.
+  std::string first_person;
+  std::int64_t failures_seen = 0;  // when a person last resumed it
   Micros uploaded_at = 0, approved_at = 0, started_at = 0, ended_at = 0;
 
   std::int64_t payments() const { return rows - wrong; }

@@ -128,6 +128,7 @@ void BulkCheck::place(BulkRow& row, PayeeWallet wallet) {
     row.operator_code = in_house;
   } else if (row.payee) {
     int best = -1;
+    const Operator* chosen = nullptr;
     std::string names;
     for (const auto& [one, per_second] : facts_.operators) {
       if (one.currency != facts_.currency) continue;
@@ -135,7 +136,16 @@ void BulkCheck::place(BulkRow& row, PayeeWallet wallet) {
       const int how = fit(one, row.payee).value_or(-1);
       if (how <= best) continue;
       best = how;
+      chosen = &one;
       row.operator_code = one.code;
+    }
+    if (chosen && row.amount > 0 && (row.amount < chosen->min || row.amount > chosen->max)) {
+      const bool below = row.amount < chosen->min;
+      const auto limit = format_for_people(below ? chosen->min : chosen->max, facts_.currency);
+      refuse(row, "amount", format_amount(row.amount, facts_.currency),
+             {below ? Errc::amount_below_min : Errc::amount_above_max, "",
+              say_bulk("bulk_operator_amount", chosen->code),
+              below ? say("at_least", limit) : say("at_most", limit)});
     }
     if (best < 0)
       refuse(row, "msisdn", row.payee.text(),

@@ -80,7 +80,7 @@ std::optional<CsvRow> CsvReader::next() {
 /// Reads up to the closing quote. Returns false if the row has ended with a problem.
 bool CsvReader::read_quoted(std::string& field, CsvRow& row, std::size_t& bytes) {
   const auto opened = line_;
-  for (;;) {
+  for (bool next_line = false;;) {
     const int c = get();
     if (c == end_of_file) {
       row.problem = say("csv_open_quote", opened);
@@ -91,6 +91,8 @@ bool CsvReader::read_quoted(std::string& field, CsvRow& row, std::size_t& bytes)
       if (peek() != '"') return true;
       get();
     }
+    next_line = next_line || line_end(c);
+    if (next_line && (c == delimiter_ || (peek() == '"' && line_end(c)))) row.may_hide_rows = true;
     if (c == 0 && row.problem.empty()) row.problem = say("csv_nul");
     if (++bytes > limits_.row_bytes_max) {
       if (row.problem.empty()) row.problem = say("csv_long_row", limits_.row_bytes_max);

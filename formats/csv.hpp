@@ -30,6 +30,9 @@ struct CsvRow {
   Text problem;  // why this row cannot be read; `fields` is then empty
   /// With a `problem`: a quote is never closed, so the rows after this one were not read.
   bool took_the_rest = false;
+  /// A quoted field has a line end and, after it, a delimiter or at once a quote. So its quotes may hide
+  /// other rows.
+  bool may_hide_rows = false;
 };
 
 class CsvReader {

@@ -14,7 +14,7 @@ namespace settled {
 struct Pain001Transfer {
   OrderRow row;
   std::string payment_information_id, instruction_id, end_to_end_id;
-  std::string amount, currency;  // as written, also if the row is refused
+  std::string amount, currency, date;  // as written, also if the row is refused
   std::string debtor, creditor, creditor_account, remittance;
 };
 

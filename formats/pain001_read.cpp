@@ -151,6 +151,7 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
   if (day.empty()) day = text(date);
   // The day may be followed by a time or, from some banks, by a time zone. Neither changes the day.
   if (day.size() > 10) day.resize(10);
+  out.date = day;
   const auto type = type_information(block, transfer);
   order["priority"] = type.priority;
   order["method"] = type.method;

@@ -220,8 +220,10 @@ struct PayrollFile::Csv : Source {
     while (!refusal) {
       auto row = csv.next();
       if (!row) break;
-      if (row->took_the_rest) {
-        refusal = refuse(Errc::file_refused, say("csv_first_row", row->number, row->problem),
+      if (row->took_the_rest || row->may_hide_rows) {
+        refusal = refuse(Errc::file_refused,
+                         row->took_the_rest ? say("csv_first_row", row->number, row->problem)
+                                            : say_bulk("bulk_rows_in_quotes", row->number),
                          say_bulk("bulk_close_quote"));
         break;
       }
@@ -269,7 +271,7 @@ struct PayrollFile::Csv : Source {
 };
 
 struct PayrollFile::Xml : Source {
-  explicit Xml(std::string_view content) {
+  Xml(std::string_view content, std::string_view today) {
     auto read = read_pain001(content);
     if (!read) {
       const auto& [code, field, why, allowed] = read.refusal();
@@ -283,6 +285,11 @@ struct PayrollFile::Xml : Source {
     }
     rows.reserve(read->transfers.size());
     for (auto& transfer : read->transfers) {
+      if (transfer.date > today) {
+        refusal = refuse(Errc::file_refused, say_bulk("bulk_later_day", excerpt(transfer.date)),
+                         say_bulk("bulk_on_that_day"));
+        return;
+      }
       auto& cells = rows.emplace_back();
       cells.number = static_cast<std::int64_t>(transfer.row.number);
       cells.payee = std::move(transfer.creditor_account);
@@ -302,7 +309,7 @@ struct PayrollFile::Xml : Source {
   std::size_t at = 0;
 };
 
-PayrollFile::PayrollFile(std::string_view content) {
+PayrollFile::PayrollFile(std::string_view content, std::string_view today) {
   if (auto wrong = not_text(content)) {
     source_ = std::make_unique<Source>();
     source_->refusal = std::move(wrong);
@@ -310,7 +317,7 @@ PayrollFile::PayrollFile(std::string_view content) {
   }
   const auto first = content.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
   if (first != content.npos && content[first] == '<')
-    source_ = std::make_unique<Xml>(content);
+    source_ = std::make_unique<Xml>(content, today);
   else
     source_ = std::make_unique<Csv>(content);
 }

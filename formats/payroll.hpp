@@ -11,8 +11,8 @@ namespace settled {
 
 class PayrollFile {
  public:
-  /// REQUIRES: the content outlives this object.
-  explicit PayrollFile(std::string_view content);
+  /// `today` is YYYY-MM-DD. REQUIRES: the content outlives this object.
+  PayrollFile(std::string_view content, std::string_view today);
   ~PayrollFile();
   PayrollFile(const PayrollFile&) = delete;
   PayrollFile& operator=(const PayrollFile&) = delete;

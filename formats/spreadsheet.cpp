@@ -170,6 +170,8 @@ Result<std::string> amount_in_cell(std::string_view cell) {
                          return decimal;
                        }()),
                    say("amount_form")};
+  } else if (points == 1 && groups_of_three(text, '.') && text.size() == cell.size()) {
+    return text;  // "150.000" may be thousands. With its zeros, only a currency of three decimals takes it
   }
   std::replace(text.begin(), text.end(), ',', '.');
   return without_zero_cents(std::move(text));

@@ -155,7 +155,8 @@ Task rerun(Call& call) {
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
-  return ask<BulkFound>(&FrontActors::bulk, RerunBulk{*id, call.caller()}, show_new, &FrontLimits::job_max);
+  return ask<BulkFound>(&FrontActors::bulk, RerunBulk{*id, call.caller(), call.client().person}, show_new,
+                        &FrontLimits::job_max);
 }
 
 /// Writes each change of the job to a stream, until the job or the client's right to see it has ended.
@@ -250,7 +251,7 @@ constexpr std::string_view schemas = R"json({
   "msisdn": {"type": "string", "description": "As written, if it is wrong."}, "amount": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "status": {"enum": ["REJECTED", "VALIDATED", "SUBMITTED", "UNKNOWN", "COMPLETED", "FAILED"]},
   "reference": {"type": ["string", "null"]}, "purpose": {"type": ["string", "null"]}, "name": {"type": ["string", "null"]},
-  "operator": {"type": ["string", "null"]}, "transfer_id": {"type": ["string", "null"]}, "operator_reference": {"type": ["string", "null"]}, "fee": {"type": ["string", "null"]},
+  "operator": {"type": ["string", "null"]}, "transfer_id": {"type": ["string", "null"]}, "attempts": {"type": "integer"}, "operator_reference": {"type": ["string", "null"]}, "fee": {"type": ["string", "null"]},
   "same_as_row": {"type": ["integer", "null"]}, "rerun_in": {"type": ["string", "null"]},
   "errors": {"type": "array", "items": {"type": "object", "properties": {"column": {"type": "string"}, "value": {"type": "string"}, "code": {"type": "string"}, "reason": {"type": "string"}, "suggestion": {"type": "string"}}}},
   "failure": {"$ref": "#/components/schemas/Failure"}}},

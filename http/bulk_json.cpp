@@ -123,7 +123,10 @@ void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item
   append_json_nullable(out, "operator", operator_of(item));
   append_json_nullable(out, "transfer_id", payment ? payment->id.text() : "");
   append_json_nullable(out, "operator_reference", payment ? payment->bank_reference : "");
-  append_json_nullable(out, "fee", payment ? format_amount(payment->fee, job.currency) : "");
+  append_json_nullable(
+      out, "fee",
+      payment && item.status() != BulkItemStatus::FAILED ? format_amount(payment->fee, job.currency) : "");
+  append_json_number(out, "attempts", payment ? payment->attempts : 0);
   append_json_name(out, "same_as_row");
   out += row.same_as != 0 ? std::to_string(row.same_as) : "null";
   append_json_nullable(out, "rerun_in", row.rerun_in ? row.rerun_in.text() : "");
@@ -174,7 +177,7 @@ void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, 
   csv.text(job.currency.code()).text(row.reference).text(row.name).text(to_string(item.status()));
   csv.text(operator_of(item)).text(payment ? payment->id.text() : "");
   csv.text(payment ? payment->bank_reference : "");
-  if (payment)
+  if (payment && item.status() != BulkItemStatus::FAILED)
     number(format_amount(payment->fee, job.currency));
   else
     csv.text("");

@@ -87,6 +87,7 @@ Task upload_bulk(Call& call) {
   if (!query) return {};
   UploadBulk wish;
   wish.caller = call.caller();
+  wish.by_person = call.client().person;
   for (const auto name : settings)
     if (const auto& value = (*query)[name]; !value.empty()) set(wish, name, value, call.errors);
   const auto* type = call.request.header("content-type");

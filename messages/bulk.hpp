@@ -38,6 +38,7 @@ struct UploadBulk {
   AccountId account;
   BulkPolicy policy = BulkPolicy::go_on;
   std::string country;  // see BulkFacts::country
+  bool by_person = false;
 };
 
 /// Approves, pauses, resumes or stops a job. Answer: BulkFound.
@@ -56,6 +57,7 @@ struct ChangeBulk {
 struct RerunBulk {
   BulkId job;
   std::string caller;
+  bool by_person = false;
 };
 
 struct ReadBulk {
@@ -140,6 +142,7 @@ struct DropBulk {
 /// Answer: BulkPage.
 struct ReadRunningBulks {
   bool at_start = false;
+  bool restored = false;  // the database is an older backup: pause them all
 };
 /// The next rows that can be sent. Answer: BulkRows.
 struct ReadUnsentRows {

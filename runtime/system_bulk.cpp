@@ -62,6 +62,7 @@ BulkDeskActor System::Impl::start_bulk() {
                                   return bulk_alone_max(records.get(), currency, clock())
                                       .value_or(production ? 0 : largest_balance);
                                 },
+                            .quarantined = [this] { return books.quarantined(); },
                             .on_failure =
                                 [](BulkId job, const std::string& why) {
                                   log_error("bulk_job_restarts", {{"job", job.text()}, {"why", why}});

@@ -36,8 +36,7 @@ std::optional<Account> account(pqxx::work& tx, AccountId id) {
   return rows.empty() ? std::nullopt : std::optional(account_from_row(rows[0]));
 }
 
-// The file is read
-// -------------------------------------------------------------------------------------------
+// The file is read.
 
 BulkFound answer(pqxx::work& tx, const BeginBulk& q) {
   BulkJob job = q.job;
@@ -108,9 +107,9 @@ bool take_failed_rows(pqxx::work& tx, BulkJob& job) {
   const auto taken = tx.exec_params(
       "update bulk_rows set rerun_in = $1::uuid where job = $2::uuid and "
       "(rerun_in is null or rerun_in = $1::uuid) and "
-      "n in (select n from bulk_rows where job = $1::uuid)",
+      "n in (select n from bulk_rows where job = $1::uuid and errors = '')",
       of_job, before);
-  if (static_cast<std::int64_t>(taken.affected_rows()) != job.rows) return false;
+  if (static_cast<std::int64_t>(taken.affected_rows()) != job.payments()) return false;
   const auto rows = tx.exec_params1(
       "select string_agg(n::text, ' ' order by n) from bulk_rows where job = $1::uuid", of_job);
   job.digest = sha256(job.digest, rows[0].c_str());
@@ -119,10 +118,12 @@ bool take_failed_rows(pqxx::work& tx, BulkJob& job) {
 
 Count answer(pqxx::work& tx, const DropBulk& q) {
   const auto id = to_string(q.job.uuid);
+  // The check may have ended although its reader got an error.
+  if (tx.exec_params("delete from bulk_jobs where id = $1::uuid and state = 'CHECKING'", id)
+          .affected_rows() == 0)
+    return {0};
   tx.exec_params0("delete from bulk_rows where job = $1::uuid", id);
-  return {static_cast<std::int64_t>(
-      tx.exec_params("delete from bulk_jobs where id = $1::uuid and state = 'CHECKING'", id)
-          .affected_rows())};
+  return {1};
 }
 
 BulkFound answer(pqxx::work& tx, const EndBulkCheck& q) {
@@ -130,7 +131,11 @@ BulkFound answer(pqxx::work& tx, const EndBulkCheck& q) {
   if (!kept) return no_job(q.job.id);
   if (kept->state != BulkState::CHECKING) return {.found = view_bulk_job(tx, *kept), .refusals = {}};
   BulkJob job = q.job;
-  if (job.rerun_of && !take_failed_rows(tx, job)) {
+  // The rows were not flushed, so a restart of the database may have lost some.
+  const auto stored =
+      tx.exec_params1("select count(*) from bulk_rows where job = $1::uuid", to_string(job.id.uuid));
+  ensure(stored[0].as<std::int64_t>() == job.rows, "all rows of the file are stored");
+  if (job.rerun_of && job.state == BulkState::CHECKED && !take_failed_rows(tx, job)) {
     answer(tx, DropBulk{job.id});
     return refused({Errc::already_resolved, "path:id", say_bulk("bulk_nothing_failed", job.rerun_of.text()),
                     say_bulk("bulk_rerun_when")});
@@ -140,8 +145,7 @@ BulkFound answer(pqxx::work& tx, const EndBulkCheck& q) {
   return {.found = view_bulk_job(tx, std::move(job)), .refusals = {}};
 }
 
-// People decide
-// ----------------------------------------------------------------------------------------------
+// People decide.
 
 /// A file that was approved, and is the same byte for byte.
 std::optional<BulkId> paid_before(pqxx::work& tx, const BulkJob& job) {
@@ -158,7 +162,7 @@ std::optional<Refusal> refuse_approval(pqxx::work& tx, const BulkJob& job, const
   if (!same_digest(job.digest, q.digest))
     return Refusal{Errc::digest_mismatch, "/digest", say_bulk("bulk_digest", job.id.text()),
                    say_bulk("bulk_shown_digest", job.id.text())};
-  if (q.caller == job.uploaded_by && needed.minor > q.alone_max)
+  if (q.caller == job.first_person && needed.minor > q.alone_max)
     return Refusal{Errc::same_person, "",
                    say_bulk("bulk_second_person", shown(needed.minor), shown(q.alone_max)),
                    say_bulk("bulk_another_person")};
@@ -172,6 +176,20 @@ std::optional<Refusal> refuse_approval(pqxx::work& tx, const BulkJob& job, const
     return Refusal{Errc::insufficient_funds, "",
                    say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
                    say_bulk("bulk_fund")};
+  if (job.policy != BulkPolicy::all_or_nothing) return std::nullopt;
+  for (const BulkTotal& total : job.totals) {
+    if (total.operator_code == in_house) continue;
+    std::int64_t there = 0;
+    for (const auto& row : tx.exec_params(
+             "select " + account_columns +
+                 " from accounts where kind = 'nostro' and status = 'open' and bank = $1 and currency = $2",
+             total.operator_code, std::string(job.currency.code())))
+      there = must_add(there, available(account_from_row(row)));
+    if (there < total.amount)
+      return Refusal{Errc::insufficient_funds, "",
+                     say_bulk("bulk_short", shown(total.amount), total.operator_code, shown(there)),
+                     say_bulk("bulk_fund")};
+  }
   return std::nullopt;
 }
 
@@ -196,9 +214,20 @@ BulkFound answer(pqxx::work& tx, const ChangeBulk& q) {
   }
   if (q.step == BulkStep::approve) {
     if (auto refusal = refuse_approval(tx, *job, q)) return refused(std::move(*refusal));
+    if (job->first_person.empty() && job->needed().minor > q.alone_max) {
+      job->first_person = q.caller;
+      job->note = say_bulk("bulk_one_of_two", q.caller);
+      write_bulk_job(tx, *job);
+      return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
+    }
     job->approved_by = q.caller;
     job->approved_at = now();
   }
+  if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
+  // Nothing of it was sent, so its rows can go into another job.
+  if (q.step == BulkStep::stop && job->rerun_of && job->approved_by.empty())
+    tx.exec_params0("update bulk_rows set rerun_in = null where job = $1::uuid and rerun_in = $2::uuid",
+                    to_string(job->rerun_of.uuid), to_string(job->id.uuid));
   job->state = *to;
   job->note = q.note;
   if (*to == BulkState::RUNNING && job->started_at == 0) job->started_at = now();
@@ -207,19 +236,51 @@ BulkFound answer(pqxx::work& tx, const ChangeBulk& q) {
   return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
 }
 
-// The job is paid
-// --------------------------------------------------------------------------------------------
+// The job is paid.
 
 BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
   if (q.at_start)
     for (const BulkJob& job : read_bulk_jobs(tx, "state = 'CHECKING'")) answer(tx, DropBulk{job.id});
   BulkPage page;
   for (BulkJob& job : read_bulk_jobs(tx, "state in ('APPROVED','RUNNING') order by id"))
-    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+    if (q.restored)
+      answer(tx, ChangeBulk{.job = job.id, .step = BulkStep::pause, .note = say_bulk("bulk_restored")});
+    else
+      page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
   return page;
 }
 
-BulkRows answer(pqxx::work& tx, const ReadUnsentRows& q) { return read_bulk_rows(tx, q); }
+/// Rows that have not been sent in this job, and that an operator has paid in an earlier one after all.
+std::vector<BulkRow> paid_meanwhile(pqxx::work& tx, const BulkJob& job) {
+  const auto start = bulk_key_start(job.id);
+  std::vector<BulkRow> rows;
+  for (const auto& row : tx.exec_params(R"(
+         with recursive earlier(id) as (
+           select $1::uuid union all select j.rerun_of from earlier join bulk_jobs j using (id)),
+         tries as (
+           select s.parent, s.idem_key from breaks b join settlement_transactions s on s.id = b.settlement_id
+           where b.kind = 'late_success' and s.job in (select id from earlier)
+           union all
+           select s.parent, s.idem_key from tries join settlement_transactions s on s.id = tries.parent)
+         select distinct n from tries, substr(idem_key, length($2::text) + 1) as n
+         where parent is null
+           and not exists (select from settlement_transactions s where s.caller = $3 and s.idem_key = $2::text || n))",
+                                        to_string(job.rerun_of.uuid), start, job.approved_by))
+    rows.push_back({.number = row[0].as<std::int64_t>(),
+                    .errors = {{.code = Errc::already_resolved, .reason = say_bulk("bulk_paid_after_all")}}});
+  return rows;
+}
+
+BulkRows answer(pqxx::work& tx, const ReadUnsentRows& q) {
+  if (auto job = read_bulk_job(tx, q.job); job && job->rerun_of) {
+    const auto refused = refuse_bulk_rows(tx, job->id, paid_meanwhile(tx, *job));
+    if (refused > 0)
+      tx.exec_params0("update bulk_jobs set refused = refused + $2 where id = $1::uuid",
+                      to_string(job->id.uuid), refused);
+  }
+  return read_bulk_rows(tx, q);
+}
+
 BulkRows answer(pqxx::work& tx, const ReadFailedRows& q) { return read_bulk_rows(tx, q); }
 
 BulkFound answer(pqxx::work& tx, const KeepBulkPortion& q) {
@@ -231,8 +292,7 @@ BulkFound answer(pqxx::work& tx, const KeepBulkPortion& q) {
   return {.found = BulkView{.job = std::move(*job), .counts = {}, .available = {}}, .refusals = {}};
 }
 
-// Questions
-// --------------------------------------------------------------------------------------------------
+// Questions.
 
 BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
   auto job = read_bulk_job(tx, q.job);

@@ -37,10 +37,10 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   const auto row = tx.exec_params1(R"(
       select count(*) filter (where status not in ('COMPLETED','FAILED','ROLLED_BACK')),
              count(*) filter (where unknown_since is not null),
-             count(*) filter (where status = 'COMPLETED'),
-             count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent),
-             coalesce(sum(amount) filter (where status = 'COMPLETED'), 0)::bigint,
-             coalesce(sum(fee) filter (where status = 'COMPLETED'), 0)::bigint
+             count(*) filter (where status = 'COMPLETED' and compensated_by is null),
+             count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent) + count(compensated_by),
+             coalesce(sum(amount) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
+             coalesce(sum(fee) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint
       from settlement_transactions where job = $1::uuid)",
                                    to_string(view.job.id.uuid));
   view.counts = {.open = row[0].as<std::int64_t>(),

@@ -126,6 +126,8 @@ const std::array job_columns{
     column::of<J, &J::uploaded_by>("uploaded_by"),
     column::time<J, &J::uploaded_at>("uploaded_at"),
     column::of<J, &J::approved_by>("approved_by"),
+    column::of<J, &J::first_person>("first_person"),
+    column::of<J, &J::failures_seen>("failures_seen"),
     column::time<J, &J::approved_at>("approved_at"),
     column::time<J, &J::started_at>("started_at"),
     column::time<J, &J::ended_at>("ended_at"),
@@ -262,7 +264,8 @@ BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
             select s.id from tries join settlement_transactions s on s.parent = tries.id)
           select from tries join settlement_transactions s using (id)
           where s.status not in ('FAILED','ROLLED_BACK')
-            or exists (select from breaks b where b.settlement_id = s.id and b.state = 'open')))
+            or exists (select from breaks b where b.settlement_id = s.id
+                                                  and (b.state = 'open' or b.kind = 'late_success'))))
       select )" +
           bulk_row_columns + R"( from bulk_rows r
       where job = $1::uuid and n > $2 and rerun_in is null

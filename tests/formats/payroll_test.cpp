@@ -14,7 +14,7 @@ struct Read {
   std::string refusal;  // in English
 };
 Read read(const std::string& content) {
-  PayrollFile file(content);
+  PayrollFile file(content, "2026-12-20");
   Read out;
   while (auto row = file.next()) out.rows.push_back(std::move(*row));
   if (const auto& why = file.refusal()) {
@@ -143,6 +143,21 @@ BOOST_AUTO_TEST_CASE(a_pain001_with_wrong_totals_or_a_document_type_is_refused) 
   other.replace(other.find("pain.001.001.09"), 15, "pain.008.001.02");
   BOOST_TEST(mentions(read(other).refusal, "pain.008"));
   BOOST_TEST(mentions(read("<Document>").refusal, "closed"));
+}
+
+BOOST_AUTO_TEST_CASE(a_quote_that_a_later_row_closes_refuses_the_file) {
+  const auto file =
+      read("msisdn,amount,name\n221771234567,5,\"Kone\n221771234568,6,Sy\n221771234569,7,\"Diallo, A\"\n");
+  BOOST_TEST(mentions(file.refusal, "Row 2"));
+}
+
+BOOST_AUTO_TEST_CASE(a_pain001_for_a_later_day_is_not_paid_today) {
+  const auto dated = [](const std::string& day) {
+    auto text = pain001("");
+    return read(text.insert(text.find("<CdtTrfTxInf>"), "<ReqdExctnDt><Dt>" + day + "</Dt></ReqdExctnDt>"));
+  };
+  BOOST_TEST(mentions(dated("2026-12-30").refusal, "2026-12-30"));
+  BOOST_TEST(dated("2026-12-20").refusal == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

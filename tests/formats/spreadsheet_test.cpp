@@ -64,6 +64,8 @@ BOOST_AUTO_TEST_CASE(amounts_have_one_meaning_or_are_refused) {
   BOOST_TEST(plain("1,250.50") == "1250.50");
   BOOST_TEST(plain("1.250,50") == "1250.50");
   BOOST_TEST(plain("1,250,000") == "1250000");
+  BOOST_TEST(plain("150.000") == "150.000");  // never 150 francs
+  BOOST_TEST(!positive_amount("150.000", *currency_from("XOF")));
   BOOST_TEST(plain("1.250.000") == "1250000");
   BOOST_TEST(plain("150000.00") == "150000");
   BOOST_TEST(plain("1 250,500") == "1250.500");  // the blank separates thousands, so the comma does not
