@@ -27,11 +27,12 @@ void go_on(Self self);
 // Events.
 
 /// REQUIRES: what it tells is durable.
-void tell(Self self, std::string kind, std::string payload) {
+void tell(Self self, std::string kind, std::string payload, std::optional<HubNotice> conflict = {}) {
   const HubSettlementState& s = self->state;
   s.context->on_event(kind, s.one.id, payload);
   // Without an answer, the event may be missing in the log. What it tells is in the books.
-  self->request(s.context->ledger, caf::infinite, NoteEvent{std::move(kind), std::move(payload)})
+  self->request(s.context->ledger, caf::infinite,
+                NoteEvent{std::move(kind), std::move(payload), std::move(conflict)})
       .then([](const EventNoted&) {}, [](const caf::error&) {});
 }
 
@@ -115,11 +116,19 @@ void kept(Self self, std::vector<Asked>& asked, HubNoticesKept& answers) {
   for (std::size_t i = 0; i < asked.size(); ++i) {
     HubNoticeAnswered& one = answers.answers.at(i);
     one.refusal = std::move(asked[i].refusal);
-    if (!one.replayed) {
+    // The books may have kept it at an earlier try, whose answer was lost.
+    const bool missed = one.replayed && one.notice.settlement == s.one.id &&
+                        repeats(one.notice, asked[i].notice) &&
+                        std::none_of(s.one.notices.begin(), s.one.notices.end(),
+                                     [&](const HubNotice& known) { return known.id == one.notice.id; });
+    if (!one.replayed || missed) {
       // The hub may have answered while this was written down.
       s.must_read = s.must_read || one.notice.verdict == HubVerdict::unverified;
       s.one.notices.push_back(one.notice);
-      tell(self, one.notice);
+      if (one.refusal.code == Errc::idempotency_mismatch)
+        tell(self, "hub.notice_refused", payload_of(one.notice), one.notice);
+      else
+        tell(self, one.notice);
     } else if (!repeats(one.notice, asked[i].notice)) {  // of another settlement
       one.refusal = reference_taken(one.notice);
       asked[i].notice.why = one.refusal.detail;

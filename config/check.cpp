@@ -160,11 +160,10 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
       out.emplace_back(
           "ENVIRONMENT=production refuses: no API key is configured. Set security.api_key to \"env:NAME\" or "
           "\"file:PATH\".");
-    if (config.security.secret_key.empty() && !config.hub.base_url.empty())
+    if (config.security.secret_key.empty())
       out.emplace_back(
-          "ENVIRONMENT=production refuses: HUB_BASE_URL is set, and SECRET_KEY is not. It signs the receipts "
-          "of "
-          "notices. Set it to what `openssl rand -hex 32` prints, and keep it.");
+          "ENVIRONMENT=production refuses: SECRET_KEY is not set. "
+          "Set it to what `openssl rand -hex 32` prints, and keep it.");
     if (config.sandbox.enabled)
       out.emplace_back("ENVIRONMENT=production refuses: the sandbox is on. Set sandbox.enabled=false.");
   }

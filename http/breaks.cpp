@@ -55,8 +55,8 @@ Task add_note(Call& call) {
 Resource break_resource() {
   return {.schemas = R"json({
 "Break": {"type": "object", "required": ["id", "kind", "state", "settlement", "detail", "opened_at"], "properties": {
-  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead"]}, "state": {"enum": ["open", "closed"]},
-  "settlement": {"type": "string"}, "detail": {"type": "string"}, "opened_at": {"$ref": "#/components/schemas/Time"},
+  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "notice_conflict"]}, "state": {"enum": ["open", "closed"]},
+  "settlement": {"type": ["string", "null"]}, "detail": {"type": "string"}, "opened_at": {"$ref": "#/components/schemas/Time"},
   "reference": {"type": "string", "description": "Ours towards the bank."}, "connector": {"type": "string"}, "bank": {"type": "string"},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "closed_at": {"$ref": "#/components/schemas/Time"}, "closed_by": {"type": ["string", "null"]}, "close_reason": {"type": ["string", "null"]}}},

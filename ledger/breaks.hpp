@@ -18,6 +18,8 @@ class Breaks {
   static constexpr const char* late_success = "late_success";        // the bank paid what has ended here
   static constexpr const char* late_refusal = "late_refusal";        // the bank did not pay what is COMPLETED
   static constexpr const char* failure_ahead = "failure_ahead";      // the order will soon expire
+  /// Two amounts under one reference at the hub. It has no settlement: its own id stands in that place.
+  static constexpr const char* notice_conflict = "notice_conflict";
 
   explicit Breaks(const std::vector<OpenBreak>& known) {
     for (const OpenBreak& b : known) open_.emplace(std::pair{b.kind, b.settlement}, b.id);

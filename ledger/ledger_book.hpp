@@ -144,10 +144,7 @@ class LedgerBook {
 
   IncidentFound report_connector(const ReportConnector& report, LedgerBatch& batch);
   /// The facts are elsewhere. Here is only their place in the chain of events.
-  EventNoted note_event(const NoteEvent& request, LedgerBatch& batch) {
-    core_.event(batch, settings_.clock(), request.kind, Uuid{}, request.payload);
-    return {};
-  }
+  EventNoted note_event(const NoteEvent& request, LedgerBatch& batch);
   IncidentFound change_incident(const ChangeIncident& request, LedgerBatch& batch) {
     return incidents_.change(request, settings_.clock(), core_, batch);
   }

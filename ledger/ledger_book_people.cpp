@@ -282,6 +282,20 @@ SettlementPtr LedgerBook::opened_after(SettlementId id) const {
   return at == open_.end() ? SettlementPtr() : at->second;
 }
 
+EventNoted LedgerBook::note_event(const NoteEvent& request, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  core_.event(batch, now, request.kind, Uuid{}, request.payload);
+  if (const auto& notice = request.conflict) {
+    const Uuid id = settings_.ids();
+    const Settlement about{.id = {id},
+                           .order = {.to_bank = notice->participant, .amount = notice->amount},
+                           .connector = "hub",
+                           .reference = notice->reference};
+    breaks_.open({id}, Breaks::notice_conflict, about, notice->why.in(Lang::en), now, core_, batch);
+  }
+  return {};
+}
+
 void LedgerBook::warn_of_failure(BreakId id, const SettlementPtr& settlement, const Text& warning,
                                  LedgerBatch& batch) {
   breaks_.open(id, Breaks::failure_ahead, settlement, warning.in(Lang::en), settings_.clock(), core_, batch);

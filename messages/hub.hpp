@@ -67,6 +67,8 @@ struct KeepHubStep {
 struct NoteEvent {
   std::string kind;     // "hub.settled"
   std::string payload;  // a JSON object
+  /// A notice that contradicts an earlier one with the same reference. It opens a break.
+  std::optional<HubNotice> conflict = {};
 };
 struct EventNoted {};
 

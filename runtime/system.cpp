@@ -143,6 +143,7 @@ void System::start() {
     it.start_ledger();
     it.wait_for_the_books();
     it.start_rails();
+    it.hold_rails_after_restore();
     it.start_intake();
     it.start_scheduler();
     it.start_figures();

@@ -118,6 +118,9 @@ struct System::Impl {
   /// Blocks until the writer owns the ledger. Throws StartFailure if it cannot, for instance because another
   /// process does.
   void wait_for_the_books();
+  /// In quarantine: holds each connector that cannot find a payment by our reference. The hold outlasts the
+  /// quarantine.
+  void hold_rails_after_restore();
   void start_scheduler();
   /// Waits 0.5 s at most. If the ledger is small, its first check is then over, and the first order can leave
   /// at once. If it is large, orders are accepted and leave after the check.

@@ -33,6 +33,23 @@ void System::Impl::start_rails() {
   register_connectors(database_url, registered);
 }
 
+void System::Impl::hold_rails_after_restore() {
+  if (!books.quarantined()) return;
+  caf::scoped_actor self{*actors};
+  for (const Rail& rail : rails) {
+    const auto& name = rail.rule.connector;
+    if (!rail.capability.names_payments_itself || holds.of(name).held()) continue;
+    const ChangeRecord hold{
+        .caller = "settled",
+        .kind = std::string(connector_hold_type.name),
+        .name = name,
+        .value = "{}",
+        .reason = "restored backup: compare the open payments with the scheme's report first"};
+    self->request(ledger, 60s, hold).receive([](const RecordsFound&) {}, [](const caf::error&) {});
+    if (!holds.of(name).held()) throw StartFailure(exit_unavailable, name + " cannot be held.");
+  }
+}
+
 std::chrono::milliseconds System::Impl::begins_quarter() const {
   return std::min<std::chrono::milliseconds>(2s, config.settlement.send_begins_max / 4);
 }

@@ -110,7 +110,8 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
                 (extract(epoch from requested_at) * 1000000)::bigint, settlements
          from operator_actions where state = 'pending')"))
     snapshot.pending_actions.push_back(action_from(row));
-  for (const auto& row : tx.exec("select id, kind, settlement_id from breaks where state = 'open'"))
+  for (const auto& row :
+       tx.exec("select id, kind, coalesce(settlement_id, id) from breaks where state = 'open'"))
     snapshot.open_breaks.push_back({{known(uuid_from(row[0].c_str()), "a recorded id is a uuid")},
                                     row[1].c_str(),
                                     {known(uuid_from(row[2].c_str()), "a recorded id is a uuid")}});

@@ -64,7 +64,7 @@ void insert_compensation(pqxx::transaction_base& tx, const CompensationRow& c) {
 void write_break(pqxx::transaction_base& tx, const OpenBreakRow& b) {
   tx.exec_params(
       "insert into breaks(id, kind, settlement_id, reference, connector, bank, currency, amount, detail, "
-      "state, opened_at) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 'open', " +
+      "state, opened_at) values ($1::uuid, $2, nullif($3::uuid, $1::uuid), $4, $5, $6, $7, $8, $9, 'open', " +
           time_param(10) + ")",
       to_string(b.id.uuid), b.kind, to_string(b.settlement->id.uuid), b.settlement->reference,
       b.settlement->connector, b.settlement->order.to_bank,

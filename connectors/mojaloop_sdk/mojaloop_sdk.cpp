@@ -113,7 +113,7 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
   HttpClient* const client;
   TransferMemory memory;
   /// The SDK has shown that it waits for our acceptance. Then a transfer that was only begun moves no money.
-  std::atomic<bool> waits_for_us{false};
+  std::atomic<bool> waits_for_us{settings.waits_for_acceptance};
 
   HttpRequest request(std::string method, const std::string& path, std::string body,
                       const Settlement& settlement) const {

@@ -39,6 +39,7 @@ struct MojaloopSdkSettings {
   std::string name = "mojaloop_sdk";
   std::string base_url;  // without a slash at its end
   int fee_max_percent = 5;
+  bool waits_for_acceptance = false;  // known from the start; otherwise its first answer shows it
   std::chrono::seconds expiry{60};
   /// For a whole send. The SDK waits 30 s for each answer of the scheme, and a send may need two.
   std::chrono::milliseconds send_max{70'000};

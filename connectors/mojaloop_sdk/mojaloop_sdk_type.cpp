@@ -21,6 +21,9 @@ std::vector<Setting<MojaloopSdkSettings>> settings() {
       std::move(url).means("the outbound API of your Mojaloop SDK; also MOJALOOP_SDK_URL"),
       setting::number<S>("fee_max_percent", &S::fee_max_percent, 0, 100)
           .means("the payee's house may keep so much of the amount; a quote with a higher fee is refused"),
+      setting::on_off<S>("waits_for_acceptance", &S::waits_for_acceptance)
+          .means("you promise that the SDK runs with AUTO_ACCEPT_QUOTES=false. Then a crash leaves no "
+                 "payment for people to decide"),
       setting::number<S>("expiry_s", &S::expiry, 1, 3'600, "seconds")
           .means("EXPIRY_SECONDS of the SDK, or more: `not_found_final_after_ms` begins after this time"),
   };
@@ -56,7 +59,9 @@ ConnectorType mojaloop_sdk_type() {
   schema.send_timeout = usual.send_max;
   schema.inquiry_timeout = usual.inquiry_max;
   return {.schema = std::move(schema),
-          .capability = {.idempotent_by_reference = false, .status_by_reference = true},
+          .capability = {.idempotent_by_reference = false,
+                         .status_by_reference = true,
+                         .names_payments_itself = true},
           .wallets = true,
           .collects = false,
           .make = make};

@@ -346,6 +346,7 @@ export const all = {
   break_unknown_outcome: ["In doubt for long", "En doute depuis longtemps"],
   break_failure_ahead: ["Will expire soon", "Va bientôt expirer"],
   break_late_success: ["The bank paid what we had given up", "La banque a payé ce que nous avions abandonné"],
+  break_notice_conflict: ["Two amounts under one reference at the hub", "Deux montants sous une même référence au hub"],
   break_late_refusal: ["The bank did not pay what we booked", "La banque n'a pas payé ce que nous avons comptabilisé"],
   what_it_is: ["What", "Quoi"],
   opened: ["Opened", "Ouvert"],

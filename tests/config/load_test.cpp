@@ -414,10 +414,8 @@ BOOST_AUTO_TEST_CASE(api_key_and_secret_key_may_be_in_the_environment_themselves
   BOOST_TEST(loaded.config.security.secret_key.reveal() == secret_key.substr(11));
   write("key", key + "\n");
   BOOST_TEST(load({}, {"API_KEY=file:key"}).config.security.api_key.reveal() == key);
-  // Production has no hub without a SECRET_KEY.
-  BOOST_TEST(contains(only_problem(load({"--environment", "production"},
-                                        {"API_KEY=" + key, "HUB_BASE_URL=https://hub.example/v2"})),
-                      "HUB_BASE_URL is set, and SECRET_KEY is not"));
+  BOOST_TEST(contains(only_problem(load({"--environment", "production"}, {"API_KEY=" + key})),
+                      "SECRET_KEY is not set"));
   // Other names have references only.
   BOOST_TEST(contains(only_problem(load({}, {"SETTLED_SECURITY_API_KEY=" + key})), "is not a reference"));
 }

@@ -21,7 +21,7 @@ export function Breaks() {
       <Trouble refusal={list.refusal} />
       {one && (
         <Section title={known(`break_${one.kind}`, one.kind)}>
-          <Facts rows={[[t("what_it_is"), one.detail], [t("payment"), <PaymentLink id={one.settlement} />], [t("opened"), <When when={one.opened_at} seconds />]]} />
+          <Facts rows={[[t("what_it_is"), one.detail], !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />], [t("opened"), <When when={one.opened_at} seconds />]]} />
           {!one.closed_at && (
             <div class="actions">
               <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>{t("add_note")}…</button>
@@ -44,7 +44,7 @@ export function Breaks() {
         columns={[
           { head: t("what_it_is"), width: "minmax(14rem, 1fr)", phone: "a", cell: (row) => known(`break_${row.kind}`, row.kind) },
           { head: t("detail"), width: "minmax(14rem, 1.6fr)", phone: "c", cell: (row) => row.detail },
-          { head: t("payment"), width: "minmax(8rem, 1fr)", cell: (row) => <PaymentLink id={row.settlement} /> },
+          { head: t("payment"), width: "minmax(8rem, 1fr)", cell: (row) => row.settlement && <PaymentLink id={row.settlement} /> },
           { head: t("open_for"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.closed_at ? <When when={row.closed_at} /> : <Since when={row.opened_at} />) },
         ]}
       />
