@@ -9,14 +9,18 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
+# Up to 24 files of a folder are compiled as one (docs/decisions/0037-the-files-of-a-folder-are-compiled-together.md).
+option(CMAKE_UNITY_BUILD "compile the files of a folder together" ON)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
+
 include(cmake/packages.cmake)
 include(cmake/options.cmake)
 include(cmake/migrations.cmake)
 
-# settled_library(NAME [DIR folder] [PCH header...] [LINK target...]): every .cpp of the folder, which is NAME unless
+# settled_library(NAME [DIR folder] [LINK target...]): every .cpp of the folder, which is NAME unless
 # DIR says another.
 function(settled_library name)
-  cmake_parse_arguments(arg "" "DIR" "PCH;LINK" ${ARGN})
+  cmake_parse_arguments(arg "" "DIR" "LINK" ${ARGN})
   if(NOT arg_DIR)
     set(arg_DIR ${name})
   endif()
@@ -30,15 +34,7 @@ function(settled_library name)
   add_library(settled_${name} STATIC ${sources})
   target_include_directories(settled_${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(settled_${name} PUBLIC settled_options ${arg_LINK})
-  if(arg_PCH)
-    target_precompile_headers(settled_${name} PRIVATE ${arg_PCH})
-  endif()
 endfunction()
-
-set(std_pch <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <string> <string_view> <vector>)
-set(actor_pch ${std_pch} <unordered_map> <deque> <caf/actor_system.hpp> <caf/event_based_actor.hpp>
-    <caf/stateful_actor.hpp> <caf/typed_event_based_actor.hpp> <caf/typed_actor.hpp> <caf/send.hpp>
-    <fmt/format.h>)
 
 settled_library(text)
 settled_library(domain LINK settled_text)
@@ -49,17 +45,20 @@ settled_library(security LINK settled_domain OpenSSL::Crypto)
 settled_library(config LINK settled_domain settled_telemetry tomlplusplus::tomlplusplus CLI11::CLI11)
 target_compile_definitions(settled_config PRIVATE SETTLED_VERSION="${PROJECT_VERSION}")
 settled_library(postgres LINK settled_text)
-settled_library(ledger PCH ${actor_pch} LINK settled_messages settled_security settled_telemetry)
-settled_library(storage PCH ${actor_pch} LINK settled_ledger settled_postgres PkgConfig::PQXX settled_migrations)
-settled_library(connectors PCH ${std_pch} LINK settled_config settled_formats settled_messages settled_security
+settled_library(ledger LINK settled_messages settled_security settled_telemetry)
+settled_library(storage LINK settled_ledger settled_postgres PkgConfig::PQXX settled_migrations)
+settled_library(connectors LINK settled_config settled_formats settled_messages settled_security
                 settled_telemetry CURL::libcurl simdjson::simdjson nlohmann_json::nlohmann_json)
-settled_library(actors PCH ${actor_pch} LINK settled_messages settled_connectors settled_telemetry)
+settled_library(actors LINK settled_messages settled_connectors settled_telemetry)
 settled_library(port LINK settled_domain fmt::fmt Boost::headers)
-settled_library(http PCH ${actor_pch} LINK settled_port settled_formats settled_messages settled_security settled_telemetry
+settled_library(http LINK settled_port settled_formats settled_messages settled_security settled_telemetry
                 simdjson::simdjson nlohmann_json::nlohmann_json)
-settled_library(runtime PCH ${actor_pch} LINK settled_actors settled_storage settled_http settled_config)
+settled_library(runtime LINK settled_actors settled_storage settled_http settled_config)
 settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl
                 simdjson::simdjson nlohmann_json::nlohmann_json)
+
+# A connector or a format is written without a look at the others, so it may use the same names.
+set_target_properties(settled_connectors settled_formats PROPERTIES UNITY_BUILD OFF)
 
 add_subdirectory(apps)
 enable_testing()

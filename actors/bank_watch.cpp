@@ -8,11 +8,9 @@
 namespace settled {
 namespace {
 using namespace std::chrono_literals;
-using Self = BankWatchWithTimer::stateful_pointer<BankWatchState>;
+using WatchSelf = BankWatchWithTimer::stateful_pointer<BankWatchState>;
 using Connection = BankWatchState::Connection;
 constexpr auto breaker_patience = 1s, database_patience = 2s, bank_patience = 2s;
-
-Micros micros(std::chrono::milliseconds time) { return std::chrono::microseconds(time).count(); }
 
 // What a connection is like.
 
@@ -75,7 +73,7 @@ bool over(const BankWatchState& state, const Connection& c) {
 }
 
 /// Tells the ledger writer what is new about a connection. REQUIRES: the breaker has answered.
-void report(Self self, std::size_t n) {
+void report(WatchSelf self, std::size_t n) {
   auto& state = self->state;
   Connection& c = state.connections[n];
   if (c.telling) return;
@@ -108,7 +106,7 @@ void report(Self self, std::size_t n) {
 
 /// Asks the bank about a payment. `then` is called when it has answered, or not in time.
 template <class Then>
-void ask_bank(Self self, std::size_t n, Then then) {
+void ask_bank(WatchSelf self, std::size_t n, Then then) {
   auto& state = self->state;
   const std::string name = state.connections[n].of.name;
   state.connections[n].asked_at = state.settings.clock();
@@ -124,7 +122,7 @@ void ask_bank(Self self, std::size_t n, Then then) {
           [=](const caf::error&) { then(); });
 }
 
-void watch(Self self) {
+void watch(WatchSelf self) {
   auto& state = self->state;
   for (std::size_t n = 0; n < state.connections.size(); ++n) {
     const Connection& c = state.connections[n];
@@ -141,9 +139,9 @@ void watch(Self self) {
 
 // Looks at all connections.
 
-void look(Self self);
+void look(WatchSelf self);
 
-void answered(Self self) {
+void answered(WatchSelf self) {
   auto& state = self->state;
   if (--state.missing > 0) return;
   watch(self);
@@ -152,7 +150,7 @@ void answered(Self self) {
 }
 
 /// REQUIRES: no look is under way.
-void look(Self self) {
+void look(WatchSelf self) {
   auto& state = self->state;
   state.answering = std::exchange(state.asked, {});
   const bool outage = std::any_of(state.connections.begin(), state.connections.end(), [](const auto& c) {
@@ -189,7 +187,7 @@ void look(Self self) {
 }
 
 /// Answers with what the next look finds.
-void read(Self self, const std::string& name, caf::typed_response_promise<ConnectorsFound> promise) {
+void read(WatchSelf self, const std::string& name, caf::typed_response_promise<ConnectorsFound> promise) {
   auto& state = self->state;
   state.asked.push_back([=]() mutable {
     ConnectorsFound found;
@@ -214,7 +212,7 @@ std::optional<std::size_t> find(const BankWatchState& state, const std::string& 
   return std::nullopt;
 }
 
-void change_hold(Self self, const HoldConnector& request,
+void change_hold(WatchSelf self, const HoldConnector& request,
                  caf::typed_response_promise<ConnectorsFound> promise) {
   const ChangeRecord change{.caller = request.caller,
                             .by_person = request.by_person,
@@ -236,7 +234,7 @@ void change_hold(Self self, const HoldConnector& request,
 }
 }  // namespace
 
-BankWatchWithTimer::behavior_type bank_watch(Self self, BankWatchSettings settings) {
+BankWatchWithTimer::behavior_type bank_watch(WatchSelf self, BankWatchSettings settings) {
   auto& state = self->state;
   for (const BankConnection& one : settings.connections)
     state.connections.push_back({.of = one, .incident = {}});

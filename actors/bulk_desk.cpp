@@ -8,7 +8,7 @@
 
 namespace settled {
 namespace {
-using Self = BulkDeskWithTimers::stateful_pointer<BulkDeskState>;
+using BulkDeskSelf = BulkDeskWithTimers::stateful_pointer<BulkDeskState>;
 constexpr std::chrono::seconds keep_followers_every{10};
 
 bool ended(BulkState state) {
@@ -16,11 +16,11 @@ bool ended(BulkState state) {
 }
 
 /// Adds what only the desk knows.
-void complete(Self self, BulkFound& found) {
+void complete(BulkDeskSelf self, BulkFound& found) {
   if (found.found) found.found->alone_max = self->state.settings.alone_max(found.found->job.currency);
 }
 
-void tell_followers(Self self, const BulkView& now) {
+void tell_followers(BulkDeskSelf self, const BulkView& now) {
   std::erase_if(self->state.followers, [&](const FollowBulk& follower) {
     return follower.job == now.job.id && (!follower.tell(&now) || ended(now.job.state));
   });
@@ -31,7 +31,8 @@ using Then = std::function<void(const BulkView&)>;
 
 /// Passes a request on, and completes the answer.
 template <class Handle, class Question>
-void pass_on(Self self, Promise promise, const Handle& to, const Question& question, const Then& then = {}) {
+void pass_on(BulkDeskSelf self, Promise promise, const Handle& to, const Question& question,
+             const Then& then = {}) {
   self->request(to, caf::infinite, question)
       .then(
           [=](BulkFound& found) mutable {
@@ -44,7 +45,7 @@ void pass_on(Self self, Promise promise, const Handle& to, const Question& quest
 
 /// Gives a file, or the failed rows of a job, to an actor of its own.
 template <class Question>
-caf::result<BulkFound> read_file(Self self, const Question& question) {
+caf::result<BulkFound> read_file(BulkDeskSelf self, const Question& question) {
   auto& state = self->state;
   if (state.readers.size() >= state.settings.files_max)
     return BulkFound{.found = {},
@@ -57,14 +58,14 @@ caf::result<BulkFound> read_file(Self self, const Question& question) {
   return promise;
 }
 
-void start(Self self, BulkId id) {
+void start(BulkDeskSelf self, BulkId id) {
   auto& state = self->state;
   const auto job = self->spawn(bulk_job, state.settings.job, caf::actor_cast<BulkDeskActor>(self), id);
   self->monitor(job);
   state.jobs.emplace(id, job);
 }
 
-void take_up(Self self, const TakeUpBulks& wish) {
+void take_up(BulkDeskSelf self, const TakeUpBulks& wish) {
   self->request(self->state.settings.store, caf::infinite,
                 ReadRunningBulks{wish.at_start, wish.at_start && self->state.settings.quarantined()})
       .then(
@@ -75,13 +76,13 @@ void take_up(Self self, const TakeUpBulks& wish) {
           [=](const caf::error&) { self->delayed_send(self, self->state.settings.restart_after, wish); });
 }
 
-void end_actor(Self self, BulkId id) {
+void end_actor(BulkDeskSelf self, BulkId id) {
   const auto job = self->state.jobs.find(id);
   if (job != self->state.jobs.end()) self->send(job->second, EndBulkJob{});
 }
 
 /// An actor that runs, or that has none, follows what the store has recorded.
-void carry_out(Self self, const BulkView& now) {
+void carry_out(BulkDeskSelf self, const BulkView& now) {
   tell_followers(self, now);
   if (now.job.state == BulkState::APPROVED || now.job.state == BulkState::RUNNING) {
     self->state.failures.erase(now.job.id);
@@ -91,7 +92,7 @@ void carry_out(Self self, const BulkView& now) {
   }
 }
 
-caf::result<BulkFound> change(Self self, const ChangeBulk& wish) {
+caf::result<BulkFound> change(BulkDeskSelf self, const ChangeBulk& wish) {
   const auto& store = self->state.settings.store;
   const Then then = [self](const BulkView& now) { carry_out(self, now); };
   auto promise = self->make_response_promise<BulkFound>();
@@ -111,7 +112,7 @@ caf::result<BulkFound> change(Self self, const ChangeBulk& wish) {
   return promise;
 }
 
-void actor_ended(Self self, const caf::down_msg& down) {
+void actor_ended(BulkDeskSelf self, const caf::down_msg& down) {
   auto& state = self->state;
   if (state.readers.erase(down.source) > 0) return;
   const auto job = std::find_if(state.jobs.begin(), state.jobs.end(),
@@ -137,7 +138,7 @@ void actor_ended(Self self, const caf::down_msg& down) {
           [self](const caf::error&) { self->delayed_send(self, std::chrono::seconds(10), TakeUpBulks{}); });
 }
 
-void follow(Self self, const FollowBulk& wish) {
+void follow(BulkDeskSelf self, const FollowBulk& wish) {
   self->request(self->state.settings.answers, caf::infinite, ReadBulk{wish.job})
       .then(
           [=](BulkFound& now) {
@@ -153,7 +154,7 @@ BulkDeskState::~BulkDeskState() {
   for (const auto& [id, job] : jobs) caf::anon_send_exit(job, caf::exit_reason::user_shutdown);
 }
 
-BulkDeskWithTimers::behavior_type bulk_desk(Self self, BulkDeskSettings settings) {
+BulkDeskWithTimers::behavior_type bulk_desk(BulkDeskSelf self, BulkDeskSettings settings) {
   self->state.settings = std::move(settings);
   self->set_down_handler([=](const caf::down_msg& down) { actor_ended(self, down); });
   take_up(self, {.at_start = true});

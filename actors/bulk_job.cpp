@@ -7,17 +7,17 @@
 
 namespace settled {
 namespace {
-using Self = BulkJobActor::stateful_pointer<BulkJobState>;
+using JobSelf = BulkJobActor::stateful_pointer<BulkJobState>;
 
-void go_on(Self self);
+void go_on(JobSelf self);
 
-void go_on_later(Self self) {
+void go_on_later(JobSelf self) {
   if (!std::exchange(self->state.waits, true))
     self->delayed_send(self, self->state.settings.retry_after, GoOnWithBulk{});
 }
 
 /// The store could not answer: the same again after a pause.
-auto later(Self self, bool BulkJobState::*busy) {
+auto later(JobSelf self, bool BulkJobState::*busy) {
   return [=](const caf::error&) {
     self->state.*busy = false;
     go_on_later(self);
@@ -32,7 +32,7 @@ std::string trace_of(BulkId job) {
 }
 
 // Reads ahead, so that the intake does not wait for the database.
-void read(Self self) {
+void read(JobSelf self) {
   auto& state = self->state;
   const bool careful = state.job.policy != BulkPolicy::go_on;
   const int limit = careful ? state.settings.careful_portion : state.settings.portion;
@@ -59,7 +59,7 @@ void note_failure(BulkJobState& state, const BulkRow& row, std::string_view code
     state.trouble = say_bulk("bulk_row_failed", row.number, why);
 }
 
-void take_answer(Self self, std::vector<BulkRow>& rows, const Submissions& answer) {
+void take_answer(JobSelf self, std::vector<BulkRow>& rows, const Submissions& answer) {
   auto& state = self->state;
   KeepBulkPortion portion{.job = state.job.id, .last_row = rows.back().number, .refused = {}};
   std::vector<BulkRow> again;
@@ -90,7 +90,7 @@ void take_answer(Self self, std::vector<BulkRow>& rows, const Submissions& answe
   state.to_keep.push_back(std::move(portion));
 }
 
-void send(Self self) {
+void send(JobSelf self) {
   auto& state = self->state;
   auto rows = std::move(state.ready.front());
   state.ready.pop_front();
@@ -116,7 +116,7 @@ void send(Self self) {
           });
 }
 
-void keep(Self self) {
+void keep(JobSelf self) {
   auto& state = self->state;
   state.keeping = true;
   self->request(state.settings.store, caf::infinite, state.to_keep.front())
@@ -132,7 +132,7 @@ void keep(Self self) {
 }
 
 /// The job begins, pauses or has ended.
-void change(Self self, BulkStep step, const Text& note = {}) {
+void change(JobSelf self, BulkStep step, const Text& note = {}) {
   auto& state = self->state;
   state.changing = true;
   ChangeBulk wish{.job = state.job.id, .step = step, .caller = {}, .note = note};
@@ -162,7 +162,7 @@ void take_counts(BulkJobState& s, const BulkCounts& counts) {
     s.trouble = say_bulk("bulk_more_failed", counts.failed - s.job.failures_seen);
 }
 
-void look(Self self) {
+void look(JobSelf self) {
   if (self->state.held || std::exchange(self->state.looking, true)) return;
   const auto began = self->clock().now();
   const auto opened_before = self->state.opened;
@@ -193,7 +193,7 @@ void look(Self self) {
 }
 
 /// Does whatever can be done now. Each answer leads here.
-void go_on(Self self) {
+void go_on(JobSelf self) {
   auto& state = self->state;
   if (state.changing || state.waits) return;
   if (!state.keeping && !state.to_keep.empty()) keep(self);
@@ -212,7 +212,7 @@ void go_on(Self self) {
   if (!state.sending && !state.ready.empty() && state.open < open_max) send(self);
 }
 
-void begin(Self self, BulkId job) {
+void begin(JobSelf self, BulkId job) {
   self->request(self->state.settings.store, caf::infinite, ReadBulk{job})
       .then(
           [=](const BulkFound& found) {
@@ -230,7 +230,7 @@ void begin(Self self, BulkId job) {
 }
 }  // namespace
 
-BulkJobActor::behavior_type bulk_job(Self self, BulkJobSettings settings, BulkDeskActor desk, BulkId job) {
+BulkJobActor::behavior_type bulk_job(JobSelf self, BulkJobSettings settings, BulkDeskActor desk, BulkId job) {
   self->state.settings = std::move(settings);
   self->state.desk = std::move(desk);
   begin(self, job);

@@ -7,18 +7,18 @@
 
 namespace settled {
 namespace {
-using Self = BulkReaderActor::stateful_pointer<BulkReaderState>;
+using ReaderSelf = BulkReaderActor::stateful_pointer<BulkReaderState>;
 
-void end_with(Self self, BulkFound answer) {
+void end_with(ReaderSelf self, BulkFound answer) {
   self->state.asked.deliver(std::move(answer));
   self->quit();
 }
 /// The file cannot be used: nothing of it stays.
-void refuse(Self self, Refusal why) {
+void refuse(ReaderSelf self, Refusal why) {
   caf::anon_send(self->state.settings.store, DropBulk{self->state.job.id});
   end_with(self, {.found = {}, .refusals = {std::move(why)}});
 }
-auto gave_up(Self self) {
+auto gave_up(ReaderSelf self) {
   return [self](caf::error& why) {
     caf::anon_send(self->state.settings.store, DropBulk{self->state.job.id});
     self->state.asked.deliver(std::move(why));
@@ -26,7 +26,7 @@ auto gave_up(Self self) {
   };
 }
 
-void finish(Self self) {
+void finish(ReaderSelf self) {
   auto& state = self->state;
   BulkJob& job = state.job;
   state.check->sum_up(job);
@@ -46,9 +46,9 @@ void finish(Self self) {
       .then([self](BulkFound& stored) { end_with(self, std::move(stored)); }, gave_up(self));
 }
 
-void read_on(Self self);
+void read_on(ReaderSelf self);
 
-void store(Self self, std::vector<BulkRow> rows) {
+void store(ReaderSelf self, std::vector<BulkRow> rows) {
   auto& state = self->state;
   FindPayees question{.payer = state.job.account, .currency = state.job.currency, .phones = {}};
   question.phones.reserve(rows.size());
@@ -76,7 +76,7 @@ BulkCells cells_of(const BulkRow& row, Currency currency) {
   return cells;
 }
 
-void read_failed_rows(Self self) {
+void read_failed_rows(ReaderSelf self) {
   auto& state = self->state;
   self->request(state.settings.store, caf::infinite,
                 ReadFailedRows{state.job.rerun_of, state.last_failed, state.settings.portion})
@@ -93,7 +93,7 @@ void read_failed_rows(Self self) {
           gave_up(self));
 }
 
-void read_on(Self self) {
+void read_on(ReaderSelf self) {
   auto& state = self->state;
   if (!state.file) return read_failed_rows(self);
   std::vector<BulkRow> rows;
@@ -107,7 +107,7 @@ void read_on(Self self) {
   store(self, std::move(rows));
 }
 
-void begin(Self self) {
+void begin(ReaderSelf self) {
   auto& state = self->state;
   state.job.id = {state.settings.ids()};
   state.job.uploaded_at = state.settings.clock();
@@ -125,7 +125,7 @@ void begin(Self self) {
           gave_up(self));
 }
 
-caf::result<BulkFound> upload(Self self, const UploadBulk& q) {
+caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
   auto& state = self->state;
   state.content = q.content;
   state.file = std::make_unique<PayrollFile>(*state.content, rfc3339(state.settings.clock()).substr(0, 10));
@@ -145,7 +145,7 @@ caf::result<BulkFound> upload(Self self, const UploadBulk& q) {
   return state.asked;
 }
 
-caf::result<BulkFound> rerun(Self self, const RerunBulk& q) {
+caf::result<BulkFound> rerun(ReaderSelf self, const RerunBulk& q) {
   auto& state = self->state;
   state.asked = self->make_response_promise<BulkFound>();
   state.job.uploaded_by = q.caller;
@@ -175,7 +175,7 @@ caf::result<BulkFound> rerun(Self self, const RerunBulk& q) {
 }
 }  // namespace
 
-BulkReaderActor::behavior_type bulk_reader(Self self, BulkReaderSettings settings) {
+BulkReaderActor::behavior_type bulk_reader(ReaderSelf self, BulkReaderSettings settings) {
   self->state.settings = std::move(settings);
   return {[=](const UploadBulk& q) { return upload(self, q); },
           [=](const RerunBulk& q) { return rerun(self, q); }};

@@ -8,7 +8,7 @@
 namespace settled {
 namespace {
 using namespace std::chrono_literals;
-using Self = BreakerActor::stateful_pointer<CircuitBreakerState>;
+using BreakerSelf = BreakerActor::stateful_pointer<CircuitBreakerState>;
 
 /// How long a place is kept for a settlement. Its payment normally comes one commit later. It never comes if
 /// the settlement was given up in the meantime.
@@ -17,8 +17,6 @@ constexpr std::chrono::microseconds place_is_kept = 10s;
 constexpr std::chrono::microseconds answers_count_for = 5min;
 constexpr std::size_t answers_max = 1'000;
 constexpr std::chrono::microseconds shortest_look = 10ms, stopped_look = 100ms, usual_look = 1s;
-
-constexpr Micros second = 1'000'000;
 
 Breaker::Time now(const CircuitBreakerState& state) {
   return Breaker::Time{std::chrono::microseconds(state.settings.clock())};
@@ -50,7 +48,7 @@ bool healthy(const RailAnswer& answer) {
 
 void judge(CircuitBreakerState& state, BreakerTicket ticket, const RailAnswer& answer) {
   const bool answered = healthy(answer);
-  if (answer.pause_s > 0) state.next_inquiry = state.settings.clock() + answer.pause_s * second;
+  if (answer.pause_s > 0) state.next_inquiry = state.settings.clock() + answer.pause_s * one_second;
   if (answered)
     state.breaker.succeeded(ticket, now(state));
   else if (answer.reached == Reached::held_back)
@@ -116,10 +114,10 @@ RailAnswer bank_is_away(const CircuitBreakerState& state) {
                    state.settings.connector + " has not answered for " + seconds_since(state));
 }
 
-void go_on(Self self);
+void go_on(BreakerSelf self);
 
 template <class Call>
-void pass_on(Self self, BreakerTicket ticket, const Call& call, CircuitBreakerState::Promise promise) {
+void pass_on(BreakerSelf self, BreakerTicket ticket, const Call& call, CircuitBreakerState::Promise promise) {
   const Micros began = self->state.settings.clock();
   const int payment = ticket.kind == CallKind::payment ? 1 : 0;
   self->state.status.in_progress += payment;
@@ -147,7 +145,7 @@ int free_places(CircuitBreakerState& state) {
   return state.breaker.room(now(state)) - static_cast<int>(state.expected.size());
 }
 
-void begin_sends(Self self) {
+void begin_sends(BreakerSelf self) {
   auto& state = self->state;
   if (state.sends.empty()) return;
   if (const auto why = state.settings.sends_stopped(); !why.empty()) {
@@ -180,7 +178,7 @@ void let_go(CircuitBreakerState::Waiter& waiter) {
 
 /// Asks the bank about one payment in doubt or, if there is none, about one that waits. It takes a different
 /// payment each time, because a bank may fail on a single one of them.
-void ask_the_bank(Self self) {
+void ask_the_bank(BreakerSelf self) {
   auto& state = self->state;
   auto& whom = state.doubts.empty() ? state.line : state.doubts;
   if (whom.empty() || !state.settings.breaker.answers_questions) return;
@@ -199,7 +197,7 @@ void ask_the_bank(Self self) {
           [=](const caf::error&) { self->state.breaker.abandoned(*ticket); });
 }
 
-void look_soon(Self self) {
+void look_soon(BreakerSelf self) {
   auto& state = self->state;
   if (state.looks) return;
   if (state.line.empty() && state.doubts.empty() && state.expected.empty() && state.sends.empty()) return;
@@ -222,7 +220,7 @@ bool has_ended(CircuitBreakerState::Waiter& waiter) {
 }
 
 /// Gives free places to the settlements in the line. They go before newer payments.
-void call_the_line(Self self) {
+void call_the_line(BreakerSelf self) {
   auto& state = self->state;
   if (state.line.empty() || !state.settings.sends_stopped().empty()) return;
   for (int places = free_places(state); places > 0 && !state.line.empty();) {
@@ -237,7 +235,7 @@ void call_the_line(Self self) {
 }
 
 /// Call after every change: it starts all calls that are possible now.
-void go_on(Self self) {
+void go_on(BreakerSelf self) {
   auto& state = self->state;
   const auto time = state.settings.clock();
   std::erase_if(state.expected, [&](const auto& one) { return one.second < time; });
@@ -255,7 +253,7 @@ bool may_inquire(CircuitBreakerState& state) {
   const Micros time = state.settings.clock();
   if (time < state.next_inquiry) return false;
   if (const auto limit = static_cast<Micros>(state.settings.inquiries_per_s); limit > 0)
-    state.next_inquiry = std::max(state.next_inquiry, time - second + 1) + second / limit;
+    state.next_inquiry = std::max(state.next_inquiry, time - one_second + 1) + one_second / limit;
   return true;
 }
 
@@ -273,7 +271,7 @@ std::string words_for_operators(const CircuitBreakerState& state) {
 }
 }  // namespace
 
-BreakerActor::behavior_type circuit_breaker(Self self, ConnectorActor connector,
+BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor connector,
                                             CircuitBreakerSettings settings) {
   auto& state = self->state;
   state.connector = std::move(connector);

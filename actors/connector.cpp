@@ -4,11 +4,11 @@
 
 namespace settled {
 namespace {
-using Self = ConnectorWithCalls::stateful_pointer<ConnectorCalls>;
+using ConnectorSelf = ConnectorWithCalls::stateful_pointer<ConnectorCalls>;
 
 /// Registers the call and returns the callback for its answer. The callback may run on any thread, so it only
 /// sends a message.
-Connector::Done begin(Self self, ConnectorCalls::Promise promise,
+Connector::Done begin(ConnectorSelf self, ConnectorCalls::Promise promise,
                       std::unordered_map<std::uint64_t, ConnectorCalls::Promise>& calls) {
   const auto ticket = ++self->state.next_ticket;
   calls.emplace(ticket, std::move(promise));
@@ -19,7 +19,7 @@ Connector::Done begin(Self self, ConnectorCalls::Promise promise,
 
 // Inquiries have places of their own. They resolve payments in doubt, so a bank that is full of payments must
 // not block them.
-void ask_waiting(Self self) {
+void ask_waiting(ConnectorSelf self) {
   auto& state = self->state;
   while (!state.questions.empty() && state.inquiries.size() < state.settings.inquiries_max) {
     auto [inquiry, promise] = std::move(state.questions.front());
@@ -29,7 +29,7 @@ void ask_waiting(Self self) {
 }
 }  // namespace
 
-ConnectorWithCalls::behavior_type connector(Self self, std::shared_ptr<Connector> rail,
+ConnectorWithCalls::behavior_type connector(ConnectorSelf self, std::shared_ptr<Connector> rail,
                                             ConnectorSettings settings) {
   self->state.connector = std::move(rail);
   self->state.settings = std::move(settings);

@@ -6,16 +6,16 @@
 
 namespace settled {
 namespace {
-using Self = FiguresActor::stateful_pointer<FiguresState>;
+using FiguresSelf = FiguresActor::stateful_pointer<FiguresState>;
 
 /// Plans the next look when the last question of this one has ended, with or without an answer. So a slow
 /// database never has two looks at once.
-void answered(Self self) {
+void answered(FiguresSelf self) {
   if (--self->state.open == 0) self->delayed_send(self, self->state.settings.every, LookAtFigures{});
 }
 
 /// Reads the accounts page by page, and reports them when it has all.
-void read_accounts(Self self, const char* kind, const Uuid& after,
+void read_accounts(FiguresSelf self, const char* kind, const Uuid& after,
                    std::shared_ptr<std::vector<Account>> all) {
   const auto& s = self->state.settings;
   self->request(s.reader, s.patience, ListAccounts{.kind = kind, .after = after, .limit = s.page})
@@ -30,7 +30,7 @@ void read_accounts(Self self, const char* kind, const Uuid& after,
           [=](const caf::error&) { answered(self); });
 }
 
-void look(Self self) {
+void look(FiguresSelf self) {
   const auto& s = self->state.settings;
   const auto silence = [self](const caf::error&) { answered(self); };
   s.on_look();
@@ -55,7 +55,7 @@ void look(Self self) {
 }
 }  // namespace
 
-FiguresActor::behavior_type figures(Self self, FiguresSettings settings) {
+FiguresActor::behavior_type figures(FiguresSelf self, FiguresSettings settings) {
   self->state.settings = std::move(settings);
   self->send(self, LookAtFigures{});
   return {[=](const LookAtFigures&) { look(self); }};

@@ -5,7 +5,7 @@
 
 namespace settled {
 namespace {
-using Self = HealthActor::stateful_pointer<HealthState>;
+using HealthSelf = HealthActor::stateful_pointer<HealthState>;
 
 /// One health question in progress. The last part that arrives sends the answer.
 struct Gathering {
@@ -22,7 +22,7 @@ struct Gathering {
   }
 };
 
-void gather(Self self, const std::shared_ptr<Gathering>& all) {
+void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
   const auto& sources = self->state.sources;
   all->report.ready = true;
   all->missing = 3 + sources.rails.size() + (sources.hub ? 1 : 0);
@@ -94,7 +94,7 @@ void gather(Self self, const std::shared_ptr<Gathering>& all) {
 }
 }  // namespace
 
-HealthActor::behavior_type health(Self self, HealthSources sources) {
+HealthActor::behavior_type health(HealthSelf self, HealthSources sources) {
   self->state.sources = std::move(sources);
   return {
       [=](const ReadHealth&) -> caf::result<HealthReport> {

@@ -7,10 +7,10 @@
 
 namespace settled {
 namespace {
-using Self = HubDeskWithTimers::stateful_pointer<HubDeskState>;
+using HubDeskSelf = HubDeskWithTimers::stateful_pointer<HubDeskState>;
 constexpr int cases_at_once = 200;
 
-const HubSettlementActor& actor_of(Self self, std::int64_t id) {
+const HubSettlementActor& actor_of(HubDeskSelf self, std::int64_t id) {
   auto& actor = self->state.actors[id];
   if (actor) return actor;
   actor = self->spawn(hub_settlement, self->state.settings.context, id);
@@ -19,7 +19,7 @@ const HubSettlementActor& actor_of(Self self, std::int64_t id) {
 }
 
 /// Starts the settlements that were open when the last process or the last desk ended.
-void take_up(Self self, std::int64_t before) {
+void take_up(HubDeskSelf self, std::int64_t before) {
   self->request(self->state.settings.context->books, caf::infinite,
                 ListHubCases{.only_open = true, .before = before, .limit = cases_at_once})
       .then(
@@ -30,7 +30,7 @@ void take_up(Self self, std::int64_t before) {
           [=](const caf::error& why) { self->quit(why); });
 }
 
-void ended(Self self, const caf::down_msg& down) {
+void ended(HubDeskSelf self, const caf::down_msg& down) {
   auto& state = self->state;
   const auto at = std::find_if(state.actors.begin(), state.actors.end(),
                                [&](const auto& one) { return one.second.address() == down.source; });
@@ -42,12 +42,12 @@ void ended(Self self, const caf::down_msg& down) {
     self->delayed_send(self, state.settings.restart_after, StartHubCase{id});
 }
 
-void look(Self self) {
+void look(HubDeskSelf self) {
   self->state.settings.context->hub->list_new(
       [me = HubDeskWithTimers{self}](HubList list) { caf::anon_send(me, HubListed{std::move(list)}); });
 }
 
-void listed(Self self, const HubList& list) {
+void listed(HubDeskSelf self, const HubList& list) {
   auto& state = self->state;
   const bool answers = list.trouble.empty();
   if (answers)
@@ -77,7 +77,7 @@ HubDeskState::~HubDeskState() {
   for (const auto& [id, actor] : actors) caf::anon_send_exit(actor, caf::exit_reason::user_shutdown);
 }
 
-HubDeskWithTimers::behavior_type hub_desk(Self self, HubDeskSettings settings) {
+HubDeskWithTimers::behavior_type hub_desk(HubDeskSelf self, HubDeskSettings settings) {
   self->state.settings = std::move(settings);
   self->set_down_handler([=](const caf::down_msg& down) { ended(self, down); });
   take_up(self, 0);

@@ -8,10 +8,9 @@
 
 namespace settled {
 namespace {
-using Self = HubSettlementWithCalls::stateful_pointer<HubSettlementState>;
+using HubSelf = HubSettlementWithCalls::stateful_pointer<HubSettlementState>;
 using Asked = HubSettlementState::Asked;
 
-Micros micros(std::chrono::milliseconds time) { return std::chrono::microseconds(time).count(); }
 Micros now(const HubSettlementState& s) { return s.context->clock(); }
 bool known(const HubSettlementState& s) { return s.one.read_at != 0; }
 bool over(const HubSettlementState& s) { return known(s) && is_final(s.one.hub.state); }
@@ -22,12 +21,12 @@ void leave_alone(HubSettlementState& s, int failures) {
   s.call_at = now(s) + micros(backoff(s.context->retry, failures, s.context->chance()));
 }
 
-void go_on(Self self);
+void go_on(HubSelf self);
 
 // Events.
 
 /// REQUIRES: what it tells is durable.
-void tell(Self self, std::string kind, std::string payload, std::optional<HubNotice> conflict = {}) {
+void tell(HubSelf self, std::string kind, std::string payload, std::optional<HubNotice> conflict = {}) {
   const HubSettlementState& s = self->state;
   s.context->on_event(kind, s.one.id, payload);
   // Without an answer, the event may be missing in the log. What it tells is in the books.
@@ -47,7 +46,7 @@ std::string payload_of(const HubNotice& notice) {
   if (!notice.why.empty()) payload.text("detail", notice.why.in(Lang::en));
   return payload.done();
 }
-void tell(Self self, const HubNotice& notice) {
+void tell(HubSelf self, const HubNotice& notice) {
   tell(self, "hub.notice_" + std::string(to_string(notice.verdict)), payload_of(notice));
 }
 
@@ -66,7 +65,7 @@ void note(HubSettlementState& s, std::string kind, JsonObject more = {}) {
 
 // Writing.
 
-void write_facts(Self self) {
+void write_facts(HubSelf self) {
   auto& s = self->state;
   s.changed = false;
   s.writing = true;
@@ -110,7 +109,7 @@ void judge(const HubSettlementState& s, const std::vector<HubNotice>& earlier, A
 }
 
 /// The notices are durable.
-void kept(Self self, std::vector<Asked>& asked, HubNoticesKept& answers) {
+void kept(HubSelf self, std::vector<Asked>& asked, HubNoticesKept& answers) {
   auto& s = self->state;
   s.writing = false;
   for (std::size_t i = 0; i < asked.size(); ++i) {
@@ -140,7 +139,7 @@ void kept(Self self, std::vector<Asked>& asked, HubNoticesKept& answers) {
 }
 
 /// Judges all notices that wait, and writes them down together.
-void judge_waiting(Self self) {
+void judge_waiting(HubSelf self) {
   auto& s = self->state;
   std::vector<HubNotice> all = s.one.notices;
   KeepHubNotices fresh;
@@ -179,7 +178,7 @@ void judge_waiting(Self self) {
 
 // What the hub says.
 
-void read_hub(Self self) {
+void read_hub(HubSelf self) {
   self->state.calling = true;
   self->state.context->hub->read(self->state.one.id, [me = HubSettlementWithCalls{self}](HubReading reading) {
     caf::anon_send(me, HubSaid{std::move(reading)});
@@ -201,7 +200,7 @@ void judge_unverified(HubSettlementState& s) {
 
 /// Answers all who ask about a settlement that the hub does not have. Ends when nothing is to be written
 /// down. REQUIRES: the books have no question.
-void leave(Self self) {
+void leave(HubSelf self) {
   auto& s = self->state;
   const Refusal refusal{Errc::not_found, "path:id", say_hub("no_hub_settlement", s.one.id)};
   for (Asked& one : std::exchange(s.waiting, {})) answer(s, one, {.notice = one.notice, .refusal = refusal});
@@ -243,7 +242,7 @@ void read(HubSettlementState& s, const HubSettlement& said) {
   if (was_open && over(s)) note(s, said.state == HubState::SETTLED ? "hub.settled" : "hub.aborted");
 }
 
-void heard(Self self, const HubReading& reading) {
+void heard(HubSelf self, const HubReading& reading) {
   auto& s = self->state;
   s.calling = s.must_read = false;
   s.asked_hub = true;
@@ -267,7 +266,7 @@ bool closes(const HubSettlementState& s) {
          (s.one.quorum_at != 0 || progress_of(s.one.hub, s.one.notices, s.context->policy).quorum);
 }
 
-void take(Self self, const HubStep& step) {
+void take(HubSelf self, const HubStep& step) {
   auto& s = self->state;
   s.writing = s.calling = true;
   const HubStepTaken intent{.number = static_cast<std::int64_t>(s.one.steps.size()) + 1,
@@ -288,7 +287,7 @@ void take(Self self, const HubStep& step) {
           [=](const caf::error&) { self->state.writing = self->state.calling = false; });
 }
 
-void answered(Self self, const HubStepAnswer& answer) {
+void answered(HubSelf self, const HubStepAnswer& answer) {
   auto& s = self->state;
   s.calling = false;
   s.must_read = true;
@@ -303,7 +302,7 @@ void answered(Self self, const HubStepAnswer& answer) {
 }
 
 /// REQUIRES: neither the hub nor the books have a question.
-void close(Self self) {
+void close(HubSelf self) {
   auto& s = self->state;
   if (s.one.quorum_at == 0) {
     s.one.quorum_at = now(s);
@@ -327,7 +326,7 @@ void answer_readers(HubSettlementState& s) {
 }
 
 /// Does what comes next. Called after all that happens.
-void go_on(Self self) {
+void go_on(HubSelf self) {
   auto& s = self->state;
   if (!s.loaded) return;
   if (s.gone) {
@@ -363,7 +362,7 @@ void remind(HubSettlementState& s) {
   }
 }
 
-void tick(Self self) {
+void tick(HubSelf self) {
   auto& s = self->state;
   if (s.loaded && !over(s)) {
     remind(s);
@@ -373,7 +372,7 @@ void tick(Self self) {
   if (!over(s) || s.changed || s.writing) self->delayed_send(self, s.context->look_every, HubTick{});
 }
 
-void load(Self self) {
+void load(HubSelf self) {
   self->request(self->state.context->books, caf::infinite, ReadHubCase{self->state.one.id})
       .then(
           [=](HubCasesFound& found) {
@@ -387,7 +386,7 @@ void load(Self self) {
 }
 }  // namespace
 
-HubSettlementWithCalls::behavior_type hub_settlement(Self self, std::shared_ptr<const HubContext> context,
+HubSettlementWithCalls::behavior_type hub_settlement(HubSelf self, std::shared_ptr<const HubContext> context,
                                                      std::int64_t id) {
   self->state.context = std::move(context);
   self->state.one.id = id;

@@ -6,8 +6,6 @@
 
 namespace settled {
 namespace {
-using Self = IntakeSelf;
-
 Refusal bank_is_full(const IntakeState& state, std::size_t rail) {
   const auto& rules = state.settings.rules;
   return {Errc::overloaded, "",
@@ -37,7 +35,7 @@ std::vector<std::string> full_wallet_rails(const IntakeState& state) {
 }
 
 /// After the ledger writer's answer: starts an actor for what is in flight, and counts what waits.
-void take_over(Self self, const Submissions& answer) {
+void take_over(IntakeSelf self, const Submissions& answer) {
   auto& state = self->state;
   for (const Submission& one : answer.results) {
     if (one.kind == Submission::Kind::accepted && final_status(one.settlement->status))
@@ -56,7 +54,7 @@ void take_over(Self self, const Submissions& answer) {
 }
 
 /// The money of a settlement that has ended goes on with this one.
-void take_up_next(Self self, const SettlementPtr& next) {
+void take_up_next(IntakeSelf self, const SettlementPtr& next) {
   if (!next->id) return take_up(self);
   if (note_waiting(self, next))
     ++self->state.waiting;
@@ -64,7 +62,7 @@ void take_up_next(Self self, const SettlementPtr& next) {
     start(self, next, Start::fresh);
 }
 
-caf::result<Submissions> submit(Self self, SubmitSettlements& call) {
+caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
   auto& state = self->state;
   if (!state.rules_known) return caf::make_error(caf::sec::runtime_error, "the house rules are being read");
   const auto& rules = state.settings.rules;
@@ -170,6 +168,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const RetryParked&) { return retry_parked(self); },
       [=](const LookAfterLocks& request) { return look_after_locks(self, request); },
       [=](const WatchEnded& ended) { return watch(self, ended); },
+      [=](const WatchAgain& again) { watch(self, again.ended); },
       [=](const ReadRecovery&) { return recovery_report(self->state); },
       [=](BookNetting& request) { return book_netting(self, request); },
       [=](const ReadHealth&) {

@@ -100,10 +100,15 @@ struct IntakeState {
 struct TakeUp {};
 /// Intake to itself: ask the ledger writer again for the rules.
 struct LoadRules {};
+/// Intake to itself: ask a bank about these, which had had too many inquiries before.
+struct WatchAgain {
+  WatchEnded ended;
+};
 
 /// Intake with its messages to itself.
-using IntakeWithTimers = IntakeActor::extend<caf::reacts_to<LookAtQueue>, caf::reacts_to<RecoveryWaited>,
-                                             caf::reacts_to<TakeUp>, caf::reacts_to<LoadRules>>;
+using IntakeWithTimers =
+    IntakeActor::extend<caf::reacts_to<LookAtQueue>, caf::reacts_to<RecoveryWaited>, caf::reacts_to<TakeUp>,
+                        caf::reacts_to<LoadRules>, caf::reacts_to<WatchAgain>>;
 IntakeWithTimers::behavior_type intake(IntakeWithTimers::stateful_pointer<IntakeState> self,
                                        IntakeSettings settings);
 

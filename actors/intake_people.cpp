@@ -105,7 +105,7 @@ Count watch(IntakeSelf self, const WatchEnded& ended) {
             [=](RailAnswer& answer) {
               if (answer.not_asked()) {  // spread over a minute
                 const std::chrono::seconds pause(answer.pause_s + context->chance() % 60);
-                return self->delayed_anon_send(caf::actor_cast<IntakeActor>(self), pause, WatchEnded{{s}});
+                return self->delayed_send(self, pause, WatchAgain{{{s}}});
               }
               hide_numbers(answer, s.order);
               const bool paid = s.status == Status::COMPLETED;

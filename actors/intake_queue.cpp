@@ -8,21 +8,21 @@
 
 namespace settled {
 namespace {
-constexpr std::int64_t second = 1'000'000;
 
 /// `at`: 0 for now.
 WindowAnswer window_at(IntakeState& state, Currency currency, Method method, Micros at = 0,
                        std::optional<Date> not_before = std::nullopt) {
-  return state.judge.window({currency, method, (at != 0 ? at : state.settings.clock()) / second, not_before},
-                            state.rules, *state.settings.policy, state.settings.zone_offset);
+  return state.judge.window(
+      {currency, method, (at != 0 ? at : state.settings.clock()) / one_second, not_before}, state.rules,
+      *state.settings.policy, state.settings.zone_offset);
 }
 
 ReleaseWaiting::Gate gate_of(Currency currency, Method method, const WindowAnswer& window) {
   return {.currency = currency,
           .method = method,
           .open = window.state == WindowState::open,
-          .opens_at = window.opens_at * second,
-          .next_cut_off = window.next_cut_off * second,
+          .opens_at = window.opens_at * one_second,
+          .next_cut_off = window.next_cut_off * one_second,
           .value_date = to_string(window.value_date),
           .reason = window.reason};
 }
@@ -211,7 +211,7 @@ caf::result<RecordsFound> decide_rule(IntakeSelf self, const DecideRecord& reque
 std::string calendars_to_look_at(const IntakeState& state) {
   if (state.settings.policy->windows_always_open) return {};
   constexpr std::chrono::days ahead{90};  // announcements are expected by then
-  const std::chrono::sys_seconds now{std::chrono::seconds{state.settings.clock() / second}};
+  const std::chrono::sys_seconds now{std::chrono::seconds{state.settings.clock() / one_second}};
   const std::chrono::year_month_day then{std::chrono::floor<std::chrono::days>(now) + ahead};
   const int year = static_cast<int>(then.year());
   std::string names;

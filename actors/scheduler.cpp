@@ -7,11 +7,9 @@
 
 namespace settled {
 namespace {
-using Self = SchedulerWithClock::stateful_pointer<SchedulerState>;
+using SchedulerSelf = SchedulerWithClock::stateful_pointer<SchedulerState>;
 
 constexpr const char* check_invariants = "check_invariants";
-
-Micros micros(std::chrono::seconds s) { return std::chrono::microseconds(s).count(); }
 
 /// A job that takes long uses at most a twentieth of the time.
 Micros pause_after(Micros took) { return 20 * took; }
@@ -23,7 +21,7 @@ JobsReport report_of(const SchedulerState& state, const std::string& only = "") 
   return report;
 }
 
-void ended(Self self, const std::string& name, bool ok, std::string result) {
+void ended(SchedulerSelf self, const std::string& name, bool ok, std::string result) {
   auto& state = self->state;
   auto& job = state.jobs.at(name);
   auto& view = job.view;
@@ -46,7 +44,7 @@ void ended(Self self, const std::string& name, bool ok, std::string result) {
 
 /// Runs a job that is one question to `whom`. `words` turns the answer into the job's result.
 template <class Answer, class Whom, class Question, class Words>
-void ask(Self self, const std::string& name, const Whom& whom, Question question, Words words) {
+void ask(SchedulerSelf self, const std::string& name, const Whom& whom, Question question, Words words) {
   const auto& settings = self->state.settings;
   const auto most = std::is_same_v<Whom, KeeperActor> ? settings.keeper_max : settings.answer_max;
   self->request(whom, most, std::move(question))
@@ -54,7 +52,7 @@ void ask(Self self, const std::string& name, const Whom& whom, Question question
             [=](const caf::error& why) { ended(self, name, false, self->system().render(why)); });
 }
 
-void retry(Self self) {
+void retry(SchedulerSelf self) {
   const auto& settings = self->state.settings;
   self->request(settings.intake, settings.answer_max, RetryParked{})
       .then(
@@ -95,7 +93,7 @@ void check_failed(SchedulerState& state, const caf::error& error, const std::str
                               (state.failed_checks == 1 ? " time" : " times in a row") + " (" + why + ")");
 }
 
-void check(Self self) {
+void check(SchedulerSelf self) {
   auto& state = self->state;
   // Sends wait for the first check, and for the first good check after a bad one. A person may wait for a
   // check as well.
@@ -120,14 +118,14 @@ void check(Self self) {
           });
 }
 
-void add(Self self, const std::string& name, std::string purpose, std::chrono::seconds every,
+void add(SchedulerSelf self, const std::string& name, std::string purpose, std::chrono::seconds every,
          std::function<void()> run) {
   auto& job = self->state.jobs[name];
   job.view = {.name = name, .purpose = std::move(purpose), .every_s = every.count()};
   job.run = std::move(run);
 }
 
-void begin(Self self, const std::string& name) {
+void begin(SchedulerSelf self, const std::string& name) {
   auto& job = self->state.jobs.at(name);
   if (job.view.running) return;
   job.view.running = true;
@@ -137,7 +135,7 @@ void begin(Self self, const std::string& name) {
 }
 
 /// Reads when each job last ran, and plans the next run of each.
-void plan(Self self) {
+void plan(SchedulerSelf self) {
   self->request(self->state.settings.keeper, self->state.settings.answer_max, ReadKeptJobs{})
       .then(
           [=](const JobsReport& kept) {
@@ -171,7 +169,7 @@ void plan(Self self) {
 }
 }  // namespace
 
-SchedulerWithClock::behavior_type scheduler(Self self, SchedulerSettings settings) {
+SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSettings settings) {
   auto& state = self->state;
   state.settings = std::move(settings);
   const auto& s = state.settings;

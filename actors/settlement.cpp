@@ -9,16 +9,16 @@
 
 namespace settled {
 namespace {
-using Self = SettlementActor::stateful_pointer<SettlementState>;
+using SettlementSelf = SettlementActor::stateful_pointer<SettlementState>;
 
-void next_step(Self self);
-void inquire(Self self);
+void next_step(SettlementSelf self);
+void inquire(SettlementSelf self);
 
-void stand_in_line(Self self, bool to_ask);
+void stand_in_line(SettlementSelf self, bool to_ask);
 
 /// Plans the next try after a back-off. If our own queues held the last call back, the settlement waits in
 /// line at the breaker instead.
-void wait(Self self, const BackoffSettings& pause) {
+void wait(SettlementSelf self, const BackoffSettings& pause) {
   auto& state = self->state;
   if (std::exchange(state.held_back, false))
     return state.settlement->status == Status::FUNDS_LOCKED && state.asked ? next_step(self)
@@ -26,7 +26,7 @@ void wait(Self self, const BackoffSettings& pause) {
   self->delayed_send(self, backoff(pause, ++state.tries, state.context->chance()), NextStep{++state.pauses});
 }
 
-void finish(Self self) {
+void finish(SettlementSelf self) {
   auto& state = self->state;
   for (auto& [n, waiter] : state.waiters) waiter.deliver(SettlementFound{true, state.settlement});
   state.waiters.clear();
@@ -35,7 +35,7 @@ void finish(Self self) {
 }
 
 /// Does what the recorded status asks for.
-void go_on(Self self) {
+void go_on(SettlementSelf self) {
   auto& state = self->state;
   if (final_status(state.settlement->status)) return finish(self);
   switch (state.settlement->status) {
@@ -51,7 +51,7 @@ void go_on(Self self) {
 }
 
 /// Records the step, then continues from the recorded state.
-void record(Self self, AdvanceSettlement step) {
+void record(SettlementSelf self, AdvanceSettlement step) {
   auto& state = self->state;
   step.id = state.settlement->id;
   state.busy = true;
@@ -218,7 +218,7 @@ bool nothing_new(const SettlementState& state, const AdvanceSettlement& step) {
 
 /// Calls the rail, and records the step that follows from the answer. No answer counts as `unknown`.
 template <class Call>
-void call_rail(Self self, Attempt::Kind kind, std::chrono::milliseconds limit, Call call) {
+void call_rail(SettlementSelf self, Attempt::Kind kind, std::chrono::milliseconds limit, Call call) {
   auto& state = self->state;
   state.busy = true;
   const Micros started = state.context->clock();
@@ -265,7 +265,7 @@ void call_rail(Self self, Attempt::Kind kind, std::chrono::milliseconds limit, C
             });
 }
 
-void send(Self self) {
+void send(SettlementSelf self) {
   auto& state = self->state;
   const auto& settings = state.context->settings;
   // If this process was suspended, another one may own the ledger by now and may have sent the payment. So
@@ -287,7 +287,7 @@ void send(Self self) {
             SendPayment{state.settlement, not_after});
 }
 
-void inquire(Self self) {
+void inquire(SettlementSelf self) {
   auto& state = self->state;
   failpoint_of("before_inquiry", state.settlement->order.obligation_id);
   call_rail(self, Attempt::Kind::inquiry, state.context->settings.answer_max,
@@ -296,7 +296,7 @@ void inquire(Self self) {
 
 /// Waits until the breaker has a place for the payment or, with `to_ask`, for an inquiry. Waiting writes
 /// nothing: the next intent is recorded when the place is there, and then the payment is sent.
-void stand_in_line(Self self, bool to_ask) {
+void stand_in_line(SettlementSelf self, bool to_ask) {
   auto& state = self->state;
   state.in_line = true;
   // The longest wait before the clock is checked again: the cut-off may come before the place.
@@ -326,7 +326,7 @@ void stand_in_line(Self self, bool to_ask) {
 }
 
 /// Reports that the order may fail. The order goes on waiting.
-void warn(Self self, Text warning) {
+void warn(SettlementSelf self, Text warning) {
   auto& state = self->state;
   state.context->on_warning(state.settlement, warning.in(Lang::en));
   state.held_back = true;  // back in line without a pause
@@ -335,7 +335,7 @@ void warn(Self self, Text warning) {
 
 /// Ends an order that the bank did not take in time. If a send may have left, the bank is asked first.
 /// Otherwise the money is released at once.
-void give_up(Self self, Text why) {
+void give_up(SettlementSelf self, Text why) {
   auto& state = self->state;
   state.gives_up = std::move(why);
   if (state.settlement->sent_at != 0 && !mutant("expire_without_asking")) {
@@ -358,7 +358,7 @@ Micros cut_off_of(const SettlementState& state, const ConnectorHold& hold) {
 
 /// Called before the cut-off and again after it. If a session is open at the time of the cut-off, the order
 /// moves to that session.
-void look_at_window(Self self, Micros cut_off) {
+void look_at_window(SettlementSelf self, Micros cut_off) {
   auto& state = self->state;
   const SettlementOrder& order = state.settlement->order;
   state.busy = true;
@@ -389,7 +389,7 @@ void look_at_window(Self self, Micros cut_off) {
 }
 
 /// REQUIRES: the money is held, and nothing is on its way to the bank.
-void wait_for_bank(Self self) {
+void wait_for_bank(SettlementSelf self) {
   auto& state = self->state;
   const auto& settings = state.context->settings;
   const Micros most = std::chrono::microseconds(settings.transaction_timeout).count();
@@ -411,7 +411,7 @@ void wait_for_bank(Self self) {
   stand_in_line(self, false);
 }
 
-void next_step(Self self) {
+void next_step(SettlementSelf self) {
   auto& state = self->state;
   if (state.busy || state.in_line) return;
   if (std::exchange(state.untold, false)) self->send(state.intake, AskedOnce{state.settlement->id});
@@ -425,7 +425,8 @@ void next_step(Self self) {
 }
 }  // namespace
 
-SettlementActor::behavior_type settlement(Self self, std::shared_ptr<const SettlementContext> context,
+SettlementActor::behavior_type settlement(SettlementSelf self,
+                                          std::shared_ptr<const SettlementContext> context,
                                           IntakeActor intake, SettlementPtr row, Start start) {
   auto& state = self->state;
   state.context = std::move(context);

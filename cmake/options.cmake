@@ -7,10 +7,12 @@ set(CMAKE_CXX_FLAGS_DEBUG "-g1")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -g1 -DNDEBUG")
 add_library(settled_options INTERFACE)
 target_compile_options(settled_options INTERFACE
-  -Wall -Wextra -Wno-missing-field-initializers -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Woverloaded-virtual -Werror
+  -Wall -Wextra -Wno-missing-field-initializers -Wpedantic -Wshadow=local -Wconversion -Wnon-virtual-dtor -Woverloaded-virtual -Werror
   # GCC 12's optimiser warns falsely about inlined std::string (its bugs 105329, 105651) and coroutines.
   -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread -Wno-maybe-uninitialized
   -Wno-mismatched-new-delete
+  # GCC takes the files that are compiled together for headers.
+  -Wno-subobject-linkage
   -fstack-protector-strong -fstack-clash-protection -fcf-protection)
 target_compile_definitions(settled_options INTERFACE BOOST_TEST_DYN_LINK)
 target_link_libraries(settled_options INTERFACE Threads::Threads)

@@ -5,6 +5,7 @@
 #include "text/catalogue.hpp"
 #include "text/catalogue_hub.hpp"
 #include "text/utf8.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -30,13 +31,6 @@ static_assert(scope_names.size() == static_cast<std::size_t>(Scope::clients_writ
 constexpr std::array<std::string_view, 4> role_names{"viewer", "operator", "approver", "admin"};
 constexpr std::string_view all_roles = "viewer, operator, approver, admin";
 constexpr std::array<std::string_view, 3> participant_kinds{"bank", "wallet_operator", "merchant"};
-
-template <class Enum, std::size_t n>
-std::optional<Enum> named(const std::array<std::string_view, n>& names, std::string_view text) {
-  const auto at = std::find(names.begin(), names.end(), text);
-  if (at == names.end()) return std::nullopt;
-  return static_cast<Enum>(at - names.begin());
-}
 
 /// The scopes that a client of this participant can have, for an error text.
 std::string scopes_of(bool in_house) {

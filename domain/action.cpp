@@ -7,13 +7,13 @@ namespace {
 struct KindRow {
   std::string_view name, yes, no, allowed;
 };
-constexpr std::array<KindRow, 3> kinds{{
+constexpr std::array<KindRow, 3> action_kinds{{
     {"resolve", "executed", "not_executed", "executed, not_executed"},
     {"compensate", "", "", ""},
     {"decide", "release", "reject", "release, reject"},
 }};
 constexpr std::array<std::string_view, 3> states{"pending", "approved", "superseded"};
-const KindRow& row(ActionKind kind) { return kinds.at(static_cast<std::size_t>(kind)); }
+const KindRow& row(ActionKind kind) { return action_kinds.at(static_cast<std::size_t>(kind)); }
 }  // namespace
 
 std::string_view to_string(ActionKind kind) { return row(kind).name; }

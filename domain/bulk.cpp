@@ -2,33 +2,29 @@
 
 #include "domain/account.hpp"
 #include "text/json_text.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 8> states{"CHECKING", "CHECKED", "REFUSED", "APPROVED",
-                                                 "RUNNING",  "PAUSED",  "STOPPED", "DONE"};
-static_assert(states.size() == static_cast<std::size_t>(BulkState::DONE) + 1);
+constexpr std::array<std::string_view, 8> bulk_states{"CHECKING", "CHECKED", "REFUSED", "APPROVED",
+                                                      "RUNNING",  "PAUSED",  "STOPPED", "DONE"};
+static_assert(bulk_states.size() == static_cast<std::size_t>(BulkState::DONE) + 1);
 constexpr std::array<std::string_view, 3> policies{"continue", "stop_on_error", "all_or_nothing"};
 constexpr std::array<std::string_view, 6> item_states{"REJECTED", "VALIDATED", "SUBMITTED",
                                                       "UNKNOWN",  "COMPLETED", "FAILED"};
 static_assert(item_states.size() == static_cast<std::size_t>(BulkItemStatus::FAILED) + 1);
-
-template <class Enum, std::size_t n>
-std::optional<Enum> named(const std::array<std::string_view, n>& names, std::string_view text) {
-  const auto at = std::find(names.begin(), names.end(), text);
-  if (at == names.end()) return std::nullopt;
-  return static_cast<Enum>(at - names.begin());
-}
 
 void put(std::uint8_t* place, std::uint64_t number) {
   for (int i = 7; i >= 0; --i, number >>= 8) place[i] = static_cast<std::uint8_t>(number);
 }
 }  // namespace
 
-std::string_view to_string(BulkState state) { return states.at(static_cast<std::size_t>(state)); }
-std::optional<BulkState> bulk_state_from(std::string_view text) { return named<BulkState>(states, text); }
+std::string_view to_string(BulkState state) { return bulk_states.at(static_cast<std::size_t>(state)); }
+std::optional<BulkState> bulk_state_from(std::string_view text) {
+  return named<BulkState>(bulk_states, text);
+}
 std::string_view to_string(BulkPolicy policy) { return policies.at(static_cast<std::size_t>(policy)); }
 std::optional<BulkPolicy> bulk_policy_from(std::string_view text) {
   return named<BulkPolicy>(policies, text);

@@ -12,7 +12,7 @@ namespace {
 using std::chrono::days;
 using std::chrono::year_month_day;
 
-constexpr std::array<std::pair<HolidayKind, std::string_view>, 5> kinds{{
+constexpr std::array<std::pair<HolidayKind, std::string_view>, 5> holiday_kinds{{
     {HolidayKind::fixed, "fixed"},
     {HolidayKind::easter, "easter"},
     {HolidayKind::nth_weekday, "nth_weekday"},
@@ -77,8 +77,8 @@ std::optional<Date> day_in(const HolidayRule& rule, int year) {
 int year_of(Date date) { return static_cast<int>(year_month_day{date}.year()); }
 }  // namespace
 
-std::string_view to_string(HolidayKind kind) { return name_in(kinds, kind); }
-std::optional<HolidayKind> holiday_kind_from(std::string_view text) { return value_in(kinds, text); }
+std::string_view to_string(HolidayKind kind) { return name_in(holiday_kinds, kind); }
+std::optional<HolidayKind> holiday_kind_from(std::string_view text) { return value_in(holiday_kinds, text); }
 std::string_view to_string(Observance observance) { return name_in(observances, observance); }
 std::optional<Observance> observance_from(std::string_view text) { return value_in(observances, text); }
 

@@ -1,6 +1,7 @@
 #include "domain/hub_settlement.hpp"
 
 #include "text/catalogue_hub.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,23 +10,16 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 7> states{"PENDING_SETTLEMENT",
-                                                 "PS_TRANSFERS_RECORDED",
-                                                 "PS_TRANSFERS_RESERVED",
-                                                 "PS_TRANSFERS_COMMITTED",
-                                                 "SETTLING",
-                                                 "SETTLED",
-                                                 "ABORTED"};
+constexpr std::array<std::string_view, 7> hub_states{"PENDING_SETTLEMENT",
+                                                     "PS_TRANSFERS_RECORDED",
+                                                     "PS_TRANSFERS_RESERVED",
+                                                     "PS_TRANSFERS_COMMITTED",
+                                                     "SETTLING",
+                                                     "SETTLED",
+                                                     "ABORTED"};
 constexpr std::array<std::string_view, 3> directions{"", "paid", "received"};
 constexpr std::array<std::string_view, 3> verdicts{"unverified", "accepted", "refused"};
 constexpr std::array<std::string_view, 4> quorums{"all", "net_debtors", "amount", "notice_and_evidence"};
-
-template <class Enum, std::size_t n>
-std::optional<Enum> named(const std::array<std::string_view, n>& names, std::string_view text) {
-  const auto at = std::find(names.begin(), names.end(), text);
-  if (at == names.end()) return std::nullopt;
-  return static_cast<Enum>(at - names.begin());
-}
 
 struct Hop {
   HubState from, to;
@@ -98,8 +92,8 @@ Refusal mismatch(std::string field, Text detail, Text allowed) {
 }
 }  // namespace
 
-std::string_view to_string(HubState state) { return states.at(static_cast<std::size_t>(state)); }
-std::optional<HubState> hub_state_from(std::string_view text) { return named<HubState>(states, text); }
+std::string_view to_string(HubState state) { return hub_states.at(static_cast<std::size_t>(state)); }
+std::optional<HubState> hub_state_from(std::string_view text) { return named<HubState>(hub_states, text); }
 std::string_view to_string(HubDirection direction) {
   return directions.at(static_cast<std::size_t>(direction));
 }

@@ -23,7 +23,7 @@ std::optional<Name> name_from(std::string_view text) {
 }
 
 /// Removes zeros at the end of the decimals. "50000.0" is a whole number, so XOF can have it.
-std::string_view trimmed(std::string_view text) {
+std::string_view without_last_zeros(std::string_view text) {
   const auto point = text.find('.');
   if (point == std::string_view::npos || point + 1 == text.size()) return text;
   while (text.back() == '0') text.remove_suffix(1);
@@ -82,7 +82,7 @@ std::vector<Refusal> AmountLimits::read(const LimitSetting& setting) {
   if (!name->currency.empty()) {
     const auto currency = currency_from(name->currency);
     if (!currency) return refused(currency.refusal());
-    const auto minor = parse_amount(trimmed(setting.value), *currency);
+    const auto minor = parse_amount(without_last_zeros(setting.value), *currency);
     if (!minor) return refused(minor.refusal());
     auto& own = by_currency_[*currency];
     (name->is_min ? own.min : own.max) = *minor;

@@ -12,7 +12,6 @@ namespace settled {
 namespace {
 using Check = RiskRule::Check;
 using Action = RiskRule::Action;
-constexpr Micros second = 1'000'000;
 
 /// Each payment looks at all rules, and a list is looked through for each.
 constexpr std::size_t rules_max = 50, numbers_max = 1'000;
@@ -48,7 +47,7 @@ class RuleReader {
     rule_.text = fields_.text("text", true);
     if (fields_.find("tier", false)) rule_.tier = whole("tier", 0, 9);
     if (const auto within = whole("decide_within_s", 60, decide_within_max_s, false); within != 0)
-      rule_.decide_within = within * second;
+      rule_.decide_within = within * one_second;
     read_hours();
     if (rule_.check == Check::number)
       read_numbers();
@@ -109,7 +108,7 @@ class RuleReader {
       amount("above", true, rule_.above);
     if (!rule_.looks_back()) return;
     window.by = word<RiskBy>("by", by_names, true).value_or(RiskBy::payer);
-    window.length = whole("window_s", 1, risk_window_max / second) * second;
+    window.length = whole("window_s", 1, risk_window_max / one_second) * one_second;
     amount("from", false, window.from);
     amount("to", false, window.to);
     if (window.to < window.from)

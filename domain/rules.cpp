@@ -9,7 +9,6 @@
 
 namespace settled {
 namespace {
-constexpr std::int64_t second = 1'000'000;
 
 std::optional<Refusal> check_amount(const SettlementOrder& order, const AmountLimits& limits) {
   const auto breach = limits.check(order.amount);
@@ -122,7 +121,7 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
                    say("from_to", to_string(today), to_string(last))});
   if (window.state == WindowState::none)
     return refuse({Errc::window_closed, "/currency", window.reason, say("kind_with_window")});
-  a.next_cut_off = window.next_cut_off * second;
+  a.next_cut_off = window.next_cut_off * one_second;
   a.value_date = to_string(window.value_date);
   const auto wish =
       order.outside_window == Otherwise::by_policy ? policy.outside_window : order.outside_window;
@@ -132,7 +131,7 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
           {Errc::window_closed, "/outside_window", window.reason, say("queue_instead", a.value_date)});
     a.waiting = Waiting::window;
     a.waiting_detail = window.reason;
-    a.release_at = window.opens_at * second;
+    a.release_at = window.opens_at * one_second;
   }
   const auto short_wish =
       order.insufficient_funds == Otherwise::by_policy ? policy.insufficient_funds : order.insufficient_funds;
@@ -162,12 +161,12 @@ WindowOutlook Judge::outlook(const SettlementOrder& order, const Rules& rules, c
                              std::int64_t now_us, const ZoneOffset& zone_offset) {
   WindowOutlook out;
   out.window =
-      window({order.amount.currency, order.method, now_us / second, date_from(order.settlement_date)}, rules,
-             policy, zone_offset);
+      window({order.amount.currency, order.method, now_us / one_second, date_from(order.settlement_date)},
+             rules, policy, zone_offset);
   // Without a window, today is the day in UTC.
-  const auto offset = zone_offset(out.window.zone, now_us / second).value_or(std::chrono::seconds{0});
+  const auto offset = zone_offset(out.window.zone, now_us / one_second).value_or(std::chrono::seconds{0});
   out.today = std::chrono::floor<std::chrono::days>(
-      std::chrono::sys_seconds{std::chrono::seconds{now_us / second} + offset});
+      std::chrono::sys_seconds{std::chrono::seconds{now_us / one_second} + offset});
   return out;
 }
 
@@ -192,7 +191,7 @@ Admission Judge::operator()(const SettlementOrder& order, const Rules& rules, co
                             std::int64_t now_us, const ZoneOffset& zone_offset) {
   if (!has_window(order) || order.kind == OrderKind::repayment)
     return judge_without_window(order, policy, now_us);
-  if (const auto now = now_us / second; now != second_) {
+  if (const auto now = now_us / one_second; now != second_) {
     known_.clear();
     second_ = now;
   }

@@ -3,6 +3,7 @@
 #include "text/catalogue.hpp"
 #include "text/unicode.hpp"
 #include "text/utf8.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -75,12 +76,6 @@ Text why_of(MatchKind kind, std::string_view name, const BlockedParty& entry, co
   return {};
 }
 
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view blanks = " \t\r";
-  const auto first = text.find_first_not_of(blanks);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
-}
 }  // namespace
 
 std::string_view to_string(MatchKind kind) {

@@ -6,13 +6,13 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 3> priorities{"NORMAL", "HIGH", "URGENT"};
-constexpr std::array<std::string_view, 4> methods{"SWIFT", "SEPA", "LOCAL_ACH", "MOCK"};
-constexpr std::array<std::string_view, 7> kinds{"settlement", "transfer", "refund",   "collection",
-                                                "payout",     "reversal", "repayment"};
-constexpr std::array<std::string_view, status_count> statuses{
+constexpr std::array<std::string_view, 3> priority_names{"NORMAL", "HIGH", "URGENT"};
+constexpr std::array<std::string_view, 4> method_names{"SWIFT", "SEPA", "LOCAL_ACH", "MOCK"};
+constexpr std::array<std::string_view, 7> kind_names{"settlement", "transfer", "refund",   "collection",
+                                                     "payout",     "reversal", "repayment"};
+constexpr std::array<std::string_view, status_count> status_names{
     "PENDING", "VALIDATING", "FUNDS_LOCKED", "EXECUTING", "CONFIRMING", "COMPLETED", "FAILED", "ROLLED_BACK"};
-constexpr std::array<std::string_view, 3> wishes{"", "queue", "refuse"};
+constexpr std::array<std::string_view, 3> wish_names{"", "queue", "refuse"};
 constexpr std::array<std::string_view, 5> waitings{"", "window", "liquidity", "compliance", "bank"};
 constexpr std::array<std::string_view, 5> checkpoints{"Validation", "Lock", "Transfer", "Confirm",
                                                       "Finalize"};
@@ -25,22 +25,22 @@ std::optional<Enum> find(const std::array<std::string_view, N>& names, std::stri
 }
 }  // namespace
 
-std::string_view to_string(Priority p) { return priorities.at(static_cast<std::size_t>(p)); }
-std::string_view to_string(Method m) { return methods.at(static_cast<std::size_t>(m)); }
-std::string_view to_string(OrderKind k) { return kinds.at(static_cast<std::size_t>(k)); }
-std::string_view to_string(Status s) { return statuses.at(static_cast<std::size_t>(s)); }
-std::string_view to_string(Otherwise w) { return wishes.at(static_cast<std::size_t>(w)); }
+std::string_view to_string(Priority p) { return priority_names.at(static_cast<std::size_t>(p)); }
+std::string_view to_string(Method m) { return method_names.at(static_cast<std::size_t>(m)); }
+std::string_view to_string(OrderKind k) { return kind_names.at(static_cast<std::size_t>(k)); }
+std::string_view to_string(Status s) { return status_names.at(static_cast<std::size_t>(s)); }
+std::string_view to_string(Otherwise w) { return wish_names.at(static_cast<std::size_t>(w)); }
 std::string_view to_string(Waiting w) { return waitings.at(static_cast<std::size_t>(w)); }
 std::string_view to_string(Checkpoint c) { return checkpoints.at(static_cast<std::size_t>(c)); }
-std::optional<Priority> priority_from(std::string_view text) { return find<Priority>(priorities, text); }
-std::optional<Method> method_from(std::string_view text) { return find<Method>(methods, text); }
-std::optional<OrderKind> order_kind_from(std::string_view text) { return find<OrderKind>(kinds, text); }
+std::optional<Priority> priority_from(std::string_view text) { return find<Priority>(priority_names, text); }
+std::optional<Method> method_from(std::string_view text) { return find<Method>(method_names, text); }
+std::optional<OrderKind> order_kind_from(std::string_view text) { return find<OrderKind>(kind_names, text); }
 std::optional<Waiting> waiting_from(std::string_view text) { return find<Waiting>(waitings, text); }
 std::optional<Otherwise> otherwise_from(std::string_view text) {
   if (text.empty()) return std::nullopt;
-  return find<Otherwise>(wishes, text);
+  return find<Otherwise>(wish_names, text);
 }
-std::optional<Status> status_from(std::string_view text) { return find<Status>(statuses, text); }
+std::optional<Status> status_from(std::string_view text) { return find<Status>(status_names, text); }
 
 std::optional<Refusal> check_order(const SettlementOrder& order) {
   if (order.from_bank == order.to_bank)

@@ -22,7 +22,7 @@ WalletLimits limits_from(Currency currency, const JsonValue& value, std::vector<
   return limits;
 }
 
-void check_limits(const RecordCheck& check) {
+void check_wallet_limits(const RecordCheck& check) {
   const auto currency = currency_from(std::string_view(check.name).substr(0, 3));
   const bool has_tier =
       check.name.size() == 5 && check.name[3] == '-' && check.name[4] >= '0' && check.name[4] <= '9';
@@ -35,7 +35,7 @@ void check_limits(const RecordCheck& check) {
 
 const RecordType wallet_limits_type{.name = "wallet_limits",
                                     .purpose = "how much the wallets of a tier may hold and send",
-                                    .check = check_limits,
+                                    .check = check_wallet_limits,
                                     .two_people = true};
 
 WalletLimits wallet_limits(const Records& records, Currency currency, std::int16_t tier, Micros now) {

@@ -89,12 +89,12 @@ std::string json_of(const Way& way, Currency currency) {
       .done();
 }
 
-std::string_view text_of(const JsonValue& object, std::string_view name) {
+std::string_view member_text(const JsonValue& object, std::string_view name) {
   const JsonValue* found = object.member(name);
   return found ? std::string_view(found->text) : std::string_view();
 }
 int number_of(const JsonValue& object, std::string_view name) {
-  return static_cast<int>(number_from(text_of(object, name)).value_or(0));
+  return static_cast<int>(number_from(member_text(object, name)).value_or(0));
 }
 }  // namespace
 
@@ -155,20 +155,20 @@ std::optional<WayChoice> way_choice_from(std::string_view text) {
   const auto json = json_value_from(text);
   const JsonValue* ways = json ? json->member("ways") : nullptr;
   const JsonValue* weights = json ? json->member("weights") : nullptr;
-  const auto currency = json ? currency_from(text_of(*json, "currency")) : Result<Currency>(Refusal{});
+  const auto currency = json ? currency_from(member_text(*json, "currency")) : Result<Currency>(Refusal{});
   if (!ways || !weights || !currency) return std::nullopt;
   const auto money = [&](const JsonValue& object, std::string_view name) {
-    const auto minor = parse_signed_amount(text_of(object, name), *currency);
+    const auto minor = parse_signed_amount(member_text(object, name), *currency);
     return minor ? *minor : 0;
   };
   WayChoice choice{.amount = {money(*json, "amount"), *currency},
-                   .collects = text_of(*json, "direction") == "collect"};
+                   .collects = member_text(*json, "direction") == "collect"};
   for (std::size_t i = 0; i < way_terms.size(); ++i) choice.weights[i] = number_of(*weights, way_terms[i]);
   for (const JsonValue& one : ways->below)
-    choice.ways.push_back({.connector = std::string(text_of(one, "connector")),
-                           .operator_code = std::string(text_of(one, "operator")),
-                           .excluded = std::string(text_of(one, "excluded")),
-                           .working = text_of(one, "working") == "true",
+    choice.ways.push_back({.connector = std::string(member_text(one, "connector")),
+                           .operator_code = std::string(member_text(one, "operator")),
+                           .excluded = std::string(member_text(one, "excluded")),
+                           .working = member_text(one, "working") == "true",
                            .number = number_of(one, "number"),
                            .success = number_of(one, "success"),
                            .answer_ms = number_of(one, "answer_ms"),

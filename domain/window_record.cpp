@@ -9,7 +9,7 @@
 
 namespace settled {
 namespace {
-constexpr int day_minutes = 24 * 60;
+constexpr int minutes_of_day = 24 * 60;
 constexpr std::size_t sessions_max = 24;
 
 std::optional<int> minutes_from(std::string_view text) {
@@ -32,7 +32,7 @@ int read_time(RecordFields& fields, std::string_view name, std::string_view day_
   if (!minutes)
     fields.refuse(name, Errc::invalid_value, say("not_a_time", excerpt(time->text)),
                   say("time_form", last_day > 0 ? day_name : "closes_day"));
-  return minutes.value_or(0) + day * day_minutes;
+  return minutes.value_or(0) + day * minutes_of_day;
 }
 
 std::vector<Session> read_sessions(RecordFields& window, std::vector<Refusal>& problems) {
@@ -86,8 +86,8 @@ std::optional<Currency> read_currency(RecordFields& fields) {
 std::string two_digits(int number) { return (number < 10 ? "0" : "") + std::to_string(number); }
 
 void append_time(std::string& out, std::string_view name, int minutes) {
-  const int day = minutes < 0 ? -1 : minutes / day_minutes;
-  const int of_day = minutes - day * day_minutes;
+  const int day = minutes < 0 ? -1 : minutes / minutes_of_day;
+  const int of_day = minutes - day * minutes_of_day;
   append_json_member(out, name, two_digits(of_day / 60) + ':' + two_digits(of_day % 60));
   append_json_number(out, std::string(name) + "_day", day);
 }

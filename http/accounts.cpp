@@ -58,7 +58,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
     answer_page(ticket, page.accounts, page.next ? base32(page.next) : "", append_account);
   });
 }
-Task list(Call& call) { return list_of_kind(call, ""); }
+Task list_accounts(Call& call) { return list_of_kind(call, ""); }
 Task list_nostro(Call& call) { return list_of_kind(call, "nostro"); }
 Task list_vostro(Call& call) { return list_of_kind(call, "vostro"); }
 
@@ -76,7 +76,7 @@ Task with_account(AccountId id, Next next) {
   };
 }
 
-Task show(Call& call) {
+Task show_account(Call& call) {
   query_of(call);
   const auto id = id_in_path<AccountId>(call);
   if (!id) return {};
@@ -255,7 +255,7 @@ Resource account_resource() {
            .answer = "[Account]",
            .parameters = {"kind", "bank", "msisdn", "currency"},
            .refusals = {Errc::search_too_long},
-           .read = list},
+           .read = list_accounts},
           {.method = "GET",
            .pattern = "/api/v1/accounts/nostro",
            .summary = "Nostro accounts",
@@ -278,7 +278,7 @@ Resource account_resource() {
            .needs = Scope::accounts_read,
            .answer = "Account",
            .refusals = {Errc::not_found},
-           .read = show},
+           .read = show_account},
           {.method = "PATCH",
            .pattern = "/api/v1/accounts/{id}",
            .summary = "Change an account's status, floor or thresholds",

@@ -154,7 +154,7 @@ Task ask_approval(Call& call, ApproveAction approval) {
                              });
 }
 
-Task approve(Call& call) {
+Task approve_action(Call& call) {
   const auto id = id_in_path<ActionId>(call);
   return id ? ask_approval(call, {.action = *id}) : Task{};
 }
@@ -164,7 +164,7 @@ Task approve_by_settlement(Call& call) {
   return id ? ask_approval(call, {.settlement = *id}) : Task{};
 }
 
-Task list(Call& call) {
+Task list_actions(Call& call) {
   return list_records(call, {.kind = RecordKind::actions, .states = {"pending", "approved", "superseded"}});
 }
 
@@ -262,7 +262,7 @@ Resource action_resource() {
            .answer = "[Action]",
            .parameters = {"action_state", "settlement"},
            .refusals = {Errc::search_too_long},
-           .read = list},
+           .read = list_actions},
           {.method = "POST",
            .pattern = "/api/v1/actions/{id}/approve",
            .summary = "Approve exactly what was shown",
@@ -270,7 +270,7 @@ Resource action_resource() {
            .body = "Approval",
            .answer = "Approved",
            .refusals = approval_refusals,
-           .read = approve,
+           .read = approve_action,
            .by_person = true},
       }};
 }

@@ -61,7 +61,7 @@ void BankHistory::append(std::string& out) const {
 }
 
 namespace {
-Task show(Call& call) {
+Task show_bank_history(Call& call) {
   query_of(call);
   return [](Desk desk, const TicketPtr& ticket) {
     answer_json(*ticket, 200, [&](std::string& out) { desk.self->state.bank_history.append(out); });
@@ -85,6 +85,6 @@ Resource bank_history_resource() {
                   .summary = "How each connector answered in the last twelve hours, and what was in doubt",
                   .needs = Scope::operations_read,
                   .answer = "ConnectorHistory",
-                  .read = show}}};
+                  .read = show_bank_history}}};
 }
 }  // namespace settled

@@ -14,7 +14,7 @@ void append_bank(std::string& out, const BankProfile& bank) {
   out += '}';
 }
 
-Task list(Call& call) {
+Task list_banks(Call& call) {
   query_of(call);
   return ask_rules([](Ticket& ticket, const Rules& rules) {
     answer_list(ticket, "banks", rules.banks,
@@ -22,7 +22,7 @@ Task list(Call& call) {
   });
 }
 
-Task put(Call& call) {
+Task put_bank(Call& call) {
   auto bic = bank_or_operator_from(call.slot());
   if (!bic) {
     bic.refusal().field = "path:bic";
@@ -52,7 +52,7 @@ Resource bank_resource() {
                .summary = "What is known of banks",
                .needs = Scope::settings_read,
                .answer = "Banks",
-               .read = list},
+               .read = list_banks},
               {.method = "PUT",
                .pattern = "/api/v1/banks/{bic}",
                .summary = "Name, suspend or admit a bank",
@@ -60,7 +60,7 @@ Resource bank_resource() {
                .body = "BankChange",
                .answer = "Bank",
                .other_answers = {waits_for_second_person()},
-               .read = put},
+               .read = put_bank},
           }};
 }
 }  // namespace settled

@@ -9,8 +9,8 @@
 namespace settled {
 namespace {
 const WorkList breaks{.kind = RecordKind::breaks, .states = {"open", "closed"}, .by_connector = true};
-Task list(Call& call) { return list_records(call, breaks); }
-Task summary(Call& call) { return sum_records(call, breaks); }
+Task list_breaks(Call& call) { return list_records(call, breaks); }
+Task sum_up_breaks(Call& call) { return sum_records(call, breaks); }
 
 Task close(Call& call) {
   const auto id = id_in_path<BreakId>(call);
@@ -29,7 +29,7 @@ Task close(Call& call) {
                              });
 }
 
-Task add_note(Call& call) {
+Task note_break(Call& call) {
   const auto id = id_in_path<BreakId>(call);
   if (!id) return {};
   const auto read_text = [](JsonFields& fields, const JsonTree&, auto&) {
@@ -72,7 +72,7 @@ Resource break_resource() {
                .answer = "[Break]",
                .parameters = {"break_state", "settlement", "connector", "bank"},
                .refusals = {Errc::search_too_long},
-               .read = list},
+               .read = list_breaks},
               {.method = "GET",
                .pattern = "/api/v1/breaks/summary",
                .summary = "How many breaks there are, and their amounts",
@@ -80,7 +80,7 @@ Resource break_resource() {
                .answer = "Sums",
                .parameters = {"break_state", "settlement", "connector", "bank"},
                .refusals = {Errc::search_too_long},
-               .read = summary},
+               .read = sum_up_breaks},
               {.method = "POST",
                .pattern = "/api/v1/breaks/{id}/close",
                .summary = "Close a break with a reason",
@@ -97,7 +97,7 @@ Resource break_resource() {
                .status = 201,
                .answer = "BreakNote",
                .refusals = {Errc::not_found, Errc::already_resolved},
-               .read = add_note},
+               .read = note_break},
           }};
 }
 }  // namespace settled

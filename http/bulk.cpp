@@ -20,7 +20,7 @@ namespace {
 void show_now(Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 200); }
 void show_new(Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }
 
-Task list(Call& call) {
+Task list_files(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   if (!query) return {};
   const ListBulks question{.before = cursor_of(call, *query), .limit = limit_of(call, *query)};
@@ -73,13 +73,13 @@ Task rows(Call& call) {
 
 /// The result file while it is written. Its rows are read in pages, so that 100,000 of them need no more
 /// memory than their text.
-struct Result {
+struct ResultFile {
   std::ostringstream text;
   std::optional<CsvWriter> csv;
 };
 constexpr int result_page = 1'000;
 
-void write_result(Desk desk, const TicketPtr& ticket, const std::shared_ptr<Result>& result,
+void write_result(Desk desk, const TicketPtr& ticket, const std::shared_ptr<ResultFile>& result,
                   const ReadBulkItems& page) {
   desk.ask<BulkItemPage>(&FrontActors::bulk, page, ticket, [=](Ticket& t, const BulkItemPage& found) {
     if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
@@ -103,7 +103,7 @@ Task result(Call& call) {
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
   return [id = *id](Desk desk, const TicketPtr& ticket) {
-    const auto file = std::make_shared<Result>();
+    const auto file = std::make_shared<ResultFile>();
     file->text << "\xEF\xBB\xBF";  // so that spreadsheets read it as UTF-8
     file->csv.emplace(file->text, ticket->lang == Lang::fr ? ';' : ',');
     write_result_titles(*file->csv, ticket->lang);
@@ -116,7 +116,7 @@ struct Approval {
   bool allow_repeat = false;
 };
 
-Task approve(Call& call) {
+Task approve_file(Call& call) {
   const auto id = id_in_path<BulkId>(call);
   const auto approval =
       body_of(call, parse_object<Approval>(call.request.body, {"digest", "allow_repeat"},
@@ -305,7 +305,7 @@ Resource bulk_resource() {
           upload_route("/api/v1/bulk"),
           upload_route("/bulk/upload/"),
           upload_route("/bulk/upload"),
-          question("/api/v1/bulk", "Files of payments, newest first", "[BulkSummary]", list),
+          question("/api/v1/bulk", "Files of payments, newest first", "[BulkSummary]", list_files),
           question("/api/v1/bulk/{id}", "A file of payments, and how far it is", "Bulk", show_one),
           question("/api/v1/bulk/{id}/rows", "Its rows: first those with a problem", "[BulkRow]", rows),
           question("/api/v1/bulk/{id}/result", "All its rows with their results, as CSV", "text/csv", result),
@@ -319,7 +319,7 @@ Resource bulk_resource() {
            .answer = "Bulk",
            .refusals = {Errc::not_found, Errc::illegal_transition, Errc::digest_mismatch, Errc::same_person,
                         Errc::obligation_exists, Errc::insufficient_funds},
-           .read = approve,
+           .read = approve_file,
            .by_person = true},
           change_route("/api/v1/bulk/{id}/pause", "Send no further row until it is resumed",
                        change<BulkStep::pause>),

@@ -24,7 +24,7 @@ void append_calendar(std::string& out, const Calendar& calendar, int year) {
   out += "]}";
 }
 
-Task list(Call& call) {
+Task list_calendars(Call& call) {
   query_of(call);
   return ask_rules([year = call.year()](Ticket& ticket, const Rules& rules) {
     answer_list(ticket, "calendars", rules.calendars,
@@ -32,7 +32,7 @@ Task list(Call& call) {
   });
 }
 
-Task put(Call& call) {
+Task put_calendar(Call& call) {
   auto name = new_name_in_path(call);
   if (!call.errors.empty()) return {};
   const auto calendar = body_of(call, parse_calendar(call.request.body, std::move(name)));
@@ -97,7 +97,7 @@ Resource calendar_resource() {
                .summary = "Holiday calendars with the days of this and the next year",
                .needs = Scope::windows_read,
                .answer = "Calendars",
-               .read = list},
+               .read = list_calendars},
               {.method = "PUT",
                .pattern = "/api/v1/calendars/{name}",
                .summary = "Set all rules of a holiday calendar",
@@ -105,7 +105,7 @@ Resource calendar_resource() {
                .body = "CalendarRules",
                .answer = "Calendar",
                .other_answers = {waits_for_second_person()},
-               .read = put},
+               .read = put_calendar},
               {.method = "POST",
                .pattern = "/api/v1/calendars/{name}/holidays",
                .summary = "Add a single holiday to a calendar",

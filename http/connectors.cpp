@@ -74,7 +74,7 @@ Task ask_one(Question question, int status = 200) {
       });
 }
 
-Task list(Call& call) {
+Task list_connectors(Call& call) {
   query_of(call);
   return ask<ConnectorsFound>(
       &FrontActors::banks, ReadConnectors{}, [](Ticket& ticket, const ConnectorsFound& found) {
@@ -83,7 +83,7 @@ Task list(Call& call) {
       });
 }
 
-Task show(Call& call) {
+Task show_connector(Call& call) {
   query_of(call);
   auto name = name_in_path(call);
   return call.errors.empty() ? ask_one(ReadConnectors{std::move(name)}) : Task{};
@@ -135,14 +135,14 @@ Resource connector_resource() {
                .summary = "The state of each connection to a bank",
                .needs = Scope::operations_read,
                .answer = "Connectors",
-               .read = list},
+               .read = list_connectors},
               {.method = "GET",
                .pattern = "/api/v1/connectors/{name}",
                .summary = "The state of one connection to a bank",
                .needs = Scope::operations_read,
                .answer = "Connector",
                .refusals = {Errc::not_found},
-               .read = show},
+               .read = show_connector},
               {.method = "POST",
                .pattern = "/api/v1/connectors/{name}/check",
                .summary = "Ask the bank now about a payment",

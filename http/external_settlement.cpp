@@ -249,7 +249,7 @@ void append_case(std::string& out, const HubCase& one, const HubPolicy& policy, 
   out += '}';
 }
 
-Task list(Call& call) {
+Task list_hub_cases(Call& call) {
   const auto query = query_of(call, {"state", "limit", "cursor"});
   if (!query) return {};
   const auto& state = (*query)["state"];
@@ -264,7 +264,7 @@ Task list(Call& call) {
   });
 }
 
-Task show(Call& call) {
+Task show_hub_case(Call& call) {
   query_of(call);
   const auto id = hub_number_in_path(call);
   if (!id) return {};
@@ -334,14 +334,14 @@ Resource external_settlement_resource() {
                .answer = "[HubSettlement]",
                .parameters = {"hub_state"},
                .refusals = {Errc::not_found},
-               .read = list},
+               .read = list_hub_cases},
               {.method = "GET",
                .pattern = "/api/v1/hub-settlements/{id}",
                .summary = "One settlement of the hub, with its steps",
                .needs = Scope::operations_read,
                .answer = "HubSettlement",
                .refusals = {Errc::not_found},
-               .read = show},
+               .read = show_hub_case},
           }};
 }
 }  // namespace settled

@@ -37,7 +37,7 @@ void append_incident(std::string& out, const IncidentView& view) {
   out += "]}";
 }
 
-Task list(Call& call) {
+Task list_incidents(Call& call) {
   const auto query = query_of(call, {"state", "connector", "limit", "cursor"});
   if (!query) return {};
   ListIncidents question{.state = (*query)["state"], .connector = (*query)["connector"]};
@@ -58,7 +58,7 @@ void show_one(Ticket& ticket, const IncidentPage& page, IncidentId id) {
   answer_json(ticket, 200, [&](std::string& out) { append_incident(out, page.incidents.front()); });
 }
 
-Task show(Call& call) {
+Task show_incident(Call& call) {
   query_of(call);
   const auto id = id_in_path<IncidentId>(call);
   if (!id) return {};
@@ -91,7 +91,7 @@ Task set_owner(Call& call) {
   return change({.caller = call.caller(), .id = *id, .owner = *owner, .note = {}});
 }
 
-Task add_note(Call& call) {
+Task note_incident(Call& call) {
   const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
     return fields.line("text", true, 1, 500).value_or("");
   };
@@ -123,14 +123,14 @@ Resource incident_resource() {
                .needs = Scope::operations_read,
                .answer = "[Incident]",
                .parameters = {"incident_state", "connector"},
-               .read = list},
+               .read = list_incidents},
               {.method = "GET",
                .pattern = "/api/v1/incidents/{id}",
                .summary = "One outage of a bank",
                .needs = Scope::operations_read,
                .answer = "Incident",
                .refusals = {Errc::not_found},
-               .read = show},
+               .read = show_incident},
               {.method = "POST",
                .pattern = "/api/v1/incidents/{id}/owner",
                .summary = "Say who looks after an open incident",
@@ -146,7 +146,7 @@ Resource incident_resource() {
                .body = "Note",
                .answer = "Incident",
                .refusals = {Errc::not_found, Errc::already_resolved},
-               .read = add_note},
+               .read = note_incident},
           }};
 }
 }  // namespace settled

@@ -27,7 +27,7 @@ void append_job(std::string& out, const JobView& job) {
   out += '}';
 }
 
-Task list(Call& call) {
+Task list_jobs(Call& call) {
   query_of(call);
   return ask<JobsReport>(&FrontActors::scheduler, ReadJobs{}, [](Ticket& ticket, const JobsReport& report) {
     if (refused(ticket, report.refusal)) return;
@@ -141,7 +141,7 @@ Resource job_resource() {
                .summary = "The jobs and their last runs",
                .needs = Scope::operations_read,
                .answer = "Jobs",
-               .read = list},
+               .read = list_jobs},
               {.method = "POST",
                .pattern = "/api/v1/jobs/{name}/run",
                .summary = "Run a job now",

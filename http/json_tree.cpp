@@ -3,6 +3,7 @@
 #include "text/catalogue.hpp"
 #include "text/json_text.hpp"
 #include "text/utf8.hpp"
+#include "text/words.hpp"
 
 #include <simdjson.h>
 
@@ -39,12 +40,6 @@ bool is_json_number(std::string_view s) {
     if (!digits()) return false;
   }
   return i == s.size();
-}
-
-std::string_view trimmed(std::string_view s) {
-  while (!s.empty() && (s.back() == ' ' || s.back() == '\n' || s.back() == '\r' || s.back() == '\t'))
-    s.remove_suffix(1);
-  return s;
 }
 
 class Reader {

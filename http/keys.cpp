@@ -12,7 +12,7 @@
 
 namespace settled {
 namespace {
-constexpr Micros hour = 3'600'000'000, day = 24 * hour;
+constexpr Micros hour = 3'600'000'000, one_day = 24 * hour;
 
 /// `itself` is the key, right after it was made.
 void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros now,
@@ -59,7 +59,7 @@ void show_new(Ticket& ticket, const RecordsFound& found, const NewKey& made, Mic
   ticket.answer(std::move(response));
 }
 
-Task list(Call& call) {
+Task list_keys(Call& call) {
   const auto query = query_of(call, {"client"});
   if (!query) return {};
   return [client = (*query)["client"], now = call.now](Desk desk, const TicketPtr& ticket) {
@@ -90,7 +90,7 @@ Task create(Call& call) {
   if (!in) return {};
   const auto made = make_access_key();
   AccessKey key{.id = made.id, .client = in->client, .digest = sha256(made.text), .created_by = {}};
-  if (in->days > 0) key.expires_at = call.now + in->days * day;
+  if (in->days > 0) key.expires_at = call.now + in->days * one_day;
   return ask<RecordsFound>(&FrontActors::ledger, change_of(call, made.id, value_of(key), ""),
                            [made, now = call.now](Ticket& ticket, const RecordsFound& found) {
                              if (!refused(ticket, found)) show_new(ticket, found, made, now);
@@ -182,7 +182,7 @@ Resource key_resource() {
                .needs = Scope::clients_write,
                .answer = "Keys",
                .parameters = {"client"},
-               .read = list},
+               .read = list_keys},
               {.method = "POST",
                .pattern = "/api/v1/keys",
                .summary = "Make a key for a client; it is shown once",

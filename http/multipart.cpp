@@ -1,6 +1,7 @@
 #include "http/multipart.hpp"
 
 #include "port/exchange.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 
@@ -9,12 +10,6 @@ namespace {
 constexpr std::size_t parts_max = 32;
 constexpr std::size_t head_max = 4'096;
 constexpr std::string_view line_end = "\r\n";
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
-  while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
-  return text;
-}
 
 /// The value of `name` in `form-data; name="file"; filename="pay roll.csv"`. Nothing: there is no such
 /// parameter.

@@ -190,7 +190,7 @@ Task post(Call& call) {
   return ask_for_much<NettingBooked>(&FrontActors::intake, std::move(booking), show_booked);
 }
 
-Task list(Call& call) {
+Task list_nettings(Call& call) {
   // Each netting has up to 10,000 obligations.
   return list_records(call, {.kind = RecordKind::nettings, .by_settlement = false, .limit_max = 10});
 }
@@ -259,7 +259,7 @@ Resource netting_resource() {
                .needs = Scope::operations_read,
                .answer = "[BookedNetting]",
                .refusals = {Errc::search_too_long},
-               .read = list},
+               .read = list_nettings},
               {.method = "POST",
                .pattern = "/api/v1/nettings",
                .summary = "Net a set of obligations and book the positions, or only show what would happen",

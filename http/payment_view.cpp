@@ -8,7 +8,7 @@
 
 namespace settled {
 namespace {
-constexpr std::string_view path = "/api/v1/payments/";
+constexpr std::string_view payments_path = "/api/v1/payments/";
 
 void append_amount(std::string& out, std::string_view name, const Settlement& s, std::int64_t minor) {
   append_json_member(out, name, format_amount(minor, s.order.amount.currency));
@@ -29,7 +29,7 @@ void append_order(std::string& out, const Settlement& first) {
 }
 
 void append_links(std::string& out, SettlementId id) {
-  const auto self = std::string(path) + id.text();
+  const auto self = std::string(payments_path) + id.text();
   append_json_name(out, "links");
   out += '{';
   append_json_member(out, "self", self);
@@ -40,7 +40,7 @@ void append_links(std::string& out, SettlementId id) {
 }
 
 /// The newest settlement of a kind: after a refusal, another operator may have taken the payment.
-const Settlement* newest(const PaymentView& payment, OrderKind kind) {
+const Settlement* newest_leg(const PaymentView& payment, OrderKind kind) {
   const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(),
                                [&](const Settlement& leg) { return leg.order.kind == kind; });
   return at == payment.legs.rend() ? nullptr : &*at;
@@ -105,8 +105,9 @@ void append_payment_receipt(std::string& out, const Settlement& first, Lang lang
 
 void append_payment(std::string& out, const PaymentView& payment, Lang lang) {
   const Settlement& first = payment.legs.at(0);
-  const Settlement& own = *newest(payment, first.order.kind);  // it has the fee and the refunds
-  const Settlement *in = newest(payment, OrderKind::collection), *on = newest(payment, OrderKind::payout);
+  const Settlement& own = *newest_leg(payment, first.order.kind);  // it has the fee and the refunds
+  const Settlement *in = newest_leg(payment, OrderKind::collection),
+                   *on = newest_leg(payment, OrderKind::payout);
   out += '{';
   append_json_member(out, "id", first.id.text());
   append_state(out, payment, lang);

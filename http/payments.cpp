@@ -17,10 +17,10 @@ namespace settled {
 namespace {
 using Clock = std::chrono::steady_clock;
 
-std::string location(SettlementId id) { return "/api/v1/payments/" + id.text(); }
+std::string payment_location(SettlementId id) { return "/api/v1/payments/" + id.text(); }
 
 /// The digest of a request tells whether a repeated key stands for the same request.
-Digest digest_of(const SettlementOrder& o, std::string_view parent = {}) {
+Digest digest_of_payment(const SettlementOrder& o, std::string_view parent = {}) {
   std::string text = std::string(to_string(o.kind)) + "/1\n";
   for (const std::string& part :
        {std::string(parent), o.payer_phone.text(), o.payee_phone.text(), o.from_bank, o.to_bank,
@@ -46,7 +46,7 @@ bool failed_at_once(Ticket& ticket, const Settlement& s) {
 
 void answer_receipt(Ticket& ticket, const Settlement& first, bool replayed) {
   auto response = json_response(202);
-  response.headers.emplace_back("Location", location(first.id));
+  response.headers.emplace_back("Location", payment_location(first.id));
   if (replayed) mark_replayed(response);
   append_payment_receipt(response.body, first, ticket.lang);
   ticket.answer(std::move(response));
@@ -61,7 +61,7 @@ struct Wait {
 
 void answer_waited(Ticket& ticket, const PaymentView& payment, bool replayed) {
   auto response = json_response(payment_ended(payment) ? 200 : 202);
-  response.headers.emplace_back("Location", location(payment.legs.at(0).id));
+  response.headers.emplace_back("Location", payment_location(payment.legs.at(0).id));
   response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(ticket.orders->wait->count()));
   if (replayed) mark_replayed(response);
   append_payment(response.body, payment, ticket.lang);
@@ -106,7 +106,7 @@ void answer_new(Desk desk, const TicketPtr& ticket, const Submission& submission
 void initiate(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_payment(call.request.body));
   if (!in) return;
-  const auto digest = digest_of(*in);
+  const auto digest = digest_of_payment(*in);
   orders.orders.caller = call.caller();
   orders.orders.orders.push_back(
       {*idempotency_key_of(call.request), digest, std::move(*in), call.request.trace_id});
@@ -128,7 +128,7 @@ void find_payment(Desk desk, const TicketPtr& ticket, SettlementId id, Then then
 }
 
 template <void (*append)(std::string&, const PaymentView&, Lang)>
-Task show(Call& call) {
+Task show_payment(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
@@ -174,7 +174,7 @@ void answer_cancelled(Ticket& ticket, PaymentView payment, const ActionAnswered&
   answer_json(ticket, 200, [&](std::string& out) { append_payment(out, payment, ticket.lang); });
 }
 
-Task cancel(Call& call) {
+Task cancel_payment(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto reason = body_of(call, parse_reason(call.request.body));
   if (!id || !reason) return {};
@@ -212,7 +212,7 @@ void append_refund(std::string& out, const Settlement& refund, Lang lang) {
   append_json_time(out, "created_at", refund.created_at);
   append_json_name(out, "links");
   out += '{';
-  append_json_member(out, "self", location(order.parent));
+  append_json_member(out, "self", payment_location(order.parent));
   out += "}}";
 }
 
@@ -225,7 +225,7 @@ void answer_refund(Ticket& ticket, const Submission& submission) {
   }
   if (failed_at_once(ticket, refund)) return;
   auto response = json_response(202);
-  response.headers.emplace_back("Location", location(refund.order.parent));
+  response.headers.emplace_back("Location", payment_location(refund.order.parent));
   if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
   append_refund(response.body, refund, ticket.lang);
   ticket.answer(std::move(response));
@@ -235,7 +235,7 @@ Task refund(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto in = body_of(call, parse_repayment(call.request.body));
   if (!id || !in) return {};
-  NewSettlement order{*idempotency_key_of(call.request), digest_of(*in, id->text()), std::move(*in),
+  NewSettlement order{*idempotency_key_of(call.request), digest_of_payment(*in, id->text()), std::move(*in),
                       call.request.trace_id};
   return [id = *id, caller = call.caller(), order = std::move(order)](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, id, [=](Ticket&, const PaymentView& payment) {
@@ -259,7 +259,7 @@ PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) 
   return {};
 }
 
-Task list(Call& call) {
+Task list_payments(Call& call) {
   const auto query =
       query_of(call, {"payer_msisdn", "payee_msisdn", "msisdn", "operator", "currency", "reference",
                       "account", "created_from", "created_to", "limit", "cursor"});
@@ -322,21 +322,21 @@ Resource payment_resource() {
            .parameters = {"payer_msisdn", "payee_msisdn", "either_msisdn", "operator", "currency",
                           "own_reference", "account", "created_from", "created_to"},
            .refusals = {Errc::search_too_long},
-           .read = list},
+           .read = list_payments},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}",
            .summary = "One payment, with each settlement that it is made of",
            .needs = Scope::transfers_read,
            .answer = "Payment",
            .refusals = {Errc::not_found},
-           .read = show<append_payment>},
+           .read = show_payment<append_payment>},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/status",
            .summary = "The state of a payment",
            .needs = Scope::transfers_read,
            .answer = "PaymentStatus",
            .refusals = {Errc::not_found},
-           .read = show<append_payment_status>},
+           .read = show_payment<append_payment_status>},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/timeline",
            .summary = "Everything that happened to a payment",
@@ -351,7 +351,7 @@ Resource payment_resource() {
            .body = "Reason",
            .answer = "Payment",
            .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
-           .read = cancel},
+           .read = cancel_payment},
           {.method = "POST",
            .pattern = "/api/v1/payments/{id}/refund",
            .summary = "Give a collected payment back, in full or in part",

@@ -18,7 +18,7 @@ struct Row {
   std::array<std::string_view, lang_count> title;  // by Lang
 };
 
-constexpr std::array rows{
+constexpr std::array problem_rows{
     Row{Errc::ok, 200, {"Done", "Fait"}},
     Row{Errc::malformed_body, 400, {"The request cannot be read", "La requête est illisible"}},
     Row{Errc::unknown_field, 422, {"Unknown field", "Champ inconnu"}},
@@ -95,14 +95,15 @@ constexpr std::array rows{
     Row{Errc::hub_mismatch, 409, {"The hub says something else", "Le hub dit autre chose"}},
 };
 constexpr bool in_order() {
-  for (std::size_t i = 0; i < rows.size(); ++i)
-    if (static_cast<std::size_t>(rows[i].code) != i) return false;
+  for (std::size_t i = 0; i < problem_rows.size(); ++i)
+    if (static_cast<std::size_t>(problem_rows[i].code) != i) return false;
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(rows.size() == static_cast<std::size_t>(Errc::hub_mismatch) + 1, "a row for every code");
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::hub_mismatch) + 1,
+              "a row for every code");
 
-const Row& row(Errc code) { return rows.at(static_cast<std::size_t>(code)); }
+const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }
 
 std::string_view field_name(std::string_view pointer) {
   return pointer.starts_with('/') ? pointer.substr(1) : pointer;
@@ -240,7 +241,7 @@ Response problem_response(const Problem& problem, const ProblemContext& context)
 
 std::vector<Errc> all_refusals() {
   std::vector<Errc> codes;
-  for (const Row& r : rows)
+  for (const Row& r : problem_rows)
     if (r.code != Errc::ok) codes.push_back(r.code);
   return codes;
 }

@@ -72,7 +72,7 @@ const RecordType* type_in_path(Call& call) {
   return nullptr;
 }
 
-Task list(Call& call) {
+Task list_records(Call& call) {
   query_of(call);
   const RecordType* type = type_in_path(call);
   if (!type) return {};
@@ -84,7 +84,7 @@ Task list(Call& call) {
                            });
 }
 
-Task show(Call& call) {
+Task show_record(Call& call) {
   query_of(call);
   const RecordType* type = type_in_path(call);
   const auto name = name_in_path(call, 1);
@@ -125,7 +125,7 @@ const RecordType* type_to_change(Call& call) {
   return type;
 }
 
-Task put(Call& call) {
+Task put_record(Call& call) {
   const RecordType* type = type_to_change(call);
   const auto name = new_name_in_path(call, 1);
   const auto read = [&call](JsonFields& fields, const JsonTree& tree, auto&) {
@@ -151,7 +151,7 @@ Task put(Call& call) {
   return ask_change(call, &FrontActors::ledger, std::move(*change));
 }
 
-Task drop(Call& call) {
+Task drop_record(Call& call) {
   const RecordType* type = type_to_change(call);
   auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
@@ -181,7 +181,7 @@ Task decide(Call& call, bool approve) {
   if (is_rule(type->name)) return ask_change(call, &FrontActors::intake, std::move(decision));
   return ask_change(call, &FrontActors::ledger, std::move(decision));
 }
-Task approve(Call& call) { return decide(call, true); }
+Task approve_record(Call& call) { return decide(call, true); }
 Task reject(Call& call) { return decide(call, false); }
 
 const std::vector<Errc> decision_refusals{Errc::not_found, Errc::already_resolved, Errc::same_person,
@@ -223,14 +223,14 @@ Resource record_resource() {
                .needs = Scope::settings_read,
                .answer = "Records",
                .refusals = {Errc::not_found},
-               .read = list},
+               .read = list_records},
               {.method = "GET",
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "A record with its history",
                .needs = Scope::settings_read,
                .answer = "RecordStory",
                .refusals = {Errc::not_found},
-               .read = show},
+               .read = show_record},
               {.method = "PUT",
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "Set a record, at once or from a day on",
@@ -239,7 +239,7 @@ Resource record_resource() {
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::forbidden},
                .other_answers = {waits_for_second_person()},
-               .read = put},
+               .read = put_record},
               {.method = "DELETE",
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "Remove a record; its history stays",
@@ -247,7 +247,7 @@ Resource record_resource() {
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::forbidden},
                .other_answers = {waits_for_second_person()},
-               .read = drop},
+               .read = drop_record},
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/approve",
                .summary = "Approve a change of a record, as the second person",
@@ -255,7 +255,7 @@ Resource record_resource() {
                .body = "Approval",
                .answer = "RecordStory",
                .refusals = decision_refusals,
-               .read = approve,
+               .read = approve_record,
                .by_person = true},
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/reject",

@@ -5,6 +5,7 @@
 #include "http/sums.hpp"
 #include "text/catalogue.hpp"
 #include "text/utf8.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -32,17 +33,11 @@ void append_found(std::string& out, const FoundThings& found) {
   out += '}';
 }
 
-std::string trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(' ');
-  if (first == text.npos) return {};
-  return std::string(text.substr(first, text.find_last_not_of(' ') + 1 - first));
-}
-
 Task find(Call& call) {
   const auto query = query_of(call, {"text"});
   if (!query) return {};
   constexpr std::size_t longest = 140;
-  FindText question{trimmed((*query)["text"])};
+  FindText question{std::string(trimmed((*query)["text"]))};
   if (question.text.empty() || character_count(question.text) > longest)
     call.errors.push_back(not_allowed("text", question.text, say("characters", 1, longest)));
   return search<FoundThings>(
@@ -125,7 +120,7 @@ void append_report(std::string& out, const ReadShift& period, const ShiftReport&
   out += '}';
 }
 
-Task report(Call& call) {
+Task report_shift(Call& call) {
   const auto query = query_of(call, {"since", "until"});
   if (!query) return {};
   constexpr std::int64_t shift = 12LL * 3600 * 1'000'000;
@@ -182,7 +177,7 @@ Resource report_resource() {
                .answer = "ShiftReport",
                .parameters = {"since", "until"},
                .refusals = {Errc::search_too_long},
-               .read = report},
+               .read = report_shift},
           }};
 }
 }  // namespace settled

@@ -70,7 +70,7 @@ ListSettlements read_filters(Call& call, const Query& query) {
   return question;
 }
 
-Task list(Call& call) {
+Task list_settlements(Call& call) {
   auto known = filters;
   known.insert(known.end(), {"limit", "cursor"});
   const auto query = query_of(call, known);
@@ -87,7 +87,7 @@ Task list(Call& call) {
       say("also_obligation"));
 }
 
-Task summary(Call& call) {
+Task sum_up_settlements(Call& call) {
   const auto query = query_of(call, filters);
   if (!query) return {};
   return search<GroupSums>(
@@ -111,7 +111,7 @@ Task summary(Call& call) {
       say("also_obligation"));
 }
 
-Task show(Call& call) {
+Task show_settlement(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
@@ -135,7 +135,7 @@ Task ask_first(SettlementId id, Task next) {
   };
 }
 
-Task cancel(Call& call) {
+Task cancel_settlement(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
   auto reason = body_of(call, parse_reason(call.request.body));
@@ -190,7 +190,7 @@ Resource settlement_resource() {
                .answer = "[Settlement]",
                .parameters = filters,
                .refusals = {Errc::search_too_long},
-               .read = list},
+               .read = list_settlements},
               {.method = "GET",
                .pattern = "/api/v1/settlements/summary",
                .summary = "How many settlements match, and their amounts",
@@ -198,14 +198,14 @@ Resource settlement_resource() {
                .answer = "StatusSums",
                .parameters = filters,
                .refusals = {Errc::search_too_long},
-               .read = summary},
+               .read = sum_up_settlements},
               {.method = "GET",
                .pattern = "/api/v1/settlements/{id}",
                .summary = "One settlement as it stands",
                .needs = Scope::settlements_read,
                .answer = "Settlement",
                .refusals = {Errc::not_found},
-               .read = show},
+               .read = show_settlement},
               {.method = "GET",
                .pattern = "/api/v1/settlements/{id}/timeline",
                .summary = "Everything that happened to a settlement",
@@ -220,7 +220,7 @@ Resource settlement_resource() {
                .body = "Reason",
                .answer = "Settlement",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
-               .read = cancel},
+               .read = cancel_settlement},
           }};
 }
 }  // namespace settled

@@ -93,12 +93,13 @@ std::string csv_of(const Account& account, const ReadStatement& period, const St
   return std::move(text).str();
 }
 
-struct Asked {
+struct StatementAsked {
   ReadStatement period;
   bool csv = false;
 };
 
-void answer(Ticket& ticket, const Account& account, const Asked& asked, const StatementFound& found) {
+void answer(Ticket& ticket, const Account& account, const StatementAsked& asked,
+            const StatementFound& found) {
   if (!asked.csv)
     return answer_json(ticket, 200,
                        [&](std::string& out) { append_statement(out, account, asked.period, found); });
@@ -114,7 +115,7 @@ void answer(Ticket& ticket, const Account& account, const Asked& asked, const St
 }
 
 /// Asks for the entries. A long statement is written on a thread of its own.
-Task read_entries(Account account, Asked asked) {
+Task read_entries(Account account, StatementAsked asked) {
   return [account = std::move(account), asked](Desk desk, const TicketPtr& ticket) {
     desk.search<StatementFound>(
         asked.period, ticket,
@@ -149,7 +150,7 @@ Task statement(Call& call) {
   const auto query = query_of(call, {"date", "from", "to", "format"});
   const auto id = id_in_path<AccountId>(call);
   if (!query || !id) return {};
-  Asked asked{.period = period_of(call, *query)};
+  StatementAsked asked{.period = period_of(call, *query)};
   asked.period.account = *id;
   const auto& format = (*query)["format"];
   if (!format.empty() && format != "json" && format != "csv")

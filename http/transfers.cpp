@@ -13,7 +13,7 @@
 
 namespace settled {
 namespace {
-constexpr std::string_view path = "/api/v1/transfers/";
+constexpr std::string_view transfers_path = "/api/v1/transfers/";
 
 /// The client's own UUID, or the one that we gave.
 std::string transfer_id(const Settlement& s) {
@@ -45,7 +45,7 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   else
     out += "null";
   append_json_name(out, "links");
-  const auto self = std::string(path) + s.id.text();
+  const auto self = std::string(transfers_path) + s.id.text();
   out += '{';
   append_json_member(out, "self", self);
   append_json_member(out, "timeline", self + "/timeline");
@@ -64,14 +64,14 @@ Response answer_to(const Submission& submission, Lang lang) {
     return problem_response(problem, {lang, s.trace_id});
   }
   auto response = json_response(s.opened_as == Status::COMPLETED ? 201 : 202);
-  response.headers.emplace_back("Location", std::string(path) + s.id.text());
+  response.headers.emplace_back("Location", std::string(transfers_path) + s.id.text());
   if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
   append_transfer(response.body, s, lang, true);
   return response;
 }
 
 /// The digest of a request tells whether a repeated key stands for the same request.
-Digest digest_of(const SettlementOrder& order) {
+Digest digest_of_transfer(const SettlementOrder& order) {
   std::string text = std::string(to_string(order.kind)) + "/1\n";
   for (const auto& part : {order.parent ? order.parent.text() : std::string(), order.from_bank, order.to_bank,
                            std::to_string(order.amount.minor), std::string(order.amount.currency.code()),
@@ -81,7 +81,7 @@ Digest digest_of(const SettlementOrder& order) {
 }
 
 void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder order) {
-  const auto digest = digest_of(order);
+  const auto digest = digest_of_transfer(order);
   orders.orders.caller = call.caller();
   orders.orders.orders.push_back({std::move(key), digest, std::move(order), call.request.trace_id});
   orders.answer = answer_to;
@@ -157,7 +157,7 @@ void show_one(Ticket& ticket, const Settlement& s) {
   answer_json(ticket, 200, [&](std::string& out) { append_now(out, s, ticket.lang); });
 }
 
-Task show(Call& call) {
+Task show_transfer(Call& call) {
   query_of(call);
   const auto uuid = transfer_in_path(call);
   if (!uuid) return {};
@@ -182,7 +182,7 @@ Task show(Call& call) {
   };
 }
 
-Task list(Call& call) {
+Task list_transfers(Call& call) {
   const auto query = query_of(call, {"sender_msisdn", "receiver_msisdn", "currency", "limit", "cursor"});
   if (!query) return {};
   auto question = transfers();
@@ -289,14 +289,14 @@ Resource transfer_resource() {
                .answer = "[Transfer]",
                .parameters = {"sender_msisdn", "receiver_msisdn", "currency"},
                .refusals = {Errc::search_too_long},
-               .read = list},
+               .read = list_transfers},
               {.method = "GET",
                .pattern = "/api/v1/transfers/{id}",
                .summary = "One transfer, by its id or its transfer_id",
                .needs = Scope::transfers_read,
                .answer = "Transfer",
                .refusals = {Errc::not_found, Errc::search_too_long},
-               .read = show},
+               .read = show_transfer},
               {.method = "GET",
                .pattern = "/api/v1/transfers/{id}/timeline",
                .summary = "Everything that happened to a transfer",

@@ -8,7 +8,7 @@ namespace settled {
 namespace {
 void append_window(std::string& out, const WindowDefinition& window) { out += value_of(window); }
 
-Task list(Call& call) {
+Task list_windows(Call& call) {
   query_of(call);
   return ask_rules([](Ticket& ticket, const Rules& rules) {
     answer_list(ticket, "windows", rules.windows, append_window);
@@ -49,7 +49,7 @@ Task next(Call& call) {
   });
 }
 
-Task put(Call& call) {
+Task put_window(Call& call) {
   auto name = new_name_in_path(call);
   if (!call.errors.empty()) return {};
   const auto window = body_of(call, parse_window(call.request.body, std::move(name)));
@@ -60,7 +60,7 @@ Task put(Call& call) {
                       });
 }
 
-Task drop(Call& call) {
+Task drop_window(Call& call) {
   const auto name = name_in_path(call);
   return change_rules(call, window_type, name, {.drop_window = name}, show_gone);
 }
@@ -94,7 +94,7 @@ Resource window_resource() {
                .summary = "Settlement windows",
                .needs = Scope::windows_read,
                .answer = "Windows",
-               .read = list},
+               .read = list_windows},
               {.method = "GET",
                .pattern = "/api/v1/windows/next",
                .summary = "Which session an order would go into now",
@@ -110,7 +110,7 @@ Resource window_resource() {
                .answer = "Window",
                .refusals = {Errc::unknown_currency},
                .other_answers = {waits_for_second_person()},
-               .read = put},
+               .read = put_window},
               {.method = "DELETE",
                .pattern = "/api/v1/windows/{name}",
                .summary = "Remove a settlement window",
@@ -118,7 +118,7 @@ Resource window_resource() {
                .status = 204,
                .refusals = {Errc::not_found},
                .other_answers = {waits_for_second_person()},
-               .read = drop},
+               .read = drop_window},
           }};
 }
 }  // namespace settled

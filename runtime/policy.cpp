@@ -1,5 +1,6 @@
 #include "runtime/policy.hpp"
 
+#include "config/load.hpp"
 #include "runtime/system.hpp"
 
 #include <fstream>
@@ -7,7 +8,6 @@
 
 namespace settled {
 namespace {
-constexpr int exit_config = 78;
 
 BlockedList blocked_list(const std::string& path) {
   BlockedList list;

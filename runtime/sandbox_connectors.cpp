@@ -11,7 +11,8 @@ namespace settled {
 namespace {
 using namespace std::chrono_literals;
 
-ConnectorConfig connector(std::string name, std::string type, std::vector<std::string> banks, std::any own) {
+ConnectorConfig sandbox_connector(std::string name, std::string type, std::vector<std::string> banks,
+                                  std::any own) {
   ConnectorConfig out{
       .name = std::move(name), .type = std::move(type), .own = std::move(own), .banks = std::move(banks)};
   // The sandbox decides at once. With short limits, developers do not have to wait.
@@ -43,9 +44,9 @@ std::vector<ConnectorConfig> sandbox_connectors(const std::string& url, const st
   telecel.api_key = secret;
   telecel.service_provider_code = user;
 
-  return {connector("sandbox", "rest_bank", {"*"}, bank),
-          connector("mtn_momo", "mtn_momo", {"MTN-GH", "MTN-CI"}, mtn),
-          connector("at_money", "at_money", {"AT-GH"}, at),
-          connector("telecel_cash", "telecel_cash", {"TELECEL-GH"}, telecel)};
+  return {sandbox_connector("sandbox", "rest_bank", {"*"}, bank),
+          sandbox_connector("mtn_momo", "mtn_momo", {"MTN-GH", "MTN-CI"}, mtn),
+          sandbox_connector("at_money", "at_money", {"AT-GH"}, at),
+          sandbox_connector("telecel_cash", "telecel_cash", {"TELECEL-GH"}, telecel)};
 }
 }  // namespace settled

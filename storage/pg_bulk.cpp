@@ -14,7 +14,7 @@
 
 namespace settled {
 namespace {
-using Self = BulkStoreActor::stateful_pointer<PgBulkState>;
+using PgBulkSelf = BulkStoreActor::stateful_pointer<PgBulkState>;
 
 /// Salaries are the same each month, so older files say nothing.
 constexpr const char* twins_within = "10 days";
@@ -317,7 +317,8 @@ BulkItemPage answer(pqxx::work& tx, const ReadBulkItems& q) { return read_bulk_i
 
 /// Answers on the connection. If it has died since the last time, or dies now, tries once more on a new one.
 template <class Question>
-auto ask(Self self, const Question& q) -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
+auto ask(PgBulkSelf self, const Question& q)
+    -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
   auto& db = self->state.db;
   for (bool fresh = false;; fresh = true) {
     try {
@@ -337,7 +338,7 @@ auto ask(Self self, const Question& q) -> caf::result<decltype(answer(std::declv
 }
 }  // namespace
 
-BulkStoreActor::behavior_type pg_bulk(Self self, std::string database_url) {
+BulkStoreActor::behavior_type pg_bulk(PgBulkSelf self, std::string database_url) {
   self->state.database_url = std::move(database_url);
   return {
       [=](const BeginBulk& q) { return ask(self, q); },

@@ -37,12 +37,6 @@ std::int64_t number_member(const JsonValue& object, std::string_view name) {
   return value;
 }
 
-template <class Item, class Write>
-std::string json_array(const std::vector<Item>& items, Write write) {
-  std::string json = "[";
-  for (const Item& item : items) json += (json.size() > 1 ? "," : "") + write(item);
-  return json + ']';
-}
 /// The items of a recorded array; none for an empty text.
 std::vector<JsonValue> items_of(PgText text) {
   auto json = json_value_from(text.value_or(""));

@@ -4,16 +4,11 @@
 #include "ledger/event_chain.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_incidents.hpp"
+#include "storage/pg_parameters.hpp"
 #include "text/json_text.hpp"
 
 namespace settled {
 namespace {
-const char* const at_micros = "to_timestamp(0) + $";
-
-/// "to_timestamp(0) + $3 * interval '1 microsecond'". This is exact, which a double would not be.
-std::string time_param(int n) {
-  return at_micros + std::to_string(n) + "::bigint * interval '1 microsecond'";
-}
 
 pqxx::binarystring bytes(const Digest& digest) { return {digest.data(), digest.size()}; }
 

@@ -2,6 +2,7 @@
 
 #include "storage/pg_columns.hpp"
 #include "storage/pg_connect.hpp"
+#include "storage/pg_parameters.hpp"
 
 #include <pqxx/pqxx>
 
@@ -11,13 +12,9 @@
 
 namespace settled {
 namespace {
-using Self = HubBooksActor::stateful_pointer<PgHubState>;
+using PgHubSelf = HubBooksActor::stateful_pointer<PgHubState>;
 constexpr auto pause = std::chrono::milliseconds(100);
 
-/// "$3" as a time, or null for 0.
-std::string time_param(int n) {
-  return "to_timestamp(0) + nullif($" + std::to_string(n) + "::bigint, 0) * interval '1 microsecond'";
-}
 Micros time_of(const pqxx::field& field) { return field.is_null() ? 0 : micros_from(field.c_str()); }
 
 /// A recorded word that this version does not know is a fault of ours.
@@ -215,7 +212,7 @@ template <class Question>
 constexpr bool writes = !std::is_same_v<Question, ReadHubCase> && !std::is_same_v<Question, ListHubCases>;
 
 template <class Question>
-auto ask(Self self, const Question& q) -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
+auto ask(PgHubSelf self, const Question& q) -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
   auto& state = self->state;
   for (const auto until = std::chrono::steady_clock::now() + state.settings.patience;;) {
     try {
@@ -235,7 +232,7 @@ auto ask(Self self, const Question& q) -> caf::result<decltype(answer(std::declv
 }
 }  // namespace
 
-HubBooksActor::behavior_type pg_hub(Self self, PgHubSettings settings) {
+HubBooksActor::behavior_type pg_hub(PgHubSelf self, PgHubSettings settings) {
   self->state.settings = std::move(settings);
   return {
       [=](const ReadHubCase& q) { return ask(self, q); },

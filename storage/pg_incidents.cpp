@@ -1,5 +1,6 @@
 #include "storage/pg_incidents.hpp"
 
+#include "storage/pg_parameters.hpp"
 #include "text/json_text.hpp"
 #include "text/json_value.hpp"
 
@@ -9,13 +10,7 @@
 namespace settled {
 namespace {
 /// More payments are not counted for one answer.
-constexpr std::int64_t counted_max = 50'000;
-
-/// "to_timestamp(0) + $3 * interval '1 microsecond'", or null for 0.
-std::string time_param(int n) {
-  const auto value = '$' + std::to_string(n) + "::bigint";
-  return "case when " + value + " <> 0 then to_timestamp(0) + " + value + " * interval '1 microsecond' end";
-}
+constexpr std::int64_t counted_at_bank_max = 50'000;
 
 std::int64_t number(const JsonValue& object, std::string_view name) {
   const JsonValue* member = object.member(name);
@@ -29,16 +24,6 @@ Currency recorded_currency(const std::string& code) {
   const auto currency = currency_from(code);
   ensure(static_cast<bool>(currency), "a recorded currency is one we know");
   return *currency;
-}
-
-template <class Item, class Write>
-std::string json_array(const std::vector<Item>& items, Write write) {
-  std::string json = "[";
-  for (const Item& item : items) {
-    if (json.size() > 1) json += ',';
-    json += write(item);
-  }
-  return json + ']';
 }
 
 const std::string columns =
@@ -105,7 +90,7 @@ MoneyAtBanks read_money_at_banks(pqxx::transaction_base& tx) {
                from settlement_transactions
                where status in ('FUNDS_LOCKED', 'CONFIRMING')
                  and (status = 'FUNDS_LOCKED' or unknown_since is not null)
-               limit )" + std::to_string(counted_max) +
+               limit )" + std::to_string(counted_at_bank_max) +
                                  R"() counted
          group by 1, 2, 3 order by 1, 2, 3)")) {
     if (all.banks.empty() || all.banks.back().connector != row[0].c_str())
@@ -125,7 +110,7 @@ MoneyAtBanks read_money_at_banks(pqxx::transaction_base& tx) {
     else
       earliest(bank.first_cut_off, row[6].as<std::int64_t>());
   }
-  if (counted >= counted_max)
+  if (counted >= counted_at_bank_max)
     for (MoneyAtBank& bank : all.banks) bank.in_doubt.more = bank.waiting.more = true;
   return all;
 }

@@ -14,7 +14,7 @@
 
 namespace settled {
 namespace {
-using Self = PgKeeperActor::stateful_pointer<PgKeeperState>;
+using PgKeeperSelf = PgKeeperActor::stateful_pointer<PgKeeperState>;
 using Seconds = std::chrono::duration<double>;
 constexpr auto no_limit = Seconds(std::numeric_limits<double>::max());
 constexpr int watched_at_once = 200, abandoned_at_once = 2'000;
@@ -183,7 +183,7 @@ auto at_the_database(const std::string& database_url, Work work) -> caf::expecte
 }
 
 template <class Question>
-auto ask(Self self, const Question& q)
+auto ask(PgKeeperSelf self, const Question& q)
     -> caf::result<decltype(answer(std::declval<pqxx::connection_base&>(), q))> {
   return at_the_database(self->state.settings.database_url, [&] {
     const auto db = pg_connect(self->state.settings.database_url);
@@ -192,7 +192,7 @@ auto ask(Self self, const Question& q)
 }
 
 /// `stretch`: how long a part of the check may take if no client waits for it.
-void go_on_with_the_check(Self self, Seconds stretch) {
+void go_on_with_the_check(PgKeeperSelf self, Seconds stretch) {
   auto& state = self->state;
   auto& check = *state.check;
   const auto most = check.awaited ? no_limit : stretch;
@@ -233,7 +233,7 @@ void go_on_with_the_check(Self self, Seconds stretch) {
 
 /// A check that a client waits for begins from the start, because rules that were checked before may have
 /// been broken since.
-caf::result<InvariantReport> check(Self self, const CheckInvariants& q) {
+caf::result<InvariantReport> check(PgKeeperSelf self, const CheckInvariants& q) {
   auto& state = self->state;
   auto promise = self->make_response_promise<InvariantReport>();
   const bool under_way = state.check.has_value();
@@ -249,7 +249,7 @@ caf::result<InvariantReport> check(Self self, const CheckInvariants& q) {
 }
 }  // namespace
 
-PgKeeperActor::behavior_type pg_keeper(Self self, PgKeeperSettings settings) {
+PgKeeperActor::behavior_type pg_keeper(PgKeeperSelf self, PgKeeperSettings settings) {
   self->state.settings = std::move(settings);
   return {
       [=](const CheckInvariants& q) { return check(self, q); },

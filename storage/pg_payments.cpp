@@ -2,6 +2,7 @@
 
 #include "ledger/settlement_events.hpp"
 #include "storage/pg_event.hpp"
+#include "storage/pg_parameters.hpp"
 #include "storage/pg_settlement_row.hpp"
 
 #include <pqxx/pqxx>
@@ -46,9 +47,6 @@ std::vector<PaymentView> whole_payments(pqxx::transaction_base& tx, const std::v
   return payments;
 }
 
-std::optional<std::string> or_null(const Uuid& id) {
-  return id ? std::make_optional(to_string(id)) : std::nullopt;
-}
 }  // namespace
 
 PaymentPage read_payment(pqxx::transaction_base& tx, const ReadPayment& q) {

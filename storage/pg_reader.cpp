@@ -5,6 +5,7 @@
 #include "storage/pg_event.hpp"
 #include "storage/pg_find.hpp"
 #include "storage/pg_incidents.hpp"
+#include "storage/pg_parameters.hpp"
 #include "storage/pg_payments.hpp"
 #include "storage/pg_records.hpp"
 #include "storage/pg_settlement_row.hpp"
@@ -15,7 +16,7 @@
 
 namespace settled {
 namespace {
-using Self = ReaderActor::stateful_pointer<PgReaderState>;
+using PgReaderSelf = ReaderActor::stateful_pointer<PgReaderState>;
 
 /// A query asks for one item more than the page has. If it gets one, another page follows.
 template <class Item, class Page, class Next>
@@ -31,10 +32,6 @@ SettlementFound read(pqxx::work& tx, const ReadSettlement& q) {
   SettlementFound answer{.found = !rows.empty()};
   if (answer.found) answer.settlement = settlement_from_row(rows[0]);
   return answer;
-}
-
-std::optional<std::string> or_null(const Uuid& id) {
-  return id ? std::make_optional(to_string(id)) : std::nullopt;
 }
 
 SettlementPage read(pqxx::work& tx, const ListSettlements& q) { return search_settlements(tx, q); }
@@ -172,7 +169,8 @@ const ListSettlements* filters_of(const Question&) {
 /// Answers one question. If the connection has died since the last one, it tries once more on a new
 /// connection.
 template <class Question>
-auto ask(Self self, const Question& q) -> caf::result<decltype(read(std::declval<pqxx::work&>(), q))> {
+auto ask(PgReaderSelf self, const Question& q)
+    -> caf::result<decltype(read(std::declval<pqxx::work&>(), q))> {
   auto& state = self->state;
   for (bool fresh = false;; fresh = true) {
     try {
@@ -207,7 +205,7 @@ auto ask(Self self, const Question& q) -> caf::result<decltype(read(std::declval
 }
 }  // namespace
 
-ReaderActor::behavior_type pg_reader(Self self, std::string database_url, std::string owner) {
+ReaderActor::behavior_type pg_reader(PgReaderSelf self, std::string database_url, std::string owner) {
   self->state.database_url = std::move(database_url);
   self->state.owner = std::move(owner);
   return {

@@ -1,6 +1,7 @@
 #include "storage/pg_records.hpp"
 
 #include "storage/pg_columns.hpp"
+#include "storage/pg_parameters.hpp"
 #include "storage/pg_sums.hpp"
 #include "text/json_text.hpp"
 
@@ -104,10 +105,6 @@ std::string record_of(const pqxx::row& row, const RecordList& list) {
       record.text(name, text);
   }
   return record.done();
-}
-
-std::optional<std::string> or_null(const Uuid& id) {
-  return id ? std::optional(to_string(id)) : std::nullopt;
 }
 
 /// "lists.breaks where …". The values of $1 to $5 are those of `run`.

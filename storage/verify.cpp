@@ -20,7 +20,7 @@ using Transaction = pqxx::transaction<pqxx::repeatable_read, pqxx::read_only>;
 
 std::int64_t count(Transaction& tx, const char* sql) { return tx.exec1(sql)[0].as<std::int64_t>(); }
 
-void count_all(Transaction& tx, Verdict& verdict) {
+void count_rows(Transaction& tx, Verdict& verdict) {
   verdict.accounts = count(tx, "select count(*) from accounts");
   verdict.entries = count(tx, "select count(*) from ledger_entries");
   verdict.events = count(tx, "select count(*) from events");
@@ -274,7 +274,7 @@ Verdict verify(const VerifyInput& input) {
       setup.exec("set lock_timeout = '10s'; set idle_in_transaction_session_timeout = 0");
     }
     Transaction tx(*db);
-    count_all(tx, verdict);  // the first query takes the snapshot
+    count_rows(tx, verdict);  // the first query takes the snapshot
     check_connectors(tx, banks);
     for (const auto& check : sql_checks()) run(tx, check, verdict);
     verdict.orphan_holds =

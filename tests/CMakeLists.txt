@@ -19,21 +19,14 @@ set(test_environment
 add_library(settled_test_main OBJECT main.cpp)
 target_link_libraries(settled_test_main PRIVATE settled_options Boost::unit_test_framework settled_test_options)
 
-set(test_pch <boost/test/unit_test.hpp> <chrono> <functional> <map> <memory> <string> <thread> <vector>)
-set(actor_test_pch ${test_pch} <caf/actor_system.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp>
-    <caf/stateful_actor.hpp> <caf/typed_event_based_actor.hpp> <caf/send.hpp>)
-
-# settled_tests(FOLDER [LINK target...] [PCH header...] [PROGRAMS target...]): every *_test.cpp of tests/FOLDER.
+# settled_tests(FOLDER [LINK target...] [PROGRAMS target...]): every *_test.cpp of tests/FOLDER.
 # PROGRAMS are what the tests start.
 function(settled_tests folder)
-  cmake_parse_arguments(arg "" "" "LINK;PCH;PROGRAMS;LABELS" ${ARGN})
+  cmake_parse_arguments(arg "" "" "LINK;PROGRAMS;LABELS" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
   add_executable(${folder}_tests ${sources})
   target_link_libraries(${folder}_tests PRIVATE settled_test_main ${arg_LINK} Boost::unit_test_framework
                         settled_test_options)
-  if(arg_PCH)
-    target_precompile_headers(${folder}_tests PRIVATE ${arg_PCH})
-  endif()
   if(arg_PROGRAMS)
     add_dependencies(${folder}_tests ${arg_PROGRAMS})
   endif()
@@ -47,7 +40,7 @@ function(settled_tests folder)
 endfunction()
 
 settled_tests(text LINK settled_text)
-settled_tests(domain PCH ${test_pch} LINK settled_runtime)
+settled_tests(domain LINK settled_runtime)
 settled_tests(formats LINK settled_formats nlohmann_json::nlohmann_json)
 settled_tests(security LINK settled_security)
 settled_tests(telemetry LINK settled_telemetry)
@@ -56,7 +49,7 @@ settled_tests(postgres LINK settled_postgres PkgConfig::PQXX)
 settled_tests(connectors LINK settled_connectors settled_sandbox PROGRAMS settled-sandbox)
 settled_tests(sandbox LINK settled_sandbox PkgConfig::HTTPLIB PROGRAMS settled-sandbox)
 settled_tests(port LINK settled_http)
-settled_tests(http PCH ${actor_test_pch} LINK settled_http PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
+settled_tests(http LINK settled_http PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 settled_tests(tree LINK settled_domain settled_http)
 # A TypeScript client of the API's document. Needs npm; the first run fetches three packages.
 add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/compile.sh $<TARGET_FILE:http_tests>
@@ -73,23 +66,22 @@ set_tests_properties(mtn_peer mtn_peer_shapes PROPERTIES SKIP_RETURN_CODE 77 TIM
 # The ledger over a store in memory, and over PostgreSQL.
 add_library(settled_memory_store STATIC ledger/memory_ledger_store.cpp)
 target_link_libraries(settled_memory_store PUBLIC settled_ledger PRIVATE settled_test_options)
-settled_tests(ledger PCH ${actor_test_pch} LINK settled_memory_store settled_storage)
-settled_tests(storage PCH ${actor_test_pch} LINK settled_memory_store settled_storage settled_http)
+settled_tests(ledger LINK settled_memory_store settled_storage)
+settled_tests(storage LINK settled_memory_store settled_storage settled_http)
 
 # The actors under virtual time and seeded order, with a ledger in memory and a simulated bank.
 add_library(settled_sim STATIC sim/virtual_actors.cpp sim/sim_bank.cpp sim/lossy_rail.cpp sim/sim_process.cpp
             sim/sim_books.cpp sim/sim_clients.cpp sim/scenario.cpp)
 target_link_libraries(settled_sim PUBLIC settled_memory_store settled_runtime)
-target_precompile_headers(settled_sim REUSE_FROM settled_actors)
 add_executable(settled-sim sim/main.cpp)
 target_link_libraries(settled-sim PRIVATE settled_sim)
 add_test(NAME sim COMMAND settled-sim --seeds 2000 --jobs 2)
-settled_tests(actors PCH ${actor_test_pch} LINK settled_sim)
-settled_tests(runtime PCH ${actor_test_pch}
+settled_tests(actors LINK settled_sim)
+settled_tests(runtime
               LINK settled_sim settled_storage PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 
 # The whole program with its children, driven over its port.
-settled_tests(e2e LABELS e2e PCH ${test_pch} <nlohmann/json.hpp>
+settled_tests(e2e LABELS e2e
               LINK settled_harness settled_storage settled_http PROGRAMS settled settled-sandbox settlectl)
 target_sources(e2e_tests PRIVATE e2e/process_fixture.cpp e2e/load.cpp)
 

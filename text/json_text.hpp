@@ -31,6 +31,14 @@ inline void append_json_member(std::string& out, std::string_view name, std::str
   append_json_string(out, text);
 }
 
+/// `write(item)` returns the JSON of one item.
+template <class Items, class Write>
+std::string json_array(const Items& items, Write write) {
+  std::string json = "[";
+  for (const auto& item : items) json += (json.size() > 1 ? "," : "") + write(item);
+  return json + ']';
+}
+
 /// Writes one JSON object, member by member.
 class JsonObject {
  public:

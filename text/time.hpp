@@ -1,5 +1,6 @@
 // Times as text. The whole program uses Micros for a moment in time.
 #pragma once
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,6 +10,8 @@ namespace settled {
 
 /// Microseconds since 1970, UTC. 0 means that it has not happened.
 using Micros = std::int64_t;
+inline constexpr Micros one_second = 1'000'000;
+constexpr Micros micros(std::chrono::microseconds time) { return time.count(); }
 
 /// "2026-11-21T10:02:31.000000Z" (RFC 3339).
 std::string rfc3339(Micros at);

@@ -163,18 +163,17 @@ int cancel(const Context& context, const std::string& id, const std::string& rea
   return exit_ok;
 }
 
-struct Options {
+struct ActionFlags {
   std::string id, verdict, reason, bank_reference, digest, state, settlement;
 };
-using Shared = std::shared_ptr<Options>;
 
-void need_reason(CLI::App* c, const Shared& o) {
+void need_reason(CLI::App* c, const std::shared_ptr<ActionFlags>& o) {
   c->add_option("--reason", o->reason, "For the record and for the second person; 1 to 500 characters")
       ->required();
 }
 
 void add_approve(CLI::App& parent, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<ActionFlags>();
   auto* c =
       command(parent, "approve", "Approve what another person asked for",
               "  settlectl unknowns approve set_01j9… --as-approver\n"
@@ -189,7 +188,7 @@ void add_approve(CLI::App& parent, Line& line) {
 }  // namespace
 
 void add_actions(CLI::App& app, Line& line) {
-  const auto u = std::make_shared<Options>();
+  const auto u = std::make_shared<ActionFlags>();
   auto* unknowns = command(
       app, "unknowns", "Settlements whose outcome nobody knows; resolve them with a second person",
       "  settlectl unknowns\n"
@@ -204,7 +203,7 @@ void add_actions(CLI::App& app, Line& line) {
   list->add_option("--settlement", u->settlement, "Only this one");
   list->callback(
       [&line, u] { line.run = [&line, u] { return list_unknowns(line.context, u->settlement); }; });
-  const auto r = std::make_shared<Options>();
+  const auto r = std::make_shared<ActionFlags>();
   auto* resolve = command(
       *unknowns, "resolve", "Say what became of one; takes effect when a second person approves",
       "  settlectl unknowns resolve set_01j9… --verdict executed --reason 'on the statement' \\\n"
@@ -226,7 +225,7 @@ void add_actions(CLI::App& app, Line& line) {
   });
   add_approve(*unknowns, line);
 
-  const auto a = std::make_shared<Options>();
+  const auto a = std::make_shared<ActionFlags>();
   auto* actions = command(app, "actions", "What one person asked for and a second one approves",
                           "  settlectl actions\n"
                           "  settlectl actions --state all --settlement set_01j9…\n"
@@ -245,7 +244,7 @@ void add_actions(CLI::App& app, Line& line) {
               "  settlectl held\n");
   held->callback([&line] { line.run = [&line] { return list_held(line.context); }; });
 
-  const auto d = std::make_shared<Options>();
+  const auto d = std::make_shared<ActionFlags>();
   auto* decide =
       command(app, "decide", "Release or reject an order held for compliance, with a second person",
               "  settlectl decide set_01j9… --verdict release --reason 'another person of this name'\n\n"
@@ -260,7 +259,7 @@ void add_actions(CLI::App& app, Line& line) {
     };
   });
 
-  const auto c = std::make_shared<Options>();
+  const auto c = std::make_shared<ActionFlags>();
   auto* back =
       command(app, "compensate", "Give the money of a COMPLETED settlement back, with a second person",
               "  settlectl compensate set_01j9… --reason 'paid to the wrong bank'\n\n"
@@ -274,7 +273,7 @@ void add_actions(CLI::App& app, Line& line) {
     };
   });
 
-  const auto k = std::make_shared<Options>();
+  const auto k = std::make_shared<ActionFlags>();
   auto* stop = command(app, "cancel", "Cancel an order of which nothing has left",
                        "  settlectl cancel set_01j9… --reason 'sent twice by the client'\n\n"
                        "Exit codes: 0 cancelled, 65 refused (its bank may have seen it, or it has ended).\n");

@@ -11,11 +11,11 @@
 
 namespace settled::ctl {
 namespace {
-struct Options {
+struct BreakFlags {
   std::string id, reason, text, state, settlement, account;
 };
 
-int list_breaks(const Context& context, const Options& o) {
+int list_breaks(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
   const auto breaks = all_pages(
       client, "/api/v1/breaks?limit=200" + filter("state", o.state) + filter("settlement", o.settlement));
@@ -38,7 +38,7 @@ int list_breaks(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int close_break(const Context& context, const Options& o) {
+int close_break(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
   const auto closed = parsed(
       client.post("/api/v1/breaks/" + percent_encoded(o.id) + "/close", dumped({{"reason", o.reason}})),
@@ -50,7 +50,7 @@ int close_break(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int note_break(const Context& context, const Options& o) {
+int note_break(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
   const auto noted =
       parsed(client.post("/api/v1/breaks/" + percent_encoded(o.id) + "/notes", dumped({{"text", o.text}})),
@@ -62,7 +62,7 @@ int note_break(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int list_locks(const Context& context, const Options& o) {
+int list_locks(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
   const auto locks = all_pages(client, "/api/v1/fund-locks?limit=200" + filter("state", o.state) +
                                            filter("settlement", o.settlement) + filter("account", o.account));
@@ -86,7 +86,7 @@ int list_locks(const Context& context, const Options& o) {
 }  // namespace
 
 void add_breaks(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<BreakFlags>();
   auto* breaks = command(app, "breaks", "Where the books and a bank disagree, or a doubt lasts too long",
                          "  settlectl breaks\n"
                          "  settlectl breaks --state all --json\n"
@@ -117,7 +117,7 @@ void add_breaks(CLI::App& app, Line& line) {
   note->add_option("--text", o->text, "1 to 500 characters")->required();
   note->callback([&line, o] { line.run = [&line, o] { return note_break(line.context, *o); }; });
 
-  const auto l = std::make_shared<Options>();
+  const auto l = std::make_shared<BreakFlags>();
   auto* locks = command(app, "locks", "Who holds what on which account, and why",
                         "  settlectl locks\n"
                         "  settlectl locks --account acc_01j9… --state all\n");

@@ -22,7 +22,7 @@ namespace {
 const std::string path = "/api/v1/bulk";
 constexpr std::size_t problems_shown = 20;
 
-struct Options {
+struct BulkFlags {
   std::string file, account, policy, country, out;
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
        rerun = false;
@@ -40,7 +40,7 @@ bool ended(const json& job) {
   return state == "DONE" || state == "STOPPED" || state == "REFUSED" || state == "PAUSED";
 }
 
-json upload(const Context& context, ApiClient& client, const Options& o) {
+json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
   std::ifstream in(o.file, std::ios::binary);
   if (!in || std::filesystem::is_directory(o.file))
     throw Stop(exit_data, o.file + " cannot be read. Nothing was sent.");
@@ -123,7 +123,7 @@ int exit_code(const json& job) {
   return text(job, "state") == "DONE" ? exit_ok : exit_pending;
 }
 
-int bulk(const Context& context, const Options& o) {
+int bulk(const Context& context, const BulkFlags& o) {
   ApiClient client(context);
   const bool known = o.file.starts_with("blk_");
   json job = known ? fetch(client, path + '/' + percent_encoded(o.file)) : upload(context, client, o);
@@ -156,7 +156,7 @@ int bulk(const Context& context, const Options& o) {
 }  // namespace
 
 void add_bulk(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<BulkFlags>();
   auto* c =
       command(app, "bulk", "Pay a file of salaries or other payments to wallets",
               "  settlectl bulk salaries.csv --account acc_01j9…\n"

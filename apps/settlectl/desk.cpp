@@ -17,7 +17,6 @@
 
 namespace settled::ctl {
 namespace {
-std::string in_own(const Text& text) { return text.in(own_lang()); }
 
 /// A time of the server on the clock of this machine: "06:26", and with its day if that is not today.
 std::string local(const std::string& time) {
@@ -172,12 +171,12 @@ int situation(const Context& context) {
 }
 
 namespace {
-struct Options {
+struct DeskFlags {
   std::vector<std::string> words;
   std::string since, until;
 };
 
-int find(const Context& context, const Options& o) {
+int find(const Context& context, const DeskFlags& o) {
   std::string wanted;
   for (const auto& word : o.words) wanted += (wanted.empty() ? "" : " ") + word;
   ApiClient client(context);
@@ -218,7 +217,7 @@ void print_events(const json& events, const Text& title) {
   }
 }
 
-int report(const Context& context, const Options& o) {
+int report(const Context& context, const DeskFlags& o) {
   ApiClient client(context);
   std::string path = "/api/v1/report?";
   path += filter("since", moment_of(o.since)) + filter("until", moment_of(o.until));
@@ -262,7 +261,7 @@ int report(const Context& context, const Options& o) {
 }  // namespace
 
 void add_desk(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<DeskFlags>();
   auto* c =
       command(app, "find", "Find anything by an id, reference, obligation, amount, phone number or name",
               "  settlectl find 1 250 041\n"

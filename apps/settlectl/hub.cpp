@@ -14,7 +14,7 @@
 
 namespace settled::ctl {
 namespace {
-struct Options {
+struct HubFlags {
   std::string id;
   bool all = false;
 };
@@ -69,7 +69,7 @@ void print_whole(const json& one) {
     print_line("  " + moment(step, "at") + "  " + text(step, "to") + "  " + text(step, "answer"));
 }
 
-int show(const Context& context, const Options& o) {
+int show(const Context& context, const HubFlags& o) {
   ApiClient client(context);
   if (!o.id.empty()) {
     const auto one = fetch(client, "/api/v1/hub-settlements/" + percent_encoded(o.id));
@@ -92,7 +92,7 @@ int show(const Context& context, const Options& o) {
 }  // namespace
 
 void add_hub(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<HubFlags>();
   auto* hub =
       command(app, "hub", "Settlements of the hub: who has settled, who is missing, how much time is left",
               "  settlectl hub\n"

@@ -37,7 +37,7 @@ constexpr const char* exit_codes =
     "  77  not allowed         78  configuration\n";
 
 /// The options of the commands in this file. The other commands have their own.
-struct Options {
+struct MainFlags {
   SettleOptions settle;
   RetryOptions retry;
   WatchOptions watch;
@@ -73,7 +73,7 @@ std::string csv_columns() {
   return text + line;
 }
 
-void add_settle(CLI::App& app, Line& line, Options& options) {
+void add_settle(CLI::App& app, Line& line, MainFlags& options) {
   auto& o = options.settle;
   auto* c = command(
       app, "settle", "Send a file of orders (CSV or ISO 20022 pain.001) and follow it to the end",
@@ -117,7 +117,7 @@ void add_settle(CLI::App& app, Line& line, Options& options) {
   });
 }
 
-void add_watch(CLI::App& app, Line& line, Options& options) {
+void add_watch(CLI::App& app, Line& line, MainFlags& options) {
   auto& o = options.watch;
   auto* c = command(app, "watch", "Follow events, one line each; goes on after a broken connection",
                     "  settlectl watch\n"
@@ -129,7 +129,7 @@ void add_watch(CLI::App& app, Line& line, Options& options) {
   c->callback([&] { line.run = [&] { return watch(line.context, o); }; });
 }
 
-void add_account(CLI::App& app, Line& line, Options& options) {
+void add_account(CLI::App& app, Line& line, MainFlags& options) {
   auto* account = app.add_subcommand("account", "Open, fund, change, list and show accounts");
   account->require_subcommand(1)->fallthrough();
   auto& o = options.open;
@@ -201,7 +201,7 @@ void add_account(CLI::App& app, Line& line, Options& options) {
   statement->callback([&] { line.run = [&] { return account_statement(line.context, t); }; });
 }
 
-void add_settlement(CLI::App& app, Line& line, Options& options) {
+void add_settlement(CLI::App& app, Line& line, MainFlags& options) {
   auto* settlement = app.add_subcommand("settlement", "List and show settlements");
   settlement->require_subcommand(1)->fallthrough();
   auto& o = options.settlements;
@@ -253,7 +253,7 @@ void add_settlement(CLI::App& app, Line& line, Options& options) {
   });
 }
 
-void add_verify(CLI::App& app, Line& line, Options& options) {
+void add_verify(CLI::App& app, Line& line, MainFlags& options) {
   auto& o = options.verify;
   auto* c = command(
       app, "verify", "Check the books and compare them with the banks' own logs",
@@ -311,7 +311,7 @@ bool unknown_command(const CLI::App& app, int argc, char** argv) {
 
 int run(int argc, char** argv) {
   Line line;
-  Options options;
+  MainFlags options;
   CLI::App app(about, "settlectl");
   app.footer(exit_codes);
   app.require_subcommand(1);

@@ -16,7 +16,7 @@
 
 namespace settled::ctl {
 namespace {
-struct Options {
+struct NettingFlags {
   std::string file, key, currency, value_date, method;
   std::vector<std::string> without, banks;
   bool dry_run = false;
@@ -67,12 +67,12 @@ std::string hex(const Digest& digest) {
 
 /// The same file always has the same key, so it is settled once, however often it is sent. The orders in a
 /// window are different each time, so each netting of a window has a new key.
-std::string key_of(const Options& o, const std::string& content) {
+std::string key_of(const NettingFlags& o, const std::string& content) {
   if (!o.key.empty()) return o.key;
   return o.currency.empty() ? "net-" + hex(sha256(content)) : fresh_key();
 }
 
-json window_of(const Options& o) {
+json window_of(const NettingFlags& o) {
   json window{{"currency", o.currency}};
   if (!o.value_date.empty()) window["value_date"] = o.value_date;
   if (!o.method.empty()) window["method"] = o.method;
@@ -80,7 +80,7 @@ json window_of(const Options& o) {
   return window;
 }
 
-void check_words(const Options& o) {
+void check_words(const NettingFlags& o) {
   if (o.file.empty() == o.currency.empty())
     throw Stop(exit_usage, "Give either a FILE of obligations or --window-currency. Nothing was sent.");
   if (o.currency.empty() && (!o.value_date.empty() || !o.method.empty() || !o.banks.empty()))
@@ -136,7 +136,7 @@ void print_dry_run(const json& run, const std::string& title) {
   print_lines(run);
 }
 
-int net(const Context& context, const Options& o) {
+int net(const Context& context, const NettingFlags& o) {
   check_words(o);
   const auto content = o.file.empty() ? std::string() : content_of(o.file);
   json body{{"dry_run", o.dry_run}};
@@ -181,7 +181,7 @@ int net(const Context& context, const Options& o) {
 }  // namespace
 
 void add_netting(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<NettingFlags>();
   auto* c = command(
       app, "net", "Settle a file of obligations, or the orders that wait, by their net, all or nothing",
       "  settlectl net obligations.csv --dry-run\n"

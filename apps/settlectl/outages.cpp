@@ -48,13 +48,13 @@ std::string clock_of(const json& object, const char* key) {
   return at.size() == 19 ? at.substr(5) : at;
 }
 
-Colour colour_of(const std::string& state) {
+Colour colour_of_bank(const std::string& state) {
   return state == "working" ? Colour::green : state == "silent" ? Colour::red : Colour::yellow;
 }
 
 void print_connector(const json& c) {
   const auto state = text(c, "state"), since = clock_of(c, "since");
-  std::printf("%s  %s%s%s\n", text(c, "name").c_str(), coloured(state, colour_of(state)).c_str(),
+  std::printf("%s  %s%s%s\n", text(c, "name").c_str(), coloured(state, colour_of_bank(state)).c_str(),
               since.empty() ? "" : " since ", since.c_str());
   print_below(text(c, "text"));
   print_sums("in doubt", c.at("in_doubt"), "do not send these again");
@@ -66,7 +66,7 @@ void print_connector(const json& c) {
     std::printf("  incident  %s\n", incident.c_str());
 }
 
-int show(const Context& context, const std::vector<json>& connectors) {
+int show_connector(const Context& context, const std::vector<json>& connectors) {
   if (context.json) {
     print_json(connectors);
     return exit_ok;
@@ -76,16 +76,16 @@ int show(const Context& context, const std::vector<json>& connectors) {
   return exit_ok;
 }
 
-int list_banks(const Context& context) {
+int list_connectors(const Context& context) {
   ApiClient client(context);
-  return show(context, fetch(client, "/api/v1/connectors").at("data").get<std::vector<json>>());
+  return show_connector(context, fetch(client, "/api/v1/connectors").at("data").get<std::vector<json>>());
 }
 
 int use_lever(const Context& context, const char* lever, const std::string& name, const std::string& reason) {
   ApiClient client(context);
   const json body = reason.empty() ? json::object() : json{{"reason", reason}};
   const auto path = "/api/v1/connectors/" + percent_encoded(name) + '/' + lever;
-  return show(context, {parsed(client.post(path, dumped(body)), client.url())});
+  return show_connector(context, {parsed(client.post(path, dumped(body)), client.url())});
 }
 
 void print_incident(const json& i) {
@@ -114,12 +114,11 @@ int show_incidents(const Context& context, const std::vector<json>& incidents) {
   return exit_ok;
 }
 
-struct Options {
+struct OutageFlags {
   std::string name, reason, state, id, owner, note, file, outcome;
 };
-using Shared = std::shared_ptr<Options>;
 
-int list_incidents(const Context& context, const Options& o) {
+int list_incidents(const Context& context, const OutageFlags& o) {
   ApiClient client(context);
   return show_incidents(context, all_pages(client, "/api/v1/incidents?limit=200" + filter("state", o.state) +
                                                        filter("connector", o.name)));
@@ -154,7 +153,7 @@ std::vector<std::string> in_doubt_at(ApiClient& client, const std::string& conne
   return ids;
 }
 
-int resolve(const Context& context, const Options& o) {
+int resolve(const Context& context, const OutageFlags& o) {
   if (o.name.empty() == o.file.empty()) throw Stop(exit_usage, "Name either --connector or --list.");
   constexpr std::size_t most = 1'000;
   ApiClient client(context);
@@ -184,7 +183,7 @@ int resolve(const Context& context, const Options& o) {
 }
 
 void add_resolve(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<OutageFlags>();
   auto* c =
       command(app, "resolve", "Record a bank's answer about many payments in doubt, with one approval",
               "  settlectl resolve --connector DAKAR --outcome executed --reason 'statement, page 3'\n"
@@ -209,10 +208,10 @@ void add_bank(CLI::App& app, Line& line) {
               "A name is that of the connector in settled.toml. To suspend a bank: settlectl banks\n");
   bank->require_subcommand(0, 1);
   bank->callback([&line, bank] {
-    if (bank->get_subcommands().empty()) line.run = [&line] { return list_banks(line.context); };
+    if (bank->get_subcommands().empty()) line.run = [&line] { return list_connectors(line.context); };
   });
   auto* list = command(*bank, "list", "The list (as without a word)", "  settlectl bank list --json\n");
-  list->callback([&line] { line.run = [&line] { return list_banks(line.context); }; });
+  list->callback([&line] { line.run = [&line] { return list_connectors(line.context); }; });
   const struct {
     const char *name, *what, *more;
     bool reason;
@@ -221,7 +220,7 @@ void add_bank(CLI::App& app, Line& line) {
                  " --reason 'the bank changes its servers'", true},
                 {"release", "Send payments to a held bank again", " --reason 'the bank is ready'", true}};
   for (const auto& lever : levers) {
-    const auto o = std::make_shared<Options>();
+    const auto o = std::make_shared<OutageFlags>();
     auto* c = command(*bank, lever.name, lever.what,
                       std::string("  settlectl bank ") + lever.name + " DAKAR" + lever.more + '\n');
     c->add_option("NAME", o->name, "The connector")->required();
@@ -235,7 +234,7 @@ void add_bank(CLI::App& app, Line& line) {
 }
 
 void add_incidents(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<OutageFlags>();
   auto* incidents = command(app, "incidents", "Outages of banks, with their owner and notes",
                             "  settlectl incidents\n"
                             "  settlectl incidents --state all --connector DAKAR\n"

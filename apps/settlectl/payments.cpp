@@ -17,13 +17,12 @@
 
 namespace settled::ctl {
 namespace {
-struct Options {
+struct PaymentFlags {
   std::string id, amount, currency, from, to, account, reference, description, key;
   std::string payer_operator, payee_operator;
   bool wait = false;
 };
 
-std::string in_own(const Text& text) { return text.in(own_lang()); }
 /// A title of a column of numbers.
 std::string right(const Text& text) { return '>' + in_own(text); }
 
@@ -37,7 +36,7 @@ std::string shown_state(const json& payment) {
 }
 
 /// 0: the money has arrived, or is back. 1: not paid. 2: still open.
-int exit_code(const json& payment) {
+int exit_code_of_payment(const json& payment) {
   const auto state = text(payment, "status");
   if (state == "CONFIRMED" || state == "REFUNDED") return exit_ok;
   return state == "FAILED" || state == "EXPIRED" || state == "CANCELLED" ? exit_failed : exit_pending;
@@ -94,7 +93,7 @@ void print_route(const json& choice) {
   table.print();
 }
 
-int show(const Context& context, const Options& o) {
+int show(const Context& context, const PaymentFlags& o) {
   ApiClient client(context);
   const auto path = "/api/v1/payments/" + percent_encoded(o.id);
   const auto payment = fetch(client, path);
@@ -103,12 +102,12 @@ int show(const Context& context, const Options& o) {
     auto all = payment;
     all["routing"] = routing.at("choices");
     std::puts(dumped(all).c_str());
-    return exit_code(payment);
+    return exit_code_of_payment(payment);
   }
   print_payment(payment);
   print_legs(payment);
   for (const auto& one : routing.at("choices")) print_route(one.at("choice"));
-  return exit_code(payment);
+  return exit_code_of_payment(payment);
 }
 
 /// Asks until the payment has ended, or nothing has come for the context's time limit.
@@ -120,7 +119,7 @@ json followed(const Context& context, ApiClient& client, const std::string& id) 
   return fetch(client, path);
 }
 
-int pay(const Context& context, const Options& o, const char* type) {
+int pay(const Context& context, const PaymentFlags& o, const char* type) {
   json body{{"type", type}, {"amount", o.amount}, {"currency", o.currency}};
   for (const auto& [name, value] : {std::pair("payer_msisdn", &o.from),
                                     {"payee_msisdn", &o.to},
@@ -140,20 +139,18 @@ int pay(const Context& context, const Options& o, const char* type) {
   if (o.wait) payment = followed(context, client, id);
   if (context.json) {
     std::puts(dumped(payment).c_str());
-    return o.wait ? exit_code(payment) : exit_ok;
+    return o.wait ? exit_code_of_payment(payment) : exit_ok;
   }
   print_payment(payment);
-  if (o.wait) return exit_code(payment);
+  if (o.wait) return exit_code_of_payment(payment);
   const bool approves = !text(payment, "payer_msisdn").empty();
   print_line(
       in_own(approves ? say_payment("ctl_approve_on_phone", id) : say_payment("ctl_follow_payment", id)));
   return exit_ok;
 }
 
-using Shared = std::shared_ptr<Options>;
-
-CLI::App* add_way_to_pay(CLI::App& parent, Line& line, const Shared& o, const char* name, const char* type,
-                         const char* what, const char* example) {
+CLI::App* add_way_to_pay(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o,
+                         const char* name, const char* type, const char* what, const char* example) {
   auto* c = command(parent, name, what, example);
   c->add_option("AMOUNT", o->amount)->required();
   c->add_option("CURRENCY", o->currency)->required();
@@ -167,7 +164,7 @@ CLI::App* add_way_to_pay(CLI::App& parent, Line& line, const Shared& o, const ch
 }  // namespace
 
 void add_payments(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<PaymentFlags>();
   auto* p = command(app, "pay", "Move money from and to wallets at operators, such as MTN MoMo",
                     "  settlectl pay collect 50 GHS +233241234567 --account acc_01j9…\n"
                     "  settlectl pay disburse 50 GHS +233201234567 --account acc_01j9…\n"

@@ -16,14 +16,13 @@
 
 namespace settled::ctl {
 namespace {
-struct Options {
+struct RecordFlags {
   std::string kind, name, title, bic, dfsp, participant, role, file, from, reason, digest, client;
   std::string participant_kind = "bank";
   std::vector<std::string> scopes;
   bool person = false;
   int days = 0, overlap_hours = 24;
 };
-using Shared = std::shared_ptr<Options>;
 
 std::string path_of(const std::string& kind, const std::string& name) {
   return "/api/v1/records/" + percent_encoded(kind) + '/' + percent_encoded(name);
@@ -42,7 +41,7 @@ int told(const Context& context, const json& story, const std::string& what) {
   return exit_ok;
 }
 
-int put(const Context& context, const Options& o, const std::string& kind, const json& value) {
+int put(const Context& context, const RecordFlags& o, const std::string& kind, const json& value) {
   ApiClient api(context);
   json change{{"value", value}};
   if (!o.reason.empty()) change["reason"] = o.reason;
@@ -102,14 +101,14 @@ int list_clients(const Context& context) {
   return exit_ok;
 }
 
-int set_participant(const Context& context, const Options& o) {
+int set_participant(const Context& context, const RecordFlags& o) {
   json value{{"kind", o.participant_kind}, {"name", o.title.empty() ? o.name : o.title}};
   if (!o.bic.empty()) value["bic"] = o.bic;
   if (!o.dfsp.empty()) value["dfsp"] = o.dfsp;
   return put(context, o, "participant", value);
 }
 
-int set_client(const Context& context, const Options& o) {
+int set_client(const Context& context, const RecordFlags& o) {
   json value{{"participant", o.participant}, {"role", o.role}, {"person", o.person}};
   if (!o.scopes.empty()) value["scopes"] = o.scopes;
   if (!o.title.empty()) value["name"] = o.title;
@@ -129,14 +128,14 @@ int told_key(const Context& context, const json& key) {
   return exit_ok;
 }
 
-int create_key(const Context& context, const Options& o) {
+int create_key(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   json body{{"client", o.client}};
   if (o.days > 0) body["expires_in_days"] = o.days;
   return told_key(context, parsed(api.post("/api/v1/keys", dumped(body)), api.url()));
 }
 
-int rotate_key(const Context& context, const Options& o) {
+int rotate_key(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   const auto path = "/api/v1/keys/" + percent_encoded(o.name) + "/rotate";
   const int code =
@@ -145,7 +144,7 @@ int rotate_key(const Context& context, const Options& o) {
   return code;
 }
 
-int revoke_key(const Context& context, const Options& o) {
+int revoke_key(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   require(api.send("DELETE", "/api/v1/keys/" + percent_encoded(o.name), ""), api.url());
   if (!context.json)
@@ -153,7 +152,7 @@ int revoke_key(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int list_keys(const Context& context, const Options& o) {
+int list_keys(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   const auto found =
       fetch(api, "/api/v1/keys" + (o.client.empty() ? "" : "?client=" + percent_encoded(o.client)))
@@ -172,7 +171,7 @@ int list_keys(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int set_record(const Context& context, const Options& o) {
+int set_record(const Context& context, const RecordFlags& o) {
   std::ifstream file(o.file, std::ios::binary);
   if (o.file != "-" && !file) throw Stop(exit_data, o.file + " cannot be read. Nothing was set.");
   std::istream& in = o.file == "-" ? std::cin : file;
@@ -182,13 +181,13 @@ int set_record(const Context& context, const Options& o) {
   return put(context, o, o.kind, value);
 }
 
-int show_record(const Context& context, const Options& o) {
+int show_record(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   std::puts(fetch(api, path_of(o.kind, o.name)).dump(2).c_str());
   return exit_ok;
 }
 
-int approve_record(const Context& context, const Options& o) {
+int approve_record(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   const auto path = path_of(o.kind, o.name);
   auto digest = o.digest;
@@ -203,7 +202,7 @@ int approve_record(const Context& context, const Options& o) {
               "Approved.");
 }
 
-int reject_record(const Context& context, const Options& o) {
+int reject_record(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   return told(
       context,
@@ -212,12 +211,12 @@ int reject_record(const Context& context, const Options& o) {
 }
 
 template <class Run>
-void run_with(CLI::App* c, Line& line, const Shared& o, Run run) {
+void run_with(CLI::App* c, Line& line, const std::shared_ptr<RecordFlags>& o, Run run) {
   c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
 }
 
 void add_participant(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<RecordFlags>();
   auto* group = app.add_subcommand("participant", "Banks, wallet operators and merchants that use the API");
   group->require_subcommand(1)->fallthrough();
   auto* set = command(*group, "set", "Add or change one",
@@ -229,17 +228,17 @@ void add_participant(CLI::App& app, Line& line) {
   set->add_option("--title", o->title, "For people");
   run_with(set, line, o, set_participant);
   run_with(command(*group, "list", "List them", "  settlectl participant list\n"), line, o,
-           [](const Context& context, const Options&) { return list_participants(context); });
+           [](const Context& context, const RecordFlags&) { return list_participants(context); });
   auto* drop = command(*group, "remove", "Remove one: the keys of its clients end at once",
                        "  settlectl participant remove abidjan\n");
   drop->add_option("NAME", o->name)->required();
-  run_with(drop, line, o, [](const Context& context, const Options& given) {
+  run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
     return remove(context, "participant", given.name);
   });
 }
 
 void add_client(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<RecordFlags>();
   auto* group = app.add_subcommand("client", "Systems and people that use the API, with their roles");
   group->require_subcommand(1)->fallthrough();
   auto* set =
@@ -257,17 +256,17 @@ void add_client(CLI::App& app, Line& line) {
   set->add_option("--title", o->title, "For people");
   run_with(set, line, o, set_client);
   run_with(command(*group, "list", "List them", "  settlectl client list\n"), line, o,
-           [](const Context& context, const Options&) { return list_clients(context); });
+           [](const Context& context, const RecordFlags&) { return list_clients(context); });
   auto* drop = command(*group, "remove", "Remove one: its keys end at once",
                        "  settlectl client remove abidjan-erp\n");
   drop->add_option("NAME", o->name)->required();
-  run_with(drop, line, o, [](const Context& context, const Options& given) {
+  run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
     return remove(context, "client", given.name);
   });
 }
 
 void add_key(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<RecordFlags>();
   auto* group = app.add_subcommand("key", "Keys that prove a client to the API");
   group->require_subcommand(1)->fallthrough();
   auto* create = command(*group, "create", "Make a key; it is shown once",
@@ -293,7 +292,7 @@ void add_key(CLI::App& app, Line& line) {
 }
 
 void add_record(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<RecordFlags>();
   auto* group = app.add_subcommand("record", "Any setting that is a record, with its history");
   group->require_subcommand(1)->fallthrough();
   const auto add = [&](const char* name, const char* what, const std::string& example, auto run) {
@@ -307,16 +306,17 @@ void add_record(CLI::App& app, Line& line) {
     return c;
   };
   add("list", "Those that hold now", "client",
-      [](const Context& context, const Options& given) { return list(context, given.kind); });
+      [](const Context& context, const RecordFlags& given) { return list(context, given.kind); });
   named(add("show", "One with its history, as JSON", "client abidjan-erp", show_record));
   auto* set = named(add("set", "Set one from a file with its value as JSON",
                         "participant abidjan abidjan.json", set_record));
   set->add_option("FILE", o->file, "- is stdin")->required();
   set->add_option("--from", o->from, "The first day, such as 2027-01-01 (default: at once)");
   set->add_option("--reason", o->reason);
-  named(add(
-      "remove", "Remove one; its history stays", "participant abidjan",
-      [](const Context& context, const Options& given) { return remove(context, given.kind, given.name); }));
+  named(add("remove", "Remove one; its history stays", "participant abidjan",
+            [](const Context& context, const RecordFlags& given) {
+              return remove(context, given.kind, given.name);
+            }));
   named(add("approve", "Approve a change, as the second person", "KIND NAME", approve_record))
       ->add_option("--digest", o->digest, "Of what you have read: approves without asking");
   named(add("reject", "Reject a change", "KIND NAME --reason 'wrong rate'", reject_record))

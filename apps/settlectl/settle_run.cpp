@@ -1,5 +1,6 @@
 #include "apps/settlectl/settle_run.hpp"
 
+#include "apps/settlectl/api_json.hpp"
 #include "domain/refusal.hpp"
 #include "text/hex.hpp"
 
@@ -14,12 +15,6 @@ namespace {
 using nlohmann::json;
 using namespace std::chrono_literals;
 constexpr std::size_t page = 200;  // the server's limit
-
-std::string text(const json& object, const char* key) {
-  if (!object.is_object()) return {};
-  const auto at = object.find(key);
-  return at != object.end() && at->is_string() ? at->get<std::string>() : std::string{};
-}
 
 /// Copies the server's answer about an order, from a receipt or a settlement.
 void apply(Row& row, const json& settlement) {

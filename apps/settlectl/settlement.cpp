@@ -18,7 +18,7 @@ int exit_of(const std::string& status) {
   return status == "FAILED" || status == "ROLLED_BACK" ? exit_failed : exit_pending;
 }
 
-void print_head(const json& s) {
+void print_settlement_head(const json& s) {
   std::printf("%s  %s  %s → %s  %s%s\n", text(s, "id").c_str(), money(s).c_str(),
               text(s, "from_bank").c_str(), text(s, "to_bank").c_str(),
               shown_status(text(s, "status")).c_str(),
@@ -94,7 +94,7 @@ int settlement_show(const Context& context, const std::string& id) {
     std::puts(s.dump().c_str());
     return exit_ok;
   }
-  print_head(s);
+  print_settlement_head(s);
   Table table({"field", "value"});
   const auto show = [&](std::string_view field) {
     if (const auto value = text(s, std::string(field).c_str()); !value.empty() && value != "{}")
@@ -117,7 +117,7 @@ int settlement_status(const Context& context, const std::string& id) {
   if (context.json)
     std::puts(json{{"id", text(s, "id")}, {"status", text(s, "status")}}.dump().c_str());
   else
-    print_head(s);
+    print_settlement_head(s);
   return exit_of(text(s, "status"));
 }
 
@@ -129,7 +129,7 @@ int timeline(const Context& context, const std::string& id) {
     for (const auto& e : events) std::puts(e.dump().c_str());
     return exit_ok;
   }
-  print_head(s);
+  print_settlement_head(s);
   for (const auto& e : events) {
     std::string facts;
     if (const auto payload = e.find("payload"); payload != e.end() && payload->is_object())

@@ -19,6 +19,7 @@ bool is_terminal(int stream);
 std::size_t screen_width();
 /// The reader's language, by LC_ALL, LC_MESSAGES and LANG.
 Lang own_lang();
+inline std::string in_own(const Text& text) { return text.in(own_lang()); }
 /// Prints a text in that language, broken into lines that fit the screen. The following lines begin with
 /// `indent` blanks.
 void print_line(const std::string& text, std::size_t indent = 2);

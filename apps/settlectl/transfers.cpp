@@ -11,7 +11,7 @@
 
 namespace settled::ctl {
 namespace {
-struct Options {
+struct TransferFlags {
   std::string id, amount, currency, from, to, purpose, key, reason;
   bool quote = false;
 };
@@ -39,7 +39,7 @@ int move(const Context& context, const std::string& path, const json& body, cons
   return exit_ok;
 }
 
-int quote(const Context& context, const Options& o) {
+int quote(const Context& context, const TransferFlags& o) {
   ApiClient client(context);
   const auto found =
       parsed(client.post("/api/v1/fees/quote", dumped({{"amount", o.amount}, {"currency", o.currency}})),
@@ -53,7 +53,7 @@ int quote(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int send(const Context& context, const Options& o) {
+int send(const Context& context, const TransferFlags& o) {
   if (o.quote) return quote(context, o);
   json body{
       {"sender_msisdn", o.from}, {"receiver_msisdn", o.to}, {"amount", o.amount}, {"currency", o.currency}};
@@ -61,7 +61,7 @@ int send(const Context& context, const Options& o) {
   return move(context, "/api/v1/transfers", body, o.key);
 }
 
-int refund(const Context& context, const Options& o) {
+int refund(const Context& context, const TransferFlags& o) {
   json body = json::object();
   if (!o.amount.empty()) body["amount"] = o.amount;
   if (!o.currency.empty()) body["currency"] = o.currency;
@@ -69,7 +69,7 @@ int refund(const Context& context, const Options& o) {
   return move(context, "/api/v1/transfers/" + percent_encoded(o.id) + "/refund", body, o.key);
 }
 
-int list(const Context& context, const Options& o) {
+int list(const Context& context, const TransferFlags& o) {
   ApiClient client(context);
   const auto transfers =
       all_pages(client, "/api/v1/transfers?limit=200" + filter("sender_msisdn", o.from) +
@@ -85,8 +85,8 @@ int list(const Context& context, const Options& o) {
 }  // namespace
 
 void add_transfers(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
-  const auto does = [&line, o](CLI::App* c, int (*run)(const Context&, const Options&)) {
+  const auto o = std::make_shared<TransferFlags>();
+  const auto does = [&line, o](CLI::App* c, int (*run)(const Context&, const TransferFlags&)) {
     c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
   };
   auto* s = command(app, "send", "Send money from one wallet to another",

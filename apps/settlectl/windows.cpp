@@ -14,10 +14,9 @@
 
 namespace settled::ctl {
 namespace {
-struct Options {
+struct WindowFlags {
   std::string file, name, currency, method, date, bic, status;
 };
-using Shared = std::shared_ptr<Options>;
 
 /// "08:00", "21:00 the day before".
 std::string clock(const json& session, const std::string& name) {
@@ -66,7 +65,7 @@ int list_windows(const Context& context) {
   return exit_ok;
 }
 
-int next_window(const Context& context, const Options& o) {
+int next_window(const Context& context, const WindowFlags& o) {
   ApiClient client(context);
   const auto next = fetch(
       client, "/api/v1/windows/next?currency=" + percent_encoded(o.currency) + filter("method", o.method));
@@ -122,7 +121,7 @@ bool only_proposed(const Context& context, const Answer& answer) {
   return true;
 }
 
-int set_windows(const Context& context, const Options& o) {
+int set_windows(const Context& context, const WindowFlags& o) {
   auto windows = windows_of(o.file);
   if (!o.name.empty() && windows.size() != 1)
     throw Stop(exit_usage, "--name is for a file with one window. Nothing was set.");
@@ -148,7 +147,7 @@ int set_windows(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int drop_window(const Context& context, const Options& o) {
+int drop_window(const Context& context, const WindowFlags& o) {
   ApiClient client(context);
   const auto answer = client.send("DELETE", "/api/v1/windows/" + percent_encoded(o.name), "");
   if (only_proposed(context, answer)) return exit_ok;
@@ -169,7 +168,7 @@ void print_holidays(const std::vector<json>& calendars) {
   table.print();
 }
 
-int list_calendars(const Context& context, const Options& o) {
+int list_calendars(const Context& context, const WindowFlags& o) {
   ApiClient client(context);
   const auto calendars = fetch(client, "/api/v1/calendars").value("calendars", json::array());
   std::vector<json> shown;
@@ -196,7 +195,7 @@ json rules_of(const std::string& path, const std::string& name) {
   return file;
 }
 
-int put_calendar(const Context& context, const Options& o) {
+int put_calendar(const Context& context, const WindowFlags& o) {
   const auto rules = rules_of(o.file, o.name);
   ApiClient client(context);
   const auto answer =
@@ -213,7 +212,7 @@ int put_calendar(const Context& context, const Options& o) {
   return exit_ok;
 }
 
-int add_holiday(const Context& context, const Options& o, const std::string& name) {
+int add_holiday(const Context& context, const WindowFlags& o, const std::string& name) {
   ApiClient client(context);
   const auto answer = client.post("/api/v1/calendars/" + percent_encoded(o.name) + "/holidays",
                                   dumped({{"date", o.date}, {"name", name}}));
@@ -226,7 +225,7 @@ int add_holiday(const Context& context, const Options& o, const std::string& nam
   return exit_ok;
 }
 
-int drop_holiday(const Context& context, const Options& o) {
+int drop_holiday(const Context& context, const WindowFlags& o) {
   ApiClient client(context);
   const auto answer = client.send(
       "DELETE", "/api/v1/calendars/" + percent_encoded(o.name) + "/holidays?date=" + percent_encoded(o.date),
@@ -258,7 +257,7 @@ int list_banks(const Context& context) {
   return exit_ok;
 }
 
-int set_bank(const Context& context, const Options& o) {
+int set_bank(const Context& context, const WindowFlags& o) {
   ApiClient client(context);
   auto name = o.name;
   // Without --name, the bank keeps its name.
@@ -277,7 +276,7 @@ int set_bank(const Context& context, const Options& o) {
 }
 
 void add_calendars(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<WindowFlags>();
   const auto title = std::make_shared<std::string>();
   auto* calendars = command(app, "calendars", "Holidays of this and the next year; change them",
                             "  settlectl calendars --name UEMOA\n"
@@ -324,7 +323,7 @@ void add_calendars(CLI::App& app, Line& line) {
 }
 
 void add_banks(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<WindowFlags>();
   auto* banks = command(app, "banks", "What is noted about banks; suspend one",
                         "  settlectl banks\n"
                         "  settlectl banks set DAKRSNDA --status suspended --name 'Banque de Dakar'\n");
@@ -345,7 +344,7 @@ void add_banks(CLI::App& app, Line& line) {
 }  // namespace
 
 void add_rules(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<Options>();
+  const auto o = std::make_shared<WindowFlags>();
   auto* windows = command(app, "windows", "When rails take orders; change it while the service runs",
                           "  settlectl windows\n"
                           "  settlectl windows next --currency XOF --method SWIFT\n"

@@ -3,6 +3,7 @@
 #include "connectors/mojaloop_sdk/mojaloop_sdk.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "tests/connectors/raw_server.hpp"
+#include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -11,10 +12,6 @@
 using namespace settled;
 using namespace settled::tests;
 using namespace std::chrono_literals;
-
-namespace settled {
-inline std::ostream& operator<<(std::ostream& out, Outcome outcome) { return out << to_string(outcome); }
-}  // namespace settled
 
 BOOST_AUTO_TEST_SUITE(mojaloop_answers_test)
 

@@ -5,6 +5,7 @@
 #include "apps/tools/sandbox/server.hpp"
 #include "security/hmac.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
@@ -19,10 +20,6 @@ using namespace settled;
 using namespace settled::tests;
 using namespace std::chrono_literals;
 using nlohmann::json;
-
-namespace settled {
-inline std::ostream& operator<<(std::ostream& out, Outcome outcome) { return out << to_string(outcome); }
-}  // namespace settled
 
 BOOST_AUTO_TEST_SUITE(mojaloop_sdk_test)
 

@@ -1,12 +1,9 @@
 #include "connectors/rest_bank/rest_bank.hpp"
+#include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
 
 using namespace settled;
-
-namespace settled {
-inline std::ostream& operator<<(std::ostream& out, Outcome outcome) { return out << to_string(outcome); }
-}  // namespace settled
 
 BOOST_AUTO_TEST_SUITE(rest_bank_answers_test)
 

@@ -4,6 +4,7 @@
 #include "tests/connectors/raw_server.hpp"
 #include "tests/sandbox/sandbox_process.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -15,10 +16,6 @@
 using namespace settled;
 using namespace settled::tests;
 using namespace std::chrono_literals;
-
-namespace settled {
-inline std::ostream& operator<<(std::ostream& out, Outcome outcome) { return out << to_string(outcome); }
-}  // namespace settled
 
 BOOST_AUTO_TEST_SUITE(rest_bank_test)
 

@@ -3,6 +3,7 @@
 #include "apps/tools/sandbox/server.hpp"
 #include "connectors/registry.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -12,10 +13,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-
-namespace settled {
-inline std::ostream& operator<<(std::ostream& out, Outcome outcome) { return out << to_string(outcome); }
-}  // namespace settled
 
 namespace settled::tests {
 

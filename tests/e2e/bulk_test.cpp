@@ -14,7 +14,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace bulk_test {
 constexpr int wallets = 20;
 std::string phone(int i) {
   return "+2217700000" + std::string(i % wallets < 10 ? "0" : "") + std::to_string(i % wallets);
@@ -98,7 +98,7 @@ File payroll(int rows) {
   }
   return file;
 }
-}  // namespace
+}  // namespace bulk_test
 
 BOOST_AUTO_TEST_SUITE(bulk_test, *boost::unit_test::fixture<Running>())
 

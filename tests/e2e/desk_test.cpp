@@ -13,7 +13,7 @@
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace desk_test {
 struct Running {
   Running() {
     config =
@@ -61,7 +61,7 @@ std::size_t widest(const std::string& text) {
   }
   return widest;
 }
-}  // namespace
+}  // namespace desk_test
 
 BOOST_AUTO_TEST_SUITE(desk_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(at_the_desk)

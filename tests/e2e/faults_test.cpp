@@ -8,7 +8,7 @@
 using namespace settled;
 using namespace settled::tests;
 
-namespace {
+namespace faults_test {
 /// One settled for all tests of this file, so that the books hold what all of them did.
 struct Running {
   Running() {
@@ -38,7 +38,7 @@ void settle_under(const std::string& name, const std::vector<Script>& scripts, i
   auto verdict = check_books(settled, Running::history);
   BOOST_TEST(verdict.settlements["COMPLETED"] == static_cast<std::int64_t>(Running::history.size()));
 }
-}  // namespace
+}  // namespace faults_test
 
 BOOST_AUTO_TEST_SUITE(faults_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(faults)

@@ -14,7 +14,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace hub_test {
 struct Running {
   Running() {
     it = std::make_unique<Settled>();
@@ -69,7 +69,7 @@ void fault(const std::string& script) {
   BOOST_REQUIRE_MESSAGE(made.status == 201, made.body);
 }
 void no_faults() { hub().remove("/hub/sandbox/faults"); }
-}  // namespace
+}  // namespace hub_test
 
 BOOST_AUTO_TEST_SUITE(hub_test, *boost::unit_test::fixture<Running>())
 

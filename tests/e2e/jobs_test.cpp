@@ -17,7 +17,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace jobs_test {
 /// One settled for all tests of this file. Its jobs run when a test says so.
 struct Running {
   Running() {
@@ -107,7 +107,7 @@ void check_all(bool all_final) {
   }
   BOOST_TEST(run("check_invariants") == "the books are right");
 }
-}  // namespace
+}  // namespace jobs_test
 
 BOOST_AUTO_TEST_SUITE(jobs_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(jobs)

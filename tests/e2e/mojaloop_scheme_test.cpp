@@ -16,7 +16,7 @@
 using namespace settled::tests;
 using Json = nlohmann::json;
 
-namespace {
+namespace mojaloop_scheme_test {
 struct Running {
   Running() {
     const char *sdk = std::getenv("MOJALOOP_SDK_URL"), *real_journal = std::getenv("MOJALOOP_JOURNAL_URL");
@@ -84,7 +84,7 @@ const std::vector<std::string> once{"COMMITTED"};
 Reply status_of(const std::string& id) {
   return Running::it->http().get("/api/v1/payments/" + id + "/status");
 }
-}  // namespace
+}  // namespace mojaloop_scheme_test
 
 BOOST_AUTO_TEST_SUITE(mojaloop_scheme_test, *boost::unit_test::fixture<Running>())
 

@@ -17,7 +17,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace netting_test {
 const std::string a = "ABIDCIAB", b = "BAMKMLBA", c = "COTOBJBJ", no_vostro = "DAKRSNDA";
 
 /// Francs wait for a window that opens in hours; for cedis it is open.
@@ -97,7 +97,7 @@ void expect_right_books(const std::vector<std::string>& ids) {
   BOOST_TEST(verdict.bank->effects == 0);
 }
 Ran settlectl(const std::string& arguments) { return run_settlectl(*Running::it, arguments); }
-}  // namespace
+}  // namespace netting_test
 
 BOOST_AUTO_TEST_SUITE(netting_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(netting)

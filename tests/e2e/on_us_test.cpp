@@ -11,7 +11,7 @@
 using namespace settled;
 using namespace settled::tests;
 
-namespace {
+namespace on_us_test {
 struct Running {
   Running() {
     config = std::filesystem::temp_directory_path() / ("on-us-" + std::to_string(::getpid()) + ".toml");
@@ -41,7 +41,7 @@ Reply account(const std::string& id) { return Running::it->http().get("/api/v1/a
 std::string status(const Reply& receipt) {
   return Running::it->http().get("/api/v1/settlements/" + receipt.text("id")).text("status");
 }
-}  // namespace
+}  // namespace on_us_test
 
 BOOST_AUTO_TEST_SUITE(on_us_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(on_us)

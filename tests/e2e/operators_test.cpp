@@ -15,7 +15,7 @@
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace operators_test {
 struct Running {
   Running() {
     it = std::make_unique<Settled>();
@@ -69,7 +69,7 @@ std::string order(const std::string& key, const std::string& more = "") {
   BOOST_REQUIRE_MESSAGE(reply.status == 202, reply.body);
   return reply.text("id");
 }
-}  // namespace
+}  // namespace operators_test
 
 BOOST_AUTO_TEST_SUITE(operators_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(operators)

@@ -13,7 +13,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace outage_test {
 struct Night {
   Night() {
     settled.start();
@@ -46,7 +46,7 @@ struct Night {
   Settled settled;
   History history;
 };
-}  // namespace
+}  // namespace outage_test
 
 BOOST_AUTO_TEST_SUITE(outage_test)
 

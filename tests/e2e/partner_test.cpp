@@ -14,7 +14,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace partner_test {
 /// settled with three banks. Abidjan and Lomé are participants with a client each.
 struct Running {
   Running() {
@@ -74,7 +74,7 @@ std::string body_of(const Route& route) {
   const auto order = order_body("stolen", "ABIDCIAB", "DAKRSNDA", "1", "XOF");
   return route.body == "Order" ? order : route.body == "Batch" ? '[' + order + ']' : R"({"reason":"mine"})";
 }
-}  // namespace
+}  // namespace partner_test
 
 BOOST_AUTO_TEST_SUITE(partner_test, *boost::unit_test::fixture<Running>())
 

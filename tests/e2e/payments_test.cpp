@@ -12,7 +12,7 @@
 using namespace settled::tests;
 using Json = nlohmann::json;
 
-namespace {
+namespace payments_test {
 constexpr const char* ama = "+233241234567";    // her number began at MTN
 constexpr const char* kwame = "+233201234567";  // his at Telecel
 
@@ -71,7 +71,7 @@ void check_confirmed(const Reply& reply) {
   BOOST_REQUIRE_MESSAGE(reply.status == 200, reply.body);
   BOOST_REQUIRE_MESSAGE(reply.text("status") == "CONFIRMED", reply.body);
 }
-}  // namespace
+}  // namespace payments_test
 
 BOOST_AUTO_TEST_SUITE(payments_test, *boost::unit_test::fixture<Running>())
 

@@ -13,7 +13,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace people_test {
 /// One settled for all tests of this file, with a list of blocked parties.
 struct Running {
   Running() {
@@ -82,7 +82,7 @@ std::string balance(const std::string& account_id) {
   auto http = Running::it->http();
   return account(http, account_id).text("balance");
 }
-}  // namespace
+}  // namespace people_test
 
 BOOST_AUTO_TEST_SUITE(people_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(people)

@@ -11,7 +11,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace risk_test {
 struct Running {
   Settled it;
   std::string first_key, second_key;
@@ -52,7 +52,7 @@ struct Running {
                           key);
   }
 };
-}  // namespace
+}  // namespace risk_test
 
 BOOST_AUTO_TEST_SUITE(risk_test)
 

@@ -12,7 +12,7 @@
 using namespace settled;
 using namespace settled::tests;
 
-namespace {
+namespace settling_test {
 /// One settled for all tests of this file: each test has banks of its own.
 struct Running {
   Running() {
@@ -62,7 +62,7 @@ struct Client {
     return http.get("/api/v1/accounts/" + id + "/entries").json()["data"].size();
   }
 };
-}  // namespace
+}  // namespace settling_test
 
 BOOST_AUTO_TEST_SUITE(settling_test, *boost::unit_test::fixture<Running>())
 BOOST_FIXTURE_TEST_SUITE(settling, Client)

@@ -14,7 +14,7 @@ using namespace settled;
 using namespace settled::tests;
 using nlohmann::json;
 
-namespace {
+namespace waiting_test {
 struct Running {
   Running() {
     config = std::filesystem::temp_directory_path() / ("waiting-" + std::to_string(::getpid()) + ".toml");
@@ -73,7 +73,7 @@ Reply show(const std::string& id) {
   return http.get("/api/v1/settlements/" + id);
 }
 bool is(const std::string& id, const std::string& status) { return show(id).text("status") == status; }
-}  // namespace
+}  // namespace waiting_test
 
 BOOST_AUTO_TEST_SUITE(waiting_test, *boost::unit_test::fixture<Running>())
 BOOST_AUTO_TEST_SUITE(waiting)

@@ -10,7 +10,7 @@
 using namespace settled;
 using namespace settled::tests;
 
-namespace {
+namespace wallets_test {
 constexpr const char* awa = "+221771234567";
 constexpr const char* kofi = "+2250701020304";
 
@@ -70,7 +70,7 @@ void await_end(const std::string& obligation, const std::string& last_kind) {
            all.back().value("kind", "settlement") == last_kind;
   }));
 }
-}  // namespace
+}  // namespace wallets_test
 
 BOOST_AUTO_TEST_SUITE(wallets_test, *boost::unit_test::fixture<Running>())
 

@@ -2,11 +2,11 @@
 #pragma once
 #include "ledger/ledger_book.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
+#include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
 
 namespace settled::tests {
-inline const Currency xof = *currency_from("XOF");
 inline const std::string payer = "ABIDCIAB", payee = "DAKRSNDA";
 
 struct LedgerByHand {

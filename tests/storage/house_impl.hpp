@@ -2,6 +2,7 @@
 #pragma once
 #include "storage/verify.hpp"
 #include "tests/storage/writer_impl.hpp"
+#include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -10,7 +11,6 @@
 namespace settled::tests {
 using namespace std::chrono_literals;
 
-inline const Currency xof = *currency_from("XOF");
 inline const std::string a = "ABIDCIAB", b = "BAMKMLBA", c = "COTOBJBJ";
 
 /// An order that waits, and the reason.

@@ -13,7 +13,7 @@
 
 namespace settled::tests {
 /// The ledger writer over PostgreSQL, with the accounts of one payer (vostro) and one payee (nostro).
-struct Books : WriterOverPostgres {
+struct BooksOfWriter : WriterOverPostgres {
   Account open_account(AccountKind kind, const std::string& bank, std::string_view currency = "XOF") {
     const auto answer = ask<AccountChanged>(OpenAccount{
         .caller = "test", .account = {.kind = kind, .bank = bank, .currency = *currency_from(currency)}});
@@ -77,7 +77,7 @@ struct Books : WriterOverPostgres {
   }
 };
 
-struct TwoBanks : Books {
+struct TwoBanks : BooksOfWriter {
   Account vostro = open_account(AccountKind::vostro, "ABIDCIAB");
   Account nostro = open_account(AccountKind::nostro, "DAKRSNDA");
   TwoBanks() {

@@ -14,11 +14,11 @@ namespace settled::drill {
 namespace {
 using nlohmann::json;
 
-struct Row {
+struct RecordedRow {
   std::string id, from, to, currency, status, reference;
   std::int64_t minor = 0, attempts = 0, proofs = 0;
 };
-using Rows = std::unordered_map<std::string, Row>;  // by key
+using Rows = std::unordered_map<std::string, RecordedRow>;  // by key
 
 Rows recorded(pqxx::transaction_base& tx) {
   Rows rows;
@@ -28,14 +28,14 @@ Rows recorded(pqxx::transaction_base& tx) {
                "from settlement_transactions s left join (select settlement_id, count(*) as n "
                "from settlement_attempts where proof <> '' or (kind = 'SEND' and outcome = 'not_sent' and "
                "code like 'http_4%') group by 1) p on p.settlement_id = s.id")) {
-    Row row{.from = r[2].c_str(),
-            .to = r[3].c_str(),
-            .currency = r[4].c_str(),
-            .status = r[5].c_str(),
-            .reference = r[6].c_str(),
-            .minor = r[7].as<std::int64_t>(),
-            .attempts = r[8].as<std::int64_t>(),
-            .proofs = r[9].as<std::int64_t>()};
+    RecordedRow row{.from = r[2].c_str(),
+                    .to = r[3].c_str(),
+                    .currency = r[4].c_str(),
+                    .status = r[5].c_str(),
+                    .reference = r[6].c_str(),
+                    .minor = r[7].as<std::int64_t>(),
+                    .attempts = r[8].as<std::int64_t>(),
+                    .proofs = r[9].as<std::int64_t>()};
     if (const auto uuid = uuid_from(r[1].c_str())) row.id = SettlementId{*uuid}.text();
     rows.emplace(r[0].c_str(), std::move(row));
   }
@@ -47,7 +47,7 @@ std::string shown(const std::string& from, const std::string& to, std::int64_t m
   return std::to_string(minor) + " minor units " + unit + " from " + from + " to " + to;
 }
 
-void compare_good(const Order& order, const Row* row, std::vector<Finding>& findings) {
+void compare_good(const Order& order, const RecordedRow* row, std::vector<Finding>& findings) {
   const int taken = order.kind == Order::Kind::inside ? 201 : 202;
   if (order.status != taken)
     findings.push_back({"good order refused", order.key, std::to_string(taken),

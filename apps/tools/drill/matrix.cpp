@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 
 namespace settled::drill {
 namespace {
@@ -65,6 +66,19 @@ std::string in_seconds(double seconds) {
   std::string text(32, '\0');
   text.resize(static_cast<std::size_t>(std::snprintf(text.data(), text.size(), "%.1f s", seconds)));
   return text;
+}
+
+double now_s() {
+  return std::chrono::duration<double>(std::chrono::system_clock::now().time_since_epoch()).count();
+}
+
+bool shell(const std::string& command) { return std::system((command + " >/dev/null 2>&1").c_str()) == 0; }
+
+std::int64_t count(const Site& site, const std::string& of) {
+  pqxx::connection db(site.endpoint().database_url);
+  return pqxx::nontransaction(db)
+      .exec1("select count(*) from settlement_transactions where " + of)[0]
+      .as<std::int64_t>();
 }
 
 int count_of(const std::string& log, const std::string& words) {

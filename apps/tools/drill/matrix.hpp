@@ -43,6 +43,12 @@ struct Row {
 void must(bool holds, const std::string& otherwise);
 std::string in_seconds(double seconds);
 int count_of(const std::string& log, const std::string& words);
+/// Seconds since 1970.
+double now_s();
+/// True if the command succeeds. What it prints is dropped.
+bool shell(const std::string& command);
+/// The settlements for which this condition in SQL holds.
+std::int64_t count(const Site& site, const std::string& of);
 
 // The rows of each file.
 std::vector<Row> rows_of_failures();  // matrix_failures.cpp

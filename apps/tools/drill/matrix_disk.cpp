@@ -20,8 +20,6 @@ using namespace std::chrono_literals;
 using std::chrono::duration;
 using std::chrono::steady_clock;
 
-bool shell(const std::string& command) { return std::system((command + " >/dev/null 2>&1").c_str()) == 0; }
-
 /// A file system of our own in place of the database's folder, with a copy of its files.
 class Volume {
  public:

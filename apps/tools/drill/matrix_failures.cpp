@@ -160,9 +160,6 @@ double p99_ms(const Site& site, double from, double to) {
           from, to)[0]
       .as<double>();
 }
-double now_s() {
-  return std::chrono::duration<double>(std::chrono::system_clock::now().time_since_epoch()).count();
-}
 
 std::string poison_order(const RowSettings& settings) {
   needs(settings, "in_connector");

@@ -14,8 +14,6 @@ namespace {
 using namespace std::chrono_literals;
 using std::chrono::system_clock;
 
-double now_s() { return std::chrono::duration<double>(system_clock::now().time_since_epoch()).count(); }
-
 /// When the last line with these words was logged, in seconds since 1970. 0: there is none.
 double logged_at(const std::string& log, const std::string& words) {
   const auto at = log.rfind(words);

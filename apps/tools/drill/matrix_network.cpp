@@ -14,8 +14,6 @@ namespace settled::drill {
 namespace {
 using namespace std::chrono_literals;
 
-bool shell(const std::string& command) { return std::system((command + " >/dev/null 2>&1").c_str()) == 0; }
-
 /// A virtual network cable. The database's port is at its other end.
 class Cable {
  public:

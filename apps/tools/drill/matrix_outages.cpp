@@ -57,13 +57,6 @@ SiteSettings site_with(const RowSettings& row, const BankApart& bank, const std:
   return site;
 }
 
-std::int64_t count(const Site& site, const std::string& of) {
-  pqxx::connection db(site.endpoint().database_url);
-  return pqxx::nontransaction(db)
-      .exec1("select count(*) from settlement_transactions where " + of)[0]
-      .as<std::int64_t>();
-}
-
 std::string outage(const RowSettings& settings) {
   // At full length with the settings of a real bank: 15 s for an answer, and one minute between payments that
   // fail.

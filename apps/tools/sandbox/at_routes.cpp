@@ -9,18 +9,18 @@
 
 namespace settled::sandbox {
 namespace {
-constexpr FailureCodes collect_codes{"",          "DP00800001007", "DP00800001002", "DP00800001003",
-                                     "ROUTER001", "DP00800001029", "DP00800001008", "ROUTER005",
-                                     ""};
-constexpr FailureCodes pay_codes{"",
-                                 "DP00900001007",
-                                 "DP00900001005",
-                                 "DP00900001003",
-                                 "DP00900001009",
-                                 "DP00900001005",
-                                 "DP00900001013",
-                                 "ROUTER005",
-                                 ""};
+constexpr FailureCodes at_collect_codes{"",          "DP00800001007", "DP00800001002", "DP00800001003",
+                                        "ROUTER001", "DP00800001029", "DP00800001008", "ROUTER005",
+                                        ""};
+constexpr FailureCodes at_pay_codes{"",
+                                    "DP00900001007",
+                                    "DP00900001005",
+                                    "DP00900001003",
+                                    "DP00900001009",
+                                    "DP00900001005",
+                                    "DP00900001013",
+                                    "ROUTER005",
+                                    ""};
 /// Codes that differ between the two services.
 struct Service {
   std::string_view in_progress, done, not_found, duplicate;
@@ -75,7 +75,7 @@ class AtDesk {
     if (!order || phone.empty() || order->reference.empty() || (!collects && text_at(*body, "pin").empty()))
       return said(collects ? "DP00800001004" : "DP00900001004", "Invalid amount", "");
     const auto customer = customer_of(phone);
-    const auto usual = treatment_of(customer, collects ? collect_codes : pay_codes);
+    const auto usual = treatment_of(customer, collects ? at_collect_codes : at_pay_codes);
     if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, usual);
     return teller_.send(*order, usual, [&service](const Verdict& verdict) {
       const Payment& p = verdict.payment;

@@ -14,7 +14,7 @@
 namespace settled::sandbox {
 namespace {
 template <class Number>
-std::optional<Number> number_from(std::string_view text) {
+std::optional<Number> whole_number_in(std::string_view text) {
   Number value{};
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
@@ -130,7 +130,7 @@ class BankDesk {
   std::string_view unsigned_because(const Request& request, std::string_view nonce_wanted) const {
     const auto key_id = request.header("x-key-id"), nonce = request.header("x-nonce"),
                signature = request.header("x-signature");
-    const auto time = number_from<std::int64_t>(request.header("x-timestamp"));
+    const auto time = whole_number_in<std::int64_t>(request.header("x-timestamp"));
     if (key_id.empty() || nonce.empty() || signature.empty() || !time) return "signature_missing";
     if (key_id != access_.key_id) return "key_unknown";
     if (nonce != nonce_wanted || nonce.size() > 128) return "nonce_wrong";
@@ -166,7 +166,7 @@ void add_bank_routes(HttpServer& server, Bank& bank, FaultBook& faults, BankAcce
   server.route("GET", "/sandbox/log", [&bank](const Request& r) {
     const auto number = [&r](const char* name, std::uint64_t unless_given) -> std::optional<std::uint64_t> {
       const auto at = r.query.find(name);
-      return at == r.query.end() ? unless_given : number_from<std::uint64_t>(at->second);
+      return at == r.query.end() ? unless_given : whole_number_in<std::uint64_t>(at->second);
     };
     constexpr std::uint64_t page_max = 10'000;
     const auto after = number("after", 0), limit = number("limit", 1'000);
@@ -190,7 +190,7 @@ void add_fault_routes(HttpServer& server, FaultBook& faults, const std::string& 
     return Answer{204, ""};
   });
   server.route("DELETE", path + "/{id}", [&faults](const Request& r) {
-    const auto id = number_from<std::uint64_t>(r.id);
+    const auto id = whole_number_in<std::uint64_t>(r.id);
     if (!id || !faults.remove(*id)) return problem(404, "not_found");
     return Answer{204, ""};
   });

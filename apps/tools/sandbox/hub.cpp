@@ -35,7 +35,7 @@ Target target_from(std::string_view text) {
   return target;
 }
 
-struct Request {
+struct HubRequest {
   HubBooks& hub;
   HubBooks::Query query;
   std::vector<std::int64_t> numbers;  // in the path
@@ -43,44 +43,45 @@ struct Request {
 };
 
 /// PUT of a part of a settlement is PUT of the settlement with this part.
-Json change_part(const Request& in, Json accounts) {
+Json change_part(const HubRequest& in, Json accounts) {
   Json participant{{"id", in.numbers.at(1)}, {"accounts", std::move(accounts)}};
   return in.hub.change(in.numbers.at(0), {{"participants", Json::array({std::move(participant)})}});
 }
-Json change_account(const Request& in) {
+Json change_account(const HubRequest& in) {
   must_have(in.body, {"state", "reason"});
   Json account = in.body;
   account["id"] = in.numbers.at(2);
   return change_part(in, Json::array({std::move(account)}));
 }
 
-struct Route {
+struct HubRoute {
   std::string_view method, path;  // '#' stands for a number
-  Json (*answer)(const Request& in);
+  Json (*answer)(const HubRequest& in);
 };
 constexpr std::string_view settlement = "v2/settlements/#", participant = "v2/settlements/#/participants/#",
                            account = "v2/settlements/#/participants/#/accounts/#";
-constexpr Route routes[] = {
+constexpr HubRoute routes[] = {
     {"GET", "v2/health",
-     [](const Request&) {
+     [](const HubRequest&) {
        return Json{{"status", "OK"}};
      }},
-    {"GET", "v2/settlementWindows", [](const Request& in) { return in.hub.find_windows(in.query); }},
-    {"GET", "v2/settlementWindows/#", [](const Request& in) { return in.hub.read_window(in.numbers[0]); }},
+    {"GET", "v2/settlementWindows", [](const HubRequest& in) { return in.hub.find_windows(in.query); }},
+    {"GET", "v2/settlementWindows/#", [](const HubRequest& in) { return in.hub.read_window(in.numbers[0]); }},
     {"POST", "v2/settlementWindows/#",
-     [](const Request& in) { return in.hub.close_window(in.numbers[0], in.body); }},
-    {"GET", "v2/settlements", [](const Request& in) { return in.hub.find_settlements(in.query); }},
-    {"POST", "v2/settlements", [](const Request& in) { return in.hub.create(in.body); }},
-    {"GET", settlement, [](const Request& in) { return in.hub.read_settlement(in.numbers[0]); }},
-    {"PUT", settlement, [](const Request& in) { return in.hub.change(in.numbers[0], in.body); }},
-    {"GET", participant, [](const Request& in) { return in.hub.read_part(in.numbers[0], in.numbers[1], 0); }},
-    {"PUT", participant, [](const Request& in) { return change_part(in, in.body.at("accounts")); }},
+     [](const HubRequest& in) { return in.hub.close_window(in.numbers[0], in.body); }},
+    {"GET", "v2/settlements", [](const HubRequest& in) { return in.hub.find_settlements(in.query); }},
+    {"POST", "v2/settlements", [](const HubRequest& in) { return in.hub.create(in.body); }},
+    {"GET", settlement, [](const HubRequest& in) { return in.hub.read_settlement(in.numbers[0]); }},
+    {"PUT", settlement, [](const HubRequest& in) { return in.hub.change(in.numbers[0], in.body); }},
+    {"GET", participant,
+     [](const HubRequest& in) { return in.hub.read_part(in.numbers[0], in.numbers[1], 0); }},
+    {"PUT", participant, [](const HubRequest& in) { return change_part(in, in.body.at("accounts")); }},
     {"GET", account,
-     [](const Request& in) { return in.hub.read_part(in.numbers[0], in.numbers[1], in.numbers[2]); }},
+     [](const HubRequest& in) { return in.hub.read_part(in.numbers[0], in.numbers[1], in.numbers[2]); }},
     {"PUT", account, change_account},
-    {"GET", "participants", [](const Request&) { return all_participants(); }},
-    {"POST", "sandbox/transfers", [](const Request& in) { return in.hub.add_transfer(in.body); }},
-    {"POST", "sandbox/settlements", [](const Request& in) { return in.hub.make_settlement(in.body); }},
+    {"GET", "participants", [](const HubRequest&) { return all_participants(); }},
+    {"POST", "sandbox/transfers", [](const HubRequest& in) { return in.hub.add_transfer(in.body); }},
+    {"POST", "sandbox/settlements", [](const HubRequest& in) { return in.hub.make_settlement(in.body); }},
 };
 
 /// The texts in the place of '#'; nothing if the path is another one.
@@ -100,14 +101,14 @@ std::optional<std::vector<std::string>> slots_of(std::string_view pattern,
 
 Json answer(HubBooks& hub, const std::string& method, const Target& target, const std::string& body) {
   bool known = false;
-  for (const Route& route : routes) {
+  for (const HubRoute& route : routes) {
     const auto slots = slots_of(route.path, target.path);
     known = known || slots;
     if (!slots || route.method != method) continue;
-    Request in{.hub = hub,
-               .query = target.query,
-               .numbers = {},
-               .body = body.empty() ? Json::object() : Json::parse(body)};
+    HubRequest in{.hub = hub,
+                  .query = target.query,
+                  .numbers = {},
+                  .body = body.empty() ? Json::object() : Json::parse(body)};
     for (const auto& slot : *slots) in.numbers.push_back(number_from(slot));
     return route.answer(in);
   }

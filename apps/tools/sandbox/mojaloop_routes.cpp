@@ -99,7 +99,7 @@ ordered_json shown(const Transfer& t) {
   return json;
 }
 
-Answer invalid(std::string_view why) {
+Answer invalid_at_sdk(std::string_view why) {
   return {400,
           ordered_json{{"message", "Request failed validation: " + std::string(why)}, {"statusCode", 400}}
               .dump()};
@@ -162,7 +162,7 @@ class Sdk {
 
   Answer post(const Request& request) {
     auto begun = transfer_from(request.body);
-    if (!begun) return invalid("not a transfer");
+    if (!begun) return invalid_at_sdk("not a transfer");
     auto& t = transfers_[begun->id] = std::move(*begun);
     if (t.to.ends_with("404")) return failure(t, "3204: Party not found");
     if (t.to.ends_with("408")) return silence(t, "Timeout resolving payee");
@@ -172,7 +172,7 @@ class Sdk {
   Answer put(const Request& request) {
     const auto body = ordered_json::parse(request.body, nullptr, false);
     if (!only_has(body, {"acceptParty", "acceptQuote"}) || body.size() != 1 || !body.begin()->is_boolean())
-      return invalid("not one acceptance");
+      return invalid_at_sdk("not one acceptance");
     const auto known = transfers_.find(request.id);
     if (known == transfers_.end())
       return {500, ordered_json{{"message", "No cached data found for transferId: " + request.id},

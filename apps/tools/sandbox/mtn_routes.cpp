@@ -14,24 +14,24 @@
 namespace settled::sandbox {
 namespace {
 
-constexpr FailureCodes collect_codes{"",
+constexpr FailureCodes mtn_collect_codes{"",
+                                         "NOT_ENOUGH_FUNDS",
+                                         "PAYMENT_NOT_APPROVED",
+                                         "PAYER_LIMIT_REACHED",
+                                         "PAYER_NOT_FOUND",
+                                         "EXPIRED",
+                                         "APPROVAL_REJECTED",
+                                         "SERVICE_UNAVAILABLE",
+                                         ""};
+constexpr FailureCodes mtn_pay_codes{"",
                                      "NOT_ENOUGH_FUNDS",
-                                     "PAYMENT_NOT_APPROVED",
+                                     "PAYEE_NOT_ALLOWED_TO_RECEIVE",
                                      "PAYER_LIMIT_REACHED",
-                                     "PAYER_NOT_FOUND",
+                                     "PAYEE_NOT_FOUND",
                                      "EXPIRED",
-                                     "APPROVAL_REJECTED",
+                                     "NOT_ALLOWED",
                                      "SERVICE_UNAVAILABLE",
                                      ""};
-constexpr FailureCodes pay_codes{"",
-                                 "NOT_ENOUGH_FUNDS",
-                                 "PAYEE_NOT_ALLOWED_TO_RECEIVE",
-                                 "PAYER_LIMIT_REACHED",
-                                 "PAYEE_NOT_FOUND",
-                                 "EXPIRED",
-                                 "NOT_ALLOWED",
-                                 "SERVICE_UNAVAILABLE",
-                                 ""};
 
 // MTN's own test numbers: 46733123450 is the first one, 46733123464 the last.
 constexpr std::string_view first_test_number = "46733123450";
@@ -145,7 +145,7 @@ class Product {
     if (std::find(refused_at_once.begin(), refused_at_once.end(), outcome) != refused_at_once.end())
       return error(500, outcome, "one of MTN's test numbers");
     const auto customer = customer_of(phone);
-    const auto usual = outcome.empty() ? treatment_of(customer, collects_ ? collect_codes : pay_codes)
+    const auto usual = outcome.empty() ? treatment_of(customer, collects_ ? mtn_collect_codes : mtn_pay_codes)
                                        : treatment_of_test(outcome);
     if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, usual);
     return teller_.send(*order, usual, [](const Verdict& verdict) {
