@@ -201,7 +201,7 @@ void Drill::replay(int round, std::mt19937_64 chance) {
   std::vector<Call> calls, alone;
   const auto add = [&](Order& order) {
     if (!order.recorded() || order.tries == 0) return;
-    if (order.kind == Order::Kind::inside)
+    if (order.path != "/api/v1/settlements")
       alone.push_back({{&order}});
     else if (!calls.empty() && calls.back().orders.size() < 20 && !one_in(chance, 6))
       calls.back().orders.push_back(&order);

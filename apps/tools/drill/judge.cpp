@@ -102,8 +102,8 @@ void compare_clients(const History& history, const Rows& rows, std::vector<Findi
     }
   }
   for (const auto& [key, row] : rows)
-    // What settled opens by itself to pay on, or to give back, what it has collected.
-    if (!keys.contains(key) && !key.starts_with("after "))
+    // What settled opens by itself: the next settlement of a chain, and the rows of a file.
+    if (!keys.contains(key) && !key.starts_with("after ") && !key.starts_with("bulk "))
       findings.push_back({"phantom", row.id, "an order that a client sent", "key " + key});
 }
 

@@ -161,29 +161,6 @@ Order draw_transfer(const Town& town, std::mt19937_64& chance, int round, int nu
   return order;
 }
 
-/// A payment over operators of wallets: from a customer to the shop, from the shop, or between two customers.
-Order draw_payment(const Town& town, std::mt19937_64& chance, int round, int number) {
-  constexpr const char* prefixes[] = {"+23324", "+23320", "+23326"};  // MTN, Telecel, AT
-  const auto phone = [&] {
-    return prefixes[chance() % 3] + std::to_string(1'000'000 + between(chance, 0, 98'000));
-  };
-  Order order;
-  order.round = round;
-  order.key = "r" + std::to_string(round) + "-p" + std::to_string(number);
-  order.path = "/api/v1/payments/initiate";
-  order.currency = "GHS";
-  set_amount(order, between(chance, 100, 2'000));
-  ordered_json body{
-      {"amount", order.amount}, {"currency", order.currency}, {"reference", "pay " + order.key}};
-  const int type = between(chance, 0, 2);
-  body["type"] = type == 0 ? "collect" : type == 1 ? "disburse" : "transfer";
-  if (type != 1) body["payer_msisdn"] = phone();
-  if (type != 0) body["payee_msisdn"] = phone();
-  if (type != 2) body["account"] = town.shop;
-  order.body = body.dump();
-  return order;
-}
-
 /// Gives the order an error in its form, so that it is never recorded.
 void spoil(Order& order, std::mt19937_64& chance) {
   order.kind = Order::Kind::bad;
@@ -207,6 +184,34 @@ void spoil(Order& order, std::mt19937_64& chance) {
   order.body = body.dump();
 }
 }  // namespace
+
+Order draw_payment(const Town& town, std::mt19937_64& chance, int round, int number,
+                   const std::string& customer) {
+  constexpr const char* prefixes[] = {"+23324", "+23320", "+23326"};  // MTN, Telecel, AT
+  int made = 0;
+  const auto phone = [&] {
+    return prefixes[chance() % 3] + std::to_string(++made * 1'000'000 + between(chance, 0, 98'000));
+  };
+  Order order;
+  order.round = round;
+  order.key = "r" + std::to_string(round) + "-p" + std::to_string(number);
+  order.path = "/api/v1/payments/initiate";
+  order.currency = "GHS";
+  set_amount(order, between(chance, 100, 2'000));
+  ordered_json body{
+      {"amount", order.amount}, {"currency", order.currency}, {"reference", "pay " + order.key}};
+  const int type = between(chance, 0, 2);
+  body["type"] = type == 0 ? "collect" : type == 1 ? "disburse" : "transfer";
+  if (type != 1) body["payer_msisdn"] = phone();
+  if (type != 0) body["payee_msisdn"] = phone();
+  if (type != 2) body["account"] = town.shop;
+  if (!customer.empty()) {
+    auto& first = body[type == 1 ? "payee_msisdn" : "payer_msisdn"].get_ref<std::string&>();
+    first.replace(first.size() - customer.size(), customer.size(), customer);
+  }
+  order.body = body.dump();
+  return order;
+}
 
 std::vector<Call> draw_calls(History& history, const Town& town, std::mt19937_64& chance, int round,
                              int orders, int batch_max) {
@@ -232,7 +237,7 @@ std::vector<Call> draw_calls(History& history, const Town& town, std::mt19937_64
     }
     add(std::move(call));
     if (one_in(chance, 4)) add({{&history.add(draw_transfer(town, chance, round, n, transfers))}});
-    if (one_in(chance, 4)) add({{&history.add(draw_payment(town, chance, round, n))}});
+    if (one_in(chance, 4) && !town.shop.empty()) add({{&history.add(draw_payment(town, chance, round, n))}});
     if (known.empty() || !one_in(chance, 8)) continue;
     // Another order with a key that is already used.
     Order other = *known[chance() % known.size()];
@@ -260,45 +265,46 @@ Call draw_funding(History& history, const Town& town, std::mt19937_64& chance, i
   return {{&history.add(std::move(order))}};
 }
 
-Town Town::build(const Site& site) {
+std::string open_account(const Site& site, const std::string& kind, const std::string& holder,
+                         const std::string& currency, const std::string& amount, bool by_default) {
   const auto web = site.web();
-  const auto open = [&](const std::string& kind, const std::string& holder, const std::string& currency,
-                        const std::string& amount, bool by_default = false) {
-    ordered_json body{{"kind", kind}, {kind == "wallet" ? "msisdn" : "bank", holder}, {"currency", currency}};
-    if (by_default) body["default"] = true;
-    const auto opened = web->post("/api/v1/accounts", body.dump());
-    const auto account = ordered_json::parse(opened.body, nullptr, false);
-    if (opened.status != 201 || !account.is_object())
-      throw Broken("an account was not opened: " + opened.body);
-    auto id = account.value("id", "");
-    if (amount.empty()) return id;
-    const auto funded =
-        web->post("/api/v1/accounts/" + id + "/fund",
-                  ordered_json{{"amount", amount}, {"currency", currency}}.dump(), "first-funds-" + id);
-    if (funded.status != 201) throw Broken("an account was not funded: " + funded.body);
-    return id;
-  };
+  ordered_json body{{"kind", kind}, {kind == "wallet" ? "msisdn" : "bank", holder}, {"currency", currency}};
+  if (by_default) body["default"] = true;
+  const auto opened = web->post("/api/v1/accounts", body.dump());
+  const auto account = ordered_json::parse(opened.body, nullptr, false);
+  if (opened.status != 201 || !account.is_object()) throw Broken("an account was not opened: " + opened.body);
+  auto id = account.value("id", "");
+  if (amount.empty()) return id;
+  const auto funded =
+      web->post("/api/v1/accounts/" + id + "/fund",
+                ordered_json{{"amount", amount}, {"currency", currency}}.dump(), "first-funds-" + id);
+  if (funded.status != 201) throw Broken("an account was not funded: " + funded.body);
+  return id;
+}
+
+Town Town::build(const Site& site) {
   Town town;
   for (const char* bic : {"ABIDCIAB", "DAKRSNDA", "COTOBJBJ", "BAMKMLBA"}) {
-    open("vostro", bic, "XOF", "100000000000");
+    open_account(site, "vostro", bic, "XOF", "100000000000");
     town.banks.push_back({bic, "XOF"});
   }
-  town.poor_account = open("vostro", "LOMETGTG", "XOF", "");
+  town.poor_account = open_account(site, "vostro", "LOMETGTG", "XOF", "");
   town.banks.push_back({"LOMETGTG", "XOF"});
   for (const char* bic : {"ACCRGHAC", "KUMAGHKU"}) {
-    open("vostro", bic, "GHS", "1000000000.00");
+    open_account(site, "vostro", bic, "GHS", "1000000000.00");
     town.banks.push_back({bic, "GHS"});
   }
   for (const char* phone : {"+221771234567", "+2250701020304", "+22890112233"}) {
-    open("wallet", phone, "XOF", "100000000000");
+    open_account(site, "wallet", phone, "XOF", "100000000000");
     town.wallets.emplace_back(phone);
   }
-  open("nostro", "DAKRSNDA", "XOF", "500000000000", true);
-  open("nostro", "ABIDCIAB", "XOF", "500000000000");
-  open("nostro", "KUMAGHKU", "GHS", "1000000000.00", true);
+  open_account(site, "nostro", "DAKRSNDA", "XOF", "500000000000", true);
+  open_account(site, "nostro", "ABIDCIAB", "XOF", "500000000000");
+  open_account(site, "nostro", "KUMAGHKU", "GHS", "1000000000.00", true);
+  if (site.web()->get("/api/v1/connectors/mtn_momo").status != 200) return town;
   for (const char* wallet_operator : {"MTN-GH", "TELECEL-GH", "AT-GH"})
-    open("nostro", wallet_operator, "GHS", "1000000000.00");
-  town.shop = open("wallet", "+233551112223", "GHS", "1000000000.00");
+    open_account(site, "nostro", wallet_operator, "GHS", "1000000000.00");
+  town.shop = open_account(site, "wallet", "+233551112223", "GHS", "1000000000.00");
   return town;
 }
 }  // namespace settled::drill

@@ -27,11 +27,18 @@ struct Town {
   std::vector<Bank> banks;
   std::string poor_account;          // acc_… of the vostro with too little money
   std::vector<std::string> wallets;  // phone numbers
-  std::string shop;  // acc_… of a wallet with enough money, to which customers of operators pay
+  std::string shop;  // acc_… of a wallet that customers of operators pay; empty: the site has no operators
 
   /// Opens and funds all accounts. REQUIRES: it is called once, and there are no faults.
   static Town build(const Site& site);
 };
+/// Returns its id. An empty `amount` leaves it without money.
+std::string open_account(const Site& site, const std::string& kind, const std::string& holder,
+                         const std::string& currency, const std::string& amount, bool by_default = false);
+/// A payment over operators of wallets: from a customer to the shop, from the shop, or between two customers.
+/// `customer`: the last digits of the first phone number.
+Order draw_payment(const Town& town, std::mt19937_64& chance, int round, int number,
+                   const std::string& customer = {});
 /// Draws the orders of a round, and the calls that send them.
 std::vector<Call> draw_calls(History& history, const Town& town, std::mt19937_64& chance, int round,
                              int orders, int batch_max = 20);

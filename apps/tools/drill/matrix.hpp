@@ -57,6 +57,7 @@ std::vector<Row> rows_of_database();  // matrix_database.cpp
 std::vector<Row> rows_of_disk();      // matrix_disk.cpp
 std::vector<Row> rows_of_network();   // matrix_network.cpp
 std::vector<Row> rows_of_outages();   // matrix_outages.cpp
+std::vector<Row> rows_of_wallets();   // matrix_wallets.cpp
 
 /// A URL for the site's database, as its superuser.
 std::string superuser_url(const Site& site, const std::string& database = "settled");
