@@ -19,20 +19,6 @@ tools::Reply must(tools::Reply reply, int status) {
   return reply;
 }
 
-/// The account that pays, in a ledger with wallets.
-std::string open_accounts(tools::Web& web) {
-  for (int i = 0; i < wallets; ++i)
-    must(
-        web.post("/api/v1/accounts", R"({"kind":"wallet","msisdn":"+)" + phone(i) + R"(","currency":"XOF"})"),
-        201);
-  auto payer =
-      must(web.post("/api/v1/accounts", R"({"kind":"vostro","bank":"PAIESNDA","currency":"XOF"})"), 201);
-  must(web.post("/api/v1/accounts/" + payer.text("id") + "/fund",
-                R"({"amount":"1000000000000","currency":"XOF"})", "fund-bulk"),
-       201);
-  return payer.text("id");
-}
-
 /// Three rows in a hundred are wrong. Each file has other amounts, so that none is taken for an earlier one.
 std::string file_of(int number) {
   std::string text = "msisdn,amount,reference,purpose\n";
@@ -83,7 +69,8 @@ Paid pay(Stand& stand, Cluster& cluster, const std::string& account, int number)
 
 std::vector<Result> bulk(Lab& lab) {
   Stand stand(lab, "bulk");
-  const auto account = open_accounts(*stand.server().web());
+  for (int i = 0; i < wallets; ++i) stand.open_account("wallet", phone(i), "XOF");
+  const auto account = stand.open_account("vostro", "PAIESNDA", "XOF");
   auto orders = stand.orders();
   int number = 0;
   const auto rounds = lab.rounds([&] {

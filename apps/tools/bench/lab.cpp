@@ -212,6 +212,20 @@ Orders Stand::orders(bool hot) const {
                  .on_us = on_us_});
 }
 
+std::string Stand::open_account(const std::string& kind, const std::string& holder,
+                                const std::string& currency) {
+  const auto web = server_->web();
+  const auto in_currency = R"(","currency":")" + currency + "\"}";
+  const auto opened = web->post(
+      "/api/v1/accounts", R"({"kind":")" + kind + (kind == "wallet" ? R"(","msisdn":")" : R"(","bank":")") +
+                              holder + in_currency);
+  auto id = opened.text("id");
+  const auto funded =
+      web->post("/api/v1/accounts/" + id + "/fund", R"({"amount":"100000000000)" + in_currency, id);
+  if (funded.status != 201) throw std::runtime_error("no account: " + opened.body + ' ' + funded.body);
+  return id;
+}
+
 Load Stand::load(int connections, double seconds) const {
   return {.port = server_->port(), .connections = connections, .seconds = seconds};
 }
@@ -234,6 +248,10 @@ void Stand::drain() {
 
 Stand::Run Stand::drive(const Load& load, Orders& orders, int batch, std::string_view more_headers) {
   RequestText text(server_->api_key(), batch, more_headers);
+  return drive(load, orders, text);
+}
+
+Stand::Run Stand::drive(const Load& load, Orders& orders, RequestText& text) {
   Run run;
   // Not within the measurement: counting a long history costs more than thousands of orders.
   const auto completed = count("status = 'COMPLETED'");

@@ -80,6 +80,9 @@ class Stand {
   };
   /// `batch` 0: single orders.
   Run drive(const Load& load, Orders& orders, int batch = 0, std::string_view more_headers = {});
+  Run drive(const Load& load, Orders& orders, RequestText& text);
+  /// With much money. Returns its id.
+  std::string open_account(const std::string& kind, const std::string& holder, const std::string& currency);
   Orders orders(bool hot = false) const;
   Load load(int connections, double seconds) const;
   /// Tries 64, 256 and 1,000 connections for one second each. Returns the number that completes most orders.

@@ -29,6 +29,10 @@ const std::vector<Case>& all_cases() {
       {"edge", "orders that are known already, against nginx", false, edge},
       {"core", "actors and book without HTTP and database", false, core},
       {"bulk", "a file of 100,000 payments, against batches", false, bulk},
+      {"transfers", "between wallets of the ledger, against http-single", false, transfers},
+      {"payments", "over operators of wallets, against two-phase", false, payments},
+      {"consoles", "http-single with ten open consoles", false, consoles},
+      {"many-wallets", "the start with 5,000,000 wallets", false, many_wallets},
       {"soak", "minutes at half the most, kill -9 after each", false, soak},
   };
   return cases;

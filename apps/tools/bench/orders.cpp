@@ -56,9 +56,19 @@ RequestText::RequestText(std::string_view api_key, int batch, std::string_view m
     order_stride_ = length + 1;
   }
   if (batch > 0) body += "]}";
-  text_ = std::string("POST /api/v1/settlements") + (batch > 0 ? "/batch" : "") +
-          " HTTP/1.1\r\nHost: 127.0.0.1\r\nX-API-Key: " + std::string(api_key) + "\r\n" +
-          std::string(more_headers) +
+  put_together(api_key, batch > 0 ? "/api/v1/settlements/batch" : "/api/v1/settlements", more_headers, body);
+}
+
+RequestText::RequestText(std::string_view api_key, std::string_view path, std::string_view body) {
+  put_together(api_key, path, {}, body);
+  for (auto at = first_order_; at < text_.size(); ++at)
+    if (text_[at] == '#') random_digits_.push_back(at);
+}
+
+void RequestText::put_together(std::string_view api_key, std::string_view path, std::string_view more_headers,
+                               std::string_view body) {
+  text_ = "POST " + std::string(path) + " HTTP/1.1\r\nHost: 127.0.0.1\r\nX-API-Key: " + std::string(api_key) +
+          "\r\n" + std::string(more_headers) +
           "Content-Type: application/json\r\nContent-Length: " + std::to_string(body.size()) +
           "\r\nIdempotency-Key: ";
   head_key_ = text_.size();
@@ -96,6 +106,11 @@ std::string_view RequestText::fill(Orders& orders) {
     const Order order = orders.next();
     char* at = text_.data() + first_order_ + static_cast<std::size_t>(i) * order_stride_;
     if (i == 0) std::memcpy(text_.data() + head_key_, order.key.data(), order.key.size());
+    if (order_stride_ == 0) {  // no order between banks
+      Random digits(std::hash<std::string_view>{}({order.key.data(), order.key.size()}));
+      for (const auto place : random_digits_) text_[place] = static_cast<char>('0' + digits.below(10));
+      break;
+    }
     if (in_order_.key != 0) std::memcpy(at + in_order_.key, order.key.data(), order.key.size());
     std::memcpy(at + in_order_.obligation, order.key.data(), 16);
     std::memcpy(at + in_order_.from, order.from.data(), 8);

@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace settled::bench {
 
@@ -59,6 +60,8 @@ class RequestText {
  public:
   /// `batch` 0: a single order. `more_headers`: each ends with CR LF.
   RequestText(std::string_view api_key, int batch, std::string_view more_headers = {});
+  /// Any other POST. Each `#` in the body becomes a random digit.
+  RequestText(std::string_view api_key, std::string_view path, std::string_view body);
   /// A whole request with new orders, valid until the next call. The request's key is the first order's key.
   std::string_view fill(Orders& orders);
   int orders_per_request() const { return per_request_; }
@@ -68,7 +71,10 @@ class RequestText {
     std::size_t key, obligation, from, to, amount, invoice;
   };
   std::size_t add_order(std::string& body, bool with_key);
-  int per_request_;
+  void put_together(std::string_view api_key, std::string_view path, std::string_view more_headers,
+                    std::string_view body);
+  int per_request_ = 1;
+  std::vector<std::size_t> random_digits_;  // places in the text
   std::string text_;
   std::size_t head_key_ = 0, first_order_ = 0, order_stride_ = 0;
   Places in_order_{};

@@ -4,6 +4,7 @@
 #include "postgres/child_process.hpp"
 #include "security/hmac.hpp"
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include <csignal>
@@ -137,6 +138,31 @@ std::string Bank::connector(const std::string& name, int in_flight_max, const st
   return "[[connector]]\nname = \"" + name + "\"\nurl = \"" + url_ +
          "\"\nkey_id = \"settled\"\nsecret = \"file:" + key_.string() + "\"\nbanks = [\"" + banks +
          "\"]\nin_flight_max = " + std::to_string(in_flight_max) + "\n" + more;
+}
+
+std::string Bank::wallet_connectors(int in_flight_max) const {
+  return fmt::format(R"([[connector]]
+name = "mtn"
+type = "mtn_momo"
+url = "{0}/mtn"
+banks = ["MTN-GH"]
+collection_user = "settled"
+collection_key = "file:{1}"
+collection_subscription_key = "file:{1}"
+disbursement_user = "settled"
+disbursement_key = "file:{1}"
+disbursement_subscription_key = "file:{1}"
+in_flight_max = {2}
+[[connector]]
+name = "telecel"
+type = "telecel_cash"
+url = "{0}/telecel"
+banks = ["TELECEL-GH"]
+api_key = "file:{1}"
+service_provider_code = "settled"
+in_flight_max = {2}
+)",
+                     url_, key_.string(), in_flight_max);
 }
 
 tools::Reply Bank::fault(const std::string& script) {

@@ -64,6 +64,8 @@ class Bank {
   /// The section [[connector]] for settled.toml.
   std::string connector(const std::string& name, int in_flight_max, const std::string& more = {},
                         const std::string& banks = "*") const;
+  /// The same for its MTN MoMo and its Telecel Cash.
+  std::string wallet_connectors(int in_flight_max) const;
   tools::Reply fault(const std::string& script);
   void heal();
   double cpu_s() const;
