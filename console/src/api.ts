@@ -124,6 +124,18 @@ export interface Outcome {
   /** Why nothing was decided about it: it had changed. */
   detail: string | null;
 }
+export interface Held {
+  settlement: string;
+  amount: string;
+  currency: string;
+  from_bank: string | null;
+  to_bank: string | null;
+  payer_msisdn: string | null;
+  payee_msisdn: string | null;
+  why: string;
+  expires_at: string | null;
+  action: string | null;
+}
 export interface Break {
   id: string;
   kind: string;
@@ -221,7 +233,7 @@ export interface WayChoice {
 }
 export interface DailyReport {
   payments: { operator: string | null; kind: string; state: string; currency: string; count: number; amount: string }[];
-  accounts: { operator: string; currency: string; came_in: string; went_out: string; agrees: boolean }[];
+  accounts: { operator: string; currency: string; came_in: string; went_out: string; closing_balance: string; agrees: boolean }[];
 }
 export interface TimelineEvent {
   id: string;

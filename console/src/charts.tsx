@@ -13,6 +13,12 @@ export const theme = signal(0);
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => theme.value++);
 const colour = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 
+const timeAxis: uPlot.Axis = { values: (_, all) => all.map((s) => axisTime(s * 1_000)) };
+const dayAxis: uPlot.Axis = {
+  splits: (chart) => [...chart.data[0]],
+  values: (_, all) => all.map((s) => new Date(s * 1_000).toLocaleDateString(lang.value, { weekday: "short" })),
+};
+
 export interface Line {
   label: string;
   colour: string;
@@ -26,9 +32,11 @@ interface TimesProps {
   lines: Line[];
   show: (value: number) => string;
   height?: number;
+  /** One value for each day. */
+  days?: boolean;
 }
 
-export function Times({ label, times, lines, show, height = 150 }: TimesProps) {
+export function Times({ label, times, lines, show, height = 150, days = false }: TimesProps) {
   const box = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot | undefined>(undefined);
   if (times.length === 1) [times, lines] = [[times[0]! - 5, ...times], lines.map((line) => ({ ...line, values: [null, ...line.values] }))];
@@ -47,7 +55,7 @@ export function Times({ label, times, lines, show, height = 150 }: TimesProps) {
         cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
         scales: { x: { range: (_, first, last) => [Math.min(first, last - 900), last] }, y: { range: (_, __, highest) => [0, Math.max(highest * 1.15, 1)] } },
         axes: [
-          { ...axis, grid: { show: false }, size: 26, space: 70, values: (_, all) => all.map((s) => axisTime(s * 1_000)) },
+          { ...axis, grid: { show: false }, size: 26, space: 70, ...(days ? dayAxis : timeAxis) },
           { ...axis, size: 64, space: 34, values: (_, all) => all.map((value) => show(value)) },
         ],
         series: [
@@ -57,7 +65,7 @@ export function Times({ label, times, lines, show, height = 150 }: TimesProps) {
             stroke: colour(line.colour),
             width: 1.75,
             fill: line.fill ? colour(`${line.colour}-soft`) : undefined,
-            points: { show: times.length < 3 },
+            points: { show: days || times.length < 3 },
           })),
         ],
       },

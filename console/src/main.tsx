@@ -17,6 +17,7 @@ import { Files } from "./views/files";
 import { early, Find } from "./views/find";
 import { Hub } from "./views/hub";
 import { Payments } from "./views/payments";
+import { Review } from "./views/review";
 import { Shift } from "./views/shift";
 import { Signatures } from "./views/signatures";
 import { Waiting } from "./views/waiting";
@@ -25,12 +26,12 @@ import { Wallets } from "./views/wallets";
 const views = {
   banks: Banks, doubt: Doubt, waiting: Waiting, payments: Payments, find: Find,
   signatures: Signatures, failed: Failed, breaks: Breaks, books: Books, shift: Shift, wallets: Wallets,
-  files: Files, hub: Hub,
+  files: Files, hub: Hub, review: Review,
 };
 type View = keyof typeof views;
 const names = Object.keys(views) as View[];
 /** The key of each view, in the same order. */
-const letters = "1234567890wfh";
+const letters = "1234567890wfhr";
 
 function Strip() {
   const all = banks.value;
@@ -117,10 +118,11 @@ function Top({ help }: { help: () => void }) {
 function Views() {
   const actions = useAsked<Page<Action>>("/api/v1/actions?limit=200", 60, ["action."]);
   const breaks = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 60, ["break."]);
+  const held = useAsked<Page<unknown>>("/api/v1/held?limit=200", 60, ["action."]);
   const sum = (of: "in_doubt" | "waiting") => banks.value?.reduce((all, bank) => all + bank[of].count, 0) ?? 0;
   const page = (found?: Page<unknown>) => (found ? (found.next_cursor ? "200+" : found.data.length && count(found.data.length)) : 0);
   const numbers: Partial<Record<View, string | number>> = {
-    doubt: count(sum("in_doubt")), waiting: count(sum("waiting")), signatures: page(actions.data), breaks: page(breaks.data),
+    doubt: count(sum("in_doubt")), waiting: count(sum("waiting")), signatures: page(actions.data), breaks: page(breaks.data), review: page(held.data),
   };
   const bar = useRef<HTMLElement>(null);
   const here = place.value.view;

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { Night, until } from "./night.mjs";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const views = ["banks", "doubt", "waiting", "payments", "find", "signatures", "failed", "breaks", "books", "shift", "wallets", "files", "hub"];
+const views = ["banks", "doubt", "waiting", "payments", "find", "signatures", "failed", "breaks", "books", "shift", "wallets", "files", "hub", "review"];
 let night;
 let page;
 const foreign = [];
@@ -132,6 +132,17 @@ test("by keyboard alone, a payment over two operators shows its way and the reas
   assert.equal(await page.locator(".way li").count(), 2);
   await page.getByText("Why this operator").first().waitFor();
   assert.ok((await page.locator(".terms .chosen").count()) > 0);
+});
+
+test("by keyboard alone, a payment that a rule holds is found with its reason", async () => {
+  const { id } = await night.suspect();
+  await page.keyboard.press("r");
+  await heading(page, "1 payment waits for a review");
+  await page.getByText("Few people send so much").waitFor();
+  await page.locator("[role=grid]").focus();
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Let it go" }).waitFor();
+  assert.ok(page.url().endsWith(id));
 });
 
 test("no view has a serious barrier", async () => {

@@ -106,6 +106,14 @@ not_found_final_after_ms = 2000
     return pay({ type: "transfer", amount: "30", payer_msisdn: "+233241234567", payee_msisdn: "+233201234567" });
   }
 
+  /** A rule against fraud, and a payment that it holds. */
+  async suspect() {
+    const rule = "/api/v1/records/risk_rule/large";
+    const { proposal } = await this.ask("PUT", rule, { value: { check: "amount", currency: "GHS", above: "500", action: "hold", text: "Few people send so much" } });
+    await this.ask("POST", `${rule}/approve`, { digest: proposal.digest }, { "X-API-Key": this.keys.second });
+    return this.ask("POST", "/api/v1/payments/initiate", { type: "transfer", amount: "900", currency: "GHS", payer_msisdn: "+233241234567", payee_msisdn: "+233201234567" });
+  }
+
   /** Dakar takes requests, and does not answer any more. */
   async silence() {
     await fetch(`${this.dakar}/sandbox/faults`, { method: "POST", body: JSON.stringify({ kind: "hang", op: "ANY", rate: 1, ms: 60_000 }) });

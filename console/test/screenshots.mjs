@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Night, until } from "./night.mjs";
 
 const folder = process.argv[2];
-const views = ["banks", "banks/DAKAR", "doubt", "waiting", "payments", "find?text=1250041", "signatures", "failed", "breaks", "books", "shift", "wallets", "files", "hub"];
+const views = ["banks", "banks/DAKAR", "doubt", "waiting", "payments", "find?text=1250041", "signatures", "failed", "breaks", "books", "shift", "wallets", "files", "hub", "review"];
 const night = await Night.begin();
 try {
   const from = ["ABIDCIAB", "COTOBJBJ", "LOMETGTG"];
@@ -19,6 +19,7 @@ try {
   await until("Dakar is silent", async () => (await night.bank("DAKAR")).state === "silent");
   await send(30);
   const overOperators = await night.shop();
+  await night.suspect();
   const doubts = (await night.ask("GET", "/api/v1/unknowns")).data.slice(0, 12).map((each) => each.settlement);
   await night.ask("POST", "/api/v1/actions", { operation: "resolve", outcome: "executed", settlements: doubts, reason: "Statement of tonight, lines 1 to 12" });
   await sleep(3_000);

@@ -1,6 +1,6 @@
 // Payments from and to wallets at operators: what moved today, our money there, and each payment.
 import { type Account, type Connector, type DailyReport, type Page, query, type WalletPayment } from "../api";
-import { Balance } from "../charts";
+import { Balance, Times } from "../charts";
 import { grouped, listed, type Sum, sums } from "../format";
 import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -25,12 +25,12 @@ export function WalletState({ status, in_doubt }: Pick<WalletPayment, "status" |
 
 /** An operator's code has a hyphen, and a BIC has none. */
 const isOperator = (code: string | null): code is string => code !== null && code.includes("-");
-const today = (): string => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+const dayBefore = (days: number): string => new Date(Date.now() - days * 86_400_000 - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 function All() {
   const set = place.value.filters;
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone || "UTC";
-  const path = `/api/v1/reports/daily/${today()}`;
+  const path = `/api/v1/reports/daily/${dayBefore(0)}`;
   const report = useAsked<DailyReport>(path + query({ zone, format: "json" }), 30);
   const accounts = useAsked<Page<Account>>("/api/v1/accounts?kind=nostro&limit=200", 10, ["account."]);
   const list = useList<WalletPayment>(`/api/v1/payments${set.size ? "?" + set.toString() : ""}`, 5);
@@ -55,6 +55,7 @@ function All() {
       >
         {there.length ? <Operators accounts={there} report={report.data} /> : <p class="empty">{t("no_operator")}</p>}
       </Section>
+      {there.length > 0 && <Week accounts={there} report={report.data} zone={zone} />}
       <Filters />
       <Trouble refusal={list.refusal} />
       <Table
@@ -76,14 +77,39 @@ function All() {
 export const payerOf = (payment: WalletPayment): string => payment.payer_msisdn ?? payment.account ?? t("our_ledger");
 export const payeeOf = (payment: WalletPayment): string => payment.payee_msisdn ?? payment.account ?? t("our_ledger");
 
-/** Of the payments that ended today over this operator, how many were paid. */
-function success(report: DailyReport | undefined, account: Account): string {
+/** Of the payments that ended on the day over this operator, how many per cent were paid. */
+function success(report: DailyReport | undefined, account: Account): number | null {
   const count = (...states: string[]) =>
     report?.payments
       .filter((row) => row.operator === account.bank && row.currency === account.currency && states.includes(row.state))
       .reduce((sum, row) => sum + row.count, 0) ?? 0;
   const all = count("CONFIRMED", "FAILED", "EXPIRED");
-  return all ? `${Math.floor((count("CONFIRMED") * 100) / all)} %` : "–";
+  return all ? Math.floor((count("CONFIRMED") * 100) / all) : null;
+}
+
+const percent = (share: number | null): string => (share === null ? "–" : `${Math.round(share)} %`);
+
+/** The last seven days. Those that have ended are asked for once. */
+function Week({ accounts, report, zone }: { accounts: Account[]; report?: DailyReport; zone: string }) {
+  const days = [6, 5, 4, 3, 2, 1].map(dayBefore);
+  const reports = [...days.map((day) => useAsked<DailyReport>(`/api/v1/reports/daily/${day}${query({ zone, format: "json" })}`, 0).data), report];
+  const times = [...days, dayBefore(0)].map((day) => Date.parse(`${day}T00:00`) / 1_000);
+  const lines = (value: (day: DailyReport | undefined, account: Account) => number | null) =>
+    accounts.map((account, index) => ({
+      label: `${account.bank} ${account.currency}`, colour: ["held", "doubt", "good", "ink-3"][index % 4]!, values: reports.map((day) => value(day, account)),
+    }));
+  const money = (day: DailyReport | undefined, { bank, currency }: Account) =>
+    day ? Number(day.accounts.find((one) => one.operator === bank && one.currency === currency)?.closing_balance ?? 0) : null;
+  return (
+    <div class="two">
+      <Section title={t("week_of_money")}>
+        <Times label={t("week_of_money")} times={times} lines={lines(money)} show={(amount) => grouped(String(Math.round(amount)))} height={110} days />
+      </Section>
+      <Section title={t("week_of_success")}>
+        <Times label={t("week_of_success")} times={times} lines={lines(success)} show={percent} height={110} days />
+      </Section>
+    </div>
+  );
 }
 
 function Operators({ accounts, report }: { accounts: Account[]; report?: DailyReport }) {
@@ -113,7 +139,7 @@ function Operators({ accounts, report }: { accounts: Account[]; report?: DailyRe
               <td class="right"><Money amount={account.available} currency={account.currency} /></td>
               <td class="picture"><Balance account={account} most={most} /></td>
               <td class="right money">{day ? `+${grouped(day.came_in)} −${grouped(day.went_out)}` : "–"}</td>
-              <td class="right">{success(report, account)}</td>
+              <td class="right">{percent(success(report, account))}</td>
             </tr>
           );
         })}
