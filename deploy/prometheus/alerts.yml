@@ -144,6 +144,29 @@ groups:
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.rail }}"
           runbook: docs/runbook.md#bank-slow
 
+      - alert: SettledOperatorRefuses
+        expr: |
+          sum by (operator) (increase(settled_payments_total{state=~"FAILED|EXPIRED"}[15m])) > 20
+          and sum by (operator) (rate(settled_payments_total{state=~"FAILED|EXPIRED"}[15m]))
+            / sum by (operator) (rate(settled_payments_total[15m])) > 0.5
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "More than half of the payments over {{ $labels.operator }} fail."
+          summary_fr: "Plus de la moitié des paiements via {{ $labels.operator }} échouent."
+          console: "{{ $externalLabels.settled_url }}/console/wallets"
+          runbook: docs/runbook.md#bank-wrong
+
+      - alert: SettledFloatRunsOut
+        expr: predict_linear(nostro_balance{bank=~".+-.+"}[1h], 2 * 3600) < 0
+        for: 10m
+        labels: {severity: page}
+        annotations:
+          summary: "At this rate, our {{ $labels.currency }} at {{ $labels.bank }} are used up within two hours. Send money there."
+          summary_fr: "À ce rythme, nos {{ $labels.currency }} chez {{ $labels.bank }} seront épuisés d'ici deux heures. Approvisionnez ce compte."
+          console: "{{ $externalLabels.settled_url }}/console/wallets"
+          runbook: docs/runbook.md#connect
+
       - alert: SettledHoldForgotten
         expr: settled_held == 1
         for: 4h

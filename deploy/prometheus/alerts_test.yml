@@ -209,3 +209,20 @@ tests:
           - {labels: '{alertname="SettledOrdersWait"}', value: 1}
           - {labels: '{alertname="SettledPartRestarts"}', value: 1}
           - {labels: '{alertname="SettledRestarts"}', value: 1}
+
+  - name: One operator refuses most payments, and our money at another one runs out
+    interval: 1m
+    input_series:
+      - {series: 'settled_payments_total{job="settled",operator="AT-GH",state="FAILED"}', values: '0+9x30'}
+      - {series: 'settled_payments_total{job="settled",operator="AT-GH",state="CONFIRMED"}', values: '0+1x30'}
+      - {series: 'settled_payments_total{job="settled",operator="MTN-GH",state="FAILED"}', values: '0+9x30'}
+      - {series: 'settled_payments_total{job="settled",operator="MTN-GH",state="CONFIRMED"}', values: '0+90x30'}
+      - {series: 'nostro_balance{job="settled",bank="MTN-GH",currency="GHS"}', values: '9000-100x30'}
+      - {series: 'nostro_balance{job="settled",bank="AT-GH",currency="GHS"}', values: '9000-1x30'}
+      - {series: 'up{job="settled"}', values: '1+0x30'}
+    promql_expr_test:
+      - expr: count by (alertname, operator, bank) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="SettledOperatorRefuses",operator="AT-GH"}', value: 1}
+          - {labels: '{alertname="SettledFloatRunsOut",bank="MTN-GH"}', value: 1}
