@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The demonstration behind `./dev demo`: eight banks, their accounts and funds, two files of orders, the books
-# checked at the end. May be run again at any time, also after it was interrupted: accounts are opened where
+# The demonstration behind `./dev demo`: eight banks, their accounts and funds, two files of orders, wallets, the
+# books checked at the end. May be run again at any time, also after it was interrupted: accounts are opened where
 # they are missing, fundings and orders carry keys that let them happen once.
 #
 # Needs a running settled (`./dev run` in another terminal), found by SETTLED_DATA_DIR (./settled-dev) or
@@ -65,17 +65,27 @@ settle "$here/settlements-2026-11-20.csv" "$out/settlements.result.csv"
 say "3. An ISO 20022 file (pain.001.001.09) of 20 credit transfers"
 settle "$here/pain001-2026-11-20.xml" "$out/pain001.result.csv"
 
-say "4. Balances"
+say "4. Four wallets, and a file of transfers between them"
+for phone in +221785550202 +2250755500303 +22890550404 +221775550101; do
+  wallet=$(ctl account open --if-missing --kind wallet --msisdn $phone --currency XOF --json | grep -o 'acc_[0-9a-z]*' | sed -n 1p)
+done
+ctl account fund "$wallet" 100000 XOF --key demo-1-wallet >/dev/null
+tail -n +2 "$here/transfers-2026-11-20.csv" | while IFS=, read -r key amount currency sender receiver purpose; do
+  ctl send "$amount" "$currency" "$sender" "$receiver" --purpose "$purpose" --key "$key" >/dev/null
+done
+ctl account list --kind wallet
+
+say "5. Balances"
 ctl account list --kind vostro
 ctl account list --kind nostro
 
 example=$(awk -F, '$4 == "COMPLETED" { print $3; exit }' "$out/settlements.result.csv")
 if [ -n "$example" ]; then
-  say "5. The way of one settlement"
+  say "6. The way of one settlement"
   ctl timeline "$example"
 fi
 
-say "6. Are the books right, and did the bank do exactly what they say?"
+say "7. Are the books right, and did the bank do exactly what they say?"
 {
   echo id
   awk -F, 'FNR > 1 && $3 != "" { print $3 }' "$out/settlements.result.csv" "$out/pain001.result.csv"

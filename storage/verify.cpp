@@ -22,6 +22,7 @@ std::int64_t count(Transaction& tx, const char* sql) { return tx.exec1(sql)[0].a
 
 void count_rows(Transaction& tx, Verdict& verdict) {
   verdict.accounts = count(tx, "select count(*) from accounts");
+  verdict.wallets = count(tx, "select count(*) from accounts where kind = 'wallet'");
   verdict.entries = count(tx, "select count(*) from ledger_entries");
   verdict.events = count(tx, "select count(*) from events");
   verdict.journals = count(tx,

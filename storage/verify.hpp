@@ -55,7 +55,7 @@ struct Verdict {
     std::string minor_units;  // debits minus credits: "0" in a correct ledger
   };
   std::vector<Sum> sums;
-  std::int64_t accounts = 0, entries = 0, journals = 0, events = 0;
+  std::int64_t accounts = 0, wallets = 0, entries = 0, journals = 0, events = 0;
   std::map<std::string, std::int64_t> settlements;  // by status
   std::int64_t recorded = 0;                        // settlements in all
   std::int64_t open_holds = 0, orphan_holds = 0;

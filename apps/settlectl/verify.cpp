@@ -189,8 +189,8 @@ void print_numbers(const Verdict& v) {
   line += " · sum " + sums_of(v) + " · orphan holds " + n(v.orphan_holds) + " · events " + n(v.events) +
           (events_broken(v) ? " BROKEN" : " unbroken");
   std::puts(line.c_str());
-  std::string second = n(v.accounts) + " accounts, " + n(v.entries) + " entries, " + n(v.journals) +
-                       " journals, " + n(v.open_holds) +
+  std::string second = n(v.accounts) + " accounts (" + n(v.wallets) + " wallets), " + n(v.entries) +
+                       " entries, " + n(v.journals) + " journals, " + n(v.open_holds) +
                        " open holds; settlements:" + (v.settlements.empty() ? " none" : "");
   for (const auto& [status, count] : v.settlements) second += ' ' + n(count) + ' ' + status;
   std::puts(coloured(second, Colour::dim).c_str());
@@ -211,6 +211,7 @@ json as_json(const Verdict& v) {
   json out{{"ok", v.ok()},
            {"wrong", v.wrong},
            {"accounts", v.accounts},
+           {"wallets", v.wallets},
            {"entries", v.entries},
            {"journals", v.journals},
            {"events", v.events},
