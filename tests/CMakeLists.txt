@@ -59,8 +59,12 @@ set_tests_properties(api_client PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_li
 # the first run fetches with npm. The script has the name of the target that it needs (./dev).
 set(mtn_peer ${CMAKE_CURRENT_SOURCE_DIR}/peers/mtn/connectors_tests $<TARGET_FILE:connectors_tests>)
 add_test(NAME mtn_peer COMMAND ${mtn_peer} ${CMAKE_BINARY_DIR}/mtn_peer)
-add_test(NAME mtn_peer_shapes COMMAND ${mtn_peer} ${CMAKE_BINARY_DIR}/mtn_peer_shapes shapes)
-set_tests_properties(mtn_peer mtn_peer_shapes PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit}
+add_test(NAME mtn_peer_shapes COMMAND ${mtn_peer} ${CMAKE_BINARY_DIR}/prism shapes)
+# Our requests to a Mojaloop hub against its official document.
+add_test(NAME hub_shapes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers/hub/connectors_tests $<TARGET_FILE:connectors_tests>
+                                 ${CMAKE_BINARY_DIR}/prism)
+set_tests_properties(mtn_peer mtn_peer_shapes hub_shapes PROPERTIES RESOURCE_LOCK prism
+                     SKIP_RETURN_CODE 77 TIMEOUT ${time_limit}
                      ENVIRONMENT "${test_environment}")
 
 # The ledger over a store in memory, and over PostgreSQL.

@@ -4,6 +4,7 @@
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
+#include <pqxx/pqxx>
 
 #include <array>
 #include <csignal>
@@ -297,6 +298,26 @@ BOOST_AUTO_TEST_CASE(a_file_is_paid_on_the_command_line) {
   int lines = 0;
   while (std::getline(result, line)) ++lines;
   BOOST_TEST(lines == 3);
+}
+
+BOOST_AUTO_TEST_CASE(a_re_run_leaves_out_a_row_that_the_operator_has_paid_after_all) {
+  open_account(*Running::it, "nostro", "MTN-CI", "XOF", "10000");
+  Running::it->fault("refuse", R"("code":"NOT_ALLOWED","count":2)");
+  const auto job = upload("msisdn,amount\n2250501020304,11\n2250501020305,12\n");
+  approve(job, "", second_key());
+  BOOST_REQUIRE(has_state(job, "DONE"));
+  const auto dropped = http().post(path_of(job) + "/rerun", "");
+  BOOST_TEST(http().post(path_of(dropped) + "/stop", "").status == 200);
+  const auto again = http().post(path_of(job) + "/rerun", "");
+  BOOST_REQUIRE_MESSAGE(again.text("payments") == "2", again.body);
+  pqxx::connection db(Running::it->database_url());
+  pqxx::nontransaction(db).exec(
+      "insert into breaks(id, kind, settlement_id) select id, 'late_success', id "
+      "from settlement_transactions where payee_msisdn = 2250501020304");
+  approve(again, "", second_key());
+  BOOST_REQUIRE(has_state(again, "DONE"));
+  BOOST_TEST(http().get(path_of(again)).text("paid") == "1");
+  BOOST_TEST(http().get(path_of(again) + "/rows").text("data/0/errors/0/code") == "already_resolved");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

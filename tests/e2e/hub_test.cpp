@@ -169,6 +169,15 @@ BOOST_AUTO_TEST_CASE(what_the_hub_contradicts_is_refused_by_name) {
 
   BOOST_TEST(notify(id, notice("mtn-ci", "x")).status == 201);
   refused(notify(id, notice("mtn-ci", "x", "5000")), 409, "idempotency_mismatch", "/reference");
+  const auto breaks = [] { return Running::it->http().get("/api/v1/breaks"); };
+  BOOST_TEST(eventually([&] { return breaks().text("data/0/kind") == "notice_conflict"; }));
+  BOOST_TEST(breaks().text("data/0/amount") == "5000");
+  Running::it->end(SIGKILL);
+  Running::it->start();
+  BOOST_TEST(
+      Running::it->http()
+          .post("/api/v1/breaks/" + breaks().text("data/0/id") + "/close", R"({"reason":"a typing error"})")
+          .status == 200);
   refused(notify(new_settlement(), notice("mtn-ci", "x")), 409, "idempotency_mismatch", "/reference");
   refused(notify(id, notice("mtn-ci", "y")), 409, "hub_mismatch", "/reference");
   BOOST_TEST(changes(id) == 0);

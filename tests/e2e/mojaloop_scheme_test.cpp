@@ -28,7 +28,7 @@ struct Running {
         << "[[connector]]\nname = \"scheme\"\ntype = \"mojaloop_sdk\"\nurl = \""
         << (scheme ? scheme->url() + "/sdk" : sdk)
         << "\"\nsend_timeout_ms = 5000\ninquiry_timeout_ms = 5000\n"
-        << "expiry_s = 6\nnot_found_final_after_ms = 1000\n";
+        << "waits_for_acceptance = true\nin_flight_max = 8\nexpiry_s = 6\nnot_found_final_after_ms = 1000\n";
     it = std::make_unique<Settled>(
         std::vector<std::string>{"--config", (folder.path() / "settled.toml").string()});
     it->start();
@@ -120,13 +120,42 @@ BOOST_AUTO_TEST_CASE(whatever_was_under_way_at_a_kill_is_paid_once) {
   }
   Running::it->end(SIGKILL);
   Running::it->start();
-  // Its first answer shows that the SDK waits for our acceptance. Without it, lost first answers stay in
-  // doubt.
-  BOOST_TEST(pay("after", "001").text("status") == "CONFIRMED");
   for (const auto& [name, id] : payments) {
     BOOST_TEST(eventually([&] { return status_of(id).text("status") == "CONFIRMED"; }), status_of(id).body);
     BOOST_TEST(moved(name) == once);
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_transfer_to_a_number_without_a_wallet_here_goes_to_its_house) {
+  auto http = Running::it->http();
+  const std::string uuid = "0b2c7a3e-5d1f-4c8e-9a57-3f6d2e1b4c90";
+  const Json transfer{{"transfer_id", uuid},
+                      {"sender_msisdn", "+2250700000000"},
+                      {"receiver_msisdn", "+2250709999001"},
+                      {"amount", "700"},
+                      {"currency", "XOF"},
+                      {"purpose", "rent"}};
+  const auto sent = http.post("/api/v1/transfers", transfer.dump());
+  BOOST_REQUIRE_MESSAGE(sent.status == 202, sent.body);
+  BOOST_TEST(eventually([&] { return http.get("/api/v1/transfers/" + uuid).text("status") == "CONFIRMED"; }));
+  BOOST_TEST(http.post("/api/v1/transfers", transfer.dump()).body == sent.body);
+  BOOST_TEST(http.get("/api/v1/transfers?receiver_msisdn=2250709999001").text("data/0/sender_msisdn") ==
+             "+2250700000000");
+  BOOST_TEST(moved("rent") == once);
+}
+
+BOOST_AUTO_TEST_CASE(each_of_the_500_rows_of_a_file_is_paid_once) {
+  auto http = Running::it->http();
+  std::string file = "msisdn,amount,purpose\n";
+  for (int i = 0; i < 500; ++i)
+    file += "225070" + std::to_string(2'000 + i) + (i == 77 ? "533" : "001") + ",100,wages\n";
+  const auto job = http.post("/api/v1/bulk?account=" + Running::employer, file);
+  const auto path = "/api/v1/bulk/" + job.text("id");
+  BOOST_REQUIRE(http.post(path + "/approve", Json{{"digest", job.text("digest")}}.dump()).status == 200);
+  const EventStream progress(Running::it->url(), Running::it->api_key(), path + "/progress");
+  BOOST_TEST(eventually([&] { return progress.ended(); }, std::chrono::seconds(200)));
+  BOOST_TEST(http.get(path).text("paid") == "500", http.get(path).body);
+  BOOST_TEST(std::ranges::count(moved("wages"), "COMMITTED") == 500);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

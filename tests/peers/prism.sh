@@ -1,0 +1,31 @@
+# For the scripts that put Prism between a connector and its peer. They work in $folder, and end with 77 (skipped) if
+# Node is not there, or if Prism cannot be fetched.
+command -v node >/dev/null || exit 77
+mkdir -p "$folder"
+cd "$folder"
+
+children=
+trap 'kill $children 2>/dev/null || true' EXIT
+# start LOG PATTERN COMMAND...: waits until the command has printed the pattern.
+start() {
+  log=$1 pattern=$2
+  shift 2
+  : >"$log"
+  "$@" >"$log" 2>&1 &
+  child=$!
+  children="$children $child"
+  until grep -q "$pattern" "$log"; do
+    kill -0 $child 2>/dev/null || { cat "$log"; exit 1; }
+    sleep 0.1
+  done
+}
+
+# start_prism DOCUMENT PEER [FLAG]: Prism listens at $address.
+start_prism() {
+  cp "$source/../package.json" .
+  prism=node_modules/@stoplight/prism-cli/dist/index.js
+  [ -f $prism ] || npm install --ignore-scripts --no-audit --no-fund --silent || exit 77
+  port=$(node -e 'const s = require("net").createServer().listen(0, () => { console.log(s.address().port); s.close(); })')
+  start prism.log 'is listening' node $prism proxy "$@" --host 127.0.0.1 --port "$port"
+  address=http://127.0.0.1:$port
+}
