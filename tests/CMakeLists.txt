@@ -52,7 +52,7 @@ settled_tests(port LINK settled_http)
 settled_tests(http LINK settled_http PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 settled_tests(tree LINK settled_domain settled_http)
 # A TypeScript client of the API's document. Needs npm; the first run fetches three packages.
-add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/compile.sh $<TARGET_FILE:http_tests>
+add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/http_tests $<TARGET_FILE:http_tests>
                                  ${CMAKE_BINARY_DIR}/api_client)
 set_tests_properties(api_client PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} ENVIRONMENT "${test_environment}")
 # The connector mtn_momo against a model of MTN's API, which needs Node; and once more with Prism between them, which
