@@ -11,10 +11,6 @@ namespace {
 using BulkDeskSelf = BulkDeskWithTimers::stateful_pointer<BulkDeskState>;
 constexpr std::chrono::seconds keep_followers_every{10};
 
-bool ended(BulkState state) {
-  return state == BulkState::DONE || state == BulkState::STOPPED || state == BulkState::REFUSED;
-}
-
 /// Adds what only the desk knows.
 void complete(BulkDeskSelf self, BulkFound& found) {
   if (found.found) found.found->alone_max = self->state.settings.alone_max(found.found->job.currency);
@@ -22,7 +18,7 @@ void complete(BulkDeskSelf self, BulkFound& found) {
 
 void tell_followers(BulkDeskSelf self, const BulkView& now) {
   std::erase_if(self->state.followers, [&](const FollowBulk& follower) {
-    return follower.job == now.job.id && (!follower.tell(&now) || ended(now.job.state));
+    return follower.job == now.job.id && !follower.tell(&now);
   });
 }
 
@@ -143,8 +139,7 @@ void follow(BulkDeskSelf self, const FollowBulk& wish) {
       .then(
           [=](BulkFound& now) {
             complete(self, now);
-            if (now.found && wish.tell(&*now.found) && !ended(now.found->job.state))
-              self->state.followers.push_back(wish);
+            if (now.found && wish.tell(&*now.found)) self->state.followers.push_back(wish);
           },
           [](const caf::error&) {});
 }

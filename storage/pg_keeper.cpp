@@ -114,10 +114,10 @@ WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
       "approved_at >= " +
       time_of(q.since) + ")");
   // At random, so that each one gets its turn if there are very many.
-  const auto rolled_back = "status = 'ROLLED_BACK' and finalized_at >= " + time_of(q.since);
+  const auto rolled_back = "status = 'ROLLED_BACK' and attempts > 0 and finalized_at >= " + time_of(q.since);
   const std::string abandoned =
       "(kind = 'collection' and payer_msisdn is not null and last_outcome = 'accepted')";
-  add(rolled_back + " and attempts > 0 and failure_code <> 'resolved_not_executed' and not " + abandoned +
+  add(rolled_back + " and failure_code <> 'resolved_not_executed' and not " + abandoned +
       " order by random() limit " + std::to_string(watched_at_once));
   // Their customers may still pay, until the operator has refused them.
   add(rolled_back + " and " + abandoned + R"( and not exists (

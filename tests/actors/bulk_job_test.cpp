@@ -242,7 +242,11 @@ BOOST_AUTO_TEST_CASE(an_error_pauses_a_job_that_it_shall_stop_and_a_person_may_l
   BOOST_TEST((books->job.state == BulkState::PAUSED));
   BOOST_TEST(note().find("row 5") != std::string::npos, note());
   BOOST_TEST(books->recorded < 10U);
+  books->job.state = BulkState::RUNNING;  // as after a crash before the pause was recorded
+  run();
+  BOOST_TEST((books->job.state == BulkState::PAUSED));
   books->job.state = BulkState::RUNNING;
+  books->job.failures_seen = 1;
   run();
   BOOST_TEST((books->job.state == BulkState::DONE));
   BOOST_TEST(books->recorded == 35U);

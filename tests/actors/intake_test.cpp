@@ -456,7 +456,7 @@ BOOST_AUTO_TEST_CASE(a_window_that_is_changed_reaches_the_orders_that_wait_for_i
   BOOST_TEST(rail->sends.empty());
   const auto commits = books->commits.size();
   open_between(intake, 15, 17);
-  BOOST_TEST(books->commits.size() == commits + 1);  // the rule's own: nothing changed for the order
+  BOOST_TEST(books->commits.size() == commits);  // the same rule again is no change
   open_between(intake, 8, 17);
   world.advance(2s);
   BOOST_TEST(only_one().status == Status::COMPLETED);

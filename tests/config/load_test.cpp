@@ -354,10 +354,10 @@ BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that
   std::string shown;
   for (const auto& one : load({}).entries)
     if (one.key.starts_with("connector[0].")) shown += one.key.substr(13) + "=" + one.value + " ";
-  BOOST_TEST(
-      shown ==
-      "name=b1 type=rest_bank url= key_id= secret= banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK "
-      "send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 in_flight_max=256 ");
+  BOOST_TEST(shown ==
+             "name=b1 type=rest_bank url= key_id= secret= banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK "
+             "send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 in_flight_max=256 "
+             "inquiries_per_s=0 ");
 }
 
 BOOST_AUTO_TEST_CASE(production_refuses_what_is_only_safe_in_development) {

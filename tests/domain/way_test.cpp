@@ -33,7 +33,8 @@ BOOST_AUTO_TEST_CASE(a_way_that_does_not_work_or_cannot_pay_comes_last) {
   auto silent = way("a", 1000), poor = way("b", 1000);
   silent.working = false;
   poor.funds = 499;
-  BOOST_TEST(chosen({silent, poor, way("c", 0)}) == "c");
+  BOOST_TEST(chosen({silent, poor, way("c", 500)}) == "c");
+  BOOST_TEST(chosen({silent, way("c", 0)}) == "a");  // the wallet is not at c
   BOOST_TEST(chosen({silent, poor}) == "b");
   BOOST_TEST(chosen({silent}) == "a");
 }

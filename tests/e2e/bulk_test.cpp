@@ -280,6 +280,7 @@ BOOST_AUTO_TEST_CASE(the_progress_is_told_until_the_end) {
   approve(job);
   BOOST_TEST(eventually([&] { return stream.seen().find("\"state\":\"DONE\"") != std::string::npos; }));
   BOOST_TEST(stream.seen().find("event: bulk.progress") != std::string::npos);
+  BOOST_TEST(eventually([&] { return stream.ended(); }, std::chrono::seconds(60)));
 }
 
 BOOST_AUTO_TEST_CASE(a_file_is_paid_on_the_command_line) {

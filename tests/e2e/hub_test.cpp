@@ -168,10 +168,10 @@ BOOST_AUTO_TEST_CASE(what_the_hub_contradicts_is_refused_by_name) {
   refused(notify(id, notice("mtn-ci", "x", "50000", R"(,"typ":"paid")")), 422, "unknown_field", "/typ");
 
   BOOST_TEST(notify(id, notice("mtn-ci", "x")).status == 201);
-  refused(notify(id, notice("mtn-ci", "x", "5000")), 409, "idempotency_mismatch", "/reference");
+  refused(notify(id, notice("mtn-ci", "x", "5001")), 409, "idempotency_mismatch", "/reference");
   const auto breaks = [] { return Running::it->http().get("/api/v1/breaks"); };
   BOOST_TEST(eventually([&] { return breaks().text("data/0/kind") == "notice_conflict"; }));
-  BOOST_TEST(breaks().text("data/0/amount") == "5000");
+  BOOST_TEST(breaks().text("data/0/amount") == "5001");
   Running::it->end(SIGKILL);
   Running::it->start();
   BOOST_TEST(

@@ -153,7 +153,8 @@ BOOST_AUTO_TEST_CASE(each_of_the_500_rows_of_a_file_is_paid_once) {
   const auto path = "/api/v1/bulk/" + job.text("id");
   BOOST_REQUIRE(http.post(path + "/approve", Json{{"digest", job.text("digest")}}.dump()).status == 200);
   const EventStream progress(Running::it->url(), Running::it->api_key(), path + "/progress");
-  BOOST_TEST(eventually([&] { return progress.ended(); }, std::chrono::seconds(200)));
+  BOOST_TEST(eventually([&] { return progress.seen().find("\"DONE\"") != std::string::npos; },
+                        std::chrono::seconds(200)));
   BOOST_TEST(http.get(path).text("paid") == "500", http.get(path).body);
   BOOST_TEST(std::ranges::count(moved("wages"), "COMMITTED") == 500);
 }

@@ -19,7 +19,8 @@ BOOST_FIXTURE_TEST_CASE(a_notice_with_errors_names_its_fields_as_the_document_do
   BOOST_REQUIRE(answer);
   BOOST_TEST(answer->status == 422);
   std::set<std::string> places;
-  for (const auto& error : Json::parse(answer->body).at("errors")) places.insert(error.at("pointer"));
+  const auto problem = Json::parse(answer->body);
+  for (const auto& error : problem.at("errors")) places.insert(error.at("pointer"));
   BOOST_TEST(places == (std::set<std::string>{"/participantId", "/amount", "/reference", "/typ"}),
              boost::test_tools::per_element());
   const std::string long_reference =

@@ -222,7 +222,7 @@ BOOST_AUTO_TEST_CASE(a_route_is_explained_and_compared_with_other_weights) {
   const auto ask = [&](const std::string& weights) {
     return post("/api/v1/routing/what-if", R"({"last":50,"weights":)" + weights + "}", "");
   };
-  const auto answer = Json::parse(ask(R"({"number":1,"success":0,"cost":100,"funds":0,"speed":0})")->body);
+  const auto answer = Json::parse(ask(R"({"number":0,"success":0,"cost":100,"funds":0,"speed":0})")->body);
   BOOST_TEST(answer.at("payments") == 1);
   BOOST_TEST(answer.at("changed") == 1);
   BOOST_TEST(answer.at("unconfirmed") == 0);

@@ -327,7 +327,7 @@ BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_and_not_for_banks_and_ref
   const std::string value = R"({"text":"so",)" + large + '}';
   const auto asked = book.change_record(
       {.caller = "ada", .by_person = true, .kind = "risk_rule", .name = "large", .value = value}, batch);
-  BOOST_REQUIRE_MESSAGE(asked.refusals.empty(), asked.refusals.at(0).detail.in(Lang::en));
+  BOOST_REQUIRE(asked.refusals.empty());
   BOOST_TEST(status(transfer(600)) == "COMPLETED");
   const Record* proposal = asked.records.proposed("risk_rule", "large");
   BOOST_REQUIRE(proposal);

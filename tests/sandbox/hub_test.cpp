@@ -70,7 +70,8 @@ BOOST_FIXTURE_TEST_CASE(it_answers_as_the_recorded_hub, Fixture) {
     const auto reply = send(one["method"], "/v2" + path, one["body"].is_null() ? "" : one["body"].dump());
     const auto what = one["note"].get<std::string>() + ", " + one["method"].get<std::string>() + ' ' + path;
     BOOST_TEST(reply.status == one["status"].get<int>(), what << " got " << reply.status);
-    BOOST_TEST(without_times(reply.body) == without_times(one["answer"].dump()), what);
+    BOOST_TEST(without_times(reply.body) == without_times(one["answer"].dump()),
+               what << " got " << reply.body);
     ++compared;
   }
   BOOST_TEST(compared == 41);

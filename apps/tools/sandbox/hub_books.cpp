@@ -178,7 +178,7 @@ HubBooks::Json HubBooks::create(const Json& body) {
     if (!applicable(id, *currency)) wrong += (wrong.empty() ? "" : ", ") + std::to_string(id);
     settlement.windows.push_back(id);
   }
-  if (!wrong.empty()) invalid("Inapplicable windows_ " + wrong);
+  if (!wrong.empty()) invalid("Inapplicable windows " + wrong);
   bind(settlement, *currency);
   settlements_.push_back(std::move(settlement));
   effect = true;
