@@ -89,17 +89,12 @@ std::vector<Result> payments(Lab& lab) {
     const char *name, *note;
     RequestText text;
     unsigned legs;
-    std::optional<double> bar;
+    double bar;
   };
-  Kind kinds[] = {
-      {"payments", "collections at Telecel, which answers with the result", payment("+23320", shop), 1, 0.8},
-      {"payments.polled",
-       "collections at MTN, which answers 202 and is asked later",
-       payment("+23324", shop),
-       1,
-       {}},
-      {"payments.two-operators", "from Telecel to MTN",
-       payment("+23320", R"("type":"transfer","payee_msisdn":"+23324##0####")"), 2, 0.4}};
+  Kind kinds[] = {{"payments", "collections at MTN, which answers 202 and is asked later",
+                   payment("+23324", shop), 1, 0.8},
+                  {"payments.two-operators", "from Telecel to MTN",
+                   payment("+23320", R"("type":"transfer","payee_msisdn":"+23324##0####")"), 2, 0.4}};
   auto orders = stand.orders();
   stand.drive(stand.load(256, 1.5), orders);  // warm up
   const auto load = stand.load(256, std::max(6.0, lab.options.seconds));

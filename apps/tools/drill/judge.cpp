@@ -22,12 +22,13 @@ using Rows = std::unordered_map<std::string, RecordedRow>;  // by key
 
 Rows recorded(pqxx::transaction_base& tx) {
   Rows rows;
+  // A send that was turned away is a proof, too. INS-16 is how Telecel says that it is overloaded.
   for (const auto& r :
        tx.exec("select s.idem_key, s.id, s.from_bank, s.to_bank, s.currency, s.status, "
                "s.reference, s.amount, s.attempts, coalesce(p.n, 0) "
                "from settlement_transactions s left join (select settlement_id, count(*) as n "
                "from settlement_attempts where proof <> '' or (kind = 'SEND' and outcome = 'not_sent' and "
-               "code like 'http_4%') group by 1) p on p.settlement_id = s.id")) {
+               "(code like 'http_4%' or code = 'INS-16')) group by 1) p on p.settlement_id = s.id")) {
     RecordedRow row{.from = r[2].c_str(),
                     .to = r[3].c_str(),
                     .currency = r[4].c_str(),

@@ -76,7 +76,7 @@ class AtDesk {
       return said(collects ? "DP00800001004" : "DP00900001004", "Invalid amount", "");
     const auto customer = customer_of(phone);
     const auto usual = treatment_of(customer, collects ? at_collect_codes : at_pay_codes);
-    if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, usual);
+    if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, delivered_twice(usual));
     return teller_.send(*order, usual, [&service](const Verdict& verdict) {
       const Payment& p = verdict.payment;
       const auto shown = JsonObject{}.text("id", p.reference).text("status", "Success.").done();

@@ -147,7 +147,7 @@ class Product {
     const auto customer = customer_of(phone);
     const auto usual = outcome.empty() ? treatment_of(customer, collects_ ? mtn_collect_codes : mtn_pay_codes)
                                        : treatment_of_test(outcome);
-    if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, usual);
+    if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, delivered_twice(usual));
     return teller_.send(*order, usual, [](const Verdict& verdict) {
       if (verdict.kind == Verdict::Kind::first) return Answer{202, ""};
       return error(409, "RESOURCE_ALREADY_EXIST", "Duplicated reference id. Creation of resource failed.");

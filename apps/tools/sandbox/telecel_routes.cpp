@@ -68,7 +68,7 @@ class TelecelDesk {
       return said("INS-17", "Invalid Transaction Reference");
     const auto customer = customer_of(phone);
     const auto usual = treatment_of(customer, codes);
-    if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, usual);
+    if (customer.does == CustomerDoes::gets_it_twice) bank_.submit(*order, delivered_twice(usual));
     return teller_.send(*order, usual, [](const Verdict& verdict) {
       const Payment& p = verdict.payment;
       if (verdict.kind != Verdict::Kind::first) return said("INS-10", "Duplicate Transaction", &p);

@@ -20,6 +20,8 @@ Treatment later(Treatment usual, Standing standing, std::chrono::milliseconds ti
 }
 }  // namespace
 
+Treatment delivered_twice(const Treatment& usual) { return answering(usual, "delivered twice"); }
+
 Answer Teller::send(const Order& order, const Treatment& usual, const ShowVerdict& show) const {
   return server_.after(delay_, [=, this] {
     const auto decision = faults_.decide(Operation::SEND, order.other_bank());
@@ -52,7 +54,7 @@ Answer Teller::send_with(const Fault& fault, const Order& order, const Treatment
         bank_.note_order(order, hung);
       return server_.after(fault.time, no_answer);
     case FaultKind::duplicate:
-      bank_.submit(order, answering(usual, "delivered twice"));
+      bank_.submit(order, delivered_twice(usual));
       break;
     case FaultKind::drop_before:
       bank_.note_order(order, dropped);

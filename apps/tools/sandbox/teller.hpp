@@ -11,6 +11,9 @@
 
 namespace settled::sandbox {
 
+/// For the first of two deliveries of one request. The log says that the client did not send it twice.
+Treatment delivered_twice(const Treatment& usual);
+
 class Teller {
  public:
   /// How an API shows the result of a payment, and a payment that was found or not.
