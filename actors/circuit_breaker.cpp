@@ -110,8 +110,8 @@ std::string seconds_since(const CircuitBreakerState& state) {
 }
 
 RailAnswer bank_is_away(const CircuitBreakerState& state) {
-  return held_back("breaker_open",
-                   state.settings.connector + " has not answered for " + seconds_since(state));
+  // These words are recorded and shown later, so they name no duration.
+  return held_back("breaker_open", state.settings.connector + " did not answer");
 }
 
 void go_on(BreakerSelf self);

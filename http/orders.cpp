@@ -1,6 +1,7 @@
 // POST /api/v1/settlements, one order or many: reads them and answers with their receipts.
 #include "http/orders.hpp"
 
+#include "domain/kinds.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"
@@ -199,8 +200,9 @@ Task retry(Call& call) {
           const Settlement& s = found.settlement;
           if (!found.found || (!t.only_bank.empty() && t.only_bank != s.order.from_bank))
             return t.refuse(nothing_here(say("no_such_settlement")));
-          const bool of_a_client =
-              s.order.kind == OrderKind::settlement || s.order.kind == OrderKind::collection;
+          // Not what failed at an operator: another one may have collected it since.
+          const bool of_a_client = s.order.kind == OrderKind::settlement ||
+                                   (s.order.kind == OrderKind::collection && !at_operators(s.order));
           if (!of_a_client || (s.status != Status::FAILED && s.status != Status::ROLLED_BACK))
             return t.refuse(settled::problem_of(
                 Refusal{Errc::illegal_transition, "path:id", say("no_retry", id.text(), to_string(s.status)),

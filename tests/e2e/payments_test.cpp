@@ -216,4 +216,11 @@ BOOST_AUTO_TEST_CASE(the_books_and_the_operators_logs_agree) {
   BOOST_TEST(checked.code == 0, checked.out);
 }
 
+BOOST_AUTO_TEST_CASE(a_leg_that_failed_at_an_operator_cannot_be_sent_again_by_itself) {
+  const auto failed = collect("5", "no-retry", "+233241299100");
+  BOOST_TEST(
+      Running::it->http().post("/api/v1/settlements/" + failed.text("id") + "/retry", "").text("code") ==
+      "illegal_transition");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
