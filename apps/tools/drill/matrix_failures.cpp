@@ -118,6 +118,7 @@ std::string connector_throws(const RowSettings& settings) {
   needs(settings, "in_connector");
   Drill drill(settings.site());
   drill.open();
+  drill.leave_out_operators();
   const auto restarts = [&] { return logged(drill.site(), "actor_restarts", "connector:bank"); };
   drill.site().end(SIGKILL);
   // Five failures within seconds: each time, the connector's actor is restarted.

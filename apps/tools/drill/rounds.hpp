@@ -53,6 +53,8 @@ class Drill {
   Tally& tally() { return tally_; }
   /// Starts all programs and opens the accounts.
   void open();
+  /// For a row that counts what one bank and its connector do.
+  void leave_out_operators() { town_.shop.clear(); }
   /// The load of a round: sends its orders while `strikes` happen. Returns when every order has a definite
   /// answer. Throws Broken after 30 s without progress.
   void load(const Plan& plan, std::mt19937_64 chance, int round, int orders);
