@@ -64,7 +64,7 @@ export function Total({ sums }: { sums: Pick<Sums, "amounts" | "more"> }) {
 export function Parties({ from, to: payee }: { from: string; to: string }) {
   return (
     <span class="parties">
-      {from} <span aria-label={t("pays")}>→</span> {payee}
+      {from || t("our_ledger")} <span aria-label={t("pays")}>→</span> {payee || t("our_ledger")}
     </span>
   );
 }

@@ -1,6 +1,6 @@
 // Where is the customer's 1 250 041 XOF? Which payment is this bank reference?
 import { useEffect, useState } from "preact/hooks";
-import { query } from "../api";
+import { query, type Settlement } from "../api";
 import { Answer, StatusWord, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
@@ -65,7 +65,7 @@ export function Find() {
               <Link href={to(views[hit.type] ?? "find", hit.type === "incident" ? "" : hit.id)}>
                 <small>{known(`type_${hit.type}`, hit.type)}</small>
                 <b>{hit.title}</b>
-                {hit.status ? <StatusWord status={hit.status} /> : <span />}
+                {hit.status ? <State id={hit.id} status={hit.status} /> : <span />}
                 <small>{known(`matched_${hit.matched}`, hit.matched)}</small>
                 <When when={hit.at} />
               </Link>
@@ -76,4 +76,10 @@ export function Find() {
       {asked.data?.more && <p class="hint">{t("more_hits")}</p>}
     </>
   );
+}
+
+/** Only the payment itself says whether it is in doubt. */
+function State({ id, status }: { id: string; status: string }) {
+  const payment = useAsked<Settlement>(status === "CONFIRMING" ? `/api/v1/settlements/${id}` : null, 10).data;
+  return <StatusWord status={payment?.status ?? status} unknown={payment?.unknown} />;
 }

@@ -86,7 +86,7 @@ function told({ kind, payload }: TimelineEvent): string {
   const values = {
     name: text("connector", "name", "bank"), by: text("approved_by", "by", "requested_by", "caller"), first: text("requested_by"),
     text: text("text", "reason", "owner", "detail"),
-    what: known(decision, "") ? t(decision as "action_compensate", { count: Array.isArray(payload.settlements) ? payload.settlements.length : 1 }) : text("kind"),
+    what: known(decision, "") ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) }) : text("kind"),
   };
   const id = `log_${kind.replace(".", "_")}`;
   return known(id, "") ? t(id as "log_incident_opened", values) : [kind, values.name, values.text, values.by].filter(Boolean).join(" · ");

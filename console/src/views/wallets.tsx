@@ -55,14 +55,14 @@ function All() {
       >
         {there.length ? <Operators accounts={there} report={report.data} /> : <p class="empty">{t("no_operator")}</p>}
       </Section>
-      {there.length > 0 && <Week accounts={there} report={report.data} zone={zone} />}
+      {there.length > 0 && <Week accounts={there} report={report.data} />}
       <Filters />
       <Trouble refusal={list.refusal} />
       <Table
         label={t("view_wallets")} list={list} id={(row) => row.id} href={(row) => to("wallets", row.id)} empty={set.size ? t("no_match") : t("wallets_empty")}
         columns={[
           { head: t("amount"), width: "minmax(8rem, 10rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          { head: t("payer_payee"), width: "minmax(15rem, 1.3fr)", phone: "c", cell: (row) => <Parties from={payerOf(row)} to={payeeOf(row)} /> },
+          { head: t("payer_payee"), width: "minmax(19rem, 1.3fr)", phone: "c", cell: (row) => <Parties from={payerOf(row)} to={payeeOf(row)} /> },
           { head: t("state"), width: "minmax(8rem, 11rem)", phone: "b", cell: (row) => <WalletState {...row} /> },
           { head: t("operator"), width: "minmax(8rem, 1fr)", cell: (row) => [row.payer_operator, row.payee_operator].filter(Boolean).join(" → ") },
           { head: t("why"), width: "minmax(6rem, 1fr)", cell: (row) => row.failure?.detail ?? row.waiting ?? "" },
@@ -89,10 +89,12 @@ function success(report: DailyReport | undefined, account: Account): number | nu
 
 const percent = (share: number | null): string => (share === null ? "–" : `${Math.round(share)} %`);
 
-/** The last seven days. Those that have ended are asked for once. */
-function Week({ accounts, report, zone }: { accounts: Account[]; report?: DailyReport; zone: string }) {
+/** The last seven days. Those that have ended are asked for once, one after the other, and in UTC as the server keeps them. */
+function Week({ accounts, report }: { accounts: Account[]; report?: DailyReport }) {
   const days = [6, 5, 4, 3, 2, 1].map(dayBefore);
-  const reports = [...days.map((day) => useAsked<DailyReport>(`/api/v1/reports/daily/${day}${query({ zone, format: "json" })}`, 0).data), report];
+  const reports: (DailyReport | undefined)[] = [];
+  for (const day of days) reports.push(useAsked<DailyReport>(reports.every(Boolean) ? `/api/v1/reports/daily/${day}?format=json` : null, 0).data);
+  reports.push(report);
   const times = [...days, dayBefore(0)].map((day) => Date.parse(`${day}T00:00`) / 1_000);
   const lines = (value: (day: DailyReport | undefined, account: Account) => number | null) =>
     accounts.map((account, index) => ({
