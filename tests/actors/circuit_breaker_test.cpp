@@ -79,6 +79,21 @@ struct Fixture {
 
 BOOST_FIXTURE_TEST_SUITE(circuit_breaker_actor, Fixture)
 
+BOOST_AUTO_TEST_CASE(a_bank_is_asked_no_more_often_than_it_allows) {
+  breaker = caf::actor_cast<RailActor>(world.system().spawn(
+      circuit_breaker, connector,
+      CircuitBreakerSettings{.connector = "bank", .clock = world.steady(), .inquiries_per_s = 4}));
+  world.advance(2s);
+  for (int i = 0; i < 10; ++i) BOOST_TEST(inquire().not_asked() == (i >= 4));
+  world.advance(1s);
+  rail->on_inquiry = [] { return Reply{RailAnswer{.reached = Reached::bank, .pause_s = 30}}; };
+  BOOST_TEST(!inquire().not_asked());
+  world.advance(29s);
+  BOOST_TEST(inquire().not_asked());
+  world.advance(2s);
+  BOOST_TEST(!inquire().not_asked());
+}
+
 BOOST_AUTO_TEST_CASE(open_it_answers_a_payment_with_not_sent_and_an_inquiry_with_unknown) {
   open();
   const auto sent = send();

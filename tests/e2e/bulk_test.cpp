@@ -228,6 +228,21 @@ BOOST_AUTO_TEST_CASE(above_the_limit_a_second_person_approves) {
   BOOST_TEST(approve(large).text("code") == "same_person");
   BOOST_TEST(approve(large, "", second_key()).status == 200);
   BOOST_TEST(has_state(large, "DONE"));
+
+  // A system is not one of the two people.
+  BOOST_REQUIRE(http()
+                    .send("PUT", "/api/v1/records/client/payroll",
+                          {{"X-API-Key", Running::it->api_key()}, {"Content-Type", "application/json"}},
+                          R"({"value":{"participant":"house","role":"operator"}})")
+                    .status == 200);
+  const std::string key = json::parse(run_settlectl(*Running::it, "--json key create payroll").out).at("key");
+  const auto of_system =
+      Http(Running::it->url(), key)
+          .post("/api/v1/bulk?account=" + Running::account, "msisdn,amount\n" + phone(4) + ",1002\n");
+  BOOST_TEST(approve(of_system).text("state") == "CHECKED");
+  BOOST_TEST(approve(of_system).text("code") == "same_person");
+  approve(of_system, "", second_key());
+  BOOST_TEST(has_state(of_system, "DONE"));
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_the_account_cannot_pay_is_not_approved) {

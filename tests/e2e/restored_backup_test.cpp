@@ -25,7 +25,10 @@ struct House {
   ~House() { std::filesystem::remove(config); }
 
   std::string write_config(const std::string& settlement) const {
-    std::ofstream(config) << "[settlement]\n" << settlement;
+    std::ofstream(config)
+        << "[[connector]]\nname = \"scheme\"\ntype = \"mojaloop_sdk\"\nurl = \"http://127.0.0.1:9\"\n"
+        << "[settlement]\n"
+        << settlement;
     return config.string();
   }
   void shell(const std::string& command) { BOOST_REQUIRE_EQUAL(std::system(command.c_str()), 0); }
@@ -95,6 +98,8 @@ BOOST_AUTO_TEST_CASE(orders_that_the_books_lost_and_clients_send_again_are_not_p
   house.write_config("lift_quarantine = " + number + '\n');
   it.start();
   BOOST_TEST(it.http().get("/api/v1/health/ready").status == 200);
+  // Mojaloop does not know our references, so people must look first.
+  BOOST_TEST(it.http().get("/api/v1/connectors/scheme").text("state") == "held");
   // Now it is sent once more, and the bank repeats its answer.
   const auto after = house.completed("lost-2");
   BOOST_TEST(house.shown(after).text("reference") == second.text("reference"));
