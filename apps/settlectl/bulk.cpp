@@ -136,6 +136,7 @@ int bulk(const Context& context, const BulkFlags& o) {
     json approval{{"digest", text(job, "digest")}};
     if (o.allow_repeat) approval["allow_repeat"] = true;
     job = change(client, job, "approve", approval);
+    if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
   }
   if (o.watch) job = watch(context, client, std::move(job));
   if (!o.out.empty()) write_result(client, job, o.out);
