@@ -2,7 +2,9 @@
 
 #include "text/json_text.hpp"
 
+#include <algorithm>
 #include <string>
+#include <unordered_set>
 #include <utility>
 
 namespace settled {
@@ -34,6 +36,20 @@ const OperatorAction* PendingActions::find(const ApproveAction& request) const {
 }
 
 void PendingActions::add(const OperatorAction& action, LedgerCore& core, LedgerBatch& batch) {
+  // The newest request about a payment counts, alone or in a list: an older one may say the opposite.
+  std::unordered_set<SettlementId> about(action.settlements.begin(), action.settlements.end());
+  about.insert(action.settlement);
+  std::vector<OperatorAction> older;
+  for (const SettlementId id : action.settlements)
+    if (const OperatorAction* single = of(id)) older.push_back(*single);
+  for (const auto& [id, list] : lists_)
+    if (std::any_of(list.settlements.begin(), list.settlements.end(),
+                    [&](SettlementId one) { return about.contains(one); }))
+      older.push_back(list);
+  for (OperatorAction& one : older) {
+    one.state = ActionState::superseded;
+    end(std::move(one), action.requested_at, core, batch);
+  }
   core.event(batch, action.requested_at, "action.requested", action.settlement.uuid, payload_of(action));
   batch.new_actions.push_back(action);
   keep(action);

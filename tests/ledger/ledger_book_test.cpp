@@ -168,6 +168,27 @@ BOOST_AUTO_TEST_CASE(a_client_whose_orders_wait_leaves_room_for_the_others) {
   BOOST_CHECK(wait_for("a") == Errc::ok);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_corrected_request_cannot_be_approved_any_more_even_in_a_list, tests::LedgerByHand) {
+  const auto doubt = book.advance({.id = open("o", 100)->id, .path = {Event::doubt}}, batch)->settlement;
+  commit();
+  const auto ask = [&](const char* verdict, bool as_list) {
+    ProposeAction request{.caller = "ada", .settlement = doubt->id, .verdict = verdict, .reason = "by phone"};
+    if (as_list) request.settlements = {doubt->id};
+    ApproveAction yes;
+    yes.action = (as_list ? book.propose_list({id()}, request, {doubt}, batch)
+                          : book.propose({id()}, request, doubt, batch))
+                     .action.id;
+    commit();
+    return yes;
+  };
+  auto last = ask("executed", false);
+  for (const bool as_list : {true, true, false}) {
+    const auto before = std::exchange(last, ask("not_executed", as_list));
+    BOOST_TEST(!book.pending_action(before));
+    BOOST_TEST(book.pending_action(last));
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()
