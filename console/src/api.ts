@@ -31,6 +31,8 @@ export interface Connector {
   hold: { by: string; reason: string; at: string } | null;
   incident: string | null;
 }
+/** The last call was answered. The state of a bank on hold does not say this. */
+export const answers = ({ last_answer_at, last_error }: Connector): boolean => !last_error || (last_answer_at ?? "") > last_error.at;
 export interface Incident {
   id: string;
   connector: string;
@@ -79,6 +81,7 @@ export interface Settlement {
 export interface Unknown {
   settlement: string;
   kind: "doubt" | "in_process";
+  obligation_id: string;
   amount: string;
   currency: string;
   from_bank: string;
@@ -90,6 +93,7 @@ export interface Unknown {
   action: string | null;
 }
 export interface FundLock {
+  connector: string;
   settlement: string;
   amount: string;
   currency: string;

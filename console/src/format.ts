@@ -87,8 +87,10 @@ export function lasting(ms: number): string {
 export function countdown(ms: number): string {
   const s = Math.max(0, Math.floor(ms / 1000));
   if (s >= 3600) return lasting(ms);
-  return `${Math.floor(s / 60)}:${String(s % 60).padStart(2, "0")}`;
+  return s < 60 ? `${s}\u00a0s` : `${Math.floor(s / 60)}\u00a0min\u00a0${String(s % 60).padStart(2, "0")}`;
 }
+/** "1 250 041 XOF" as "1 250 041". Any other text stays as it is. */
+export const withoutCurrency = (text: string): string => text.replace(/^([\d\s.,]*\d)\s+[A-Z]{3}\s*$/i, "$1");
 export const milliseconds = (ms: number): string =>
   ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1).replace(".", lang.value === "fr" ? "," : ".")} s`;
 export const shortId = (id: string): string => (id.length > 14 ? `${id.slice(0, 4)}…${id.slice(-5)}` : id);

@@ -2,7 +2,7 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { type Action, type Break, call, type Page, post, type Session, session, signedOut, whoAmI } from "./api";
+import { answers, type Action, type Break, call, type Page, post, type Session, session, signedOut, whoAmI } from "./api";
 import { at, clockTime, count, lasting, longDay, zone } from "./format";
 import { Field, Mark, toneOfBank } from "./parts";
 import { go, Link, place, to } from "./route";
@@ -44,6 +44,7 @@ function Strip() {
           <Mark tone={toneOfBank[bank.state]} />
           <b>{bank.name}</b> {t(bank.since ? `strip_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}
           {bank.since && <small>{lasting(now.value - Date.parse(bank.since))}</small>}
+          {bank.hold && <small>{t(answers(bank) ? "held_answers" : "held_silent")}</small>}
         </Link>
       ))}
       {bad.length < all.length && (

@@ -1,10 +1,10 @@
 // The small things of which the views are made.
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Connector, Refusal, Sums } from "./api";
+import type { Account, Page, Connector, Refusal, Sums } from "./api";
 import { at, grouped, lasting } from "./format";
 import { Link, to } from "./route";
-import { type Asked, now } from "./store";
+import { type Asked, now, useAsked } from "./store";
 import { known, t } from "./text";
 
 /** A state is a shape, a colour and a word. */
@@ -67,6 +67,11 @@ export function Parties({ from, to: payee }: { from: string; to: string }) {
       {from || t("our_ledger")} <span aria-label={t("pays")}>→</span> {payee || t("our_ledger")}
     </span>
   );
+}
+/** The name of the bank that holds a vostro, by its BIC: whom to call. */
+export function usePayerNames(): (bic: string) => string {
+  const accounts = useAsked<Page<Account>>("/api/v1/accounts?kind=vostro&limit=200", 0).data?.data;
+  return (bic) => accounts?.find((account) => account.bank === bic)?.name ?? "";
 }
 export function PaymentLink({ id, children }: { id: string; children?: ComponentChildren }) {
   return (

@@ -66,11 +66,12 @@ test("by keyboard alone, the silent bank is held", async () => {
   await page.keyboard.press("Enter");
   await page.locator(".strip", { hasText: "DAKAR on hold since" }).waitFor();
   assert.equal((await night.bank("DAKAR")).hold.reason, "Their night desk does not answer the phone either");
+  await page.locator(".strip", { hasText: "It did not answer our last call." }).waitFor();
 });
 
 test("by keyboard alone, a payment is found by its amount, and two people settle its doubt", async () => {
   await page.keyboard.press("/");
-  await page.keyboard.type("1 250 041");
+  await page.keyboard.type("1 250 041 XOF");
   await page.locator(".hits a").first().waitFor();
   await page.keyboard.press("Enter");
   await page.keyboard.press("Enter");
@@ -97,7 +98,7 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
   await second.keyboard.press("Enter");
   await second.getByText("Nothing was approved.").waitFor();
   await second.keyboard.press("Control+A");
-  await second.keyboard.type("1 250 041");
+  await second.keyboard.type("1 250 041 XOF");
   await second.keyboard.press("Enter");
   await heading(second, "No decision waits for a signature");
   const paid = (await night.ask("GET", "/api/v1/settlements?amount=1250041")).data;

@@ -1,6 +1,6 @@
 // Who does not answer, since when? What have we paused? When do we ask again?
 import { useState } from "preact/hooks";
-import { type Connector, type Incident, type Page, post } from "../api";
+import { answers, type Connector, type Incident, type Page, post } from "../api";
 import { Night, Times } from "../charts";
 import { at, count, countdown, listed, milliseconds } from "../format";
 import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../parts";
@@ -210,6 +210,7 @@ function Release({ bank, close }: { bank: Connector; close: () => void }) {
       title={t("release_title", { name: bank.name })} verb={t("release", { name: bank.name })} close={close}
       missing={reason.trim() ? undefined : t("reason_missing")}
       effects={[
+        t(answers(bank) ? "held_answers" : "held_silent"),
         bank.waiting.count ? t("release_sends", { count: bank.waiting.count, sum: listed(bank.waiting.amounts), name: bank.name }) : t("release_sends_new", { name: bank.name }),
         t("release_slowly"),
         t("release_clock"),

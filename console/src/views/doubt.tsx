@@ -4,13 +4,14 @@ import { useState } from "preact/hooks";
 import { type Action, post, query, Refusal, type Unknown } from "../api";
 import { Times } from "../charts";
 import { count, grouped, listed, sums } from "../format";
-import { Answer, Dialog, Field, Money, Parties, PaymentLink, Section, Since, Total, Trouble } from "../parts";
+import { Answer, Dialog, Field, Money, Parties, PaymentLink, Section, Since, Total, Trouble, usePayerNames } from "../parts";
 import { filter, go, Link, place, to } from "../route";
 import { banks, may, samples, useList } from "../store";
 import { Table } from "../table";
 import { t } from "../text";
 
 export function Doubt() {
+  const nameOf = usePayerNames();
   const connector = place.value.filters.get("connector") ?? "";
   const list = useList<Unknown>(`/api/v1/unknowns${query({ connector })}`, 5);
   const selected = useSignal(new Map<string, Unknown>());
@@ -86,8 +87,9 @@ export function Doubt() {
           { head: t("amount"), width: "minmax(9rem, 12rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("in_doubt_for"), width: "6.5rem", right: true, phone: "b", cell: (row) => <Since when={row.since} /> },
           { head: t("payer_payee"), width: "minmax(12rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
+          { head: t("payer_name"), width: "minmax(6rem, 1fr)", cell: (row) => nameOf(row.from_bank) },
           { head: t("bank"), width: "minmax(6rem, 10rem)", phone: "d", cell: (row) => row.owner },
-          { head: t("payment"), width: "minmax(8rem, 1.3fr)", cell: (row) => <PaymentLink id={row.settlement} /> },
+          { head: t("obligation"), width: "minmax(8rem, 1.3fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
         ]}
       />
       {deciding && <Resolve payments={chosen} close={() => setDeciding(false)} done={() => (selected.value = new Map())} />}

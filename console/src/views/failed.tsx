@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { query, type Settlement } from "../api";
 import { count, listed, sums } from "../format";
-import { Answer, Money, Parties, Trouble, When } from "../parts";
+import { Answer, Money, Parties, Trouble, When, usePayerNames } from "../parts";
 import { filter, place, to } from "../route";
 import { may, useAsked, useList } from "../store";
 import { Table } from "../table";
@@ -16,6 +16,7 @@ interface Summary {
 const ago = (hours: number) => new Date(Math.floor(Date.now() / 600_000) * 600_000 - hours * 3_600_000).toISOString();
 
 export function Failed() {
+  const nameOf = usePayerNames();
   const set = place.value.filters;
   const connector = set.get("connector") ?? "";
   const code = set.get("failure_code") ?? "";
@@ -69,6 +70,7 @@ export function Failed() {
         columns={[
           { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
+          { head: t("payer_name"), width: "minmax(6rem, 1fr)", cell: (row) => nameOf(row.from_bank) },
           { head: t("why"), width: "minmax(10rem, 2fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
           { head: t("obligation"), width: "minmax(6rem, 10rem)", cell: (row) => row.obligation_id },
           { head: t("ended"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.finalized_at} /> },

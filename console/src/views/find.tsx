@@ -1,6 +1,7 @@
 // Where is the customer's 1 250 041 XOF? Which payment is this bank reference?
 import { useEffect, useState } from "preact/hooks";
 import { query, type Settlement } from "../api";
+import { withoutCurrency } from "../format";
 import { Answer, StatusWord, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
@@ -34,7 +35,7 @@ export function Find() {
     const timer = setTimeout(() => filter("text", typed.trim()), 250);
     return () => clearTimeout(timer);
   }, [typed]);
-  const asked = useAsked<{ data: Hit[]; more?: boolean }>(text ? `/api/v1/find${query({ text })}` : null, 0);
+  const asked = useAsked<{ data: Hit[]; more?: boolean }>(text ? `/api/v1/find${query({ text: withoutCurrency(text) })}` : null, 0);
   const hits = asked.data?.data;
   return (
     <>

@@ -15,13 +15,13 @@ const ended = ["COMPLETED", "FAILED", "ROLLED_BACK"];
 export function Payment({ id }: { id: string }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
   const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, 3, ["action."]);
-  const actions = useAsked<Page<Action>>(`/api/v1/actions?settlement=${id}`, 10, ["action."]);
+  const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 10, ["action."]);
   const [open, setOpen] = useState<"resolve" | "cancel" | "compensate" | "release" | "reject" | "retry" | null>(null);
   const payment = asked.data;
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
   const row = { settlement: payment.id, amount: payment.amount, currency: payment.currency };
-  const decision = actions.data?.data[0];
+  const decision = actions.data?.data.find((action) => action.settlement === id || action.settlements?.includes(id));
   const bank = banks.value?.find((each) => each.name === payment.connector);
   const close = () => setOpen(null);
   const again = () => {
@@ -39,7 +39,7 @@ export function Payment({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StatusWord status={payment.status} unknown={payment.unknown} />
-        {payment.unknown && !decision && (
+        {payment.unknown && (
           <button type="button" class="primary" disabled={!may("operations:write")} onClick={() => setOpen("resolve")}>
             {t("record_answer", { count: 1 })}…
           </button>

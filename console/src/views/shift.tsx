@@ -1,6 +1,6 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
 import { useState } from "preact/hooks";
-import { type Account, type Page, query, type TimelineEvent } from "../api";
+import { type Account, type Action, type Page, query, type TimelineEvent } from "../api";
 import { at, count, grouped, longDay, money } from "../format";
 import { Answer, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -41,10 +41,11 @@ export function Shift() {
   const since = set.get("since") ?? start;
   const until = set.get("until") ?? "";
   const report = useAsked<Report>(`/api/v1/report${query({ since, until })}`, 30, ["action.", "incident.", "break."]);
+  const unsigned = useAsked<Page<Action>>("/api/v1/actions?limit=200", 30, ["action."]).data?.data.length ?? 0;
   const found = report.data;
   const sum = (...of: (typeof parts)[number][]) =>
     found?.payments.reduce((all, row) => all + of.reduce((own, part) => own + row[part].count, 0), 0) ?? 0;
-  const open = sum("in_doubt", "waiting") + (found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0);
+  const open = unsigned + sum("in_doubt", "waiting") + (found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0);
   const change = (name: string) => (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
     filter(name, value && new Date(value).toISOString());
@@ -116,7 +117,7 @@ function Told({ report }: { report: Report }) {
                     <td>{row.connector || "–"} <small>{row.currency}</small></td>
                     {parts.map((part) => (
                       <td class="right" key={part}>
-                        {row[part].count ? <>{count(row[part].count)} <small class="money">{grouped(row[part].amount)}</small></> : <span class="none">–</span>}
+                        {row[part].count ? <>{count(row[part].count)} <small class="money">({grouped(row[part].amount)})</small></> : <span class="none">–</span>}
                       </td>
                     ))}
                   </tr>

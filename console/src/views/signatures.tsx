@@ -1,7 +1,7 @@
 // What must I approve? Who asked, and why? The second person sees exactly what the first one saw.
 import { useState } from "preact/hooks";
 import { type Action, type Outcome, type Page, post, session } from "../api";
-import { at, grouped, listed } from "../format";
+import { at, grouped, listed, withoutCurrency } from "../format";
 import { Answer, Facts, Field, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
 import { go, Link, place, to } from "../route";
 import { lookAgain, may, useAsked } from "../store";
@@ -71,7 +71,7 @@ function Letter({ action, again }: { action: Action; again: () => void }) {
   const approve = async (event: Event) => {
     event.preventDefault();
     if (busy) return;
-    if (first && digits(typed) !== first.amount) return setSaid(t("amount_differs", { amount: grouped(first.amount) }));
+    if (first && digits(withoutCurrency(typed)) !== first.amount) return setSaid(t("amount_differs", { amount: grouped(first.amount) }));
     setBusy(true);
     try {
       const answer = await post<{ action: Action }>(`/api/v1/actions/${action.id}/approve`, { digest: action.digest });

@@ -18,15 +18,17 @@ export function Waiting() {
   const [cancelling, setCancelling] = useState(false);
   const of = (banks.value ?? []).filter((bank) => bank.waiting.count && (!connector || bank.name === connector));
   // A hold without an end belongs to a payment that may have left.
-  const waiting = { ...list, rows: list.rows.filter((lock) => lock.expires_at || lock.status === "FUNDS_LOCKED") };
+  const unsent = list.rows.filter((lock) => lock.expires_at || lock.status === "FUNDS_LOCKED");
+  const held = new Set(of.filter((bank) => bank.hold).map((bank) => bank.name));
+  const waiting = { ...list, rows: unsent.map((lock) => (held.has(lock.connector) ? { ...lock, expires_at: null } : lock)) };
   const number = banks.value ? of.reduce((sum, bank) => sum + bank.waiting.count, 0) : waiting.rows.length;
-  const first = Math.min(...of.map((bank) => left(bank.waiting.first_fails_at)), ...waiting.rows.map((lock) => left(lock.expires_at)));
+  const first = Math.min(...of.filter((bank) => !bank.hold).map((bank) => left(bank.waiting.first_fails_at)), ...waiting.rows.map((lock) => left(lock.expires_at)));
   const chosen = [...selected.value.values()];
   return (
     <>
       <Answer
         tone={number && first < 600_000 ? "act" : number ? "wait" : undefined}
-        note={number ? t("waiting_note") : t("waiting_none_note")}
+        note={number ? first < Infinity && t("waiting_note") : t("waiting_none_note")}
       >
         {number
           ? first === Infinity
