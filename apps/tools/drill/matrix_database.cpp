@@ -25,7 +25,7 @@ Heard ask(Drill& drill, std::chrono::seconds patience) {
   must(like != orders.end(), "no order has been made yet");
   Order& order = drill.history().add({.round = like->round,
                                       .key = like->key + "-meanwhile",
-                                      .body = like->body,
+                                      .body = R"({"allow_repeat":true,)" + like->body.substr(1),
                                       .from = like->from,
                                       .to = like->to,
                                       .currency = like->currency,

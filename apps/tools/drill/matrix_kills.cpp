@@ -172,9 +172,9 @@ std::string sessions_terminated(const RowSettings& settings) {
 constexpr auto writing = " from pg_stat_activity where usename = 'settled' and backend_xid is not null";
 
 /// Waits until two transactions write: one commits, and the other one already has the next batch's rows.
-void await_two_commits(pqxx::transaction_base& tx) {
-  seconds_until([&tx] { return tx.exec1(std::string("select count(*)") + writing)[0].as<int>() > 1; }, 120s,
-                "two commits are under way");
+bool two_commits_come(pqxx::transaction_base& tx) {
+  return eventually([&tx] { return tx.exec1(std::string("select count(*)") + writing)[0].as<int>() > 1; },
+                    3s);
 }
 
 std::string killed_between_two_commits(const RowSettings& settings) {
@@ -182,25 +182,31 @@ std::string killed_between_two_commits(const RowSettings& settings) {
   drill.open();
   const auto strikes = settings.length(12, 60);
   std::size_t ended = 0;
-  const auto strike_all = [&] {
-    for (int i = 0; i < strikes; ++i) {
-      pqxx::connection db(superuser_url(drill.site()));
-      pqxx::nontransaction tx(db);
-      await_two_commits(tx);
-      if (i % 3 == 0) {
-        drill.site().end(SIGKILL);
-        start_again(drill);
-      } else if (i % 3 == 1) {
-        ended += tx.exec(std::string("select pg_terminate_backend(pid)") + writing).size();
-      } else {
-        must(drill.site().kill_postmaster(SIGKILL), "there is no postmaster");
-        std::this_thread::sleep_for(20ms);
-        await_accepting(drill.site());
-      }
-      await_service(drill);
+  int struck = 0;
+  const auto strike = [&] {
+    pqxx::connection db(superuser_url(drill.site()));
+    pqxx::nontransaction tx(db);
+    if (!two_commits_come(tx)) return;
+    const int i = struck++;
+    if (i % 3 == 0) {
+      drill.site().end(SIGKILL);
+      start_again(drill);
+    } else if (i % 3 == 1) {
+      ended += tx.exec(std::string("select pg_terminate_backend(pid)") + writing).size();
+    } else {
+      must(drill.site().kill_postmaster(SIGKILL), "there is no postmaster");
+      std::this_thread::sleep_for(20ms);
+      await_accepting(drill.site());
     }
+    await_service(drill);
   };
-  drill.under_load(1, strike_all, {.orders = 250'000, .batch_max = 1'000, .connections = 6, .pause = 150ms});
+  // Each strike has a burst of its own. A settled that is full takes few orders at once, and its commits are
+  // small.
+  for (int round = 1; struck < strikes; ++round) {
+    must(round <= 4 * strikes, "two commits were seldom under way together");
+    drill.under_load(round, strike, {.orders = 8'000, .batch_max = 1'000, .connections = 12, .pause = 0ms});
+    drill.heal();
+  }
   drill.settle_up(1);
   must(count_of(drill.site().log(), "ledger_fenced") == 0, "the writer was fenced");
   drill.close();
