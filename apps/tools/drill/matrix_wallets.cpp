@@ -104,11 +104,13 @@ std::string day_of_payments(const RowSettings& settings) {
   await_all_ended(site);
   drill.settle_up(1);
   days.insert(today());
-  for (const auto& day : days)
-    must(taken(patient_client(site).get("/api/v1/reports/daily/" + day + "?format=json"))
-                 .json()
-                 .at("agrees") == true,
-         "the report of " + day + " differs from the ledger");
+  for (const auto& day : days) {
+    const auto report =
+        taken(patient_client(site).get("/api/v1/reports/daily/" + day + "?format=json")).json();
+    for (const auto& account : report.at("accounts"))
+      must(account.at("agrees") == true,
+           "the report of " + day + " differs from the ledger: " + account.dump());
+  }
   const auto late = count(site, "status = 'COMPLETED' and failure_code = 'expired'");
   drill.close();
   must(late > 0, "no customer approved too late: that shows little");
