@@ -4,6 +4,8 @@
 #include "tests/storage/chk_invariants.hpp"
 #include "tests/storage/house_impl.hpp"
 
+#include <caf/send.hpp>
+
 namespace settled {
 BOOST_AUTO_TEST_SUITE(netting_window_test)
 namespace {
@@ -202,13 +204,18 @@ BOOST_FIXTURE_TEST_CASE(that_were_told_why_they_wait_in_the_same_commit_are_writ
   execute("update settlement_transactions set release_at = now() - interval '1 hour'");
   stop();
   start();
+  ask<InFlight>(ReadInFlight{});  // it has loaded the ledger
   const auto batches = query("select batch from ledger_writers");
   bool netted = false;
-  self->send(writer, look);
-  self->request(writer, 60s, booking("n1"))
-      .receive([&](NettingBooked& booked) { netted = booked.ended.size() == 2; }, [](const caf::error&) {});
+  gathered([&](caf::scoped_actor&) {
+    caf::anon_send(writer, look);
+    self->send(writer, booking("n1"));
+    return std::size_t{0};
+  });
+  self->receive([&](NettingBooked& booked) { netted = booked.ended.size() == 2; }, [](const caf::error&) {});
   BOOST_TEST(netted);
-  BOOST_TEST(query("select batch from ledger_writers") == batches + 1);
+  BOOST_TEST(query("select batch from ledger_writers") ==
+             batches + 2);  // after the one that held the writer up
   BOOST_TEST(query("select count(*) from events where kind = 'settlement.waiting'") == 2);
   BOOST_TEST(query("select count(*) from settlement_transactions where status = 'COMPLETED'") == 2);
   expect_right_books();
