@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include <atomic>
+#include <mutex>
 #include <regex>
 #include <thread>
 
@@ -22,6 +23,7 @@ class Collector {
  public:
   Collector() {
     server_.Post("/v1/traces", [this](const httplib::Request& request, httplib::Response& response) {
+      const std::lock_guard mine(mutex_);
       type_ = request.get_header_value("Content-Type");
       bodies_.push_back(request.body);
       response.status = status;
@@ -60,7 +62,8 @@ class Collector {
   httplib::Server server_;
   int port_ = 0;
   std::thread thread_;
-  std::vector<std::string> bodies_;  // for one connection at a time
+  std::mutex mutex_;  // each connection has a thread of its own
+  std::vector<std::string> bodies_;
   std::string type_;
 };
 
