@@ -198,7 +198,9 @@ std::string killed_between_two_commits(const RowSettings& settings) {
       std::this_thread::sleep_for(20ms);
       await_accepting(drill.site());
     }
-    await_service(drill);
+    // The burst may have all its answers by now, so there may be no new one to wait for.
+    seconds_until([&] { return Web(drill.site().endpoint().http).get("/api/v1/health/ready").status == 200; },
+                  60s, "settled is ready");
   };
   // Each strike has a burst of its own. A settled that is full takes few orders at once, and its commits are
   // small.
