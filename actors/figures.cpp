@@ -1,7 +1,7 @@
 #include "actors/figures.hpp"
 
+#include <algorithm>
 #include <iterator>
-#include <memory>
 #include <utility>
 
 namespace settled {
@@ -14,17 +14,18 @@ void answered(FiguresSelf self) {
   if (--self->state.open == 0) self->delayed_send(self, self->state.settings.every, LookAtFigures{});
 }
 
-/// Reads the accounts page by page, and reports them when it has all.
-void read_accounts(FiguresSelf self, const char* kind, const Uuid& after,
-                   std::shared_ptr<std::vector<Account>> all) {
+/// Reads the next page of accounts, and reports them after the last page. A look reads one page only, so
+/// that many accounts do not slow the payments down.
+void read_accounts(FiguresSelf self, const char* kind) {
   const auto& s = self->state.settings;
-  self->request(s.reader, s.patience, ListAccounts{.kind = kind, .after = after, .limit = s.page})
+  const ListAccounts next{.kind = kind, .after = self->state.read[kind].next, .limit = s.page};
+  self->request(s.reader, s.patience, next)
       .then(
           [=](AccountPage& page) {
-            all->insert(all->end(), std::make_move_iterator(page.accounts.begin()),
-                        std::make_move_iterator(page.accounts.end()));
-            if (page.next) return read_accounts(self, kind, page.next, all);
-            self->state.settings.on_accounts(*all);
+            AccountPage& read = self->state.read[kind];
+            std::move(page.accounts.begin(), page.accounts.end(), std::back_inserter(read.accounts));
+            read.next = page.next;
+            if (!read.next) self->state.settings.on_accounts(std::exchange(read.accounts, {}));
             answered(self);
           },
           [=](const caf::error&) { answered(self); });
@@ -43,8 +44,7 @@ void look(FiguresSelf self) {
               answered(self);
             },
             silence);
-  for (const char* kind : {"nostro", "vostro"})
-    read_accounts(self, kind, {}, std::make_shared<std::vector<Account>>());
+  for (const char* kind : {"nostro", "vostro"}) read_accounts(self, kind);
   self->request(s.reader, s.patience, ReadMoneyAtBanks{})
       .then(
           [self](const MoneyAtBanks& money) {

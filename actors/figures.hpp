@@ -5,7 +5,7 @@
 // database that hangs would then block the port's few threads.
 //
 // Spawned by   runtime/, one per process.
-// Remembers    nothing: it reports what it reads.
+// Remembers    the accounts that it has read and not yet reported.
 // Waits for    the reader and the intake, for at most `patience`. Without an answer the values stay as they
 //              were.
 #pragma once
@@ -16,6 +16,8 @@
 
 #include <chrono>
 #include <functional>
+#include <map>
+#include <string>
 #include <vector>
 
 namespace settled {
@@ -35,12 +37,13 @@ struct FiguresSettings {
   std::function<void()> on_look = [] {};
   std::chrono::milliseconds every{2'000};
   std::chrono::milliseconds patience{5'000};
-  int page = 1'000;  // accounts
+  int page = 250;  // accounts of each kind in one look
 };
 
 struct FiguresState {
   FiguresSettings settings;
-  int open = 0;  // questions of this look without an answer yet
+  int open = 0;                             // questions of this look without an answer yet
+  std::map<std::string, AccountPage> read;  // by kind: the pages so far, as one
   static inline const char* name = "figures";
 };
 FiguresActor::behavior_type figures(FiguresActor::stateful_pointer<FiguresState> self,

@@ -71,16 +71,18 @@ struct Fixture {
 BOOST_FIXTURE_TEST_SUITE(figures_actor, Fixture)
 
 BOOST_AUTO_TEST_CASE(they_are_read_at_the_start_and_again_every_two_seconds) {
-  BOOST_TEST(accounts.size() == 2U);
+  BOOST_TEST(books->asked == 3);
   BOOST_TEST(looks == 1);
   world.advance(2s);
-  BOOST_TEST(accounts.size() == 4U);
+  BOOST_TEST(books->asked == 6);
   BOOST_TEST(looks == 2);
 }
 
-BOOST_AUTO_TEST_CASE(accounts_beyond_the_first_page_are_reported_with_the_others) {
+BOOST_AUTO_TEST_CASE(each_look_reads_one_page_of_accounts_and_the_last_page_reports_all) {
+  for (int look = 2; look <= 6; ++look) world.advance(2s);
   std::sort(accounts.begin(), accounts.end());
-  BOOST_TEST(accounts == (std::vector<std::size_t>{1, 5}), boost::test_tools::per_element());
+  BOOST_TEST(accounts == (std::vector<std::size_t>{1, 1, 1, 1, 1, 1, 5, 5}),
+             boost::test_tools::per_element());
 }
 
 BOOST_AUTO_TEST_CASE(
