@@ -9,7 +9,7 @@
 namespace settled {
 namespace {
 
-/// `at`: 0 for now.
+/// `at`: 0 means the current time.
 WindowAnswer window_at(IntakeState& state, Currency currency, Method method, Micros at = 0,
                        std::optional<Date> not_before = std::nullopt) {
   return state.judge.window(

@@ -309,8 +309,8 @@ SettlementPtr LedgerBook::compare_late_answer(
   const auto& answer = attempt.answer;
   if (answer.outcome == Outcome::completed && s.status == Status::ROLLED_BACK && needs_approval(s.order))
     return send_back_late_money(settlement, attempt, batch);
-  if (answer.outcome == Outcome::rejected &&
-      abandoned(s)) {  // no money can come any more, so nobody has to ask again
+  // No money can come any more, so the operator is not asked again.
+  if (answer.outcome == Outcome::rejected && abandoned(s)) {
     batch.attempts.push_back({s.id, attempt, {}});
     core_.event(batch, settings_.clock(), "settlement.inquired", s.id.uuid,
                 advanced_payload(s, {.attempt = attempt}, "[]"));

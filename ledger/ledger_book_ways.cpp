@@ -259,8 +259,8 @@ SettlementPtr LedgerBook::try_elsewhere(const SettlementPtr& ended, LedgerBatch&
   return choose_way(probe) ? open_after(ended, std::move(order), batch) : SettlementPtr();
 }
 
-// The customer approved it after we had given it up. The client knows it as EXPIRED, so nobody waits for this
-// money.
+// The customer approved it after we had given it up. The client knows it as EXPIRED, and does not wait for
+// this money.
 SettlementPtr LedgerBook::send_back_late_money(const SettlementPtr& ended, const Attempt& attempt,
                                                LedgerBatch& batch) {
   const Micros now = settings_.clock();
