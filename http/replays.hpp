@@ -4,10 +4,11 @@
 #include "domain/digest.hpp"
 #include "http/problem.hpp"
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include <memory>
 #include <mutex>
 #include <string>
-#include <unordered_map>
 
 namespace settled {
 
@@ -34,7 +35,7 @@ class Replays {
     Digest body{};
     std::shared_ptr<const Response> receipt;
   };
-  using Receipts = std::unordered_map<std::string, Kept>;
+  using Receipts = boost::unordered_flat_map<std::string, Kept, std::hash<std::string>>;
   const std::size_t most_;
   std::mutex mutex_;
   Receipts young_, old_;

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -20,7 +21,6 @@ class PgArray {
   enum class Of : std::uint32_t {  // type oids, fixed in PostgreSQL's catalogue
     bytea = 17,
     int8 = 20,
-    int2 = 21,
     text = 25,
     timestamptz = 1184,
     uuid = 2950,
@@ -35,7 +35,6 @@ class PgArray {
     put(1U);  // index of the first element
   }
   void int8(std::int64_t value) { element(big_endian(static_cast<std::uint64_t>(value))); }
-  void int2(int value) { element(big_endian(static_cast<std::uint16_t>(value))); }
   void boolean(bool value) { element(std::array{static_cast<char>(value)}); }
   void text(std::string_view value) { element(value); }
   void bytea(const Digest& value) { text({reinterpret_cast<const char*>(value.data()), value.size()}); }
@@ -60,19 +59,27 @@ class PgArray {
   void date(std::chrono::sys_days day) {
     element(big_endian(static_cast<std::uint32_t>(day.time_since_epoch().count() - 10'957)));
   }
-  void null() { add(0xFFFFFFFF, {}); }
+  void null() { add(null_size, {}); }
 
   /// All values.
   const std::string& bytes() {
     if (alike_) repeat_first();
-    return finished(count_, 1);
+    const auto count = big_endian(count_);
+    std::copy(count.begin(), count.end(), out_.begin() + 12);
+    return out_;
   }
-  /// If all values are equal, only one, with the index 0. Other arrays have no element 0: so
-  /// `coalesce(unnest(a), a[0])` is the value in each row, for both forms.
-  const std::string& bytes_once() { return alike_ && count_ > 1 ? finished(1, 0) : bytes(); }
+  std::size_t size() const { return count_; }
+  /// True if all values are equal. REQUIRES: `bytes` was not called.
+  bool alike() const { return alike_; }
+  /// That value alone, without an array around it. Nothing: null. REQUIRES: alike(), and size() > 0.
+  std::optional<std::string_view> only_value() const {
+    if (is_first(null_size, {})) return std::nullopt;
+    return std::string_view(out_).substr(header + sizeof null_size);
+  }
 
  private:
   static constexpr std::size_t header = 20;
+  static constexpr std::uint32_t null_size = 0xFFFFFFFF;
   template <class Unsigned>
   static std::array<char, sizeof(Unsigned)> big_endian(Unsigned value) {
     std::array<char, sizeof(Unsigned)> bytes{};
@@ -109,15 +116,6 @@ class PgArray {
     const auto first = out_.substr(header);
     for (std::uint32_t i = 1; i < count_; ++i) out_ += first;
     alike_ = false;
-  }
-  const std::string& finished(std::uint32_t elements, std::uint32_t first_index) {
-    const auto put_at = [&](std::size_t place, std::uint32_t value) {
-      const auto bytes = big_endian(value);
-      std::copy(bytes.begin(), bytes.end(), out_.begin() + static_cast<std::ptrdiff_t>(place));
-    };
-    put_at(12, elements);
-    put_at(16, first_index);
-    return out_;
   }
 
   std::string out_;

@@ -19,224 +19,215 @@
 namespace settled {
 namespace {
 using Of = PgArray::Of;
-constexpr int shard_count = 64;
-
-/// The columns of one statement, in the order of its parameters. The first one has a value for each row. The
-/// others may have one value for all rows: see `rows` in storage/pg_batch_statements.cpp.
-class Columns {
- public:
-  template <class... Types>
-  explicit Columns(Types... types) : arrays_{PgArray(types)...} {}
-  PgArray& operator[](std::size_t i) { return arrays_[i]; }
-  PgArray& add(Of type) { return arrays_.emplace_back(type); }
-  std::vector<PgPipeline::Value> values() {
-    std::vector<PgPipeline::Value> all;
-    all.reserve(arrays_.size() + 1);
-    for (PgArray& column : arrays_) all.push_back({all.empty() ? column.bytes() : column.bytes_once()});
-    return all;
-  }
-
- private:
-  std::vector<PgArray> arrays_;
-};
-
-/// The statements of one commit, on their way to the server.
-class Sending {
- public:
-  explicit Sending(pg_conn* db) : pipeline_(db) {}
-
-  void run(const char* statement, Columns& columns) { run(statement, columns.values()); }
-  /// The last parameter is the number of rows that the statement must change. If it changes another number,
-  /// the server refuses the whole commit.
-  void run(const char* statement, Columns& columns, std::size_t rows) {
-    const auto wanted = std::to_string(rows);
-    auto values = columns.values();
-    values.push_back({wanted, false});
-    run(statement, values);
-  }
-  void run(const char* statement, std::span<const PgPipeline::Value> values) {
-    pipeline_.exec_prepared(statement, values);
-  }
-  void finish() { pipeline_.finish(); }
-
- private:
-  PgPipeline pipeline_;
-};
+/// The reason that the server gives if another writer has taken the ledger over.
+constexpr const char* epoch_has_passed = "the epoch has passed";
 
 /// Adds each column that this statement writes. `least` is `once` for new rows and `always` for changed ones.
 template <class Row, class List, class RowOf>
-void add_columns(Columns& all, std::span<const PgColumn<Row>> columns, typename PgColumn<Row>::Written least,
+void add_columns(PgRows& rows, std::span<const PgColumn<Row>> columns, typename PgColumn<Row>::Written least,
                  const List& list, RowOf row_of) {
   for (const auto& column : columns) {
     if (column.written < least) continue;
-    PgArray& values = all.add(column.type);
-    for (const auto& item : list) column.write(values, row_of(item));
+    PgArray& values = rows.column(column.name, column.type, column.words);
+    for (const auto& item : list) column.write(values, std::invoke(row_of, item));
   }
 }
 using SettlementWritten = PgColumn<Settlement>::Written;
 using AccountWritten = PgColumn<Account>::Written;
 
-void insert_accounts(Sending& sending, const LedgerBatch& batch) {
+/// The rows of a list. Each call adds a column: its name, and the member or function that gives its value.
+template <class Item>
+class RowsOf : public PgRows {
+ public:
+  explicit RowsOf(const std::vector<Item>& list) : list_(list) {}
+  void uuid(const char* name, auto of) { add(column(name, Of::uuid), &PgArray::uuid, of); }
+  void id(const char* name, auto of) {
+    uuid(name, [&](const Item& item) { return std::invoke(of, item).uuid; });
+  }
+  void number(const char* name, auto of) { add(column(name, Of::int8), &PgArray::int8, of); }
+  void text(const char* name, auto of, const char* words = nullptr) {
+    add(column(name, Of::text, words), &PgArray::text, of);
+  }
+  void digest(const char* name, auto of) { add(column(name, Of::bytea), &PgArray::bytea, of); }
+  void time(const char* name, auto of) { add(column(name, Of::timestamptz), &PgArray::timestamptz, of); }
+  void amount_and_currency() {
+    number("amount", [](const Item& item) { return item.amount.minor; });
+    text("currency", [](const Item& item) { return item.amount.currency.code(); });
+  }
+
+ private:
+  void add(PgArray& values, auto put, auto of) {
+    for (const Item& item : list_) (values.*put)(std::invoke(of, item));
+  }
+  const std::vector<Item>& list_;
+};
+auto for_all(auto value) {
+  return [value](const auto&) { return value; };
+}
+
+void insert_accounts(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.new_accounts.empty()) return;
-  Columns c(Of::int2);
-  for (const Account& a : batch.new_accounts)
-    c[0].int2(static_cast<int>(std::hash<AccountId>{}(a.id) % shard_count));
-  add_columns(c, columns_of_accounts(), AccountWritten::once, batch.new_accounts,
-              [](const Account& a) -> const Account& { return a; });
-  sending.run("insert_accounts", c);
+  PgRows rows;
+  add_columns(rows, columns_of_accounts(), AccountWritten::once, batch.new_accounts, std::identity{});
+  sending.insert("accounts", rows);
 }
 
 /// A CHECK compares floor, balance and hold after each statement. So a lower floor is written before the
 /// balances that need it, and a higher floor after the balances that make room for it.
 enum class Floors : std::uint8_t { lowered, raised };
-void change_limits(Sending& sending, const LedgerBatch& batch, Floors which) {
-  if (batch.changed_accounts.empty()) return;
-  std::vector<const Account*> accounts;
+void change_limits(PgStatements& sending, const LedgerBatch& batch, Floors which) {
+  std::vector<Account> changed;
   for (const auto& [account, floor_before] : batch.changed_accounts)
-    if ((account.floor < floor_before) == (which == Floors::lowered)) accounts.push_back(&account);
-  if (accounts.empty()) return;
-  Columns c(Of::uuid);
-  for (const Account* a : accounts) c[0].uuid(a->id.uuid);
-  add_columns(c, columns_of_accounts(), AccountWritten::always, accounts,
-              [](const Account* a) -> const Account& { return *a; });
-  sending.run("change_limits", c, accounts.size());
+    if ((account.floor < floor_before) == (which == Floors::lowered)) changed.push_back(account);
+  if (changed.empty()) return;
+  RowsOf rows(changed);
+  rows.id("id", &Account::id);
+  add_columns(rows, columns_of_accounts(), AccountWritten::always, changed, std::identity{});
+  sending.update("every account with new limits exists", rows, [&](const std::string& t) {
+    return "update accounts a set " + rows.assignments(1) + " from " + t + " where a.id = t.id";
+  });
 }
 
-void change_accounts(Sending& sending, const LedgerBatch& batch) {
+void change_accounts(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.deltas.empty()) return;
   // In the order of the accounts' ids. The database then locks them in this order.
-  std::vector<std::pair<AccountId, AccountDelta>> deltas(batch.deltas.begin(), batch.deltas.end());
+  using Delta = std::pair<AccountId, AccountDelta>;
+  std::vector<Delta> deltas(batch.deltas.begin(), batch.deltas.end());
   std::sort(deltas.begin(), deltas.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-  Columns c(Of::uuid, Of::int8, Of::int8, Of::int8);
-  for (const auto& [id, delta] : deltas) {
-    c[0].uuid(id.uuid);
-    c[1].int8(delta.balance);
-    c[2].int8(delta.held);
-    c[3].int8(delta.entries);
-  }
-  sending.run("change_accounts", c, batch.deltas.size());
+  RowsOf rows(deltas);
+  rows.id("id", &Delta::first);
+  rows.number("balance", [](const Delta& d) { return d.second.balance; });
+  rows.number("held", [](const Delta& d) { return d.second.held; });
+  rows.number("entries", [](const Delta& d) { return d.second.entries; });
+  sending.update("every account of a batch exists", rows, [](const std::string& t) {
+    return "update accounts a set balance = a.balance + t.balance, held = a.held + t.held, "
+           "version = a.version + t.entries from " +
+           t + " where a.id = t.id";
+  });
 }
 
-void insert_settlements(Sending& sending, const LedgerBatch& batch) {
+void insert_settlements(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.opened.empty()) return;
-  Columns c(Of::text, Of::bytea);
-  for (const OpenedRow& row : batch.opened) {
-    c[0].text(row.idempotency_key);
-    c[1].bytea(row.request_digest);
-  }
-  add_columns(c, columns_of_settlements(), SettlementWritten::once, batch.opened,
-              [](const OpenedRow& row) -> const Settlement& { return row.settlement; });
-  sending.run("insert_settlements", c);
+  RowsOf rows(batch.opened);
+  rows.text("idem_key", &OpenedRow::idempotency_key);
+  rows.digest("request_digest", &OpenedRow::request_digest);
+  add_columns(rows, columns_of_settlements(), SettlementWritten::once, batch.opened, &OpenedRow::settlement);
+  sending.insert("settlement_transactions", rows);
 }
 
-void change_settlements(Sending& sending, const LedgerBatch& batch) {
+/// The statement names the state that the row must still have. So a step from another state writes nothing.
+void change_settlements(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.changed.empty()) return;
-  Columns c(Of::uuid, Of::text);
-  for (const ChangedRow& row : batch.changed) {
-    c[0].uuid(row.settlement->id.uuid);
-    c[1].text(to_string(row.from));
-  }
-  add_columns(c, columns_of_settlements(), SettlementWritten::always, batch.changed,
-              [](const ChangedRow& row) -> const Settlement& { return row.settlement; });
-  sending.run("change_settlements", c, batch.changed.size());
+  RowsOf rows(batch.changed);
+  rows.id("id", [](const ChangedRow& row) { return row.settlement->id; });
+  rows.text(
+      "was", [](const ChangedRow& row) { return to_string(row.from); }, "settlement_status");
+  add_columns(rows, columns_of_settlements(), SettlementWritten::always, batch.changed,
+              &ChangedRow::settlement);
+  sending.update("a settlement is in the state the book believes", rows, [&](const std::string& t) {
+    return "update settlement_transactions s set " + rows.assignments(2) + " from " + t +
+           " where s.id = t.id and s.status = t.was";
+  });
 }
 
-void insert_holds(Sending& sending, const LedgerBatch& batch) {
+void insert_holds(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.holds.empty()) return;
-  Columns c(Of::uuid, Of::uuid, Of::uuid, Of::int8, Of::text, Of::timestamptz);
-  for (const HoldRow& h : batch.holds) {
-    c[0].uuid(h.settlement.uuid);
-    c[1].uuid(h.debit_account.uuid);
-    c[2].uuid(h.credit_account.uuid);
-    c[3].int8(h.amount.minor);
-    c[4].text(h.amount.currency.code());
-    c[5].timestamptz(h.at);
-  }
-  sending.run("insert_holds", c);
+  RowsOf rows(batch.holds);
+  rows.id("settlement_id", &HoldRow::settlement);
+  rows.id("debit_account", &HoldRow::debit_account);
+  rows.id("credit_account", &HoldRow::credit_account);
+  rows.amount_and_currency();
+  rows.time("placed_at", &HoldRow::at);
+  rows.text("state", for_all("held"));
+  sending.insert("fund_locks", rows);
 }
 
-void end_holds(Sending& sending, const LedgerBatch& batch) {
+void end_holds(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.hold_ends.empty()) return;
-  Columns c(Of::uuid, Of::text, Of::timestamptz);
-  for (const HoldEndRow& h : batch.hold_ends) {
-    c[0].uuid(h.settlement.uuid);
-    c[1].text(to_string(h.end));
-    c[2].timestamptz(h.at);
-  }
-  sending.run("end_holds", c, batch.hold_ends.size());
+  RowsOf rows(batch.hold_ends);
+  rows.id("id", &HoldEndRow::settlement);
+  rows.text("was", for_all("held"));
+  rows.text("state", [](const HoldEndRow& h) { return to_string(h.end); });
+  rows.time("ended_at", &HoldEndRow::at);
+  sending.update("a hold ends once", rows, [&](const std::string& t) {
+    return "update fund_locks f set " + rows.assignments(2) + " from " + t +
+           " where f.settlement_id = t.id and f.state = t.was";
+  });
 }
 
-void insert_entries(Sending& sending, const LedgerBatch& batch) {
+void insert_entries(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.entries.empty()) return;
-  Columns c(Of::uuid, Of::int8, Of::uuid, Of::int8, Of::int8, Of::timestamptz);
-  for (const EntryRow& e : batch.entries) {
-    c[0].uuid(e.account.uuid);
-    c[1].int8(e.version);
-    c[2].uuid(e.journal);
-    c[3].int8(e.amount);
-    c[4].int8(e.balance_after);
-    c[5].timestamptz(e.at);
-  }
-  sending.run("insert_entries", c);
+  // In the order of their index, so that neighbours share its pages.
+  auto entries = batch.entries;
+  std::stable_sort(entries.begin(), entries.end(),
+                   [](const auto& a, const auto& b) { return a.account < b.account; });
+  RowsOf rows(entries);
+  rows.id("account_id", &EntryRow::account);
+  rows.number("version", &EntryRow::version);
+  rows.uuid("journal_id", &EntryRow::journal);
+  rows.number("amount", &EntryRow::amount);
+  rows.number("balance_after", &EntryRow::balance_after);
+  rows.time("at", &EntryRow::at);
+  sending.insert("ledger_entries", rows);
 }
 
-void insert_attempts(Sending& sending, const LedgerBatch& batch, std::int64_t epoch) {
+void insert_attempts(PgStatements& sending, const LedgerBatch& batch, std::int64_t epoch) {
   if (batch.attempts.empty()) return;
-  Columns c(Of::uuid, Of::text, Of::text, Of::text, Of::text, Of::timestamptz, Of::timestamptz, Of::text,
-            Of::int8);
-  for (const AttemptRow& a : batch.attempts) {
-    c[0].uuid(a.settlement.uuid);
-    c[1].text(to_string(a.attempt.kind));
-    c[2].text(to_string(a.attempt.answer.outcome));
-    c[3].text(a.attempt.answer.code);
-    c[4].text(a.attempt.answer.detail);
-    c[5].timestamptz(a.attempt.started_at);
-    c[6].timestamptz(a.attempt.ended_at);
-    c[7].text(a.proof);
-    c[8].int8(epoch);
-  }
-  sending.run("insert_attempts", c);
+  RowsOf rows(batch.attempts);
+  rows.id("settlement_id", &AttemptRow::settlement);
+  rows.text("kind", [](const AttemptRow& a) { return to_string(a.attempt.kind); });
+  rows.text("outcome", [](const AttemptRow& a) { return to_string(a.attempt.answer.outcome); });
+  rows.text("code", [](const AttemptRow& a) { return a.attempt.answer.code; });
+  rows.text("detail", [](const AttemptRow& a) { return a.attempt.answer.detail; });
+  rows.time("started_at", [](const AttemptRow& a) { return a.attempt.started_at; });
+  rows.time("ended_at", [](const AttemptRow& a) { return a.attempt.ended_at; });
+  rows.text("proof", &AttemptRow::proof);
+  rows.number("epoch", for_all(epoch));
+  sending.write("settlement_attempts", rows, [&](const std::string& t) {
+    return "insert into settlement_attempts(" + rows.names() +
+           ", n) select t.*, "
+           "1 + (select count(*) from settlement_attempts a where a.settlement_id = t.settlement_id) from " +
+           t;
+  });
 }
 
-void insert_fundings(Sending& sending, const LedgerBatch& batch) {
+void insert_fundings(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.fundings.empty()) return;
-  Columns c(Of::uuid, Of::text, Of::text, Of::bytea, Of::uuid, Of::int8, Of::text, Of::timestamptz, Of::text,
-            Of::date);
+  RowsOf rows(batch.fundings);
+  rows.id("id", &FundingRow::journal);
+  rows.text("kind", for_all("funding"));
+  rows.text("caller", &FundingRow::caller);
+  rows.text("idem_key", &FundingRow::idempotency_key);
+  rows.digest("request_digest", &FundingRow::request_digest);
+  rows.id("account_id", &FundingRow::account);
+  rows.amount_and_currency();
+  rows.time("at", &FundingRow::at);
+  rows.text("reference", &FundingRow::reference);
+  PgArray& days = rows.column("value_date", Of::date);
   for (const FundingRow& f : batch.fundings) {
-    c[0].uuid(f.journal.uuid);
-    c[1].text(f.caller);
-    c[2].text(f.idempotency_key);
-    c[3].bytea(f.request_digest);
-    c[4].uuid(f.account.uuid);
-    c[5].int8(f.amount.minor);
-    c[6].text(f.amount.currency.code());
-    c[7].timestamptz(f.at);
-    c[8].text(f.reference);
-    const auto value_date = date_from(f.value_date);
-    value_date ? c[9].date(*value_date) : c[9].null();
+    const auto day = date_from(f.value_date);
+    day ? days.date(*day) : days.null();
   }
-  sending.run("insert_fundings", c);
+  sending.insert("journal_entries", rows);
 }
 
-void insert_events(Sending& sending, const LedgerBatch& batch, int writer, std::int64_t epoch) {
-  Columns c(Of::int2, Of::int8, Of::timestamptz, Of::text, Of::uuid, Of::text, Of::bytea, Of::int8);
-  for (const EventRow& e : batch.events) {
-    c[0].int2(writer);
-    c[1].int8(e.seq);
-    c[2].timestamptz(e.at);
-    c[3].text(e.kind);
-    c[4].uuid(e.subject);
-    c[5].text(e.payload);
-    c[6].bytea(e.hash);
-    c[7].int8(epoch);
-  }
-  sending.run("insert_events", c);
+void insert_events(PgStatements& sending, const LedgerBatch& batch, int writer, std::int64_t epoch) {
+  RowsOf rows(batch.events);
+  rows.number("seq", &EventRow::seq);
+  rows.number("stream", for_all(writer));
+  rows.time("at", &EventRow::at);
+  rows.text("kind", &EventRow::kind);
+  rows.uuid("subject", &EventRow::subject);
+  rows.text("payload", &EventRow::payload);
+  rows.digest("hash", &EventRow::hash);
+  rows.number("epoch", for_all(epoch));
+  sending.insert("events", rows);
 }
 
 /// Writes the rows that do not depend on another commit in progress. They may be written before the last
 /// commit is durable. (The number of an attempt counts the earlier ones of its settlement. This is right
 /// because a settlement is never in two commits in progress.)
-void insert_rows(Sending& sending, const LedgerBatch& batch, int writer, std::int64_t epoch) {
+void insert_rows(PgStatements& sending, const LedgerBatch& batch, int writer, std::int64_t epoch) {
   insert_settlements(sending, batch);
   insert_holds(sending, batch);
   insert_entries(sending, batch);
@@ -244,16 +235,23 @@ void insert_rows(Sending& sending, const LedgerBatch& batch, int writer, std::in
   insert_events(sending, batch, writer, epoch);
 }
 
-void prove_epoch(Sending& sending, const LedgerBatch& batch, int writer, std::int64_t epoch) {
+void prove_epoch(PgStatements& sending, const LedgerBatch& batch, int writer, std::int64_t epoch) {
   const EventRow& last = batch.events.back();
   const std::string numbers[] = {std::to_string(writer), std::to_string(epoch), std::to_string(batch.number),
                                  std::to_string(last.seq)};
-  const PgPipeline::Value values[] = {{numbers[0], false},
-                                      {numbers[1], false},
-                                      {numbers[2], false},
-                                      {numbers[3], false},
-                                      {{reinterpret_cast<const char*>(last.hash.data()), last.hash.size()}}};
-  sending.run(mutant("no_epoch_check") ? "skip_epoch" : "prove_epoch", values);
+  const PgPipeline::Value values[] = {
+      {numbers[0], false},
+      {numbers[1], false},
+      {numbers[2], false},
+      {numbers[3], false},
+      {std::string_view(reinterpret_cast<const char*>(last.hash.data()), last.hash.size())}};
+  const auto sql = [] {
+    const std::string next_batch =
+        "update ledger_writers set batch = $3, last_seq = $4, last_hash = $5 "
+        "where writer = $1 and epoch = $2 and batch = $3 - 1";
+    return mutant("no_epoch_check") ? next_batch : must_change(next_batch, "1", epoch_has_passed);
+  };
+  sending.run("prove_epoch", sql, values);
 }
 
 /// Ends the transaction if the batch was not written. This releases its locks, and the session can be used
@@ -287,8 +285,8 @@ void failpoint_in(pqxx::transaction_base& tx, std::string_view name) {
 
 void write_batch_ahead(PgConnection& db, const LedgerBatch& batch, int writer, std::int64_t epoch) {
   RollbackUnlessDone transaction(db.handle());
-  Sending sending(db.handle());
-  sending.run("begin_batch", {});
+  PgStatements sending(db);
+  sending.run("begin");
   insert_rows(sending, batch, writer, epoch);
   sending.finish();
   transaction.done = true;
@@ -300,8 +298,8 @@ void write_batch(PgConnection& db, const LedgerBatch& batch, int writer, std::in
   // COMMIT is sent together with the statements, so a single order needs only one round trip.
   const bool stops_before_commit = has_decisions(batch) || failpoints_armed;
   try {
-    Sending sending(db.handle());
-    if (!ahead) sending.run("begin_batch", {});
+    PgStatements sending(db);
+    if (!ahead) sending.run("begin");
     prove_epoch(sending, batch, writer, epoch);
     insert_accounts(sending, batch);
     change_limits(sending, batch, Floors::lowered);
@@ -313,7 +311,7 @@ void write_batch(PgConnection& db, const LedgerBatch& batch, int writer, std::in
     change_settlements(sending, batch);
     end_holds(sending, batch);
     insert_fundings(sending, batch);
-    if (!stops_before_commit) sending.run("commit_batch", {});
+    if (!stops_before_commit) sending.run("commit");
     sending.finish();
   } catch (const pqxx::sql_error& e) {
     if (e.sqlstate() == "ST001" &&

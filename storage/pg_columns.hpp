@@ -31,6 +31,7 @@ struct PgColumn {
   void (*write)(PgArray& values, const Row& row);
   void (*read)(Row& row, PgText text);  // null becomes the member's default
   Written written = Written::once;
+  const char* words = nullptr;  // the type of a column that is sent as text and stored as an enumeration
 };
 
 /// The type's name in SQL, such as "uuid" in $1::uuid[].
@@ -78,7 +79,7 @@ auto& member(auto& row) {
 }
 
 template <class Enum>
-struct Words;  // has from(text) for each enumeration that is recorded
+struct Words {};  // for each recorded enumeration: from(text), and `type` if SQL has one for it
 
 /// A column for a text, a number, a bool, an id or an enumeration.
 template <class Row, auto... path>
@@ -120,6 +121,7 @@ constexpr PgColumn<Row> of(const char* name,
                       : std::is_same_v<T, std::string> || std::is_enum_v<T> ? Of::text
                       : std::is_integral_v<T>                               ? Of::int8
                                                                             : Of::uuid;
+  if constexpr (requires { Words<T>::type; }) return {name, type, put, get, written, Words<T>::type};
   return {name, type, put, get, written};
 }
 

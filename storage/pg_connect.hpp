@@ -5,6 +5,7 @@
 #include <memory>
 #include <stdexcept>
 #include <string>
+#include <unordered_map>
 
 namespace settled {
 
@@ -31,6 +32,12 @@ class PgConnection final : public pqxx::connection_base {
   explicit PgConnection(const std::string& options);
   ~PgConnection() noexcept;
   pg_conn* handle() const { return policy_.handle_of; }
+
+  /// The statements that storage/pg_batch_statements has prepared in this session.
+  struct Prepared {
+    std::unordered_map<std::string, std::string> names;  // by statement and shape
+    std::size_t count = 0;
+  } prepared;
 
  private:
   struct Policy final : pqxx::connect_direct {

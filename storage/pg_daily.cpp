@@ -23,7 +23,7 @@ with found as (
   select id from settlement_transactions
   where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING') and created_at < {to}),
 payments as (
-  select coalesce(d.bank, c.bank, '') as at, s.kind, s.currency,
+  select coalesce(d.bank, c.bank, '') as at, s.kind::text, s.currency,
          case when s.status = 'COMPLETED' then 'CONFIRMED'
               when s.status in ('FAILED','ROLLED_BACK') then
                 case s.failure_code when 'expired' then 'EXPIRED' when 'cancelled' then 'CANCELLED' else 'FAILED' end

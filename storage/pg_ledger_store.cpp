@@ -1,7 +1,6 @@
 #include "storage/pg_ledger_store.hpp"
 
 #include "storage/pg_array.hpp"
-#include "storage/pg_batch_statements.hpp"
 #include "storage/pg_batch_writer.hpp"
 #include "storage/pg_copy.hpp"
 #include "storage/pg_decision_reader.hpp"
@@ -94,10 +93,6 @@ class PgLedgerStore final : public LedgerStore {
       const pqxx::binarystring hash(row[3]);
       snapshot.chain_started = hash.size() == snapshot.last_hash.size();
       if (snapshot.chain_started) std::copy(hash.begin(), hash.end(), snapshot.last_hash.begin());
-      tx.exec_params0(
-          "insert into shard_leases(shard, writer, epoch) select s, $1, $2 from generate_series(0, $3 - 1) s "
-          "on conflict (shard) do update set writer = $1, epoch = $2",
-          settings_.writer, snapshot.epoch, settings_.shards);
       read_books(tx, *lanes_[0].db, snapshot);
       read_decisions(tx, snapshot);
       if (!snapshot.records.names(risk_rule_type.name).empty())
@@ -285,11 +280,7 @@ class PgLedgerStore final : public LedgerStore {
     }
   }
 
-  void open_first_lane() {
-    auto db = connect_before_the_second_lane();
-    prepare_batch_statements(*db);
-    lanes_[0].begin(std::move(db));
-  }
+  void open_first_lane() { lanes_[0].begin(connect_before_the_second_lane()); }
 
   /// Runs on a thread of its own, because the server may be slow or full. REQUIRES: the caller holds the
   /// lane's mutex, and the lane has no session.
@@ -299,9 +290,7 @@ class PgLedgerStore final : public LedgerStore {
     opener_ = std::jthread([this] {
       std::unique_ptr<PgConnection> ready;
       try {
-        auto db = connect();
-        prepare_batch_statements(*db);
-        ready = std::move(db);
+        ready = connect();
       } catch (const std::exception&) {
         // One lane is enough.
       }

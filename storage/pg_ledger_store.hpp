@@ -16,7 +16,6 @@ struct PgLedgerSettings {
   std::string database_url;
   std::string owner;  // holds the lease: node name and process id
   int writer = 0;     // of this writer, and of its event stream
-  int shards = 64;    // of the accounts; fixed when the database is created
   /// If another process holds the lease, wait this long before giving up with Fenced. It may be a killed
   /// process whose session is about to end.
   std::chrono::milliseconds lease_patience{15'000};

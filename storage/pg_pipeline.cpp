@@ -33,12 +33,16 @@ void PgPipeline::exec(const char* sql) {
   sent(PQsendQueryParams(db_, sql, 0, nullptr, nullptr, nullptr, nullptr, 0), sql);
 }
 
+void PgPipeline::prepare(const char* statement, const char* sql) {
+  sent(PQsendPrepare(db_, statement, sql, 0, nullptr), statement);
+}
+
 void PgPipeline::exec_prepared(const char* statement, std::span<const Value> values) {
   std::vector<const char*> bytes;
   std::vector<int> sizes, formats;
   for (const Value& value : values) {
-    bytes.push_back(value.bytes.data());
-    sizes.push_back(static_cast<int>(value.bytes.size()));
+    bytes.push_back(value.bytes ? value.bytes->data() : nullptr);
+    sizes.push_back(value.bytes ? static_cast<int>(value.bytes->size()) : 0);
     formats.push_back(value.binary ? 1 : 0);
   }
   sent(PQsendQueryPrepared(db_, statement, static_cast<int>(values.size()), bytes.data(), sizes.data(),

@@ -3,6 +3,7 @@
 // most of a single order's time.
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -16,8 +17,8 @@ namespace settled {
 class PgPipeline {
  public:
   struct Value {
-    std::string_view bytes;
-    bool binary = true;  // false: text
+    std::optional<std::string_view> bytes;  // nothing: null
+    bool binary = true;                     // false: text
   };
   explicit PgPipeline(pg_conn* db);
   /// Ends the pipeline mode.
@@ -26,6 +27,7 @@ class PgPipeline {
   PgPipeline& operator=(const PgPipeline&) = delete;
 
   void exec(const char* sql);
+  void prepare(const char* statement, const char* sql);
   void exec_prepared(const char* statement, std::span<const Value> values);
   /// Sends what has not left yet, and waits for all answers. Returns how many rows each statement changed, in
   /// order. Throws pqxx::sql_error for the first statement that failed, or pqxx::broken_connection.

@@ -23,7 +23,6 @@ struct PgSession {
   std::int64_t ahead = 0;       // number of the batch whose first rows are in its open transaction
   std::mutex busy;              // held during use: the first lane may have to do the second one's work
 
-  /// REQUIRES: `fresh` has its prepared statements.
   void begin(std::unique_ptr<PgConnection> fresh) {
     db = std::move(fresh);
     process = db->backendpid();

@@ -12,30 +12,37 @@ namespace column {
 template <>
 struct Words<Status> {
   static constexpr auto from = status_from;
+  static constexpr auto type = "settlement_status";
 };
 template <>
 struct Words<Priority> {
   static constexpr auto from = priority_from;
+  static constexpr auto type = "settlement_priority";
 };
 template <>
 struct Words<Method> {
   static constexpr auto from = method_from;
+  static constexpr auto type = "settlement_method";
 };
 template <>
 struct Words<OrderKind> {
   static constexpr auto from = order_kind_from;
+  static constexpr auto type = "settlement_kind";
 };
 template <>
 struct Words<Waiting> {
   static constexpr auto from = waiting_from;
+  static constexpr auto type = "settlement_waiting";
 };
 template <>
 struct Words<AccountKind> {
   static constexpr auto from = account_kind_from;
+  static constexpr auto type = "text";
 };
 template <>
 struct Words<AccountStatus> {
   static constexpr auto from = account_status_from;
+  static constexpr auto type = "text";
 };
 }  // namespace column
 
@@ -145,8 +152,6 @@ const char* sql_type(PgArray::Of type) {
       return "bytea";
     case PgArray::Of::int8:
       return "bigint";
-    case PgArray::Of::int2:
-      return "smallint";
     case PgArray::Of::text:
       return "text";
     case PgArray::Of::timestamptz:

@@ -64,7 +64,8 @@ Conditions::Conditions(const ListSettlements& q) {
   if (q.before) in_order("id < " + parameter(to_string(q.before)) + "::uuid");
   created(q.created);
   // Each of these three has an index that holds few rows.
-  if (!q.status.empty()) in_order("status = any(string_to_array(" + parameter(q.status) + ", ','))");
+  if (!q.status.empty())
+    in_order("status = any(" + parameter('{' + q.status + '}') + "::settlement_status[])");
   if (!q.failure_code.empty()) in_order("status in ('FAILED', 'ROLLED_BACK')");
   if (q.in_doubt) in_order("status = 'CONFIRMING' and unknown_since is not null");
 
@@ -95,7 +96,7 @@ Conditions::Conditions(const ListSettlements& q) {
   const char* const leaving =
       " or (kind = 'payout' and own_account is not null and payer_msisdn is not null)";
   if (!q.kinds.empty())
-    other("(kind = any(string_to_array(" + parameter(joined(q.kinds)) + ", ','))" +
+    other("(kind = any(" + parameter('{' + joined(q.kinds) + '}') + "::settlement_kind[])" +
           (q.to_other_houses ? leaving : "") + ')');
 }
 
@@ -203,6 +204,7 @@ GroupSums sum_settlements(pqxx::transaction_base& tx, const ListSettlements& q) 
   const Conditions wanted(q);
   choose_way(tx, wanted);
   return sums_of(wanted.run(
-      tx, sum_up("status", "''", "settlement_transactions where " + wanted.all() + " order by id desc")));
+      tx,
+      sum_up("status::text", "''", "settlement_transactions where " + wanted.all() + " order by id desc")));
 }
 }  // namespace settled

@@ -67,7 +67,7 @@ StatementFound read_statement(pqxx::transaction_base& tx, const ReadStatement& q
   for (const auto& row : tx.exec_params(
            R"(
              select e.version, e.journal_id, e.amount, e.balance_after, e.at, s.id is not null,
-                    coalesce(s.kind, j.kind, case when c.id is not null then 'compensation' else 'netting' end),
+                    coalesce(s.kind::text, j.kind, case when c.id is not null then 'compensation' else 'netting' end),
                     s.from_bank, s.to_bank, s.obligation_id, coalesce(s.reference, j.reference), s.bank_reference,
                     s.purpose, coalesce(s.value_date, j.value_date)
              from ledger_entries e

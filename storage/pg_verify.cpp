@@ -138,7 +138,7 @@ constexpr SqlCheck checks[] = {
       where a.id is null or (s.id is null and j.id is null))"},
     {"compensation entries", R"(
       select 'set:' || c.settlement_id, 'entries that give back ' || c.amount || ' ' || c.currency,
-             coalesce(e.n, 0) || ' entries, settlement is ' || coalesce(s.status, 'none')
+             coalesce(e.n, 0) || ' entries, settlement is ' || coalesce(s.status::text, 'none')
       from compensation_transactions c
       left join settlement_transactions s on s.id = c.settlement_id and s.compensated_by = c.id
       left join (select e.journal_id, count(*) as n, count(*) filter (where e.amount = -posting_of(x, e.account_id)) as back
@@ -199,7 +199,7 @@ constexpr SqlCheck checks[] = {
     // The first event reports the order, and the last one its state. Inquiries do not count.
     {"settlement events", R"(
       select 'set:' || s.id,
-             'events from settlement.executing, .failed, .pending, .validating or .completed to settlement.' || lower(s.status),
+             'events from settlement.executing, .failed, .pending, .validating or .completed to settlement.' || lower(s.status::text),
              coalesce('events from ' || e.first || ' to ' || e.last, 'no events')
       from settlement_transactions s
       left join (select subject, (array_agg(kind order by stream, seq))[1] as first,
@@ -210,7 +210,7 @@ constexpr SqlCheck checks[] = {
                  group by subject) e on e.subject = s.id
       where e.first is null or e.first not in ('settlement.executing', 'settlement.failed', 'settlement.pending',
                                                     'settlement.validating', 'settlement.completed')
-         or e.last <> 'settlement.' || lower(s.status))"},
+         or e.last <> 'settlement.' || lower(s.status::text))"},
     {"orphan event", R"(
       select 'stream ' || e.stream || ' event ' || e.seq, 'the thing it tells of',
              e.kind || ' of ' || case when e.kind like 'account.%' then 'acc:' else 'set:' end || e.subject

@@ -102,10 +102,9 @@ class BooksServer {
                     {5, "clearing", "", "XOF", "-9223372036854775808"},
                     {6, "clearing", "", "GHS", "-9223372036854775808"}};
     for (const auto& a : accounts)
-      run("books",
-          fmt::format("insert into accounts(id, kind, bank, currency, floor, shard) values "
-                      "({0}, '{1}', '{2}', '{3}', {4}, 0); select say('account.opened', {0}, '{{}}')",
-                      acc(a.n), a.kind, a.bank, a.currency, a.floor));
+      run("books", fmt::format("insert into accounts(id, kind, bank, currency, floor) values "
+                               "({0}, '{1}', '{2}', '{3}', {4}); select say('account.opened', {0}, '{{}}')",
+                               acc(a.n), a.kind, a.bank, a.currency, a.floor));
     for (const int n : {1, 2, 3, 4}) {
       const int outside = n % 2 == 1 ? 5 : 6;
       const auto journal = '\'' + to_string(make_uuid_v7(1'650'000'000'000 + n, 1, 1)) + "'::uuid";

@@ -312,6 +312,7 @@ BOOST_AUTO_TEST_CASE(each_invariant_finds_what_it_is_there_for) {
   const auto e2e = [&](const char* key) { return literal(lives.at(key).reference); };
   const auto account = [](const Account& a) { return literal(to_string(a.id.uuid)); };
   const std::string entries = "alter table ledger_entries disable trigger append_only; ";
+  const std::string states = "drop trigger follows_the_transitions on settlement_transactions; ";
   const std::string events = "alter table events disable trigger append_only; ";
   const std::string unique = "drop index settlement_idempotency; ";
   const std::string copied =
@@ -389,12 +390,11 @@ BOOST_AUTO_TEST_CASE(each_invariant_finds_what_it_is_there_for) {
                  uuid("plain")},
       {"d1", events + "delete from events where " + event_of("plain", "executing")},
       {"d2", events + "update events set epoch = 0 where " + event_of("plain", "completed")},
-      {"d3", "update settlement_transactions set status = 'ROLLED_BACK' where id = " + uuid("plain")},
+      {"d3",
+       states + "update settlement_transactions set status = 'ROLLED_BACK' where id = " + uuid("plain")},
       {"d3", events + "delete from events where " + event_of("plain", "completed")},
-      {"d4", "update settlement_transactions set status = 'CONFIRMING' where id = " + uuid("plain")},
-      {"e1",
-       "insert into ledger_writers values (1, 'dead', 1); update shard_leases set writer = 1 where shard = "
-       "3"},
+      {"d4", states + "update settlement_transactions set status = 'CONFIRMING' where id = " + uuid("plain")},
+      {"e1", "insert into ledger_writers values (1, 'dead', 1)"},
       {"e2", events + "delete from events where " + event_of("crashed", "completed")},
       {"e3", "update fund_locks set state = 'held' where settlement_id = " + uuid("plain")},
       {"f2", "delete from h.consumer where n = 3"},

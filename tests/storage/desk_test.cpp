@@ -66,7 +66,7 @@ const char* const a_morning = R"(
   select (lpad(to_hex(1797487200000 + n * 1000), 12, '0') || '70008' || lpad(n::text, 15, '0'))::uuid, 'test', 'm' || n,
     '', 'OB-' || n, 'ABIDCIAB', 'DAKRSNDA', case n when 7 then 1250041 else 100 end, case n when 8 then 'GHS' else 'XOF' end,
     '2026-12-17', 'NORMAL', 'LOCAL_ACH',
-    case when n = 9 then 'ROLLED_BACK' when n = 10 then 'CONFIRMING' when n = 11 then 'FUNDS_LOCKED' else 'COMPLETED' end,
+    case when n = 9 then 'ROLLED_BACK' when n = 10 then 'CONFIRMING' when n = 11 then 'FUNDS_LOCKED' else 'COMPLETED' end::settlement_status,
     gen_random_uuid(), gen_random_uuid(), 'ST' || lpad(n::text, 26, '0'), case when n in (9, 10, 11) then 'DAKAR' else 'ABIDJAN' end,
     'bp_' || n, md5(n::text), case n when 9 then 'expired' else '' end,
     timestamptz '2026-12-17 06:00:00Z' + n * interval '1 second',

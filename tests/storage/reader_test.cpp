@@ -60,7 +60,7 @@ const char* const many_settlements = R"(
   select (lpad(to_hex(1700000100000 + n * 1000), 12, '0') || '70008' || lpad(n::text, 15, '0'))::uuid, 'test', 'm' || n,
     '', case n when 50 then 'sought' else 'OB-' || n end, case when n < 100 and n % 10 = 0 then 'RARECIAB' else
     'OFTECIAB' end, 'DAKRSNDA', 1, case when n < 20 then 'GHS' else 'XOF' end, '2026-11-20', 'NORMAL', 'LOCAL_ACH',
-    case when n % 1000 = 7 then 'FAILED' else 'COMPLETED' end, gen_random_uuid(), gen_random_uuid(), 'r' || n, now()
+    case when n % 1000 = 7 then 'FAILED' else 'COMPLETED' end::settlement_status, gen_random_uuid(), gen_random_uuid(), 'r' || n, now()
   from generate_series(1, 30000) n)";
 }  // namespace
 

@@ -89,7 +89,8 @@ BOOST_FIXTURE_TEST_CASE(payments_over_operators_count_with_the_numbers_of_their_
       "kind, "
       "parent, payer_msisdn, payee_msisdn, debit_account, credit_account, amount) "
       "select id, 'app', id::text, '', '', 'MTN-GH', 'TELECEL-GH', 'GHS', '2026-11-23', 'NORMAL', 'MOCK', "
-      "'COMPLETED', 'EXECUTING', id::text, now(), now(), kind, parent, 233241234567, 233201234567, id, id, "
+      "'COMPLETED', 'EXECUTING', id::text, now(), now(), kind::settlement_kind, parent, 233241234567, "
+      "233201234567, id, id, "
       "500 "
       "from (values ('" +
       to_string(fresh_id()) + "'::uuid, 'collection', null::uuid), ('" + to_string(fresh_id()) +

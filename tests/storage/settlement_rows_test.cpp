@@ -1,5 +1,6 @@
 // What a batch writes of its settlements is what is read again, whichever values its rows have in common.
 #include "ledger/event_chain.hpp"
+#include "storage/pg_batch_statements.hpp"
 #include "storage/pg_ledger_store.hpp"
 #include "storage/pg_settlement_row.hpp"
 #include "tests/database_fixture.hpp"
@@ -7,6 +8,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <random>
+#include <set>
 
 namespace settled {
 BOOST_AUTO_TEST_SUITE(settlement_rows_test)
@@ -139,11 +141,12 @@ struct Store : tests::DatabaseFixture {
 }  // namespace
 
 BOOST_FIXTURE_TEST_CASE(a_settlement_is_read_as_it_was_written_whatever_is_written_with_it, Store) {
+  execute("drop trigger follows_the_transitions on settlement_transactions");  // the states are drawn
   int orders = 0;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     BOOST_TEST_CONTEXT("SEED=" << seed) {
       Draw draw(seed);
-      const std::size_t size = std::array{1, 2, 3, 12}[draw.below(4)];
+      const std::size_t size = std::array{1, 2, 3, 12, 40}[draw.below(5)];
       auto opened = rows_of_a_batch(size, draw), changed = rows_of_a_batch(size, draw);
       LedgerBatch first, second;
       for (std::size_t i = 0; i < size; ++i) {
@@ -220,18 +223,70 @@ BOOST_FIXTURE_TEST_CASE(the_next_writer_and_other_readers_read_the_same_accounts
   }
 }
 
-BOOST_AUTO_TEST_CASE(equal_values_are_sent_once_as_element_0) {
-  const auto count_and_first = [](const std::string& bytes) { return bytes.substr(12, 8); };
-  const std::string all_of_three("\0\0\0\3\0\0\0\1", 8), once("\0\0\0\1\0\0\0\0", 8);
+BOOST_AUTO_TEST_CASE(equal_values_can_be_sent_once_or_as_an_array) {
   PgArray same(PgArray::Of::text), other(PgArray::Of::text), nulls(PgArray::Of::text);
   for (const char* text : {"a", "a", "a"}) same.text(text);
   for (const char* text : {"", "", "a"}) other.text_or_null(text);
   for (int i = 0; i < 3; ++i) nulls.null();
-  BOOST_TEST(count_and_first(same.bytes_once()) == once);
-  BOOST_TEST(count_and_first(nulls.bytes_once()) == once);
-  BOOST_TEST(count_and_first(other.bytes_once()) == all_of_three);
-  BOOST_TEST(count_and_first(same.bytes()) == all_of_three);
+  BOOST_TEST((same.alike() && same.only_value() == "a"));
+  BOOST_TEST((nulls.alike() && !nulls.only_value()));
+  BOOST_TEST(!other.alike());
+  BOOST_TEST(same.bytes().substr(12, 8) == std::string("\0\0\0\3\0\0\0\1", 8));
   BOOST_TEST(same.bytes().size() == 20U + 3 * 5);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_session_prepares_a_limited_number_of_shapes, tests::DatabaseFixture) {
+  execute("create table bits as select 0 n, 0 a, 0 b, 0 c, 0 d, 0 e, 0 f, 0 g, 0 h limit 0");
+  const auto session = pg_connect(url);
+  for (int shape = 0; shape < 256; ++shape) {
+    PgRows rows;
+    for (int bit = 0; const char* name : {"n", "a", "b", "c", "d", "e", "f", "g", "h"}) {
+      PgArray& values = rows.column(name, PgArray::Of::int8);
+      values.int8(shape * 2 >> bit++ & 1);
+      while (values.size() < 32) values.int8(0);
+    }
+    PgStatements statements(*session);
+    statements.insert("bits", rows);
+    statements.finish();
+  }
+  BOOST_TEST(session->prepared.count == 201U);
+  BOOST_TEST(query("select sum(a + b + c + d + e + f + g + h) from bits") == 8 * 128);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_database_allows_a_new_state_only_if_the_transitions_lead_there, Store) {
+  Draw draw(1);
+  for (std::size_t pair = 0; pair < status_count * status_count; ++pair) {
+    Settlement s = rows_of_a_batch(1, draw).front();
+    s.id = {make_uuid_v7(noon / 1000, 0, pair + 1)};
+    s.status = static_cast<Status>(pair / status_count);
+    const auto to = static_cast<Status>(pair % status_count);
+    LedgerBatch batch;
+    batch.opened.push_back({.settlement = s, .idempotency_key = std::to_string(pair)});
+    commit(std::move(batch));
+    std::set<Status> reached{s.status};
+    for (std::size_t steps = 0; steps < status_count; ++steps)
+      for (const Transition& step : settlement_transitions)
+        if (reached.contains(step.from)) reached.insert(step.to);
+    const auto update = "update settlement_transactions set status = '" + std::string(to_string(to)) +
+                        "' where id = '" + to_string(s.id.uuid) + "'";
+    BOOST_TEST_INFO(to_string(s.status) << " to " << to_string(to));
+    if (reached.contains(to))
+      BOOST_CHECK_NO_THROW(execute(update));
+    else
+      BOOST_CHECK_THROW(execute(update), pqxx::check_violation);
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(the_database_refuses_an_account_that_breaks_a_rule, tests::DatabaseFixture) {
+  execute(
+      "insert into accounts(id, kind, bank, currency) values (gen_random_uuid(), 'vostro', 'ABIDCIAB', "
+      "'XOF')");
+  for (const std::string change :
+       {"kind = 'savings'", "status = 'frozen'", "bank = ''", "floor = -4000000000000000001",
+        "low_threshold = 2, high_threshold = 1", "balance = -1", "held = 1"}) {
+    BOOST_TEST_INFO(change);
+    BOOST_CHECK_THROW(execute("update accounts set " + change), pqxx::check_violation);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -130,8 +130,8 @@ std::vector<Result> many_wallets(Lab& lab) {
   pqxx::connection db(lab.cluster().owner_url(stand.database()));
   pqxx::nontransaction session(db);
   session.exec(R"(
-    insert into accounts(id, kind, msisdn, currency, shard)
-    select ('00000000-0008-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid, 'wallet', 221770000000 + n, 'XOF', 0
+    insert into accounts(id, kind, msisdn, currency)
+    select ('00000000-0008-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid, 'wallet', 221770000000 + n, 'XOF'
     from generate_series(1, 5000000) n)");
   session.exec("vacuum analyze accounts");
   const double took = stand.server().start_timed();

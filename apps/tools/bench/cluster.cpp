@@ -157,10 +157,12 @@ void fill_with_accounts(const Cluster& cluster, const std::string& database, con
       select ('00000000-0007-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid, 'vostro', bench_bic(n, 'SNDA'),
              1000000000000000, n
       from generate_series(0, $NOSTROS - 1) n;
-    insert into accounts(id, kind, bank, currency, name, shard, balance, version)
-      select id, kind, bank, 'XOF', 'bench', 0, money, 1 from town;
-    insert into accounts(id, kind, currency, name, shard, floor, balance, version)
-      select '00000000-0003-7000-8000-000000000000', 'clearing', 'XOF', 'outside world', 0, -9223372036854775808,
+    -- For --against: builds before schema 26 have this column.
+    do 'begin alter table accounts alter shard set default 0; exception when undefined_column then null; end';
+    insert into accounts(id, kind, bank, currency, name, balance, version)
+      select id, kind, bank, 'XOF', 'bench', money, 1 from town;
+    insert into accounts(id, kind, currency, name, floor, balance, version)
+      select '00000000-0003-7000-8000-000000000000', 'clearing', 'XOF', 'outside world', -9223372036854775808,
              sum(case kind when 'vostro' then money else -money end), 1 from town;
     insert into nettings(id, caller, idem_key, request_digest, obligations, positions, at)
       values ('00000000-0004-7000-8000-000000000000', 'bench', 'opening', sha256('opening'), '[]', '[]', now());
