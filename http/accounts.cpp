@@ -1,4 +1,5 @@
 // Accounts: open, list, change and fund them; their entries.
+#include "http/account_fields.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"
@@ -203,22 +204,8 @@ Resource account_resource() {
       .schemas = R"json({
 "AccountKind": {"enum": ["nostro", "vostro", "wallet", "treasury", "fee", "suspense", "clearing", "transit"]},
 "Tier": {"type": "integer", "minimum": 0, "maximum": 9, "description": "Of a wallet: how well its owner is known. The records wallet_limits have the limits of each tier."},
-"NewAccount": {"type": "object", "additionalProperties": false, "required": ["kind", "currency"], "properties": {
-  "kind": {"$ref": "#/components/schemas/AccountKind"},
-  "bank": {"$ref": "#/components/schemas/Bic", "description": "Required for nostro and vostro."},
-  "msisdn": {"$ref": "#/components/schemas/Msisdn", "description": "Required for a wallet. A number has one wallet per currency."},
-  "tier": {"$ref": "#/components/schemas/Tier"},
-  "currency": {"$ref": "#/components/schemas/Currency"}, "name": {"type": "string", "maxLength": 140},
-  "floor": {"type": ["string", "number"], "default": "0", "description": "Zero, or a negative amount for a credit line."},
-  "default": {"type": "boolean", "default": false, "description": "The currency's nostro where we hold none at the payee's bank."}}},
-"Account": {"type": "object", "required": ["id", "kind", "currency", "status", "balance", "held", "available", "version"], "properties": {
-  "id": {"type": "string"}, "kind": {"$ref": "#/components/schemas/AccountKind"}, "bank": {"type": ["string", "null"]},
-  "msisdn": {"$ref": "#/components/schemas/Msisdn"}, "tier": {"$ref": "#/components/schemas/Tier"},
-  "currency": {"$ref": "#/components/schemas/Currency"}, "name": {"type": "string"}, "status": {"enum": ["open", "closed"]},
-  "default": {"type": "boolean"}, "balance": {"$ref": "#/components/schemas/AmountText"}, "held": {"$ref": "#/components/schemas/AmountText"},
-  "available": {"type": ["string", "null"]}, "floor": {"type": ["string", "null"]},
-  "low_threshold": {"type": ["string", "null"], "description": "A balance that comes below it is told as an event."},
-  "high_threshold": {"type": ["string", "null"]}, "version": {"type": "integer"}}},
+"NewAccount": {"type": "object", "additionalProperties": false},
+"Account": {"type": "object"},
 "AccountChange": {"type": "object", "additionalProperties": false, "minProperties": 1, "properties": {
   "status": {"enum": ["open", "closed"]}, "tier": {"$ref": "#/components/schemas/Tier"}, "floor": {"type": ["string", "number"], "description": "Zero, or a negative amount for a credit line."},
   "low_threshold": {"type": ["string", "number", "null"]}, "high_threshold": {"type": ["string", "number", "null"], "description": "Null: none."}}},

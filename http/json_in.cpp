@@ -18,8 +18,6 @@ std::vector<std::string_view> order_names(std::initializer_list<std::string_view
 }
 const auto single_names = order_names({"past_date"});
 const auto element_names = order_names({"past_date", "idempotency_key"});
-const std::vector<std::string_view> account_fields{"kind",     "bank", "msisdn", "tier",
-                                                   "currency", "name", "floor",  "default"};
 const std::vector<std::string_view> funding_fields{"amount", "currency", "reference", "value_date"};
 const std::vector<std::string_view> batch_fields{"orders"};
 
@@ -109,19 +107,6 @@ Parsed<OrderIn> order_at(const JsonTree& tree, std::uint32_t index, const std::s
   return parsed;
 }
 
-std::int64_t floor_of(JsonFields& fields, std::optional<Currency> unit) {
-  const auto text = fields.digits("floor", false);
-  if (!text || !unit) return 0;
-  auto floor = parse_signed_amount(*text, *unit);
-  if (!floor) {
-    fields.refuse("floor", std::move(floor.refusal()));
-    return 0;
-  }
-  if (*floor > 0)
-    fields.refuse("floor", {Errc::invalid_value, "",
-                            say("floor_above_zero", format_for_people(*floor, *unit)), say("floor_form")});
-  return *floor;
-}
 }  // namespace
 
 bool valid_idempotency_key(std::string_view key) {
@@ -173,37 +158,6 @@ Parsed<BatchIn> parse_batch(std::string& body, std::string_view today) {
     return parsed;
   }
   parsed.value = std::move(batch);
-  return parsed;
-}
-
-Parsed<Account> parse_account(std::string& body) {
-  Parsed<Account> parsed;
-  const auto* tree = object_of(body, parsed.errors);
-  if (!tree) return parsed;
-  JsonFields fields(*tree, 0, "", account_fields, parsed.errors);
-  Account account;
-  constexpr std::string_view kinds = "nostro, vostro, wallet, treasury, fee, suspense, clearing";
-  read_choice(fields, "kind", true, account_kind_from, kinds, account.kind);
-  const bool of_a_bank = account.kind == AccountKind::nostro || account.kind == AccountKind::vostro;
-  account.bank = read_bic(fields, "bank", of_a_bank);
-  if (const auto number = fields.text("msisdn", account.kind == AccountKind::wallet)) {
-    auto phone = phone_from(*number);
-    if (phone)
-      account.phone = *phone;
-    else
-      fields.refuse("msisdn", std::move(phone.refusal()));
-    if (phone && account.kind != AccountKind::wallet)
-      fields.refuse("msisdn", {Errc::invalid_value, "", say("phone_of_a_wallet"), say("a_wallet")});
-  }
-  account.tier = static_cast<std::int16_t>(read_whole(fields, "tier", false, 0, 9).value_or(0));
-  const auto unit = read_currency(fields);
-  if (unit) account.currency = *unit;
-  account.name = fields.line("name", false, 0, 140).value_or("");
-  account.floor = floor_of(fields, unit);
-  account.is_default = fields.boolean("default").value_or(false);
-  if (account.is_default && account.kind != AccountKind::nostro)
-    fields.refuse("default", {Errc::invalid_value, "", say("not_a_default"), say("default_of_nostro")});
-  if (parsed.errors.empty()) parsed.value = std::move(account);
   return parsed;
 }
 

@@ -41,8 +41,6 @@ Parsed<OrderIn> parse_order(std::string& body, std::string_view today);
 std::string order_pointer(std::size_t index);
 /// Errors are those of the whole; a wrong element is in its own place.
 Parsed<BatchIn> parse_batch(std::string& body, std::string_view today);
-/// The account that shall be opened, without id, balance and version.
-Parsed<Account> parse_account(std::string& body);
 Parsed<FundingIn> parse_funding(std::string& body);
 
 /// Is this a key that we take: 1 to 255 visible ASCII characters?

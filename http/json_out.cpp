@@ -162,40 +162,6 @@ void append_settlement(std::string& out, const Settlement& view, Lang lang) {
   out += '}';
 }
 
-void append_account(std::string& out, const Account& account) {
-  const auto amount = [&](std::string_view name, std::int64_t minor) {
-    append_json_member(out, name, format_amount(minor, account.currency));
-  };
-  out += '{';
-  append_json_member(out, "id", account.id.text());
-  append_json_member(out, "kind", to_string(account.kind));
-  append_json_nullable(out, "bank", account.bank);
-  if (account.phone) {
-    append_json_member(out, "msisdn", account.phone.text());
-    append_json_number(out, "tier", account.tier);
-  }
-  append_json_member(out, "currency", account.currency.code());
-  append_json_member(out, "name", account.name);
-  append_json_member(out, "status", to_string(account.status));
-  append_json_bool(out, "default", account.is_default);
-  amount("balance", account.balance);
-  amount("held", account.held);
-  // The outside world's account has no floor and so no end to what is available.
-  if (account.floor == no_floor) {
-    out += ",\"available\":null,\"floor\":null";
-  } else {
-    amount("available", available(account));
-    amount("floor", account.floor);
-  }
-  const auto threshold = [&](std::string_view name, std::int64_t minor) {
-    append_json_nullable(out, name, minor == no_threshold ? "" : format_amount(minor, account.currency));
-  };
-  threshold("low_threshold", account.low_threshold);
-  threshold("high_threshold", account.high_threshold);
-  append_json_number(out, "version", account.version);
-  out += '}';
-}
-
 void append_entry(std::string& out, const EntryView& entry, Currency currency) {
   auto magnitude = format_amount(entry.amount, currency);
   if (magnitude.starts_with('-')) magnitude.erase(0, 1);

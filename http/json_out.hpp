@@ -15,7 +15,6 @@ void append_receipt(std::string& out, const Settlement& view, Lang lang);
 void append_failure_object(std::string& out, const Settlement& view, Lang lang);
 /// The settlement as it stands.
 void append_settlement(std::string& out, const Settlement& view, Lang lang);
-void append_account(std::string& out, const Account& account);
 void append_entry(std::string& out, const EntryView& entry, Currency currency);
 void append_event(std::string& out, const EventView& event);
 /// {"count":209, "amounts":[…], "more":false}, as an object without its closing brace, so that members can

@@ -1,6 +1,7 @@
 #include "http/openapi.hpp"
 
 #include "domain/order_fields.hpp"
+#include "http/account_fields.hpp"
 #include "http/openapi_schemas.hpp"
 #include "http/problem.hpp"
 #include "http/routes.hpp"
@@ -314,6 +315,18 @@ void add_order_fields(Json& schemas) {
   }
 }
 
+void add_account_fields(Json& schemas) {
+  for (const AccountField& field : account_fields()) {
+    const auto add = [&](Json& schema, std::string_view of_field) {
+      schema["properties"][std::string(field.name)] = Json::parse(of_field);
+      if (field.required) schema["required"].push_back(field.name);
+    };
+    add(schemas.at("Account"), field.schema);
+    if (field.read)
+      add(schemas.at("NewAccount"), field.request_schema.empty() ? field.schema : field.request_schema);
+  }
+}
+
 /// Generators make a field with a default required, also in requests. So the description has the default.
 void describe_defaults(Json& schema) {
   if (schema.is_array())
@@ -352,6 +365,7 @@ std::string make_document() {
   auto schemas = Json::parse(common_schemas);
   for (const Resource& resource : resources()) schemas.update(Json::parse(resource.schemas));
   add_order_fields(schemas);
+  add_account_fields(schemas);
   for (auto& [name, schema] : schemas.items()) describe_defaults(schema);
   document["components"] = {{"securitySchemes",
                              {{"ApiKey", {{"type", "apiKey"}, {"in", "header"}, {"name", "X-API-Key"}}},

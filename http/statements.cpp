@@ -1,6 +1,7 @@
 // The statement of an account: its entries on a day with what they were for, as JSON or as a file for
 // spreadsheets.
 #include "formats/csv.hpp"
+#include "http/account_fields.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/partner_view.hpp"

@@ -1,6 +1,7 @@
 // What is wrong with a body is told by name, with a pointer to the place, all of it at once.
 #include "http/json_in.hpp"
 
+#include "http/account_fields.hpp"
 #include "http/digest.hpp"
 #include "http/json_tree.hpp"
 #include "text/json_text.hpp"
