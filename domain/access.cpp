@@ -12,21 +12,11 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 15> scope_names{"open",
-                                                       "settlements:read",
-                                                       "settlements:write",
-                                                       "accounts:read",
-                                                       "events:read",
-                                                       "windows:read",
-                                                       "accounts:write",
-                                                       "transfers:read",
-                                                       "transfers:write",
-                                                       "operations:read",
-                                                       "operations:write",
-                                                       "approve",
-                                                       "settings:read",
-                                                       "settings:write",
-                                                       "clients:write"};
+constexpr std::array<std::string_view, 15> scope_names{
+    "open",           "settlements:read", "settlements:write", "accounts:read",
+    "events:read",    "windows:read",     "transfers:read",    "transfers:write",
+    "accounts:write", "operations:read",  "operations:write",  "approve",
+    "settings:read",  "settings:write",   "clients:write"};
 static_assert(scope_names.size() == static_cast<std::size_t>(Scope::clients_write) + 1);
 constexpr std::array<std::string_view, 4> role_names{"viewer", "operator", "approver", "admin"};
 constexpr std::string_view all_roles = "viewer, operator, approver, admin";

@@ -36,6 +36,9 @@ struct Client {
   Role role = Role::admin;
   Scopes scopes;
   bool person = false;  // a system cannot be one of the two people who decide
+
+  /// The participant whose wallets, transfers and payments alone the client sees. Empty for the house.
+  std::string only_owner() const { return participant == house ? "" : participant; }
 };
 inline constexpr std::string_view no_bank = "-";
 

@@ -63,6 +63,7 @@ struct Account {
   /// The ledger writes an event when the balance crosses one of these.
   std::int64_t low_threshold = no_threshold, high_threshold = no_threshold;
   std::int64_t version = 0;  // number of entries; the next entry has version + 1
+  std::string owner = {};    // of a wallet: the participant whose clients use it; empty: the house
 };
 
 /// What the account can still pay: balance − held − floor. The ledger never lets it fall below zero.

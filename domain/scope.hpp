@@ -14,10 +14,10 @@ enum class Scope : std::uint8_t {
   accounts_read,
   events_read,
   windows_read,
-  // The others are for clients of the house only.
-  accounts_write,
   transfers_read,  // between wallets
   transfers_write,
+  // The others are for clients of the house only.
+  accounts_write,
   operations_read,   // breaks, holds, unknown outcomes, nettings, jobs, health
   operations_write,  // proposals, notes, nettings, jobs
   approve,           // as the second person
@@ -30,7 +30,7 @@ std::string_view to_string(Scope scope);
 /// Any scope but `open`.
 std::optional<Scope> scope_from(std::string_view text);
 /// Can a client of another participant have it?
-constexpr bool for_participants(Scope scope) { return scope <= Scope::windows_read; }
+constexpr bool for_participants(Scope scope) { return scope <= Scope::transfers_write; }
 
 class Scopes {
  public:

@@ -69,6 +69,12 @@ struct SettlementOrder {
   /// The account of this ledger that gets a collection, or that pays. None: as the kind says.
   AccountId account = {};
   BulkId job = {};  // the file of payments that it came in
+
+  /// The participant whose transfer or payment it is; empty: the house. In a new order it is the participant
+  /// of the client, and the ledger checks that it owns the account. For an order of the house, the ledger
+  /// notes the account's owner.
+  std::string owner = {};
+  std::string payee_owner = {};  // of the wallet that gets a transfer
 };
 
 /// Checks what the form of a single field cannot show. Errors: same_bank.

@@ -1,6 +1,8 @@
 #include "http/account_fields.hpp"
 
+#include "domain/access.hpp"
 #include "http/json_values.hpp"
+#include "text/catalogue_payments.hpp"
 #include "text/json_text.hpp"
 
 namespace settled {
@@ -15,6 +17,14 @@ void read_number(In in, Name name) {
   in.account.phone = read_phone(in.fields, name, wallet);
   if (in.account.phone && !wallet)
     in.fields.refuse(name, {Errc::invalid_value, "", say("phone_of_a_wallet"), say("a_wallet")});
+}
+
+void read_owner(In in, Name name) {
+  const auto owner = in.fields.line(name, false, 1, 64);
+  if (!owner || *owner == house) return;
+  in.account.owner = *owner;
+  if (in.account.kind != AccountKind::wallet)
+    in.fields.refuse(name, {Errc::invalid_value, "", say_payment("owner_of_a_wallet"), say("a_wallet")});
 }
 
 void read_default(In in, Name name) {
@@ -81,6 +91,13 @@ constexpr AccountField table[] = {
      .write =
          [](Out out, Name name, const Account& a) {
            if (a.phone) append_json_number(out, name, a.tier);
+         }},
+    {.name = "owner",
+     .schema = R"({"type": "string", "description": "Of a wallet: the participant whose clients use it."})",
+     .read = read_owner,
+     .write =
+         [](Out out, Name name, const Account& a) {
+           if (!a.owner.empty()) append_json_member(out, name, a.owner);
          }},
     {.name = "currency",
      .schema = R"({"$ref": "#/components/schemas/Currency"})",

@@ -55,6 +55,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
   question.limit = limit_of(call, *query);
   question.after = cursor_of(call, *query);
   question.only_bank = call.only_bank();
+  question.only_owner = call.client().only_owner();
   return search<AccountPage>(std::move(question), [](Ticket& ticket, const AccountPage& page) {
     answer_page(ticket, page.accounts, page.next ? base32(page.next) : "", append_account);
   });

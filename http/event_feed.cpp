@@ -42,13 +42,13 @@ EventFeed::Frame EventFeed::frame_of(const EventView& event, bool with_banks) {
 }
 
 void EventFeed::open(std::uint64_t id, StreamWriter writer, std::int64_t after, std::int64_t newest,
-                     std::string kind, std::string only_bank, std::function<bool()> may_read) {
+                     std::string kind, std::vector<std::string> parties, std::function<bool()> may_read) {
   if (tail_end_ < 0) tail_end_ = known_end_ = newest;
   known_end_ = std::max(known_end_, newest);
   others_end_ = std::max(others_end_, newest);
   auto& reader = readers_[id];
   const bool settlements = wants_settlements(kind);
-  reader = {std::move(writer),   after, std::move(kind), std::move(only_bank),
+  reader = {std::move(writer),   after, std::move(kind), std::move(parties),
             std::move(may_read), false, settlements};
   if (!pump(id, reader)) close(id);
   if (known_end_ > tail_end_) read_tail();
@@ -90,7 +90,7 @@ void EventFeed::read_tail() {
   if (tail_reading_ || readers_.empty()) return;
   tail_reading_ = true;
   tail_with_banks_ = std::any_of(readers_.begin(), readers_.end(),
-                                 [](const auto& one) { return !one.second.only_bank.empty(); });
+                                 [](const auto& one) { return !one.second.parties.empty(); });
   read_page_(tail_reader, tail_end_, tail_page, tail_with_banks_);
 }
 
@@ -120,7 +120,7 @@ void EventFeed::page(std::uint64_t id, const std::vector<EventView>& events) {
   for (const EventView& event : events) {
     if (event.seq <= reader.after) continue;
     if (reader.writer.buffered() >= pace_bytes) return;
-    if (!tell(reader, frame_of(event, !reader.only_bank.empty()))) return close(id);
+    if (!tell(reader, frame_of(event, !reader.parties.empty()))) return close(id);
   }
   if (!events.empty() && !pump(id, reader)) close(id);
 }
@@ -136,10 +136,12 @@ bool EventFeed::tell(Reader& reader, const Frame& frame) {
   // A stream that cannot be written to is closed; its client comes again with its own cursor.
   if (failpoint_fails("before_publish")) return false;
   const bool wanted = is_of_kind(frame.kind, reader.kind);
-  const bool own =
-      reader.only_bank.empty() || frame.banks.find(' ' + reader.only_bank + ' ') != std::string::npos;
+  const bool own = reader.parties.empty() ||
+                   std::any_of(reader.parties.begin(), reader.parties.end(), [&](const std::string& party) {
+                     return frame.banks.find(' ' + party + ' ') != std::string::npos;
+                   });
   const bool open =
-      !wanted || !own || reader.writer.send(reader.only_bank.empty() ? frame.text : frame.partner_text);
+      !wanted || !own || reader.writer.send(reader.parties.empty() ? frame.text : frame.partner_text);
   if (failpoint_fails("after_publish_before_cursor")) return false;
   reader.after = frame.seq;
   return open;
@@ -152,11 +154,11 @@ bool EventFeed::pump(std::uint64_t id, Reader& reader) {
                                         [](std::int64_t seq, const Frame& f) { return seq < f.seq; });
     // The log has no gaps: without the very next event in the tail, the reader is behind it.
     if (frame != tail_.end() && frame->seq == reader.after + 1 &&
-        (reader.only_bank.empty() || frame->banks_known)) {
+        (reader.parties.empty() || frame->banks_known)) {
       if (!tell(reader, *frame)) return false;
     } else {
       reader.reading = true;
-      read_page_(id, reader.after, own_page, !reader.only_bank.empty());
+      read_page_(id, reader.after, own_page, !reader.parties.empty());
     }
   }
   return true;

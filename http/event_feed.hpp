@@ -22,10 +22,10 @@ class EventFeed {
 
   /// A reader who has everything up to `after`; `newest` is the end of the log as it is now. Only kinds
   /// that begin with `kind` are told; it may be several beginnings, with commas between them. With
-  /// `only_bank`, only events that this bank may see. The stream is closed within a second after `may_read`
-  /// has become false.
+  /// `parties`, only events that one of them may see (EventView::banks). The stream is closed within a second
+  /// after `may_read` has become false.
   void open(std::uint64_t reader, StreamWriter writer, std::int64_t after, std::int64_t newest,
-            std::string kind, std::string only_bank, std::function<bool()> may_read);
+            std::string kind, std::vector<std::string> parties, std::function<bool()> may_read);
   void close(std::uint64_t reader);
   /// The reader's client has taken all there was.
   void drained(std::uint64_t reader);
@@ -62,7 +62,7 @@ class EventFeed {
     StreamWriter writer;
     std::int64_t after = 0;
     std::string kind;
-    std::string only_bank;
+    std::vector<std::string> parties;
     std::function<bool()> may_read;
     bool reading = false;
     bool wants_settlements = true;

@@ -29,6 +29,11 @@ Problem beyond_the_log(const StreamWanted& wanted, std::int64_t last) {
                     MoneyState::none);
 }
 
+std::vector<std::string> parties_of(const Ticket& ticket) {
+  if (ticket.only_owner.empty()) return {};
+  return {ticket.only_bank, '@' + ticket.only_owner};
+}
+
 /// `place` is given back when the stream is closed.
 void open_stream(Desk desk, Ticket& ticket, const StreamWanted& wanted, std::int64_t last,
                  std::shared_ptr<void> place) {
@@ -51,7 +56,7 @@ void open_stream(Desk desk, Ticket& ticket, const StreamWanted& wanted, std::int
   };
   auto writer = ticket.stream(std::move(head), {signal(false), signal(true)});
   state.feed->open(reader, std::move(writer), wanted.after.value_or(last), last, wanted.kind,
-                   ticket.only_bank, may_read);
+                   parties_of(ticket), may_read);
 }
 
 Task stream(Call& call) {
@@ -92,17 +97,21 @@ std::shared_ptr<void> take_stream_place(Desk desk, Ticket& ticket) {
   return {streams.get(), [streams](void*) { --*streams; }};
 }
 
+void answer_timeline(Ticket& ticket, const EventPage& page) {
+  answer_page(ticket, page.events, page.next > 0 ? event_id(0, page.next) : "",
+              [&](std::string& out, const EventView& event) {
+                append_event(out, ticket.only_bank.empty() ? event : for_partner(event));
+              });
+}
+
 Task ask_timeline(Call& call, const Query& query, Uuid subject) {
-  const ReadTimeline question{subject, number_cursor_of(call, query), limit_of(call, query),
-                              call.only_bank()};
+  const ReadTimeline question{subject, number_cursor_of(call, query), limit_of(call, query), call.only_bank(),
+                              call.client().only_owner()};
   const bool from_start = question.after == 0;
   return ask<EventPage>(&FrontActors::reader, question, [from_start](Ticket& ticket, const EventPage& page) {
     // Everything that exists began with an event.
     if (page.events.empty() && from_start) return ticket.refuse(nothing_here(say("nothing_with_id")));
-    answer_page(ticket, page.events, page.next > 0 ? event_id(0, page.next) : "",
-                [&](std::string& out, const EventView& event) {
-                  append_event(out, ticket.only_bank.empty() ? event : for_partner(event));
-                });
+    answer_timeline(ticket, page);
   });
 }
 

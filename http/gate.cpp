@@ -4,6 +4,7 @@
 #include "http/query.hpp"
 #include "port/trace.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_payments.hpp"
 #include "text/utf8.hpp"
 
 #include <algorithm>
@@ -116,6 +117,9 @@ std::optional<Problem> refuse_client(Request& request, const Route& route, const
     return refusal(Errc::forbidden, field, say("no_scope", client.id, to_string(scope)),
                    client.participant == house || for_participants(scope) ? say("client_with_scope")
                                                                           : say("house_client_with_scope"));
+  if (route.needs.of_house && client.participant != house)
+    return refusal(Errc::forbidden, field, say_payment("for_the_house", client.id, client.participant),
+                   say("house_client_with_scope"));
   if (route.by_person && !client.person)
     return refusal(Errc::forbidden, field, say("two_people_decide", client.id), say("key_of_a_person"));
   return std::nullopt;

@@ -121,7 +121,7 @@ void wait_for_end(Desk desk, const TicketPtr& ticket, const SettlementPtr& recor
 void answer_one(Desk desk, const TicketPtr& ticket, const Submission& submission) {
   if (submission.kind == Submission::Kind::refused) return ticket->refuse(problem_of(submission));
   const bool replayed = submission.kind == Submission::Kind::replayed;
-  if (ticket->orders->answer) return ticket->answer(ticket->orders->answer(submission, ticket->lang));
+  if (ticket->orders->answer) return ticket->answer(ticket->orders->answer(submission, *ticket));
   if (ticket->orders->reply) return ticket->orders->reply(desk, ticket, submission);
   auto again = receipt(submission, *ticket);
   auto first = ticket->orders->wait ? Response{} : again;

@@ -77,6 +77,16 @@ void append_settlement(std::string& out, const Settlement& s, const Ticket& tick
   append_settlement(out, for_partner(s, ticket.lang), ticket.lang);
 }
 
+SettlementPtr as_seen(const Ticket& ticket, const SettlementPtr& s) {
+  return ticket.only_owner.empty() ? s : SettlementPtr(for_partner(*s, ticket.lang));
+}
+
+PaymentView as_seen(const Ticket& ticket, PaymentView payment) {
+  if (!ticket.only_owner.empty())
+    for (Settlement& leg : payment.legs) leg = for_partner(std::move(leg), ticket.lang);
+  return payment;
+}
+
 EventView for_partner(EventView event) {
   // A new member of an event is for the house, until somebody adds it here.
   constexpr std::array<std::string_view, 20> open{
@@ -109,8 +119,14 @@ bool sees(const Ticket& ticket, const Settlement& s) {
   return bank.empty() || bank == s.order.from_bank || bank == s.order.to_bank;
 }
 
+bool owns(const Ticket& ticket, const Settlement& s) {
+  const auto& owner = ticket.only_owner;
+  return owner.empty() || owner == s.order.owner || owner == s.order.payee_owner;
+}
+
 bool sees(const Ticket& ticket, const Account& account) {
   const auto& bank = ticket.only_bank;
-  return bank.empty() || (bank == account.bank && account.kind == AccountKind::vostro);
+  return bank.empty() || (bank == account.bank && account.kind == AccountKind::vostro) ||
+         ticket.only_owner == account.owner;
 }
 }  // namespace settled

@@ -7,9 +7,11 @@
 #include "http/digest.hpp"
 #include "http/json_in_operating.hpp"
 #include "http/json_in_payment.hpp"
+#include "http/partner_view.hpp"
 #include "http/payment_schemas.hpp"
 #include "http/payment_view.hpp"
 #include "http/resources.hpp"
+#include "http/timelines.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_payments.hpp"
 
@@ -81,7 +83,7 @@ void follow(Desk desk, const TicketPtr& ticket, const Wait& wait, SettlementId l
         .then(
             [=](const PaymentPage& found) {
               guarded(ticket, [&] {
-                const PaymentView& payment = found.payments.at(0);
+                const PaymentView payment = as_seen(*ticket, found.payments.at(0));
                 const SettlementId last = last_leg(payment).id;
                 if (last != leg && !payment_ended(payment) && Clock::now() < wait.until)
                   return follow(desk, ticket, wait, last);
@@ -95,7 +97,7 @@ void follow(Desk desk, const TicketPtr& ticket, const Wait& wait, SettlementId l
 }
 
 void answer_new(Desk desk, const TicketPtr& ticket, const Submission& submission) {
-  const SettlementPtr& first = submission.settlement;
+  const SettlementPtr first = as_seen(*ticket, submission.settlement);
   if (failed_at_once(*ticket, first)) return;
   const bool replayed = submission.kind == Submission::Kind::replayed;
   const auto patience = ticket->orders->wait;
@@ -107,6 +109,7 @@ void initiate(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_payment(call.request.body));
   if (!in) return;
   const auto digest = digest_of_payment(*in);
+  in->owner = call.client().only_owner();
   orders.orders.caller = call.caller();
   orders.orders.orders.push_back(
       {*idempotency_key_of(call.request), digest, std::move(*in), call.request.trace_id});
@@ -121,7 +124,8 @@ template <class Then>
 void find_payment(Desk desk, const TicketPtr& ticket, SettlementId id, Then then) {
   desk.ask<PaymentPage>(
       &FrontActors::reader, ReadPayment{id}, ticket, [then](Ticket& t, const PaymentPage& found) {
-        if (!found.payments.empty()) return then(t, found.payments.front());
+        if (!found.payments.empty() && owns(t, found.payments.front().legs.at(0)))
+          return then(t, as_seen(t, found.payments.front()));
         refused(t,
                 {Errc::not_found, "path:id", say_payment("no_such_payment"), say_payment("id_of_a_payment")});
       });
@@ -146,9 +150,7 @@ Task timeline(Call& call) {
   const ReadPaymentTimeline question{*id, number_cursor_of(call, *query), limit_of(call, *query)};
   return [question](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, question.id, [=](Ticket&, const PaymentView&) {
-      desk.ask<EventPage>(&FrontActors::reader, question, ticket, [](Ticket& t, const EventPage& page) {
-        answer_page(t, page.events, page.next > 0 ? event_id(0, page.next) : "", append_event);
-      });
+      desk.ask<EventPage>(&FrontActors::reader, question, ticket, answer_timeline);
     });
   };
 }
@@ -160,7 +162,7 @@ void answer_cancelled(Ticket& ticket, PaymentView payment, const ActionAnswered&
   const Refusal& refusal = answered.refusal;
   const Settlement& now = answered.settlement;
   for (Settlement& leg : payment.legs)
-    if (leg.id == now.id) leg = now;
+    if (leg.id == now.id) leg = as_seen(ticket, answered.settlement);
   const bool too_late = refusal.code == Errc::already_resolved || now.status == Status::EXECUTING ||
                         now.status == Status::CONFIRMING;
   if (refusal.code != Errc::ok && too_late) {
@@ -217,7 +219,8 @@ void append_refund(std::string& out, const Settlement& refund, Lang lang) {
 }
 
 void answer_refund(Ticket& ticket, const Submission& submission) {
-  const Settlement& refund = submission.settlement;
+  const auto seen = as_seen(ticket, submission.settlement);
+  const Settlement& refund = seen;
   if (submission.kind == Submission::Kind::refused) {
     auto problem = problem_of(submission.refusal, money_after(submission.refusal));
     if (refund.id) problem.existing_id = refund.id.text();
@@ -235,6 +238,7 @@ Task refund(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto in = body_of(call, parse_repayment(call.request.body));
   if (!id || !in) return {};
+  in->owner = call.client().only_owner();
   NewSettlement order{*idempotency_key_of(call.request), digest_of_payment(*in, id->text()), std::move(*in),
                       call.request.trace_id};
   return [id = *id, caller = call.caller(), order = std::move(order)](Desk desk, const TicketPtr& ticket) {
@@ -265,6 +269,7 @@ Task list_payments(Call& call) {
                       "account", "created_from", "created_to", "limit", "cursor"});
   if (!query) return {};
   ListPayments question;
+  question.only_owner = call.client().only_owner();
   question.payer = phone_filter(call, *query, "payer_msisdn");
   question.payee = phone_filter(call, *query, "payee_msisdn");
   question.either = phone_filter(call, *query, "msisdn");
@@ -285,9 +290,10 @@ Task list_payments(Call& call) {
   return search<PaymentPage>(
       std::move(question),
       [](Ticket& ticket, const PaymentPage& page) {
-        answer_page(
-            ticket, page.payments, page.next ? base32(page.next) : "",
-            [&](std::string& out, const PaymentView& payment) { append_payment(out, payment, ticket.lang); });
+        answer_page(ticket, page.payments, page.next ? base32(page.next) : "",
+                    [&](std::string& out, const PaymentView& payment) {
+                      append_payment(out, as_seen(ticket, payment), ticket.lang);
+                    });
       },
       say_payment("also_number_or_time"));
 }

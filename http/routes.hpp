@@ -42,7 +42,14 @@ struct FrontStatus {
 struct Needs {
   constexpr Needs(Scope needed) : scope(needed) {}
   Scope scope;
+  bool of_house = false;
 };
+/// For clients of the house only, although others can have the scope.
+constexpr Needs house_only(Scope scope) {
+  Needs needs(scope);
+  needs.of_house = true;
+  return needs;
+}
 
 struct Route {
   std::string_view method;

@@ -9,6 +9,7 @@ Ticket::Ticket(const Request& request, Responder responder, std::shared_ptr<std:
     : route(route_of(request)),
       lang(lang_from(request)),
       only_bank(request.client ? request.client->bank : ""),
+      only_owner(request.client ? request.client->only_owner() : ""),
       responder_(std::move(responder)),
       pending_(std::move(pending)),
       on_request_(std::move(on_request)),

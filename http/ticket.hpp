@@ -36,7 +36,7 @@ struct NewOrders {
   bool batch = false;
   std::vector<std::vector<Refusal>> elements;  // of a batch: empty = the next of `orders`
   /// How a single order is answered; null: with the receipt of a settlement.
-  Response (*answer)(const Submission& submission, Lang lang) = nullptr;
+  Response (*answer)(const Submission& submission, const Ticket& ticket) = nullptr;
   /// In its place, for an answer that needs other actors.
   void (*reply)(Desk desk, const TicketPtr& ticket, const Submission& submission) = nullptr;
 };
@@ -58,6 +58,7 @@ class Ticket {
   const Route& route;
   Lang lang = Lang::en;
   const std::string only_bank;         // the client sees only this bank's things; empty: all
+  const std::string only_owner;        // the same for wallets: Client::only_owner
   Task task;                           // either this
   std::optional<NewOrders> orders;     // or these
   std::shared_ptr<Turn::Place> place;  // where orders wait; given up when they are handed on

@@ -6,6 +6,7 @@
 namespace settled {
 
 Task ask_timeline(Call& call, const Query& query, Uuid subject);
+void answer_timeline(Ticket& ticket, const EventPage& page);
 
 template <class Id>
 Task read_timeline(Call& call) {

@@ -6,6 +6,7 @@
 #include "http/desk.hpp"
 #include "http/digest.hpp"
 #include "http/json_values.hpp"
+#include "http/partner_view.hpp"
 #include "http/resources.hpp"
 #include "http/timelines.hpp"
 #include "text/catalogue.hpp"
@@ -51,11 +52,15 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   append_json_member(out, "timeline", self + "/timeline");
   out += "}}";
 }
-void append_now(std::string& out, const Settlement& s, Lang lang) { append_transfer(out, s, lang, false); }
+void append_now(std::string& out, const Settlement& s, const Ticket& ticket) {
+  append_transfer(out, as_seen(ticket, s), ticket.lang, false);
+}
 
 /// A transfer that failed was recorded, and yet no money moved. So the client gets an error, with its id.
-Response answer_to(const Submission& submission, Lang lang) {
-  const Settlement& s = submission.settlement;
+Response answer_to(const Submission& submission, const Ticket& ticket) {
+  const Lang lang = ticket.lang;
+  const auto seen = as_seen(ticket, submission.settlement);
+  const Settlement& s = seen;
   if (s.opened_as == Status::FAILED) {
     const Refusal why{errc_from(s.failure_code).value_or(Errc::internal), "/amount",
                       verbatim(detail_in(lang, s, s.failure_detail))};
@@ -82,6 +87,7 @@ Digest digest_of_transfer(const SettlementOrder& order) {
 
 void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder order) {
   const auto digest = digest_of_transfer(order);
+  order.owner = call.client().only_owner();
   orders.orders.caller = call.caller();
   orders.orders.orders.push_back({std::move(key), digest, std::move(order), call.request.trace_id});
   orders.answer = answer_to;
@@ -146,29 +152,30 @@ void refund(Call& call, NewOrders& orders) {
   add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));
 }
 
-ListSettlements transfers() {
+ListSettlements transfers(const Call& call) {
   ListSettlements question;
+  question.only_owner = call.client().only_owner();
   question.kinds = {OrderKind::transfer, OrderKind::refund};
   question.to_other_houses = true;
   return question;
 }
 
 void show_one(Ticket& ticket, const Settlement& s) {
-  answer_json(ticket, 200, [&](std::string& out) { append_now(out, s, ticket.lang); });
+  answer_json(ticket, 200, [&](std::string& out) { append_now(out, s, ticket); });
 }
 
 Task show_transfer(Call& call) {
   query_of(call);
   const auto uuid = transfer_in_path(call);
   if (!uuid) return {};
-  auto by_own_id = transfers();
+  auto by_own_id = transfers(call);
   by_own_id.kinds = {OrderKind::transfer};  // a refund has the transfer_id of its transfer
   by_own_id.obligation_id = to_string(*uuid);
   by_own_id.limit = 1;
   return [id = SettlementId{*uuid}, by_own_id](Desk desk, const TicketPtr& ticket) {
     desk.ask<SettlementFound>(
         &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
-          if (found.found &&
+          if (found.found && owns(t, found.settlement) &&
               (stays_inside(found.settlement->order.kind) || to_another_house(found.settlement->order)))
             return show_one(t, found.settlement);
           desk.search<SettlementPage>(
@@ -185,7 +192,7 @@ Task show_transfer(Call& call) {
 Task list_transfers(Call& call) {
   const auto query = query_of(call, {"sender_msisdn", "receiver_msisdn", "currency", "limit", "cursor"});
   if (!query) return {};
-  auto question = transfers();
+  auto question = transfers(call);
   for (const auto& [name, place] :
        {std::pair("sender_msisdn", &question.from_bank), {"receiver_msisdn", &question.to_bank}}) {
     const std::string text((*query)[name]);
@@ -203,7 +210,7 @@ Task list_transfers(Call& call) {
       std::move(question),
       [](Ticket& ticket, const SettlementPage& page) {
         answer_page(ticket, page.settlements, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const Settlement& s) { append_now(out, s, ticket.lang); });
+                    [&](std::string& out, const Settlement& s) { append_now(out, s, ticket); });
       },
       say("also_number"));
 }

@@ -42,6 +42,7 @@ void AccountTable::add(const Account& account) {
   if (account.kind == AccountKind::wallet) {
     const auto digits = account.phone.digits();
     std::memcpy(row.holder.data(), &digits, sizeof digits);
+    names_.append(account.owner.c_str(), account.owner.size() + 1);
     names_.append(account.bank.c_str(), account.bank.size() + 1);
   } else {
     account.bank.copy(row.holder.data(), row.holder.size());
@@ -91,6 +92,10 @@ const AccountRow* AccountTable::wallet(PhoneNumber phone, Currency currency) con
   return found == wallets_.end() ? nullptr : &(*rows_)[*found];
 }
 
+std::string_view AccountTable::owner(const AccountRow* row) const {
+  return row && row->kind == AccountKind::wallet ? names_.c_str() + name_at_[number_of(row->id)] : "";
+}
+
 Account AccountTable::whole(const AccountRow& row) const {
   Account account{.id = row.id,
                   .kind = row.kind,
@@ -106,6 +111,8 @@ Account AccountTable::whole(const AccountRow& row) const {
   if (row.kind == AccountKind::wallet) {
     account.phone = row.phone();
     account.tier = row.tier();
+    account.owner = name;
+    name += account.owner.size() + 1;
     account.bank = name;
     name += account.bank.size() + 1;
   }

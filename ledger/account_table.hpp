@@ -60,6 +60,8 @@ class AccountTable {
   const AccountRow* wallet(PhoneNumber phone, Currency currency) const;
   const std::deque<AccountRow>& rows() const { return *rows_; }
 
+  /// The participant that owns a wallet. Empty for all other accounts, and for null.
+  std::string_view owner(const AccountRow* row) const;
   /// With its name and its thresholds.
   Account whole(const AccountRow& row) const;
 
@@ -129,7 +131,7 @@ class AccountTable {
   Index<ByBank> vostros_{0, ByBank{rows_.get()}, ByBank{rows_.get()}};
   Index<ByPhone> wallets_{0, ByPhone{rows_.get()}, ByPhone{rows_.get()}};
   // Names never change and are hardly ever read. So one text has all of them, each with a zero at its end.
-  // The name of a wallet follows the bank that runs it.
+  // The name of a wallet follows its owner and the bank that runs it.
   std::string names_;
   std::vector<std::uint32_t> name_at_;                    // where each row's name begins
   std::unordered_map<AccountId, Thresholds> thresholds_;  // of watched accounts

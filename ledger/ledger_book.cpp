@@ -150,6 +150,7 @@ Submission LedgerBook::open(const std::string& caller, const OpenSettlements::It
     if (settings_.connector_for(on).empty()) return {.refusal = no_connector(order)};
   }
   Settlement s = new_settlement(caller, item, settings_.clock());
+  if (auto refusal = find_owner(s.order, original)) return {.refusal = std::move(*refusal)};
   if (order.kind == OrderKind::transfer) look_for_another_house(s);
   std::string way;
   if (at_operators(s.order) || order.kind == OrderKind::repayment) {
@@ -162,6 +163,7 @@ Submission LedgerBook::open(const std::string& caller, const OpenSettlements::It
       if (auto refusal = no_way_on(s)) return {.refusal = std::move(*refusal)};
   }
   if (auto refusal = find_accounts(s, item.on_us, original)) return {.refusal = std::move(*refusal)};
+  if (stays_inside(s.order.kind)) s.order.payee_owner = accounts().owner(accounts().find(s.credit_account));
   for (const AccountId id : {s.debit_account, s.credit_account})
     if (const auto* a = accounts().find(id); a && a->status != AccountStatus::open)
       return {.refusal = {Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
@@ -173,11 +175,13 @@ Submission LedgerBook::open(const std::string& caller, const OpenSettlements::It
   const bool waits =
       admission.waiting != Waiting::no || (lacking && (s.queue_if_short || settings_.quarantined()));
   // A refund counts on its transfer in the commit that opens it, so it is paid now or not at all.
-  if (waits && order.kind == OrderKind::refund)
-    return {.refusal = {
-                Errc::illegal_transition, "",
-                say("refund_would_wait", lacking ? why_to_wait_for(*lacking, s) : admission.waiting_detail),
-                say("refund_later")}};
+  if (waits && order.kind == OrderKind::refund) {
+    Text why = lacking ? why_to_wait_for(*lacking, s) : admission.waiting_detail;
+    // A participant must not read our balances and lists.
+    if (!order.owner.empty())
+      why = verbatim(std::string(to_string(lacking ? Waiting::liquidity : admission.waiting)));
+    return {.refusal = {Errc::illegal_transition, "", say("refund_would_wait", why), say("refund_later")}};
+  }
   if (waits)
     if (auto refusal = waiting_.no_room_for(caller)) return {.refusal = std::move(*refusal)};
 

@@ -159,6 +159,8 @@ class LedgerBook {
   /// stays empty; `open_house_accounts` opens it. `original`: as of `open`.
   std::optional<Refusal> find_accounts(Settlement& s, bool on_us, const SettlementPtr& original) const;
   std::optional<Refusal> find_wallets(Settlement& s) const;
+  /// Notes whose order it is, or refuses a participant that does not own the account.
+  std::optional<Refusal> find_owner(SettlementOrder& order, const SettlementPtr& original) const;
   /// Is the amount more than the sender's tier may send, or the receiver's may hold?
   /// `field` names the receiver in a refusal.
   std::optional<Refusal> beyond_tier(const Settlement& s, const char* field) const;
@@ -179,7 +181,7 @@ class LedgerBook {
   /// Nothing: no rule applies to this order. Notes in the settlement until when people can decide.
   std::optional<Assessed> assess_risk(Settlement& s, const Admission& admission);
   /// The phone number of a wallet. Empty: the account is none.
-  PhoneNumber owner_of(AccountId account) const;
+  PhoneNumber phone_of(AccountId account) const;
   /// Payments that a rule holds, and about which nobody has decided in time, fail.
   void end_undecided(Released& released, LedgerBatch& batch);
 

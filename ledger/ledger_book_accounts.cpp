@@ -1,4 +1,5 @@
 // Accounts: how one is opened, funded and changed.
+#include "domain/access.hpp"
 #include "domain/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
 #include "security/digest.hpp"
@@ -41,6 +42,9 @@ AccountChanged LedgerBook::open_account(AccountId id, const OpenAccount& request
   if (a.kind == AccountKind::wallet)
     if (const auto* own = accounts().wallet(a.phone, a.currency))
       return exists(own->id, say("wallet_exists", a.phone.text(), a.currency.code(), own->id.text()));
+  if (!a.owner.empty() && !records_.records().in_force(participant_type.name, a.owner, settings_.clock()))
+    return {
+        .refusal = {Errc::invalid_value, "/owner", say("no_participant", a.owner), say("participant_form")}};
   a.id = id;
   a.status = AccountStatus::open;
   a.balance = a.held = a.version = 0;

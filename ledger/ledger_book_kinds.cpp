@@ -6,6 +6,7 @@
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_payments.hpp"
 
 namespace settled {
 namespace {
@@ -49,6 +50,35 @@ std::optional<Refusal> LedgerBook::find_accounts(Settlement& s, bool on_us,
       return find_refund(s, original);
     case OrderKind::repayment:  // always at an operator
       break;
+  }
+  return std::nullopt;
+}
+
+std::optional<Refusal> LedgerBook::find_owner(SettlementOrder& order, const SettlementPtr& original) const {
+  const auto claim = [&](std::string_view owner) {
+    if (order.owner.empty()) order.owner = owner;
+    return order.owner == owner;
+  };
+  // The same answer for a wallet of another participant and for one that does not exist.
+  const auto foreign = [&](const char* field, const std::string& wallet) {
+    return Refusal{Errc::forbidden, field,
+                   say_payment("not_your_wallet", wallet, order.owner, order.amount.currency.code()),
+                   say_payment("an_own_wallet")};
+  };
+  if (order.parent) {
+    const SettlementOrder& paid = original->order;
+    if (claim(order.kind == OrderKind::refund ? paid.payee_owner : paid.owner)) return std::nullopt;
+    if (order.owner == paid.owner)
+      return Refusal{Errc::forbidden, "path:id", say_payment("receiver_refunds")};
+    return Refusal{Errc::not_found, "path:id", say("no_transfer")};
+  }
+  if (order.account) {
+    if (!claim(accounts().owner(accounts().find(order.account))))
+      return foreign("/account", order.account.text());
+  } else if (order.kind == OrderKind::transfer) {
+    const auto sender = phone_from(order.from_bank);
+    if (!claim(accounts().owner(sender ? accounts().wallet(*sender, order.amount.currency) : nullptr)))
+      return foreign("/sender_msisdn", order.from_bank);
   }
   return std::nullopt;
 }

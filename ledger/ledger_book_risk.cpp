@@ -9,7 +9,7 @@ namespace settled {
 
 std::optional<LedgerBook::Assessed> LedgerBook::assess_risk(Settlement& s, const Admission& admission) {
   if (!has_risk(s.order) || !risk_.has_rules(records_.records(), s.created_at)) return std::nullopt;
-  Assessed found{.payment = risk_payment(s.order, s.created_at, owner_of(s.order.account))};
+  Assessed found{.payment = risk_payment(s.order, s.created_at, phone_of(s.order.account))};
   const PhoneNumber payer = found.payment.payer;
   const AccountRow* wallet = payer ? accounts().wallet(payer, s.order.amount.currency) : nullptr;
   const auto verdict = risk_.judge(found.payment, wallet ? wallet->tier() : 0);
@@ -45,12 +45,12 @@ std::optional<RiskPair> LedgerBook::perhaps_new_pair(const SettlementOrder& orde
   const Micros now = settings_.clock();
   if (!risk_.has_rules(records_.records(), now) || !risk_.asks_for_new_payee(order.amount))
     return std::nullopt;
-  const auto payment = risk_payment(order, now, owner_of(order.account));
+  const auto payment = risk_payment(order, now, phone_of(order.account));
   if (!payment.payer || !payment.payee) return std::nullopt;
   return RiskPair{payment.payer, payment.payee};
 }
 
-PhoneNumber LedgerBook::owner_of(AccountId account) const {
+PhoneNumber LedgerBook::phone_of(AccountId account) const {
   const AccountRow* row = account ? accounts().find(account) : nullptr;
   return row && row->kind == AccountKind::wallet ? row->phone() : PhoneNumber();
 }

@@ -59,13 +59,13 @@ void LedgerCore::open_account(const Account& a, Micros at, LedgerBatch& batch) {
   accounts_.add(a);
   index(accounts_.at(a.id));
   batch.new_accounts.push_back(a);
-  event(batch, at, "account.opened", a.id.uuid,
-        JsonObject{}
-            .text("kind", to_string(a.kind))
-            .text("bank", a.bank)
-            .text("currency", a.currency.code())
-            .text("name", a.name)
-            .done());
+  JsonObject json;
+  json.text("kind", to_string(a.kind))
+      .text("bank", a.bank)
+      .text("currency", a.currency.code())
+      .text("name", a.name);
+  if (!a.owner.empty()) json.text("owner", a.owner);
+  event(batch, at, "account.opened", a.id.uuid, json.done());
 }
 
 void LedgerCore::change_limits(const Account& a, Micros at, LedgerBatch& batch) {

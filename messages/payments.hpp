@@ -22,6 +22,7 @@ struct ListPayments {  // answer: PaymentPage
   TimeRange created;
   Uuid before;
   int limit = 50;
+  std::string only_owner = {};
 };
 struct PaymentPage {
   std::vector<PaymentView> payments;

@@ -24,8 +24,9 @@ struct ListSettlements {  // answer: SettlementPage
   bool to_other_houses = false;  // also such transfers; from_bank and to_bank are then phone numbers
   Uuid before;
   int limit = 50;
-  std::string only_bank = {};  // payer or payee
-  std::string bank = {};       // the same, as a filter of the client
+  std::string only_bank = {};   // payer or payee
+  std::string only_owner = {};  // of one of its wallets
+  std::string bank = {};        // the same, as a filter of the client
   std::string connector = {}, failure_code = {}, trace_id = {};
   std::string reference = {}, bank_reference = {};  // ours at the bank, and the bank's own
   AmountRange amount = {};
@@ -91,7 +92,8 @@ struct ReadTimeline {  // answer: EventPage
   Uuid subject;
   std::int64_t after = 0;
   int limit = 50;
-  std::string only_bank;  // no events, unless the subject is a settlement or an account of this bank
+  std::string only_bank;        // no events, unless the subject is a settlement or an account of this bank
+  std::string only_owner = {};  // or a wallet of this participant, or a payment of one
 };
 struct ReadAccount {
   AccountId id;
@@ -102,7 +104,8 @@ struct ListAccounts {  // answer: AccountPage
   PhoneNumber phone;
   Uuid after;
   int limit = 50;
-  std::string only_bank;  // accounts that this bank owns: a nostro at this bank is ours
+  std::string only_bank;        // accounts that this bank owns: a nostro at this bank is ours
+  std::string only_owner = {};  // and the wallets of this participant
 };
 struct AccountPage {
   std::vector<Account> accounts;

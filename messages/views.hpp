@@ -25,7 +25,7 @@ struct EventView {
   std::string subject;  // TypeID
   std::string payload;  // a JSON object
   /// If it was asked for: the banks that may see the event, with a blank after each. Payer and payee of a
-  /// settlement, the owner of an account; empty: the house alone.
+  /// settlement, the bank of an account, and "@name" for the owner of a wallet; empty: the house alone.
   std::string banks = {};
 };
 

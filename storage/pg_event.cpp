@@ -11,8 +11,10 @@ const char* const event_columns =
 /// Of the event's subject, with a blank before and after each.
 const char* const event_columns_with_banks = R"(
     stream, seq, (extract(epoch from at) * 1000000)::bigint, kind, subject, payload,
-    coalesce((select ' ' || from_bank || ' ' || to_bank || ' ' from settlement_transactions s where s.id = subject),
-             (select ' ' || bank || ' ' from accounts a where a.id = subject and a.kind = 'vostro' and a.bank <> ''), '')
+    coalesce((select format(' %s %s @%s @%s ', from_bank, to_bank, owner, payee_owner)
+              from settlement_transactions s where s.id = subject),
+             (select case when a.kind = 'vostro' then ' ' || bank || ' ' when owner <> '' then ' @' || owner || ' ' end
+              from accounts a where a.id = subject), '')
     from events )";
 
 EventView event_from_row(const pqxx::row& row) {

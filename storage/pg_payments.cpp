@@ -73,9 +73,10 @@ PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
         and ($7 = '' or obligation_id = $7) and ($8::uuid is null or own_account = $8::uuid)
         and ($9::bigint = 0 or created_at >= to_timestamp(0) + $9::bigint * interval '1 microsecond')
         and ($10::bigint = 0 or created_at < to_timestamp(0) + $10::bigint * interval '1 microsecond')
+        and ($12 = '' or owner = $12)
       order by id desc limit $11)",
       or_null(q.before), phone(q.payer), phone(q.payee), phone(q.either), q.currency, q.operator_code,
-      q.reference, or_null(q.account.uuid), q.created.from, q.created.to, q.limit + 1);
+      q.reference, or_null(q.account.uuid), q.created.from, q.created.to, q.limit + 1, q.only_owner);
   std::vector<Uuid> first;
   for (const auto& row : rows) first.push_back(uuid_from(row[0].c_str()).value());
   PaymentPage page;

@@ -50,10 +50,10 @@ AccountPage read(pqxx::work& tx, const ListAccounts& q) {
              from accounts
              where ($1 = '' or kind = $1) and ($2 = '' or bank = $2) and ($3 = '' or currency = $3)
                and ($4::uuid is null or id > $4::uuid) and ($6::bigint = 0 or msisdn = $6::bigint)
-               and ($7 = '' or (bank = $7 and kind = 'vostro'))
+               and ($7 = '' or (bank = $7 and kind = 'vostro') or (owner <> '' and owner = $8))
              order by id limit $5)",
                                         q.kind, q.bank, q.currency, or_null(q.after), q.limit + 1,
-                                        q.phone.digits(), q.only_bank))
+                                        q.phone.digits(), q.only_bank, q.only_owner))
     page.accounts.push_back(account_from_row(row));
   cut_page(page.accounts, q.limit, page, [](auto& p, const auto& last) { p.next = last.id.uuid; });
   return page;
@@ -83,13 +83,16 @@ EntryPage read(pqxx::work& tx, const ReadEntries& q) {
 
 EventPage read(pqxx::work& tx, const ReadTimeline& q) {
   EventPage page;
-  for (const auto& row : tx.exec_params(std::string("select ") + event_columns + R"(
+  for (const auto& row :
+       tx.exec_params(std::string("select ") + event_columns + R"(
              where subject = $1 and seq > $2 and
                ($4 = '' or kind ~ '^(settlement|account)[.]' and
-                 (exists (select from settlement_transactions where id = $1 and $4 in (from_bank, to_bank))
-                  or exists (select from accounts where id = $1 and bank = $4 and accounts.kind = 'vostro')))
+                 (exists (select from settlement_transactions where id = $1 and
+                            ($4 in (from_bank, to_bank) or nullif($5, '') in (owner, payee_owner)))
+                  or exists (select from accounts where id = $1 and
+                               (bank = $4 and accounts.kind = 'vostro' or owner = nullif($5, '')))))
              order by seq limit $3)",
-                                        to_string(q.subject), q.after, q.limit + 1, q.only_bank))
+                      to_string(q.subject), q.after, q.limit + 1, q.only_bank, q.only_owner))
     page.events.push_back(event_from_row(row));
   cut_page(page.events, q.limit, page, [](auto& p, const auto& last) { p.next = last.seq; });
   return page;

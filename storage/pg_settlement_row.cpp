@@ -37,12 +37,10 @@ struct Words<Waiting> {
 template <>
 struct Words<AccountKind> {
   static constexpr auto from = account_kind_from;
-  static constexpr auto type = "text";
 };
 template <>
 struct Words<AccountStatus> {
   static constexpr auto from = account_status_from;
-  static constexpr auto type = "text";
 };
 }  // namespace column
 
@@ -72,6 +70,8 @@ const std::array settlements{
     column::of<S, &S::order, &O::tried>("tried"),
     column::optional_id<S, &S::order, &O::account>("own_account"),
     column::optional_id<S, &S::order, &O::job>("job"),
+    column::of<S, &S::order, &O::owner>("owner"),
+    column::of<S, &S::order, &O::payee_owner>("payee_owner"),
     column::of<S, &S::fee>("fee"),
     column::of<S, &S::payee_pays_fee>("payee_pays_fee"),
     column::optional_id<S, &S::fee_account>("fee_account"),
@@ -129,6 +129,7 @@ const std::array accounts{
     column::phone<A, &A::phone>("msisdn"),
     column::currency<A, &A::currency>("currency"),
     column::of<A, &A::name>("name"),
+    column::of<A, &A::owner>("owner"),
     column::of<A, &A::tier>("tier", Once::always),
     column::of<A, &A::status>("status", Once::always),
     column::of<A, &A::is_default>("is_default"),

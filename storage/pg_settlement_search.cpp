@@ -86,6 +86,7 @@ Conditions::Conditions(const ListSettlements& q) {
   equal("currency", q.currency);
   of_bank(q.bank);
   of_bank(q.only_bank);
+  if (!q.only_owner.empty()) in_order(parameter(q.only_owner) + " in (owner, payee_owner)");
   equal("connector", q.connector);
   equal("failure_code", q.failure_code);
   equal("reference", q.reference);

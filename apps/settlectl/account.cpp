@@ -41,6 +41,7 @@ int account_open(const Context& context, const AccountOpenOptions& o) {
   json body{{"kind", o.kind}, {"currency", o.currency}};
   if (!o.bank.empty()) body["bank"] = o.bank;
   if (!o.msisdn.empty()) body["msisdn"] = o.msisdn;
+  if (!o.owner.empty()) body["owner"] = o.owner;
   if (!o.name.empty()) body["name"] = o.name;
   if (!o.floor.empty()) body["floor"] = o.floor;
   if (o.is_default) body["default"] = true;

@@ -29,7 +29,7 @@ struct WatchOptions {
 int watch(const Context& context, const WatchOptions& options);
 
 struct AccountOpenOptions {
-  std::string kind, bank, msisdn, currency, name, floor;
+  std::string kind, bank, msisdn, owner, currency, name, floor;
   bool is_default = false, if_missing = false;
 };
 int account_open(const Context& context, const AccountOpenOptions& options);

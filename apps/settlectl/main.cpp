@@ -141,6 +141,7 @@ void add_account(CLI::App& app, Line& line, MainFlags& options) {
       ->required();
   open->add_option("--bank", o.bank, "BIC; required for nostro and vostro");
   open->add_option("--msisdn", o.msisdn, "Phone number with its country code; required for a wallet");
+  open->add_option("--owner", o.owner, "Of a wallet: the participant whose clients use it");
   open->add_option("--currency", o.currency, "Such as XOF")->required();
   open->add_option("--name", o.name, "For people");
   open->add_option("--floor", o.floor, "Where available ends: 0, or minus a credit line");

@@ -31,6 +31,14 @@ struct Running {
     abidjan_key = new_key("abidjan-erp");
     lome_key = new_key("lome-admin");
     abidjan_order = pay(abidjan_key, "first", "ABIDCIAB").text("id");
+    open_account(*it, "nostro", "MTN-GH", "GHS", "70");
+    abidjan_wallet = wallet("+233551110001", "abidjan");
+    other_wallet = wallet("+233551110002", "house");
+    abidjan_transfer = send(abidjan_key, "+233551110001", "+233551110002").text("id");
+    abidjan_payment = Http(it->url(), abidjan_key)
+                          .post("/api/v1/payments/initiate", collection(abidjan_wallet), "sale")
+                          .text("id");
+    BOOST_REQUIRE((!abidjan_transfer.empty() && !abidjan_payment.empty()));
   }
   ~Running() { it.reset(); }
 
@@ -47,9 +55,32 @@ struct Running {
     return Http(it->url(), key)
         .post("/api/v1/settlements", order_body(name, from, "DAKRSNDA", "1000", "XOF"), name);
   }
+  static std::string wallet(const std::string& number, const std::string& owner) {
+    auto id = settlectl("account open --kind wallet --currency GHS --msisdn " + number + " --owner " + owner)
+                  .at("id")
+                  .get<std::string>();
+    settlectl("account fund " + id + " 1000 GHS");
+    return id;
+  }
+  static std::string transfer(const std::string& from, const std::string& to) {
+    return json{{"sender_msisdn", from}, {"receiver_msisdn", to}, {"amount", "5"}, {"currency", "GHS"}}
+        .dump();
+  }
+  static Reply send(const std::string& key, const std::string& from, const std::string& to) {
+    return Http(it->url(), key).post("/api/v1/transfers", transfer(from, to), from + to);
+  }
+  static std::string collection(const std::string& account) {
+    return json{{"type", "collect"},
+                {"payer_msisdn", "+233241234567"},
+                {"account", account},
+                {"amount", "5"},
+                {"currency", "GHS"}}
+        .dump();
+  }
 
   static inline std::unique_ptr<Settled> it;
   static inline std::string abidjan_account, lome_account, nostro, abidjan_key, lome_key, abidjan_order;
+  static inline std::string abidjan_wallet, other_wallet, abidjan_transfer, abidjan_payment;
 };
 
 Reply get(const std::string& key, const std::string& path) { return Http(Running::it->url(), key).get(path); }
@@ -59,11 +90,13 @@ std::string path_of(const Route& route) {
   std::string path(route.pattern);
   for (int n = 0; !slot_name(route.pattern, n).empty(); ++n) {
     const std::string slot(slot_name(route.pattern, n));
-    const std::string value = slot == "bic"                                  ? "ABIDCIAB"
-                              : slot == "kind"                               ? "client"
-                              : slot == "name"                               ? "abidjan-erp"
-                              : path.find("/accounts/") != std::string::npos ? Running::abidjan_account
-                                                                             : Running::abidjan_order;
+    const std::string value = slot == "bic"                                   ? "ABIDCIAB"
+                              : slot == "kind"                                ? "client"
+                              : slot == "name"                                ? "abidjan-erp"
+                              : path.find("/accounts/") != std::string::npos  ? Running::abidjan_account
+                              : path.find("/transfers/") != std::string::npos ? Running::abidjan_transfer
+                              : path.find("/payments/") != std::string::npos  ? Running::abidjan_payment
+                                                                              : Running::abidjan_order;
     path.replace(path.find('{' + slot + '}'), slot.size() + 2, value);
   }
   return path + (path.ends_with("/windows/next") ? "?currency=XOF" : "");
@@ -71,6 +104,9 @@ std::string path_of(const Route& route) {
 
 std::string body_of(const Route& route) {
   if (!route.takes_body()) return "";
+  if (route.body == "NewTransfer") return Running::transfer("+233551110001", "+233551110002");
+  if (route.body == "NewPayment") return Running::collection(Running::abidjan_wallet);
+  if (route.body == "QuoteRequest") return R"({"amount":"5","currency":"GHS"})";
   const auto order = order_body("stolen", "ABIDCIAB", "DAKRSNDA", "1", "XOF");
   return route.body == "Order" ? order : route.body == "Batch" ? '[' + order + ']' : R"({"reason":"mine"})";
 }
@@ -95,6 +131,7 @@ BOOST_AUTO_TEST_CASE(no_route_shows_or_changes_anything_of_another_participant) 
       BOOST_TEST(reply.status == 403, told);
       BOOST_TEST(reply.body.find(to_string(route.needs.scope)) != std::string::npos, told);
     }
+    if (route.needs.of_house) BOOST_TEST(reply.status == 403, told);
     if (reply.status == 403 || reply.status == 404) {
       ++refused;
       continue;
@@ -106,7 +143,8 @@ BOOST_AUTO_TEST_CASE(no_route_shows_or_changes_anything_of_another_participant) 
       continue;
     }
     for (const auto& foreign : {std::string("ABIDCIAB"), std::string("DAKRSNDA"), Running::abidjan_account,
-                                Running::abidjan_order, Running::nostro})
+                                Running::abidjan_order, Running::nostro, Running::abidjan_wallet,
+                                Running::other_wallet, Running::abidjan_transfer, Running::abidjan_payment})
       BOOST_TEST(reply.body.find(foreign) == std::string::npos, told);
   }
   BOOST_TEST(refused > 40);
@@ -174,10 +212,13 @@ BOOST_AUTO_TEST_CASE(an_event_stream_tells_a_partner_only_of_its_own_bank) {
   BOOST_TEST(has(all, theirs));
   BOOST_TEST(has(all, "record.changed"));
   BOOST_TEST(has(lome, Running::lome_account));
-  for (const auto& foreign : {theirs, Running::abidjan_order, Running::abidjan_account, Running::nostro,
-                              std::string("record."), std::string("break.")})
+  for (const auto& foreign :
+       {theirs, Running::abidjan_order, Running::abidjan_account, Running::nostro, Running::abidjan_wallet,
+        Running::abidjan_transfer, Running::abidjan_payment, std::string("record."), std::string("break.")})
     BOOST_TEST(!has(lome, foreign), foreign << " in " << lome.seen());
   BOOST_TEST(!has(abidjan, ours));
+  for (const auto& own : {Running::abidjan_wallet, Running::abidjan_transfer, Running::abidjan_payment})
+    BOOST_TEST(has(abidjan, own));
 }
 
 BOOST_AUTO_TEST_CASE(a_stream_ends_when_its_key_is_revoked) {
@@ -252,6 +293,58 @@ BOOST_AUTO_TEST_CASE(two_people_are_two_clients_that_are_persons) {
   BOOST_REQUIRE_MESSAGE(approved.status == 200, approved.body);
   BOOST_TEST(approved.text("action/requested_by") == "awa");
   BOOST_TEST(approved.text("action/approved_by") == "kofi");
+}
+
+BOOST_AUTO_TEST_CASE(a_merchant_moves_and_sees_the_money_of_its_own_wallets_only) {
+  Running::settlectl("participant set shop --kind merchant");
+  Running::settlectl("client set till --participant shop --role operator");
+  const auto key = Running::new_key("till"), wallet = Running::wallet("+233551110003", "shop");
+  Running::it->end_in_order();  // the owner is read from the database
+  Running::it->start();
+  Http till(Running::it->url(), key), abidjan(Running::it->url(), Running::abidjan_key);
+  const auto count = [&](const std::string& what) {
+    return till.get("/api/v1/" + what).json().at("data").size();
+  };
+  BOOST_TEST(count("accounts") == 1U);
+  BOOST_TEST(till.get("/api/v1/accounts/" + wallet).text("owner") == "shop");
+  for (const char* part : {"", "/entries", "/timeline"}) {
+    BOOST_TEST(till.get("/api/v1/accounts/" + wallet + part).status == 200);
+    BOOST_TEST(till.get("/api/v1/accounts/" + Running::other_wallet + part).status == 404);
+  }
+  for (const char* foreign : {"+233551110001", "+233551110002", "+233551119999"})
+    BOOST_TEST(Running::send(key, foreign, "+233551110003").status == 403);
+
+  const auto transfer =
+      "/api/v1/transfers/" + Running::send(Running::abidjan_key, "+233551110001", "+233551110003").text("id");
+  BOOST_TEST(till.get(transfer).text("status") == "CONFIRMED");
+  BOOST_TEST(till.get(transfer + "/timeline").status == 200);
+  BOOST_TEST(abidjan.post(transfer + "/refund", "{}", "taken-back").status == 403);
+  BOOST_TEST(till.post(transfer + "/refund", "{}", "given-back").status == 201);
+  BOOST_TEST(count("transfers") == 2U);
+
+  const auto payment = "/api/v1/payments/" +
+                       till.post("/api/v1/payments/initiate", Running::collection(wallet), "sale").text("id");
+  BOOST_REQUIRE(eventually([&] { return till.get(payment).text("status") == "CONFIRMED"; }));
+  BOOST_TEST(till.post(payment + "/refund", "{}", "returned").status == 202);
+  BOOST_TEST(count("payments") == 1U);
+
+  // Our float at the operator is not the merchant's business.
+  BOOST_TEST(till.get(payment + "/timeline").body.find("\"funds\"") == std::string::npos);
+  const json payout{{"type", "disburse"},
+                    {"payee_msisdn", "+233241234567"},
+                    {"account", wallet},
+                    {"amount", "900"},
+                    {"currency", "GHS"}};
+  const auto refused = till.post("/api/v1/payments/initiate", payout.dump(), "too-much");
+  BOOST_TEST(refused.text("code") == "insufficient_funds");
+  for (const auto& body : {refused.body, till.get("/api/v1/payments").body})
+    BOOST_TEST(body.find("available") == std::string::npos, body);
+}
+
+BOOST_AUTO_TEST_CASE(the_owner_of_a_wallet_must_be_a_participant) {
+  const auto refused = Running::it->http().post(
+      "/api/v1/accounts", R"({"kind":"wallet","msisdn":"+233551110004","currency":"GHS","owner":"nobody"})");
+  BOOST_TEST(refused.text("errors/0/pointer") == "/owner");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -22,7 +22,7 @@ struct Client : StreamSink {
 struct Log {
   std::shared_ptr<Client> read(std::uint64_t reader, const std::string& kind) {
     auto client = std::make_shared<Client>();
-    feed.open(reader, StreamWriter(client), end(), end(), kind, "", [] { return true; });
+    feed.open(reader, StreamWriter(client), end(), end(), kind, {}, [] { return true; });
     return client;
   }
   std::int64_t end() const { return static_cast<std::int64_t>(events.size()); }
