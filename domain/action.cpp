@@ -12,7 +12,7 @@ constexpr std::array<KindRow, 3> action_kinds{{
     {"compensate", "", "", ""},
     {"decide", "release", "reject", "release, reject"},
 }};
-constexpr std::array<std::string_view, 3> states{"pending", "approved", "superseded"};
+constexpr std::array<std::string_view, 4> states{"pending", "approved", "superseded", "rejected"};
 const KindRow& row(ActionKind kind) { return action_kinds.at(static_cast<std::size_t>(kind)); }
 }  // namespace
 

@@ -19,7 +19,7 @@ enum class ActionKind : std::uint8_t {
 };
 std::string_view to_string(ActionKind kind);
 
-enum class ActionState : std::uint8_t { pending, approved, superseded };
+enum class ActionState : std::uint8_t { pending, approved, superseded, rejected };
 std::string_view to_string(ActionState state);
 
 struct OperatorAction {
@@ -30,9 +30,9 @@ struct OperatorAction {
   std::string verdict;
   std::string reason;
   std::string bank_reference;
-  std::string shown;  // one line per fact; the second person reads it
-  Digest digest{};    // SHA-256 of `shown`
-  std::string requested_by, approved_by;
+  std::string shown;                               // one line per fact; the second person reads it
+  Digest digest{};                                 // SHA-256 of `shown`
+  std::string requested_by, approved_by;           // approved_by: also the person who rejected it
   std::int64_t requested_at = 0, approved_at = 0;  // microseconds since 1970
   /// Of a decision about a list: all its settlements, in the order of `shown`. `settlement` is then none.
   std::vector<SettlementId> settlements = {};

@@ -164,8 +164,29 @@ Task approve_by_settlement(Call& call) {
   return id ? ask_approval(call, {.settlement = *id}) : Task{};
 }
 
+/// For a person who may approve, or who may replace the request by a new one.
+Task reject_action(Call& call) {
+  const Scopes scopes = call.client().scopes;
+  if (!scopes.has(Scope::approve) && !scopes.has(Scope::operations_write)) {
+    call.errors.push_back({Errc::forbidden, "header:X-API-Key",
+                           say("no_scope", call.caller(), to_string(Scope::approve)),
+                           say("client_with_scope")});
+    return {};
+  }
+  const auto id = id_in_path<ActionId>(call);
+  auto reason = body_of(call, parse_reason(call.request.body));
+  if (!id || !reason) return {};
+  return ask<ActionAnswered>(&FrontActors::ledger, RejectAction{call.caller(), *id, std::move(*reason)},
+                             [](Ticket& ticket, const ActionAnswered& answered) {
+                               if (refused(ticket, answered.refusal)) return;
+                               answer_json(ticket, 200,
+                                           [&](std::string& out) { append_action(out, answered.action); });
+                             });
+}
+
 Task list_actions(Call& call) {
-  return list_records(call, {.kind = RecordKind::actions, .states = {"pending", "approved", "superseded"}});
+  return list_records(
+      call, {.kind = RecordKind::actions, .states = {"pending", "approved", "superseded", "rejected"}});
 }
 
 const std::vector<Errc> proposal_refusals{Errc::not_found, Errc::already_resolved, Errc::illegal_transition};
@@ -187,7 +208,7 @@ Resource action_resource() {
   "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$", "description": "SHA-256 of exactly what was shown."}}},
 "Action": {"type": "object", "required": ["id", "kind", "state", "settlement", "reason", "shown", "digest", "requested_by", "requested_at"], "properties": {
   "id": {"type": "string", "examples": ["act_01m7z0wybfez7rnh5fkc1w62v9"]}, "kind": {"enum": ["resolve", "compensate", "decide"]},
-  "state": {"enum": ["pending", "approved", "superseded"]}, "settlement": {"type": ["string", "null"], "description": "Null: the action is about a list."},
+  "state": {"enum": ["pending", "approved", "superseded", "rejected"]}, "settlement": {"type": ["string", "null"], "description": "Null: the action is about a list."},
   "settlements": {"type": ["array", "null"], "items": {"type": "string"}, "description": "The list."}, "totals": {"$ref": "#/components/schemas/Sums"},
   "results": {"type": "array", "description": "In the answer to the approval of a list: what became of each payment.", "items": {"type": "object", "required": ["settlement", "status", "detail"], "properties": {
     "settlement": {"type": "string"}, "status": {"$ref": "#/components/schemas/Status"}, "detail": {"type": ["string", "null"], "description": "Why it was left out."}}}}, "verdict": {"type": ["string", "null"]},
@@ -271,6 +292,15 @@ Resource action_resource() {
            .answer = "Approved",
            .refusals = approval_refusals,
            .read = approve_action,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/actions/{id}/reject",
+           .summary = "Reject a request, or withdraw it; also needs the scope approve or operations:write",
+           .needs = Scope::operations_read,
+           .body = "Reason",
+           .answer = "Action",
+           .refusals = {Errc::not_found, Errc::already_resolved},
+           .read = reject_action,
            .by_person = true},
       }};
 }

@@ -128,7 +128,7 @@ Json parameters() {
       {"incident_state", states({"open", "closed", "all"})},
       {"hub_state", states({"open", "all"})},
       {"connector", parameter("query", "connector", text, "Only of this connector.")},
-      {"action_state", states({"pending", "approved", "superseded", "all"})},
+      {"action_state", states({"pending", "approved", "superseded", "rejected", "all"})},
       {"needed_currency", parameter("query", "currency", ref("Currency"), "The order's currency.", true)},
       {"method", parameter("query", "method", ref("Method"), "The order's method.")},
       {"date",

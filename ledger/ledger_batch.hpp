@@ -159,7 +159,7 @@ struct LedgerBatch {
   std::vector<FundingRow> fundings;
   std::vector<ChangedAccountRow> changed_accounts;  // each once
   std::vector<OperatorAction> new_actions;
-  std::vector<OperatorAction> ended_actions;  // approved or superseded
+  std::vector<OperatorAction> ended_actions;  // approved, rejected or superseded
   std::vector<CompensationRow> compensations;
   std::vector<std::variant<OpenBreakRow, ClosedBreakRow>> breaks;  // in the order of the decisions
   std::vector<NettingRow> nettings;

@@ -70,6 +70,7 @@ class LedgerBook {
                          LedgerBatch& batch);
   /// The pending action that the request names; null: there is none.
   const OperatorAction* pending_action(const ApproveAction& request) const { return actions_.find(request); }
+  ActionAnswered reject_action(const RejectAction& request, LedgerBatch& batch);
   /// REQUIRES: the request names a pending action, and `settlement` is the recorded one of that action.
   ActionAnswered approve(JournalId journal, const ApproveAction& request, const SettlementPtr& settlement,
                          LedgerBatch& batch);

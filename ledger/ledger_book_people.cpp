@@ -368,6 +368,21 @@ ActionAnswered LedgerBook::close_break(const CloseBreak& request, LedgerBatch& b
   return {};
 }
 
+ActionAnswered LedgerBook::reject_action(const RejectAction& request, LedgerBatch& batch) {
+  const OperatorAction* pending = actions_.find({.action = request.action});
+  if (!pending)
+    return {.refusal = {Errc::already_resolved, "path:id", say("nothing_to_approve", request.action.text()),
+                        say("a_pending_action")}};
+
+  // From here on it cannot fail.
+  OperatorAction rejected = *pending;
+  rejected.state = ActionState::rejected;
+  rejected.approved_by = request.caller;
+  rejected.approved_at = settings_.clock();
+  actions_.end(rejected, rejected.approved_at, core_, batch, request.reason);
+  return {.action = std::move(rejected)};
+}
+
 ActionAnswered LedgerBook::note_break(const NoteBreak& request, LedgerBatch& batch) {
   if (!breaks_.contains(request.id)) return no_open_break(request.id);
 

@@ -345,6 +345,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::approve),
       operation(self, &Decider::escalate_unknowns),
       operation(self, &LedgerBook::close_break),
+      operation(self, &LedgerBook::reject_action),
       operation(self, &LedgerBook::note_break),
       operation(self, &Decider::book_netting),
       operation(self, &Decider::open_account),

@@ -9,7 +9,7 @@
 
 namespace settled {
 namespace {
-std::string payload_of(const OperatorAction& a) {
+std::string payload_of(const OperatorAction& a, std::string_view why_rejected = {}) {
   JsonObject json;
   json.text("action", a.id.text())
       .text("kind", to_string(a.kind))
@@ -17,7 +17,10 @@ std::string payload_of(const OperatorAction& a) {
       .text("reason", a.reason)
       .text("requested_by", a.requested_by);
   if (!a.settlements.empty()) json.number("settlements", static_cast<std::int64_t>(a.settlements.size()));
-  if (!a.approved_by.empty()) json.text("approved_by", a.approved_by);
+  if (a.state == ActionState::rejected)
+    json.text("rejected_by", a.approved_by).text("why", why_rejected);
+  else if (!a.approved_by.empty())
+    json.text("approved_by", a.approved_by);
   return json.done();
 }
 }  // namespace
@@ -55,9 +58,10 @@ void PendingActions::add(const OperatorAction& action, LedgerCore& core, LedgerB
   keep(action);
 }
 
-void PendingActions::end(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch) {
+void PendingActions::end(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch,
+                         std::string_view why_rejected) {
   core.event(batch, at, "action." + std::string(to_string(action.state)), action.settlement.uuid,
-             payload_of(action));
+             payload_of(action, why_rejected));
   if (action.settlements.empty()) by_settlement_.erase(action.settlement);
   lists_.erase(action.id);
   batch.ended_actions.push_back(std::move(action));

@@ -39,6 +39,13 @@ struct ApproveAction {
   SettlementId settlement;
   Digest digest{};
 };
+/// The second person says no, or the first one withdraws the request. The settlement does not change.
+/// Refusal: already_resolved.
+struct RejectAction {
+  std::string caller;
+  ActionId action;
+  std::string reason;
+};
 struct ActionAnswered {
   OperatorAction action;
   SettlementPtr settlement;

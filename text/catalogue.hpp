@@ -315,8 +315,9 @@ inline constexpr auto catalogue = std::to_array<Phrase>({
     {"changed_since", "the settlement has changed since this was requested. Request it again.",
      "le règlement a changé depuis cette demande. Refaites la demande."},
     {"nothing_to_approve",
-     "{id} has no request that waits for approval: it was approved, replaced, or never made.",
-     "{id} n'a pas de demande en attente d'approbation : elle a été approuvée, remplacée, ou jamais faite."},
+     "{id} has no request that waits for approval: it was approved, rejected, replaced, or never made.",
+     "{id} n'a pas de demande en attente d'approbation : elle a été approuvée, refusée, remplacée, ou jamais "
+     "faite."},
     {"a_pending_action", "a pending one of GET /api/v1/actions",
      "une demande en attente de GET /api/v1/actions"},
     {"reference_of_nothing", "a payment that was not executed has no bank reference",

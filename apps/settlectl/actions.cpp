@@ -126,6 +126,15 @@ int list_actions(const Context& context, const std::string& state, const std::st
   return exit_ok;
 }
 
+int reject_action(const Context& context, const std::string& id, const std::string& reason) {
+  ApiClient client(context);
+  const auto action =
+      parsed(client.post("/api/v1/actions/" + percent_encoded(id) + "/reject", dumped({{"reason", reason}})),
+             client.url());
+  std::puts(context.json ? dumped(action).c_str() : "The request is rejected. No payment has changed.");
+  return exit_ok;
+}
+
 int list_held(const Context& context) {
   ApiClient client(context);
   const auto held = all_pages(client, "/api/v1/held?limit=200");
@@ -231,13 +240,19 @@ void add_actions(CLI::App& app, Line& line) {
                           "  settlectl actions --state all --settlement set_01j9…\n"
                           "  settlectl actions approve act_01j9… --as-approver\n");
   actions->require_subcommand(0, 1);
-  actions->add_option("--state", a->state, "pending (default), approved, superseded or all");
+  actions->add_option("--state", a->state, "pending (default), approved, superseded, rejected or all");
   actions->add_option("--settlement", a->settlement, "Only about this one");
   actions->callback([&line, a, actions] {
     if (actions->get_subcommands().empty())
       line.run = [&line, a] { return list_actions(line.context, a->state, a->settlement); };
   });
   add_approve(*actions, line);
+  auto* reject = command(*actions, "reject", "Reject a request, or withdraw your own",
+                         "  settlectl actions reject act_01j9… --reason 'not on the statement'\n");
+  reject->add_option("ID", a->id, "The request")->required();
+  need_reason(reject, a);
+  reject->callback(
+      [&line, a] { line.run = [&line, a] { return reject_action(line.context, a->id, a->reason); }; });
 
   auto* held =
       command(app, "held", "Orders that wait for two people: a blocked party, or a rule against fraud",

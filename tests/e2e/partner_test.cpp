@@ -283,6 +283,15 @@ BOOST_AUTO_TEST_CASE(two_people_are_two_clients_that_are_persons) {
   const auto path = "/api/v1/settlements/" + id + "/compensate";
   BOOST_TEST(robot.post(path, R"({"reason":"twice"})").status == 403);
   BOOST_TEST(kofi.post(path, R"({"reason":"twice"})").status == 403);
+  // Each of the two can end a request, and then it cannot be approved.
+  Running::settlectl("client set guest --participant house --role viewer --person");
+  for (Http* person : {&awa, &kofi}) {
+    const auto wrong = awa.post(path, R"({"reason":"by mistake"})");
+    const std::string action = "/api/v1/actions/" + wrong.text("id"), no = R"({"reason":"no"})";
+    BOOST_TEST(Http(url, Running::new_key("guest")).post(action + "/reject", no).status == 403);
+    BOOST_TEST(person->post(action + "/reject", no).text("state") == "rejected");
+    BOOST_TEST(kofi.post(action + "/approve", json{{"digest", wrong.text("digest")}}.dump()).status == 409);
+  }
   const auto asked = awa.post(path, R"({"reason":"twice"})");
   BOOST_REQUIRE_MESSAGE(asked.status == 201, asked.body);
   const auto approval = R"({"digest":")" + asked.text("digest") + R"("})";

@@ -357,6 +357,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
           return {{}, {}, {Errc::already_resolved, "path:id", verbatim("there is no open break here.")}};
         return {};
       },
+      [](const RejectAction&) { return ActionAnswered{}; },
       [=](const NoteBreak& q) -> ActionAnswered {
         const std::lock_guard lock(books->mutex);
         books->note("break.noted", q.id.text(), q.caller + ": " + q.text);
