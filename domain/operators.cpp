@@ -5,6 +5,7 @@
 #include "domain/record_fields.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_payments.hpp"
+#include "text/time.hpp"
 
 #include <algorithm>
 
@@ -44,9 +45,17 @@ std::vector<std::string> prefixes_from(const JsonValue& list, RecordFields& fiel
   return all;
 }
 
+int time_of_day(RecordFields& fields, std::string_view name) {
+  const auto text = fields.text(name, true);
+  const auto minutes = minutes_from(text);
+  if (!minutes && !text.empty()) fields.refuse_word(name, text, verbatim("00:00 … 23:59 (UTC)"));
+  return minutes.value_or(0);
+}
+
 Operator operator_from(std::string_view code, const JsonValue& value, std::vector<Refusal>& problems) {
   RecordFields fields(value, "",
-                      {"title", "currency", "country", "prefixes", "min", "max", "flat_cost", "percent_cost"},
+                      {"title", "currency", "country", "prefixes", "min", "max", "flat_cost", "percent_cost",
+                       "cut_off", "opens"},
                       problems);
   Operator one{.code = std::string(code), .title = fields.text("title", true)};
   const auto currency = fields.text("currency", true, 3);
@@ -77,6 +86,10 @@ Operator operator_from(std::string_view code, const JsonValue& value, std::vecto
       one.per_million_cost = *share;
     else
       fields.refuse_word("percent_cost", percent, say("percentage_form"));
+  }
+  if (value.member("cut_off") || value.member("opens")) {
+    one.cut_off = time_of_day(fields, "cut_off");
+    one.opens = time_of_day(fields, "opens");
   }
   return one;
 }
@@ -110,6 +123,11 @@ std::vector<Operator> operators(const Records& records, Micros now) {
       *at = std::move(changed);
   }
   return all;
+}
+
+bool after_cut_off(const Operator& one, Micros now) {
+  constexpr int day = 24 * 60;
+  return (now / 60'000'000 + day - one.cut_off) % day < (one.opens + day - one.cut_off) % day;
 }
 
 std::optional<int> fit(const Operator& one, PhoneNumber phone) {

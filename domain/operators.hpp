@@ -22,7 +22,11 @@ struct Operator {
   std::vector<std::string> prefixes;
   std::int64_t min = 1, max = std::numeric_limits<std::int64_t>::max();  // of one payment, in minor units
   std::int64_t flat_cost = 0, per_million_cost = 0;                      // what a payment costs us
+  /// Its daily pause, in minutes after midnight UTC. Equal: it works day and night.
+  int cut_off = 0, opens = 0;
 };
+/// True from its cut-off until it opens again.
+bool after_cut_off(const Operator& one, Micros now);
 
 /// Records of this type change the operators that the program knows from the start, and add others.
 extern const RecordType operator_type;

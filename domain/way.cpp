@@ -76,6 +76,7 @@ std::string json_of(const Way& way, Currency currency) {
   JsonObject json;
   json.text("connector", way.connector).text("operator", way.operator_code);
   if (!way.excluded.empty()) json.text("excluded", way.excluded);
+  if (way.after_cut_off) json.raw("after_cut_off", "true");
   JsonObject terms;
   for (std::size_t i = 0; i < way_terms.size(); ++i) terms.number(way_terms[i], way.terms[i]);
   return json.raw("working", way.working ? "true" : "false")
@@ -169,6 +170,7 @@ std::optional<WayChoice> way_choice_from(std::string_view text) {
                            .operator_code = std::string(member_text(one, "operator")),
                            .excluded = std::string(member_text(one, "excluded")),
                            .working = member_text(one, "working") == "true",
+                           .after_cut_off = member_text(one, "after_cut_off") == "true",
                            .number = number_of(one, "number"),
                            .success = number_of(one, "success"),
                            .answer_ms = number_of(one, "answer_ms"),

@@ -30,7 +30,8 @@ struct Way {
   /// "suspended", "refused_before". Empty: it can.
   std::string excluded;
   bool working = true;
-  int number = 0;  // how well the number fits: domain/operators.hpp, `fit`
+  bool after_cut_off = false;  // its daily pause is a reason why it is not working
+  int number = 0;              // how well the number fits: domain/operators.hpp, `fit`
   int success = 1000, answer_ms = 0;
   std::int64_t cost = 0;   // for us, in minor units
   std::int64_t funds = 0;  // what our account at the operator can still pay

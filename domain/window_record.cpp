@@ -3,6 +3,7 @@
 #include "domain/rule_records.hpp"
 #include "text/catalogue.hpp"
 #include "text/json_text.hpp"
+#include "text/time.hpp"
 #include "text/utf8.hpp"
 
 #include <algorithm>
@@ -11,16 +12,6 @@ namespace settled {
 namespace {
 constexpr int minutes_of_day = 24 * 60;
 constexpr std::size_t sessions_max = 24;
-
-std::optional<int> minutes_from(std::string_view text) {
-  const auto digit = [&](std::size_t i) { return text[i] >= '0' && text[i] <= '9' ? text[i] - '0' : -1; };
-  if (text.size() != 5 || text[2] != ':') return std::nullopt;
-  for (const std::size_t i : {0U, 1U, 3U, 4U})
-    if (digit(i) < 0) return std::nullopt;
-  const int hours = digit(0) * 10 + digit(1), minutes = digit(3) * 10 + digit(4);
-  if (hours > 23 || minutes > 59) return std::nullopt;
-  return hours * 60 + minutes;
-}
 
 // "08:00" of the business day, or of a day around it.
 int read_time(RecordFields& fields, std::string_view name, std::string_view day_name, int first_day,

@@ -53,10 +53,12 @@ const std::vector<Operator>& LedgerBook::operators_now() const {
 Way LedgerBook::way_over(const WalletRail& rail, const Operator& one, const Settlement& s) const {
   const SettlementOrder& order = s.order;
   const Money& amount = order.amount;
+  const bool pauses = after_cut_off(one, settings_.clock());
   Way way{.connector = rail.connector,
           .operator_code = one.code,
           .excluded = {},
-          .working = rail.working,
+          .working = rail.working && !pauses,
+          .after_cut_off = pauses,
           .success = rail.success,
           .answer_ms = rail.answer_ms};
   const auto number = fit(one, comes_in(order) ? order.payer_phone : order.payee_phone);

@@ -91,4 +91,14 @@ std::string clock_time(Micros at) {
   const auto two = [](std::int64_t n) { return std::string(n < 10 ? "0" : "") + std::to_string(n); };
   return two(of_day / 3600) + ':' + two(of_day / 60 % 60) + ':' + two(of_day % 60) + " UTC";
 }
+
+std::optional<int> minutes_from(std::string_view text) {
+  const auto digit = [&](std::size_t i) { return text[i] >= '0' && text[i] <= '9' ? text[i] - '0' : -1; };
+  if (text.size() != 5 || text[2] != ':') return std::nullopt;
+  for (const std::size_t i : {0U, 1U, 3U, 4U})
+    if (digit(i) < 0) return std::nullopt;
+  const int hours = digit(0) * 10 + digit(1), minutes = digit(3) * 10 + digit(4);
+  if (hours > 23 || minutes > 59) return std::nullopt;
+  return hours * 60 + minutes;
+}
 }  // namespace settled

@@ -17,6 +17,8 @@ constexpr Micros micros(std::chrono::microseconds time) { return time.count(); }
 std::string rfc3339(Micros at);
 /// "10:02:31 UTC", for sentences.
 std::string clock_time(Micros at);
+/// "08:30" is 510 minutes after midnight.
+std::optional<int> minutes_from(std::string_view text);
 /// Reads "2026-12-17", "2026-12-17T06:20" or a longer RFC 3339 time. Without an offset it is UTC.
 std::optional<Micros> time_from(std::string_view text);
 

@@ -113,6 +113,22 @@ struct Payments : tests::LedgerByHand {
 
 BOOST_FIXTURE_TEST_SUITE(over_operators, Payments)
 
+BOOST_AUTO_TEST_CASE(after_an_operators_cut_off_another_way_to_the_wallet_comes_first) {
+  rails.push_back({.connector = "scheme", .operators = {"MOJA-GH"}});
+  opened({.kind = AccountKind::nostro, .bank = "MOJA-GH", .currency = ghs}, 10'000);
+  Micros time = 0;
+  settings.clock = [&] { return time; };
+  set("operator", "MTN-GH",
+      R"({"title":"MTN","currency":"GHS","country":"233","prefixes":["24"],"cut_off":"23:30","opens":"00:30"})");
+  for (const auto& [at, connector] : {std::pair("2026-12-17T23:29:59Z", "mtn"),
+                                      {"2026-12-17T23:30:00Z", "scheme"},
+                                      {"2026-12-18T00:29:59Z", "scheme"},
+                                      {"2026-12-18T00:30:00Z", "mtn"}}) {
+    time = time_from(at).value();
+    BOOST_TEST(collect(500)->connector == connector, at);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_customer_pays_a_shop_over_the_operator_of_the_number) {
   const auto payment = collect(500);
   BOOST_TEST(payment->connector == "mtn");
