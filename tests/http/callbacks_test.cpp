@@ -36,7 +36,7 @@ BOOST_FIXTURE_TEST_CASE(a_callback_only_has_the_operator_asked, Operator) {
   const auto told = web.Post(path(), paid, "application/json");
   BOOST_REQUIRE(told);
   BOOST_TEST(told->status == 200);
-  BOOST_TEST(told->body == R"({"received":true})");
+  BOOST_TEST(told->body == R"({"received":true,"finding":"other_amount"})");
   BOOST_TEST(asked() == 1U);
   BOOST_TEST(web.Put(path(), "not even JSON", "text/plain")->status == 200);
   BOOST_TEST(web.Post(path())->status == 200);
@@ -79,6 +79,18 @@ BOOST_AUTO_TEST_CASE(callbacks_beyond_the_limit_are_turned_away) {
   Operator shut({.callbacks_max = 0});
   check_problem(shut.web.Post(shut.path(), paid, "application/json"), 503, "overloaded", "");
   BOOST_TEST(shut.asked() == 0U);
+}
+
+BOOST_FIXTURE_TEST_CASE(an_early_and_a_repeated_callback_are_named, Operator) {
+  s.order.amount = {500, *currency_from("GHS")};
+  for (const auto& [status, finding] : {std::pair(Status::EXECUTING, "before_the_answer"),
+                                        {Status::CONFIRMING, "expected"},
+                                        {Status::COMPLETED, "already_final"}}) {
+    s.status = status;
+    keep();
+    BOOST_TEST(web.Post(path(), R"({"amount":"5.00"})", "application/json")->body.find(finding) !=
+               std::string::npos);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()
