@@ -199,7 +199,7 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   add(self, "daily_report", "keep the report of each day that has ended", s.report_every, [=] {
     const auto& at = self->state.settings;
     ask<Count>(self, "daily_report", at.keeper,
-               KeepDays{at.report_zone, at.clock() - micros(at.report_after)},
+               KeepDays{at.report_zones, at.clock() - micros(at.report_after)},
                [](const Count& kept) { return std::to_string(kept.value) + " reports kept"; });
   });
   add(self, check_invariants, "check that the books are right; stop sending when they are not", s.check_every,

@@ -45,7 +45,7 @@ struct SchedulerSettings {
   /// For this long, banks are asked again about orders that ended unpaid.
   std::chrono::seconds watch_ended{86'400};
   /// The daily report of a day is kept when it has ended in this zone, and so much time has passed since.
-  std::string report_zone = "UTC";
+  std::vector<std::string> report_zones{"UTC"};
   std::chrono::seconds report_after{1'800};
   std::chrono::seconds report_every{600};
   /// If the intake or the ledger writer does not answer within this time, the run has failed and the job is

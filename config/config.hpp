@@ -134,7 +134,7 @@ struct JobsConfig {
   /// For this long after an order ended unpaid, its bank is asked again, in case it paid after all.
   std::chrono::seconds watch_ended{86'400};
   /// The days of the daily reports begin at midnight in this time zone.
-  std::string report_zone = "UTC";
+  std::string report_zone = "UTC";  // several with commas between them
   /// So long after midnight, the report of the day that has ended is kept. By then, most payments of the last
   /// minutes have their outcome.
   std::chrono::seconds report_after{1'800};

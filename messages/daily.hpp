@@ -43,7 +43,7 @@ struct DayReport {
 /// Keeps the report of each day that ended before `until` and has none yet, for the last 31 days at most.
 /// Answered with Count.
 struct KeepDays {
-  std::string zone;
+  std::vector<std::string> zones;
   Micros until = 0;
 };
 

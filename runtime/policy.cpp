@@ -5,9 +5,16 @@
 
 #include <fstream>
 #include <iterator>
+#include <sstream>
 
 namespace settled {
 namespace {
+std::vector<std::string> names_in(const std::string& with_commas) {
+  std::vector<std::string> names;
+  std::istringstream list(with_commas);
+  for (std::string name; std::getline(list >> std::ws, name, ',');) names.push_back(name);
+  return names;
+}
 
 BlockedList blocked_list(const std::string& path) {
   BlockedList list;
@@ -45,7 +52,7 @@ SchedulerSettings scheduler_settings(const Config& config) {
           .unknown_limit = config.settlement.unknown_limit,
           .transaction_timeout = config.settlement.transaction_timeout,
           .watch_ended = jobs.watch_ended,
-          .report_zone = jobs.report_zone,
+          .report_zones = names_in(jobs.report_zone),
           .report_after = jobs.report_after};
 }
 }  // namespace settled

@@ -137,6 +137,24 @@ Micros midnight(pqxx::transaction_base& tx, const std::string& date, const std::
           date, days_later, zone)[0]
       .as<std::int64_t>();
 }
+
+std::int64_t keep_days_of(pqxx::transaction_base& tx, const std::string& zone, Micros until) {
+  if (!known_zone(tx, zone)) throw std::runtime_error("there is no time zone \"" + zone + '"');
+  // Without a report, it begins with the last day that has ended.
+  const auto days = tx.exec_params(R"(
+    with today as (select (to_timestamp($2::bigint / 1000000) at time zone $1::text)::date as day)
+    select d::date::text from today, generate_series(
+      greatest(coalesce((select max(date) + 1 from daily_reports where zone = $1), day - 1), day - $3::int)::timestamp,
+      (day - 1)::timestamp, interval '1 day') d)",
+                                   zone, until, days_max);
+  for (const auto& row : days) {
+    const std::string date = row[0].c_str();
+    tx.exec_params(
+        "insert into daily_reports (zone, date, report) values ($1, $2::date, $3) on conflict do nothing",
+        zone, date, make_report(tx, midnight(tx, date, zone), midnight(tx, date, zone, 1)));
+  }
+  return static_cast<std::int64_t>(days.size());
+}
 }  // namespace
 
 DayReport read_day(pqxx::transaction_base& tx, const ReadDay& q) {
@@ -152,20 +170,8 @@ DayReport read_day(pqxx::transaction_base& tx, const ReadDay& q) {
 }
 
 Count keep_days(pqxx::transaction_base& tx, const KeepDays& q) {
-  if (!known_zone(tx, q.zone)) throw std::runtime_error("there is no time zone \"" + q.zone + '"');
-  // Without a report, it begins with the last day that has ended.
-  const auto days = tx.exec_params(R"(
-    with today as (select (to_timestamp($2::bigint / 1000000) at time zone $1::text)::date as day)
-    select d::date::text from today, generate_series(
-      greatest(coalesce((select max(date) + 1 from daily_reports where zone = $1), day - 1), day - $3::int)::timestamp,
-      (day - 1)::timestamp, interval '1 day') d)",
-                                   q.zone, q.until, days_max);
-  for (const auto& row : days) {
-    const std::string date = row[0].c_str();
-    tx.exec_params(
-        "insert into daily_reports (zone, date, report) values ($1, $2::date, $3) on conflict do nothing",
-        q.zone, date, make_report(tx, midnight(tx, date, q.zone), midnight(tx, date, q.zone, 1)));
-  }
-  return {static_cast<std::int64_t>(days.size())};
+  Count kept;
+  for (const std::string& zone : q.zones) kept.value += keep_days_of(tx, zone, q.until);
+  return kept;
 }
 }  // namespace settled

@@ -33,9 +33,9 @@ struct Day {
     pqxx::work tx(*db);
     return read_day(tx, {date, zone});
   }
-  std::int64_t keep(Micros until) {
+  std::int64_t keep(Micros until, const std::vector<std::string>& zones = {"UTC"}) {
     pqxx::work tx(*db);
-    const auto kept = keep_days(tx, {"UTC", until});
+    const auto kept = keep_days(tx, {zones, until});
     tx.commit();
     return kept.value;
   }
@@ -95,6 +95,14 @@ BOOST_AUTO_TEST_CASE(a_day_begins_at_midnight_in_its_zone) {
   BOOST_TEST(rfc3339(read("2026-12-17", "Africa/Lagos").from) == "2026-12-16T23:00:00.000000Z");
   BOOST_TEST(rfc3339(read("2026-12-17", "Africa/Accra").to) == "2026-12-18T00:00:00.000000Z");
   BOOST_TEST(!read("2026-12-17", "Africa/Atlantis").known_zone);
+}
+
+BOOST_AUTO_TEST_CASE(each_zone_gets_its_report_when_its_own_day_has_ended) {
+  const std::vector<std::string> zones{"Africa/Accra", "Africa/Lagos"};
+  BOOST_TEST(keep(time_from("2026-12-17T12:00:00Z").value(), zones) == 2);
+  BOOST_TEST(keep(time_from("2026-12-17T23:30:00Z").value(), zones) == 1);
+  BOOST_TEST(read("2026-12-17", "Africa/Lagos").kept_at != 0);
+  BOOST_TEST(read("2026-12-17", "Africa/Accra").kept_at == 0);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
