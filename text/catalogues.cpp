@@ -2,15 +2,18 @@
 
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/catalogue_ctl.hpp"
 #include "text/catalogue_hub.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/catalogue_risk.hpp"
+#include "text/catalogue_titles.hpp"
 
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 5> all{catalogue, payment_catalogue, risk_catalogue,
-                                                              bulk_catalogue, hub_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 7> all{
+      catalogue,     payment_catalogue, risk_catalogue, bulk_catalogue,
+      hub_catalogue, ctl_catalogue,     title_catalogue};
   return all;
 }
 

@@ -1,5 +1,5 @@
 // A text for people: a phrase of the catalogue with the values in it. It becomes a sentence of one language
-// only where it is shown. Logs, events and settlectl show English.
+// only where it is shown. Logs and events show English.
 #pragma once
 #include <array>
 #include <cstdint>

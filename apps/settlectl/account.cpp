@@ -3,6 +3,8 @@
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -20,10 +22,13 @@ std::vector<json> find_accounts(ApiClient& client, const std::string& kind, cons
 }
 
 void print_accounts(const std::vector<json>& accounts) {
-  Table table({"id", "kind", "holder", "currency", ">balance", ">held", ">available", "name"});
+  Table table({"id", heading("col_kind"), heading("col_holder"), heading("col_currency"),
+               right(heading("col_balance")), right(heading("col_held")), right(heading("col_available")),
+               heading("col_name")});
   for (const auto& a : accounts)
     table.add({text(a, "id"), text(a, "kind"), text(a, "msisdn") + text(a, "bank"),
-               text(a, "currency") + (a.value("default", false) ? " (default)" : ""),
+               a.value("default", false) ? in_own(say_ctl("ctl_default_account", text(a, "currency")))
+                                         : text(a, "currency"),
                grouped(text(a, "balance")), grouped(text(a, "held")), grouped(text(a, "available")),
                text(a, "name")});
   table.print();
@@ -35,7 +40,7 @@ int account_open(const Context& context, const AccountOpenOptions& o) {
   ApiClient client(context);
   if (o.if_missing)
     for (const auto& a : find_accounts(client, o.kind, o.bank, o.currency, o.msisdn)) {
-      std::puts(context.json ? a.dump().c_str() : (text(a, "id") + " is there already.").c_str());
+      print(context.json ? verbatim(a.dump()) : say_ctl("ctl_account_exists", text(a, "id")));
       return exit_ok;
     }
   json body{{"kind", o.kind}, {"currency", o.currency}};
@@ -57,10 +62,7 @@ int account_open(const Context& context, const AccountOpenOptions& o) {
 
 int account_fund(const Context& context, const AccountFundOptions& o) {
   const bool by_id = o.words.size() == 3;
-  if (by_id != (o.bank.empty() && o.kind.empty()))
-    throw Stop(exit_usage,
-               "Name the account by its id, or by --bank and --kind: settlectl account fund ID AMOUNT "
-               "CURRENCY, or settlectl account fund AMOUNT CURRENCY --bank BIC --kind vostro.");
+  if (by_id != (o.bank.empty() && o.kind.empty())) throw Stop(exit_usage, say_ctl("ctl_name_the_account"));
   const auto& amount = o.words[o.words.size() - 2];
   const auto& currency = o.words.back();
   ApiClient client(context);
@@ -68,9 +70,7 @@ int account_fund(const Context& context, const AccountFundOptions& o) {
   if (!by_id) {
     const auto found = find_accounts(client, o.kind, o.bank, currency);
     if (found.size() != 1)
-      throw Stop(exit_data, std::to_string(found.size()) + " accounts match kind \"" + o.kind +
-                                "\", bank \"" + o.bank + "\", currency \"" + currency +
-                                "\"; exactly one is needed. Nothing was funded.");
+      throw Stop(exit_data, say_ctl("ctl_accounts_match", found.size(), o.kind, o.bank, currency));
     id = text(found[0], "id");
   }
   const auto key = o.key.empty() ? fresh_key() : o.key;
@@ -81,18 +81,18 @@ int account_fund(const Context& context, const AccountFundOptions& o) {
   const auto answer = with_patience(context, client, [&] {
     return client.post("/api/v1/accounts/" + percent_encoded(id) + "/fund", body, key);
   });
-  if (answer.transient())
-    std::fprintf(stderr, "No definite answer. To try again without funding twice: --key %s\n", key.c_str());
+  if (answer.transient()) print_err(say_ctl("ctl_fund_same_key", key));
   const auto funded = parsed(answer, client.url());
   if (context.json) {
     std::puts(funded.dump().c_str());
   } else if (const auto record = text(funded, "record"); !record.empty()) {
     std::puts(text(funded, "shown").c_str());
-    print_line(say("ctl_funding_waits", record).in(own_lang()));
-  } else
-    std::printf("%s %s %s to %s%s\n", text(funded, "journal").c_str(), grouped(amount).c_str(),
-                currency.c_str(), id.c_str(),
-                answer.replayed ? " (done before with this key; not funded again)" : "");
+    print_line(say_ctl("ctl_funding_waits", record));
+  } else {
+    const auto journal = text(funded, "journal"), sum = grouped(amount) + ' ' + currency;
+    print(answer.replayed ? say_ctl("ctl_funded_before", journal, sum, id)
+                          : say_ctl("ctl_funded", journal, sum, id));
+  }
   return exit_ok;
 }
 
@@ -107,8 +107,7 @@ int account_set(const Context& context, const AccountSetOptions& o) {
   if (!o.floor.empty()) body["floor"] = o.floor;
   threshold("low_threshold", o.low);
   threshold("high_threshold", o.high);
-  if (body.empty())
-    throw Stop(exit_usage, "Nothing to change: give --floor, --low, --high, --close or --open.");
+  if (body.empty()) throw Stop(exit_usage, say_ctl("ctl_nothing_to_change"));
   ApiClient client(context);
   const auto account =
       parsed(client.send("PATCH", "/api/v1/accounts/" + percent_encoded(o.id), dumped(body)), client.url());
@@ -118,10 +117,10 @@ int account_set(const Context& context, const AccountSetOptions& o) {
   }
   print_accounts({account});
   const auto or_none = [&](const char* key) {
-    return text(account, key).empty() ? "none" : grouped(text(account, key));
+    return text(account, key).empty() ? in_own(say_ctl("ctl_none")) : grouped(text(account, key));
   };
-  std::printf("%s · floor %s · low threshold %s · high threshold %s\n", text(account, "status").c_str(),
-              or_none("floor").c_str(), or_none("low_threshold").c_str(), or_none("high_threshold").c_str());
+  print(say_ctl("ctl_account_limits", text(account, "status"), or_none("floor"), or_none("low_threshold"),
+                or_none("high_threshold")));
   return exit_ok;
 }
 
@@ -131,7 +130,7 @@ int account_list(const Context& context, const AccountListOptions& o) {
   if (context.json)
     for (const auto& a : accounts) std::puts(a.dump().c_str());
   else if (accounts.empty())
-    std::puts("No accounts. Open one: settlectl account open --kind vostro --bank ABIDCIAB --currency XOF");
+    print(say_ctl("ctl_no_accounts"));
   else
     print_accounts(accounts);
   return exit_ok;
@@ -149,11 +148,13 @@ int account_show(const Context& context, const std::string& id) {
   }
   print_accounts({account});
   if (entries.empty()) {
-    std::puts("\nNo entries yet.");
+    std::puts("");
+    print(say_ctl("ctl_no_entries"));
     return exit_ok;
   }
   std::puts("");
-  Table table({">entry", "at", "journal", "side", ">amount", ">balance after"});
+  Table table({right(heading("col_entry")), heading("col_at"), heading("col_journal"), heading("col_side"),
+               right(heading("col_amount")), right(heading("col_balance_after"))});
   for (const auto& e : entries)
     table.add({text(e, "version"), text(e, "at"), text(e, "journal"), text(e, "direction"),
                grouped(text(e, "amount")), grouped(text(e, "balance_after"))});
@@ -181,9 +182,8 @@ int account_statement(const Context& context, const StatementOptions& o) {
   print_line(text(account, "kind") + ' ' + text(account, "msisdn") + text(account, "bank") + ' ' +
              text(account, "currency") + "  " + moment(statement, "from") + " - " + moment(statement, "to") +
              " UTC");
-  Table table({say("column_time").in(own), say("column_counterparty").in(own),
-               say("column_obligation").in(own), ">" + say("column_debit").in(own),
-               ">" + say("column_credit").in(own), ">" + say("column_balance").in(own)});
+  Table table({say("column_time"), say("column_counterparty"), say("column_obligation"),
+               right(say("column_debit")), right(say("column_credit")), right(say("column_balance"))});
   table.add({"", say("opening_balance").in(own), "", "", "", grouped(text(statement, "opening_balance"))});
   for (const auto& e : statement.at("entries")) {
     const bool debit = text(e, "direction") == "debit";

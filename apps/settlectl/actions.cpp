@@ -2,6 +2,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -21,23 +23,25 @@ int list_unknowns(const Context& context, const std::string& settlement) {
     return exit_ok;
   }
   if (unknowns.empty()) {
-    std::puts("No outcome is unknown, and no bank keeps an order in process.");
+    print(say_ctl("ctl_no_unknowns"));
     return exit_ok;
   }
-  Table table({"settlement", ">amount", "from", "to", "open for", "asks", "last word", "break", "asked for"});
+  Table table({heading("col_settlement"), right(heading("col_amount")), heading("col_from"),
+               heading("col_to"), heading("col_open_for"), heading("col_asks"), heading("col_last_word"),
+               heading("col_break"), heading("col_asked_for")});
   for (const auto& u : unknowns)
     table.add({text(u, "settlement"), money(u), text(u, "from_bank"), text(u, "to_bank"),
                coloured(age(u.value("age_s", json())), Colour::violet), text(u, "owner"), text(u, "outcome"),
                text(u, "break"), text(u, "action")});
   table.print();
-  std::fprintf(stderr, "The funds stay held, the bank is asked again and again. Send no new order.\n");
+  print_err(say_ctl("ctl_funds_stay_held"));
   return exit_ok;
 }
 
 void print_action(const json& action) {
-  std::printf("%s  %s  asked for by %s at %s\n\n", text(action, "id").c_str(), text(action, "state").c_str(),
-              text(action, "requested_by").c_str(), moment(action, "requested_at").c_str());
-  std::printf("%s\n\ndigest %s\n", text(action, "shown").c_str(), text(action, "digest").c_str());
+  print(say_ctl("ctl_action_head", text(action, "id"), text(action, "state"), text(action, "requested_by"),
+                moment(action, "requested_at")));
+  print(say_ctl("ctl_with_digest", text(action, "shown"), text(action, "digest")));
 }
 
 int propose(const Context& context, const std::string& path, const json& body) {
@@ -48,10 +52,8 @@ int propose(const Context& context, const std::string& path, const json& body) {
     return exit_ok;
   }
   print_action(action);
-  std::printf(
-      "\nNothing has changed yet. A second person, with a key of their own:\n  settlectl actions approve "
-      "%s\n",
-      text(action, "id").c_str());
+  std::puts("");
+  print(say_ctl("ctl_action_waits", text(action, "id")));
   return exit_ok;
 }
 
@@ -61,16 +63,16 @@ json pending_action(ApiClient& client, const std::string& id) {
   const auto path = "/api/v1/actions?state=pending&limit=200" + filter("settlement", settlement ? id : "");
   for (auto& action : all_pages(client, path))
     if (settlement || text(action, "id") == id) return action;
-  throw Stop(exit_data, "Nothing waits for a second person under " + id + ". See: settlectl actions");
+  throw Stop(exit_data, say_ctl("ctl_no_such_action", id));
 }
 
 /// What became of the payments of a list.
 void print_results(const std::string& id, const json& results) {
   std::size_t taken = 0;
   for (const auto& one : results) taken += text(one, "detail").empty() ? 1 : 0;
-  std::printf("%s approved: %s payments.\n", id.c_str(), grouped(static_cast<long long>(taken)).c_str());
+  print(say_ctl("ctl_list_approved", id, grouped(static_cast<long long>(taken))));
   for (const auto& one : results)
-    if (const auto why = text(one, "detail"); !why.empty()) std::printf("Left out: %s\n", why.c_str());
+    if (const auto why = text(one, "detail"); !why.empty()) print(say_ctl("ctl_left_out", why));
 }
 
 int approve(const Context& context, const std::string& id, std::string digest) {
@@ -78,11 +80,10 @@ int approve(const Context& context, const std::string& id, std::string digest) {
   if (digest.empty()) {
     const auto action = pending_action(client, id);
     digest = text(action, "digest");
-    std::fprintf(stderr, "%s, asked for by %s:\n\n%s\n\ndigest %s\n\n", text(action, "id").c_str(),
-                 text(action, "requested_by").c_str(), text(action, "shown").c_str(), digest.c_str());
-    if (!confirmed("Approve exactly this?",
-                   "Read it with settlectl actions --json, then give its --digest.")) {
-      std::fprintf(stderr, "Not approved. Nothing was changed.\n");
+    print_err(say_ctl("ctl_action_to_approve", text(action, "id"), text(action, "requested_by"),
+                      text(action, "shown"), digest));
+    if (!confirmed(say_ctl("ctl_approve_this"), say_ctl("ctl_read_then_digest"))) {
+      print_err(say_ctl("ctl_not_approved"));
       return exit_failed;
     }
   }
@@ -97,10 +98,9 @@ int approve(const Context& context, const std::string& id, std::string digest) {
     return exit_ok;
   }
   const auto& s = approved.at("settlement");
-  std::printf("%s approved. %s is %s.\n", text(approved.at("action"), "id").c_str(), text(s, "id").c_str(),
-              shown_status(text(s, "status")).c_str());
-  if (const auto back = text(s, "compensated_by"); !back.empty())
-    std::printf("The money went back with %s.\n", back.c_str());
+  print(say_ctl("ctl_action_approved", text(approved.at("action"), "id"), text(s, "id"),
+                shown_status(text(s, "status"))));
+  if (const auto back = text(s, "compensated_by"); !back.empty()) print(say_ctl("ctl_money_back", back));
   return exit_ok;
 }
 
@@ -113,11 +113,12 @@ int list_actions(const Context& context, const std::string& state, const std::st
     return exit_ok;
   }
   if (actions.empty()) {
-    std::puts(state.empty() || state == "pending" ? "Nothing waits for a second person." : "None.");
+    print(state.empty() || state == "pending" ? say_ctl("ctl_no_actions") : say_ctl("ctl_empty_list"));
     return exit_ok;
   }
-  Table table(
-      {"action", "kind", "verdict", "settlement", "state", "asked for by", "at", "approved by", "reason"});
+  Table table({heading("col_action"), heading("col_kind"), heading("col_verdict"), heading("col_settlement"),
+               heading("col_state"), heading("col_asked_for_by"), heading("col_at"),
+               heading("col_approved_by"), heading("col_reason")});
   for (const auto& a : actions)
     table.add({text(a, "id"), text(a, "kind"), text(a, "verdict"), text(a, "settlement"), text(a, "state"),
                text(a, "requested_by"), moment(a, "requested_at"), text(a, "approved_by"),
@@ -131,7 +132,7 @@ int reject_action(const Context& context, const std::string& id, const std::stri
   const auto action =
       parsed(client.post("/api/v1/actions/" + percent_encoded(id) + "/reject", dumped({{"reason", reason}})),
              client.url());
-  std::puts(context.json ? dumped(action).c_str() : "The request is rejected. No payment has changed.");
+  print(context.json ? verbatim(dumped(action)) : say_ctl("ctl_action_rejected"));
   return exit_ok;
 }
 
@@ -143,10 +144,12 @@ int list_held(const Context& context) {
     return exit_ok;
   }
   if (held.empty()) {
-    std::puts("No order is held for compliance.");
+    print(say_ctl("ctl_none_held"));
     return exit_ok;
   }
-  Table table({"settlement", ">amount", "from", "to", "since", "until", "asked for", "why"});
+  Table table({heading("col_settlement"), right(heading("col_amount")), heading("col_from"),
+               heading("col_to"), heading("col_since"), heading("col_until"), heading("col_asked_for"),
+               heading("col_why")});
   // Of a payment the number says more than its operator.
   const auto party = [](const json& h, const char* number, const char* bank) {
     return text(h, text(h, number).empty() ? bank : number);
@@ -156,7 +159,7 @@ int list_held(const Context& context) {
                party(h, "payee_msisdn", "to_bank"), moment(h, "created_at"), moment(h, "expires_at"),
                text(h, "action"), text(h, "why")});
   table.print();
-  std::fprintf(stderr, "Decide: settlectl decide ID --verdict release|reject --reason …\n");
+  print_err(say_ctl("ctl_how_to_decide"));
   return exit_ok;
 }
 
@@ -167,8 +170,7 @@ int cancel(const Context& context, const std::string& id, const std::string& rea
   if (context.json)
     std::puts(dumped(s).c_str());
   else
-    std::printf("%s is cancelled: %s.\nNothing was sent, and no money is held.\n", text(s, "id").c_str(),
-                shown_status(text(s, "status")).c_str());
+    print(say_ctl("ctl_order_cancelled", text(s, "id"), shown_status(text(s, "status"))));
   return exit_ok;
 }
 

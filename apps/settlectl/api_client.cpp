@@ -1,6 +1,7 @@
 #include "apps/settlectl/api_client.hpp"
 
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
 
 #include <httplib.h>
 #include <nlohmann/json.hpp>
@@ -36,7 +37,7 @@ Answer answer_of(const httplib::Result& result) {
 
 std::unique_ptr<httplib::Client> client_of(const std::string& url) {
   auto client = std::make_unique<httplib::Client>(url);
-  if (!client->is_valid()) throw Stop(exit_config, '"' + url + "\" is not an http:// or https:// address.");
+  if (!client->is_valid()) throw Stop(exit_config, say_ctl("ctl_bad_url", url));
   client->set_keep_alive(true);
   client->set_tcp_nodelay(true);
   client->set_connection_timeout(connect_seconds, 0);
@@ -150,9 +151,7 @@ int exit_code_of(const Answer& answer) {
 }
 
 std::string sentences_of(const Answer& answer, const std::string& url) {
-  if (answer.status == 0)
-    return "No answer from " + url + " (" + answer.error +
-           "). Is settled running? Start it with `./dev run`.";
+  if (answer.status == 0) return in_own(say_ctl("ctl_no_answer", url, answer.error));
   const auto problem = nlohmann::json::parse(answer.body, nullptr, false);
   const auto text = [](const nlohmann::json& of, const char* key) {
     if (!of.is_object()) return std::string{};
@@ -162,7 +161,7 @@ std::string sentences_of(const Answer& answer, const std::string& url) {
   std::string out = std::to_string(answer.status) + ": ";
   const auto detail = text(problem, "detail");
   out += !detail.empty()                  ? detail
-         : text(problem, "title").empty() ? "no further explanation"
+         : text(problem, "title").empty() ? in_own(say_ctl("ctl_no_explanation"))
                                           : text(problem, "title");
   if (problem.is_object() && problem.contains("errors") && problem["errors"].is_array()) {
     const auto& errors = problem["errors"];
@@ -170,10 +169,10 @@ std::string sentences_of(const Answer& answer, const std::string& url) {
       // The detail already contains the only error.
       if (errors.size() > 1) out += "\n  " + text(e, "pointer") + ": " + text(e, "reason");
       if (const auto allowed = text(e, "allowed"); !allowed.empty())
-        out += (errors.size() > 1 ? " (allowed: " : "\n(allowed: ") + allowed + ")";
+        out += (errors.size() > 1 ? " (" : "\n(") + in_own(say_ctl("ctl_allowed", allowed)) + ")";
     }
   }
-  if (answer.status == 401) out += "\nSet SETTLED_API_KEY, or use --data-dir of a development server.";
+  if (answer.status == 401) out += '\n' + in_own(say_ctl("ctl_set_api_key"));
   if (!text(problem, "code").empty()) out += "\ncode " + text(problem, "code");
   if (!text(problem, "trace_id").empty()) out += " · trace " + text(problem, "trace_id");
   return out;

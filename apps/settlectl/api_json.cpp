@@ -1,7 +1,7 @@
 #include "apps/settlectl/api_json.hpp"
 
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -30,10 +30,10 @@ std::string moment(const json& object, const char* key) {
 std::string age(const json& seconds) {
   if (!seconds.is_number_integer()) return {};
   const auto s = seconds.get<long long>();
-  const auto two = [](long long large, const char* one, long long small, const char* other) {
+  const auto two = [](long long large, const std::string& one, long long small, const char* other) {
     return std::to_string(large) + ' ' + one + (small > 0 ? ' ' + std::to_string(small) + ' ' + other : "");
   };
-  if (s >= 86'400) return two(s / 86'400, "d", s % 86'400 / 3'600, "h");
+  if (s >= 86'400) return two(s / 86'400, in_own(say_ctl("ctl_unit_days")), s % 86'400 / 3'600, "h");
   if (s >= 3'600) return two(s / 3'600, "h", s % 3'600 / 60, "min");
   if (s >= 60) return two(s / 60, "min", s % 60, "s");
   return std::to_string(s) + " s";
@@ -44,7 +44,7 @@ std::string dumped(const json& body) { return body.dump(-1, ' ', false, json::er
 json parsed(const Answer& answer, const std::string& url) {
   require(answer, url);
   auto body = json::parse(answer.body, nullptr, false);
-  if (!body.is_object()) throw Stop(exit_our_fault, "The answer of " + url + " is not a JSON object.");
+  if (!body.is_object()) throw Stop(exit_our_fault, say_ctl("ctl_answer_not_json", url));
   return body;
 }
 
@@ -74,16 +74,13 @@ void print_proposal(const json& story) {
   const auto &proposal = story.at("proposal"), &newest = story.at("history").at(0);
   auto name = text(newest, "name");
   if (name.find(' ') != std::string::npos) name = '"' + name + '"';
-  std::printf(
-      "%s\n\ndigest %s\n\nNothing has changed yet. A second person, with a key of their own:\n"
-      "  settlectl record approve %s %s\n",
-      text(proposal, "shown").c_str(), text(proposal, "digest").c_str(), text(newest, "kind").c_str(),
-      name.c_str());
+  print(say_ctl("ctl_change_waits", text(proposal, "shown"), text(proposal, "digest"), text(newest, "kind"),
+                name));
 }
 
-bool confirmed(const std::string& question, const std::string& instead) {
-  if (!is_terminal(0)) throw Stop(exit_usage, "Nobody can be asked here. " + instead);
-  std::fprintf(stderr, "%s %s ", question.c_str(), say("ctl_type_yes").in(own_lang()).c_str());
+bool confirmed(const Text& question, const Text& instead) {
+  if (!is_terminal(0)) throw Stop(exit_usage, say_ctl("ctl_no_terminal", instead));
+  std::fprintf(stderr, "%s %s ", in_own(question).c_str(), say_ctl("ctl_type_yes").in(own_lang()).c_str());
   std::fflush(stderr);
   std::string answer;
   std::getline(std::cin, answer);

@@ -1,6 +1,7 @@
 // The server's answers as JSON, and texts that the commands make of them.
 #pragma once
 #include "apps/settlectl/api_client.hpp"
+#include "text/text.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -40,6 +41,6 @@ void print_proposal(const json& story);
 
 /// Asks a question on stderr. Only the answers "yes" and "oui" count as yes. Throws Stop if there is no
 /// terminal to ask on; `instead` then says what to do.
-bool confirmed(const std::string& question, const std::string& instead);
+bool confirmed(const Text& question, const Text& instead);
 
 }  // namespace settled::ctl

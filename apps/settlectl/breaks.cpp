@@ -2,6 +2,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -15,6 +17,11 @@ struct BreakFlags {
   std::string id, reason, text, state, settlement, account;
 };
 
+std::string detail_of_break(const json& b) {
+  const auto detail = text(b, "detail"), reason = text(b, "close_reason");
+  return reason.empty() ? detail : in_own(say_ctl("ctl_closed_by", detail, text(b, "closed_by"), reason));
+}
+
 int list_breaks(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
   const auto breaks = all_pages(
@@ -24,16 +31,14 @@ int list_breaks(const Context& context, const BreakFlags& o) {
     return exit_ok;
   }
   if (breaks.empty()) {
-    std::puts("No breaks.");
+    print(say_ctl("ctl_no_breaks"));
     return exit_ok;
   }
-  Table table({"break", "kind", "state", "settlement", ">amount", "since", "detail"});
+  Table table({heading("col_break"), heading("col_kind"), heading("col_state"), heading("col_settlement"),
+               right(heading("col_amount")), heading("col_since"), heading("col_detail")});
   for (const auto& b : breaks)
     table.add({text(b, "id"), text(b, "kind"), text(b, "state"), text(b, "settlement"), money(b),
-               moment(b, "opened_at"),
-               text(b, "detail") + (text(b, "close_reason").empty() ? ""
-                                                                    : " — closed by " + text(b, "closed_by") +
-                                                                          ": " + text(b, "close_reason"))});
+               moment(b, "opened_at"), detail_of_break(b)});
   table.print();
   return exit_ok;
 }
@@ -46,7 +51,7 @@ int close_break(const Context& context, const BreakFlags& o) {
   if (context.json)
     std::puts(dumped(closed).c_str());
   else
-    std::printf("%s is closed. The books were not changed.\n", text(closed, "id").c_str());
+    print(say_ctl("ctl_break_closed", text(closed, "id")));
   return exit_ok;
 }
 
@@ -58,7 +63,7 @@ int note_break(const Context& context, const BreakFlags& o) {
   if (context.json)
     std::puts(dumped(noted).c_str());
   else
-    std::printf("Noted. The timeline of the break's settlement shows it.\n");
+    print(say_ctl("ctl_break_noted"));
   return exit_ok;
 }
 
@@ -71,11 +76,12 @@ int list_locks(const Context& context, const BreakFlags& o) {
     return exit_ok;
   }
   if (locks.empty()) {
-    std::puts(o.state.empty() ? "No funds are held." : "None.");
+    print(o.state.empty() ? say_ctl("ctl_no_holds") : say_ctl("ctl_empty_list"));
     return exit_ok;
   }
-  Table table(
-      {"settlement", "state", ">amount", "from", "to", "priority", "status", "since", "expires", "why"});
+  Table table({heading("col_settlement"), heading("col_state"), right(heading("col_amount")),
+               heading("col_from"), heading("col_to"), heading("col_priority"), heading("col_status"),
+               heading("col_since"), heading("col_expires"), heading("col_why")});
   for (const auto& l : locks)
     table.add({text(l, "settlement"), text(l, "state"), money(l), text(l, "from_bank"), text(l, "to_bank"),
                text(l, "priority"), shown_status(text(l, "status")), moment(l, "placed_at"),

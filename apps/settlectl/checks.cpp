@@ -2,6 +2,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -24,42 +26,39 @@ int invariants(const Context& context) {
     return code;
   }
   if (!checked) {
-    std::printf("%s Check now: settlectl jobs run check_invariants\n",
-                failure.empty() ? "The books were not checked yet."
-                                : ("The books could not be checked: " + failure + '.').c_str());
+    print(failure.empty() ? say_ctl("ctl_not_checked") : say_ctl("ctl_could_not_check", failure));
     return code;
   }
-  Table table({"invariant", ">violations", "example"});
+  Table table({heading("col_invariant"), right("violations"), heading("col_example")});
   for (const auto& each : report.value("invariants", json::array())) {
     const bool holds = text(each, "violations") == "0";
     table.add({coloured(text(each, "name"), holds ? Colour::plain : Colour::red), text(each, "violations"),
                text(each, "example")});
   }
   table.print();
-  std::printf(
-      "%s Checked at %s UTC in %s s.\n",
-      ok->get<bool>()
-          ? coloured(now ? "All hold." : "All held then.", now ? Colour::green : Colour::yellow).c_str()
-          : coloured("Broken: nothing is sent until they hold again.", Colour::red).c_str(),
-      moment(report, "checked_at").c_str(), text(report, "seconds").c_str());
+  const auto verdict = !ok->get<bool>() ? coloured(say_ctl("ctl_rules_broken"), Colour::red)
+                       : now            ? coloured(say_ctl("ctl_rules_hold"), Colour::green)
+                                        : coloured(say_ctl("ctl_rules_held"), Colour::yellow);
+  print(say_ctl("ctl_checked_at", verdict, moment(report, "checked_at"), text(report, "seconds")));
   if (!failure.empty())
-    std::puts(coloured("The last check could not run: " + failure, Colour::red).c_str());
+    print(say_ctl("ctl_check_failed", failure), Colour::red);
   else if (!now)
-    std::puts(coloured("That is too old: checks should have run since.", Colour::red).c_str());
+    print(say_ctl("ctl_check_too_old"), Colour::red);
   return code;
 }
 
 void print_jobs(const json& jobs) {
-  Table table({"job", ">every", "last run", "", ">runs", "result", "purpose"});
+  Table table({heading("col_job"), right(heading("col_every")), heading("col_last_run"), "",
+               right(heading("col_runs")), heading("col_result"), heading("col_purpose")});
   for (const auto& job : jobs) {
     const auto ok = job.find("last_ok");
     const bool failed = ok != job.end() && ok->is_boolean() && !ok->get<bool>();
     table.add({text(job, "name"), age(job.value("every_seconds", json())),
-               job.value("running", false)         ? "running"
-               : moment(job, "last_ended").empty() ? "never"
+               job.value("running", false)         ? in_own(say_ctl("ctl_job_running"))
+               : moment(job, "last_ended").empty() ? in_own(say_ctl("ctl_never"))
                                                    : moment(job, "last_ended"),
-               failed ? coloured("failed", Colour::red) : "", text(job, "runs"), text(job, "last_result"),
-               text(job, "purpose")});
+               failed ? coloured(say_ctl("ctl_job_failed"), Colour::red) : "", text(job, "runs"),
+               text(job, "last_result"), text(job, "purpose")});
   }
   table.print();
 }
@@ -92,17 +91,19 @@ int recovery(const Context& context) {
     std::puts(dumped(report).c_str());
     return done ? exit_ok : exit_pending;
   }
-  std::printf("%s. Started %s UTC%s%s\n",
-              done ? coloured("Done", Colour::green).c_str() : coloured("Under way", Colour::yellow).c_str(),
-              moment(report, "started_at").c_str(), done ? ", ended " : "",
-              moment(report, "ended_at").c_str());
-  Table table({"taken up at the start", ">settlements"});
-  table.add({"in all", text(report, "taken_up")});
+  const auto started = moment(report, "started_at");
+  if (done)
+    print(say_ctl("ctl_recovery_ended", coloured(say_ctl("ctl_done"), Colour::green), started,
+                  moment(report, "ended_at")));
+  else
+    print(say_ctl("ctl_recovery_started", coloured(say_ctl("ctl_under_way"), Colour::yellow), started));
+  Table table({heading("col_taken_up_at_the_start"), right(heading("col_settlements"))});
+  table.add({in_own(say_ctl("ctl_in_all")), text(report, "taken_up")});
   const auto found = report.value("found", json::object());
   for (const auto& [state, count] : found.items()) table.add({"  " + state, count.dump()});
-  table.add({"final by now", text(report, "resolved")});
-  table.add({"still open", text(report, "left")});
-  table.add({"parked: nobody works on them", text(report, "parked")});
+  table.add({in_own(say_ctl("ctl_final_by_now")), text(report, "resolved")});
+  table.add({in_own(say_ctl("ctl_still_open")), text(report, "left")});
+  table.add({in_own(say_ctl("ctl_parked")), text(report, "parked")});
   table.print();
   return done ? exit_ok : exit_pending;
 }

@@ -1,18 +1,22 @@
 #include "apps/settlectl/context.hpp"
 
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include <fstream>
 
 namespace settled::ctl {
 
+Stop::Stop(int exit_code, const Text& sentence) : Stop(exit_code, in_own(sentence)) {}
+
 std::optional<Endpoint> read_endpoint(const Context& context) {
   const auto path = context.data_dir + "/endpoint.json";
   std::ifstream in(path);
   if (!in) return std::nullopt;
   const auto file = nlohmann::json::parse(in, nullptr, false);
-  if (!file.is_object())
-    throw Stop(exit_config, path + " is not a JSON object. Start settled again to write it.");
+  if (!file.is_object()) throw Stop(exit_config, say_ctl("ctl_bad_endpoint", path));
   const auto text = [&](const char* key) {
     const auto at = file.find(key);
     return at != file.end() && at->is_string() ? at->get<std::string>() : std::string{};
@@ -29,15 +33,11 @@ Endpoint find_server(const Context& context) {
   }
   if (context.as_approver) {
     if (endpoint.approver_key.empty())
-      throw Stop(exit_config, "No second person's key is known: " + context.data_dir +
-                                  "/endpoint.json names one in development only. Give it with --api-key.");
+      throw Stop(exit_config, say_ctl("ctl_no_approver_key", context.data_dir));
     endpoint.api_key = endpoint.approver_key;
   }
   if (!context.api_key.empty()) endpoint.api_key = context.api_key;
-  if (endpoint.http.empty())
-    throw Stop(exit_away, "No server found: " + context.data_dir +
-                              "/endpoint.json is not there and SETTLED_URL is not set. Start one with "
-                              "`./dev run`, or name its folder with --data-dir.");
+  if (endpoint.http.empty()) throw Stop(exit_away, say_ctl("ctl_no_server", context.data_dir));
   return endpoint;
 }
 

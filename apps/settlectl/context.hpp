@@ -1,5 +1,7 @@
 // What all commands of settlectl need: the server's address, the output format, and the exit codes.
 #pragma once
+#include "text/text.hpp"
+
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -23,6 +25,8 @@ enum Exit : int {
 
 /// Ends the command with a sentence on stderr.
 struct Stop : std::runtime_error {
+  Stop(int exit_code, const Text& sentence);
+  /// For a sentence that is finished already, such as the server's.
   Stop(int exit_code, const std::string& sentence) : std::runtime_error(sentence), code(exit_code) {}
   int code;
 };

@@ -3,7 +3,7 @@
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
 #include "text/time.hpp"
 
 #include <CLI/CLI.hpp>
@@ -71,8 +71,8 @@ void print_open(const json& payments, const std::string& connector, const char* 
     if (text(one, "connector") != connector || sum.value("count", 0LL) == 0) continue;
     const auto amount = grouped(text(sum, "amount")) + ' ' + text(one, "currency");
     const auto words = sum.value("count", 0LL) == 1
-                           ? say("ctl_open_payment", what, amount, advice)
-                           : say("ctl_open_payments", what, count_of(sum), amount, advice);
+                           ? say_ctl("ctl_open_payment", what, amount, advice)
+                           : say_ctl("ctl_open_payments", what, count_of(sum), amount, advice);
     print_line("  " + in_own(words), 4);
   }
 }
@@ -136,11 +136,11 @@ void print_connectors(const Situation& now) {
     const auto fails = at == now.connectors.end() || !at->contains("waiting")
                            ? std::string()
                            : local(text(at->at("waiting"), "first_fails_at"));
-    print_open(now.payments, name, "in_doubt", say("ctl_in_doubt"), say("ctl_may_be_paid"));
-    print_open(now.payments, name, "waiting", say("ctl_waiting"),
-               fails.empty() ? say("ctl_not_sent") : say("ctl_fails_at", fails));
+    print_open(now.payments, name, "in_doubt", say_ctl("ctl_in_doubt"), say_ctl("ctl_may_be_paid"));
+    print_open(now.payments, name, "waiting", say_ctl("ctl_waiting"),
+               fails.empty() ? say_ctl("ctl_not_sent") : say_ctl("ctl_fails_at", fails));
   }
-  if (quiet > 0) print_line(in_own(quiet == names.size() ? say("ctl_all_work") : say("ctl_others_work")));
+  if (quiet > 0) print_line(quiet == names.size() ? say_ctl("ctl_all_work") : say_ctl("ctl_others_work"));
 }
 }  // namespace
 
@@ -157,16 +157,16 @@ int situation(const Context& context) {
                   .c_str());
     return now.well() ? exit_ok : exit_failed;
   }
-  const auto state = in_own(now.well() ? say("ctl_all_well") : say("ctl_needs_attention"));
+  const auto state = in_own(now.well() ? say_ctl("ctl_all_well") : say_ctl("ctl_needs_attention"));
   print_line(local(rfc3339(static_cast<Micros>(std::time(nullptr)) * 1'000'000)) + "  " + client.url() +
              "  " + coloured(state, now.well() ? Colour::green : Colour::yellow));
   print_connectors(now);
   for (const auto& item : now.health.value("items", json::array()))
     if (!item.value("ok", true)) print_line(text(item, "name") + ": " + text(item, "detail"));
   if (now.invariants.is_object())
-    print_line(in_own(now.books_wrong() ? say("ctl_books_wrong") : say("ctl_books_right")));
-  print_line(in_own(now.signatures > 0 ? say("ctl_signatures", now.signatures) : say("ctl_no_signature")));
-  if (now.breaks > 0) print_line(in_own(say("ctl_breaks_open", now.breaks)));
+    print_line(now.books_wrong() ? say_ctl("ctl_books_wrong") : say_ctl("ctl_books_right"));
+  print_line(now.signatures > 0 ? say_ctl("ctl_signatures", now.signatures) : say_ctl("ctl_no_signature"));
+  if (now.breaks > 0) print_line(say_ctl("ctl_breaks_open", now.breaks));
   return now.well() ? exit_ok : exit_failed;
 }
 
@@ -186,15 +186,15 @@ int find(const Context& context, const DeskFlags& o) {
     print_json({things.begin(), things.end()});
     return things.empty() ? exit_failed : exit_ok;
   }
-  if (things.empty()) print_line(in_own(say("ctl_nothing_found", wanted)));
+  if (things.empty()) print_line(say_ctl("ctl_nothing_found", wanted));
   if (!things.empty()) {
-    Table table({"id", in_own(say("ctl_status")), in_own(say("ctl_when")), in_own(say("ctl_what"))});
+    Table table({"id", say_ctl("ctl_status"), say_ctl("ctl_when"), say_ctl("ctl_what")});
     for (const auto& thing : things)
       table.add({text(thing, "id"), shown_status(text(thing, "status")), local(text(thing, "at")),
                  text(thing, "title") + " (" + text(thing, "matched") + ')'});
     table.print();
   }
-  if (found.value("more", false)) print_line(in_own(say("ctl_find_more")));
+  if (found.value("more", false)) print_line(say_ctl("ctl_find_more"));
   return things.empty() ? exit_failed : exit_ok;
 }
 
@@ -226,18 +226,18 @@ int report(const Context& context, const DeskFlags& o) {
     std::puts(dumped(shift).c_str());
     return exit_ok;
   }
-  print_line(in_own(say("ctl_report", local(text(shift, "since")), local(text(shift, "until")))));
+  print_line(say_ctl("ctl_report", local(text(shift, "since")), local(text(shift, "until"))));
   const auto& payments = shift.at("payments");
-  if (payments.empty()) print_line(in_own(say("ctl_no_payments")));
+  if (payments.empty()) print_line(say_ctl("ctl_no_payments"));
   if (!payments.empty()) {
-    Table table({in_own(say("ctl_connector")), in_own(say("ctl_what")), ">" + in_own(say("ctl_payments")),
-                 ">" + in_own(say("ctl_amount"))});
-    const std::array<std::pair<const char*, Text>, 6> groups{{{"completed", say("ctl_completed")},
-                                                              {"failed", say("ctl_failed")},
-                                                              {"expired", say("ctl_expired")},
-                                                              {"cancelled", say("ctl_cancelled")},
-                                                              {"in_doubt", say("ctl_in_doubt_now")},
-                                                              {"waiting", say("ctl_waiting_now")}}};
+    Table table({say_ctl("ctl_connector"), say_ctl("ctl_what"), right(say_ctl("ctl_payments")),
+                 right(say_ctl("ctl_amount"))});
+    const std::array<std::pair<const char*, Text>, 6> groups{{{"completed", say_ctl("ctl_completed")},
+                                                              {"failed", say_ctl("ctl_failed")},
+                                                              {"expired", say_ctl("ctl_expired")},
+                                                              {"cancelled", say_ctl("ctl_cancelled")},
+                                                              {"in_doubt", say_ctl("ctl_in_doubt_now")},
+                                                              {"waiting", say_ctl("ctl_waiting_now")}}};
     for (const auto& one : payments)
       for (const auto& [group, name] : groups)
         if (const auto& sum = one.at(group); sum.value("count", 0LL) > 0)
@@ -246,16 +246,16 @@ int report(const Context& context, const DeskFlags& o) {
     table.print();
   }
   if (const auto& breaks = shift.at("open_breaks"); !breaks.empty()) {
-    print_line('\n' + in_own(say("ctl_open_breaks")));
+    print_line('\n' + in_own(say_ctl("ctl_open_breaks")));
     for (const auto& one : breaks)
       print_line("  " + text(one, "kind") + "  " + text(one, "connector") + "  " + count_of(one) + "  " +
                      grouped(text(one, "amount")) + ' ' + text(one, "currency"),
                  4);
   }
-  print_events(shift.at("incidents"), say("ctl_incidents"));
-  print_events(shift.at("decisions"), say("ctl_decisions"));
-  print_events(shift.at("notes"), say("ctl_notes"));
-  if (shift.value("more", false)) print_line(in_own(say("ctl_report_more")));
+  print_events(shift.at("incidents"), say_ctl("ctl_incidents"));
+  print_events(shift.at("decisions"), say_ctl("ctl_decisions"));
+  print_events(shift.at("notes"), say_ctl("ctl_notes"));
+  if (shift.value("more", false)) print_line(say_ctl("ctl_report_more"));
   return exit_ok;
 }
 }  // namespace

@@ -3,6 +3,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 #include "text/time.hpp"
 
 #include <CLI/CLI.hpp>
@@ -26,7 +28,7 @@ std::string time_left(const json& one) {
   using namespace std::chrono;
   const auto left =
       (*cut_off - duration_cast<microseconds>(system_clock::now().time_since_epoch()).count()) / 1'000'000;
-  return left >= 0 ? "cut-off in " + age(left) : "cut-off " + age(-left) + " ago";
+  return in_own(left >= 0 ? say_ctl("ctl_cut_off_in", age(left)) : say_ctl("ctl_cut_off_ago", age(-left)));
 }
 
 Colour colour_of(const std::string& state) {
@@ -46,17 +48,20 @@ void print_head(const json& one) {
     if (state == "missing") missing += (missing.empty() ? "" : ", ") + text(participant, "name");
   }
   const auto state = text(one, "state"), left = time_left(one);
-  std::printf("%s  %s  %zu of %zu have notified%s%s\n", text(one, "id").c_str(),
-              coloured(state.empty() ? "the hub has not answered yet" : state, colour_of(state)).c_str(),
-              notified, all, left.empty() ? "" : ", ", left.c_str());
-  if (!missing.empty()) print_line("  missing  " + missing);
-  if (const auto trouble = text(one, "trouble"); !trouble.empty()) print_line("  the hub says  " + trouble);
+  std::printf("%s  %s  %s%s%s\n", text(one, "id").c_str(),
+              coloured(state.empty() ? in_own(say_ctl("ctl_hub_silent")) : state, colour_of(state)).c_str(),
+              in_own(say_ctl("ctl_have_notified", notified, all)).c_str(), left.empty() ? "" : ", ",
+              left.c_str());
+  if (!missing.empty()) print_line(say_ctl("ctl_hub_missing", missing));
+  if (const auto trouble = text(one, "trouble"); !trouble.empty())
+    print_line(say_ctl("ctl_hub_says", trouble));
 }
 
 void print_whole(const json& one) {
   print_head(one);
   print_line("  " + text(one, "rule"));
-  Table participants({"participant", "pays", ">amount", "state", "reference", "notified"});
+  Table participants({"participant", heading("col_pays"), right(heading("col_amount")), heading("col_state"),
+                      heading("col_reference"), heading("col_notified")});
   for (const auto& p : one.at("participants"))
     participants.add({text(p, "name"), text(p, "pays"), money(p), text(p, "state"), text(p, "reference"),
                       moment(p, "notified_at")});
@@ -85,7 +90,7 @@ int show(const Context& context, const HubFlags& o) {
     print_json(all);
     return exit_ok;
   }
-  if (all.empty()) std::puts("No settlement of the hub is open.");
+  if (all.empty()) print(say_ctl("ctl_hub_none_open"));
   for (const auto& one : all) print_head(one);
   return exit_ok;
 }

@@ -1,8 +1,10 @@
 // settlectl lets people and scripts use a running settled. This file reads its command line.
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
+#include "apps/settlectl/terminal.hpp"
 #include "domain/order_fields.hpp"
 #include "storage/migrations.hpp"
+#include "text/catalogue_ctl.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -16,6 +18,7 @@
 
 namespace {
 using namespace settled::ctl;
+using settled::say_ctl;
 
 constexpr const char* about =
     "Settles files of orders, watches, opens accounts, checks the books, and shows operators what waits for\n"
@@ -57,7 +60,7 @@ std::string key_from(const std::string& given) {
   std::ifstream in(given.substr(1));
   std::string key;
   if (!std::getline(in, key) || key.empty())
-    throw Stop(exit_config, given.substr(1) + " has no API key in its first line.");
+    throw Stop(exit_config, say_ctl("ctl_no_key_in_file", given.substr(1)));
   return key;
 }
 
@@ -305,8 +308,7 @@ bool unknown_command(const CLI::App& app, int argc, char** argv) {
     if (nearest.empty() || distance(word, c->get_name()) < distance(word, nearest)) nearest = c->get_name();
   }
   const bool near = distance(word, nearest) <= 3;
-  std::fprintf(stderr, "unknown command \"%s\".%s%s%s settlectl --help lists them.\n", word.c_str(),
-               near ? " Did you mean \"" : "", near ? nearest.c_str() : "", near ? "\"?" : "");
+  print_err(near ? say_ctl("ctl_misspelled_command", word, nearest) : say_ctl("ctl_unknown_command", word));
   return true;
 }
 
@@ -373,7 +375,7 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "%s\n", e.what());
     return e.code;
   } catch (const std::exception& e) {
-    std::fprintf(stderr, "settlectl stopped: %s. Orders that were accepted go on.\n", e.what());
+    print_err(say_ctl("ctl_stopped", e.what()));
     return exit_our_fault;
   }
 }

@@ -4,6 +4,8 @@
 #include "apps/settlectl/terminal.hpp"
 #include "formats/order_csv.hpp"
 #include "security/digest.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -24,7 +26,7 @@ struct NettingFlags {
 
 std::string content_of(const std::string& path) {
   std::ifstream in(path, std::ios::binary);
-  if (!in) throw Stop(exit_data, path + " cannot be read. Nothing was sent.");
+  if (!in) throw Stop(exit_data, say_ctl("ctl_orders_unreadable", path));
   return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
 }
 
@@ -32,14 +34,13 @@ json obligations_of(const std::string& path, const std::string& content) {
   std::istringstream in(content);
   OrderCsvReader reader(in);
   if (reader.refusal())
-    throw Stop(exit_data, reader.refusal()->detail.in(Lang::en) +
-                              ". Columns: " + reader.refusal()->allowed.in(Lang::en) + ". Nothing was sent.");
+    throw Stop(exit_data, say_ctl("ctl_wrong_columns", reader.refusal()->detail, reader.refusal()->allowed));
   auto obligations = json::array();
   std::string wrong;
   while (const auto row = reader.next()) {
     if (row->refusal) {
-      wrong += "\n  row " + std::to_string(row->number) + ", " + row->refusal->field + ": " +
-               row->refusal->detail.in(Lang::en);
+      wrong +=
+          "\n  " + in_own(say_ctl("ctl_row_field", row->number, row->refusal->field, row->refusal->detail));
       continue;
     }
     const auto& o = row->order;
@@ -50,8 +51,8 @@ json obligations_of(const std::string& path, const std::string& content) {
                            {"currency", o.amount.currency.code()}});
   }
   // All or nothing: without one of its obligations, a net position would be wrong.
-  if (!wrong.empty()) throw Stop(exit_data, path + " is refused as a whole. Nothing was sent." + wrong);
-  if (obligations.empty()) throw Stop(exit_data, path + " has no obligations. Nothing was sent.");
+  if (!wrong.empty()) throw Stop(exit_data, say_ctl("ctl_file_refused", path, wrong));
+  if (obligations.empty()) throw Stop(exit_data, say_ctl("ctl_no_obligations", path));
   return obligations;
 }
 
@@ -81,21 +82,17 @@ json window_of(const NettingFlags& o) {
 }
 
 void check_words(const NettingFlags& o) {
-  if (o.file.empty() == o.currency.empty())
-    throw Stop(exit_usage, "Give either a FILE of obligations or --window-currency. Nothing was sent.");
+  if (o.file.empty() == o.currency.empty()) throw Stop(exit_usage, say_ctl("ctl_file_or_window"));
   if (o.currency.empty() && (!o.value_date.empty() || !o.method.empty() || !o.banks.empty()))
-    throw Stop(exit_usage,
-               "--value-date, --method and --bank choose among orders that wait: they go with "
-               "--window-currency. Nothing was sent.");
+    throw Stop(exit_usage, say_ctl("ctl_needs_window"));
   if (!o.without.empty() && !o.dry_run)
-    throw Stop(exit_usage, o.currency.empty() ? "--without compares within a --dry-run; to settle without a "
-                                                "bank, leave its rows out."
-                                              : "--without compares within a --dry-run; to settle without a "
-                                                "bank, name the others with --bank.");
+    throw Stop(exit_usage,
+               o.currency.empty() ? say_ctl("ctl_without_in_file") : say_ctl("ctl_without_in_window"));
 }
 
 void print_totals(const json& netting) {
-  Table table({"currency", ">obligations", ">gross", ">settled pair by pair", ">settled net"});
+  Table table({heading("col_currency"), right("obligations"), right(heading("col_gross")),
+               right(heading("col_settled_pair_by_pair")), right(heading("col_settled_net"))});
   for (const auto& t : netting.value("totals", json::array()))
     table.add({text(t, "currency"), text(t, "obligations"), grouped(text(t, "gross")),
                grouped(text(t, "bilateral")), grouped(text(t, "multilateral"))});
@@ -103,7 +100,8 @@ void print_totals(const json& netting) {
 }
 
 void print_positions(const json& netting) {
-  Table table({"bank", "currency", ">is owed", ">owes", ">net", ">obligations"});
+  Table table({heading("col_bank"), heading("col_currency"), right(heading("col_is_owed")),
+               right(heading("col_owes")), right("net"), right("obligations")});
   for (const auto& p : netting.value("positions", json::array())) {
     const auto count = p["in"].value("obligations", json::array()).size() +
                        p["out"].value("obligations", json::array()).size();
@@ -114,23 +112,24 @@ void print_positions(const json& netting) {
 }
 
 void print_lines(const json& run) {
-  Table table({"bank", "currency", ">pays", ">receives", ">available", ">short by", ">over its cap by"});
+  Table table({heading("col_bank"), heading("col_currency"), right(heading("col_pays")),
+               right(heading("col_receives")), right(heading("col_available")),
+               right(heading("col_short_by")), right(heading("col_over_its_cap_by"))});
   for (const auto& l : run.value("lines", json::array())) {
     const bool breaks = l.value("breaks", false);
     const auto red = [&](const std::string& value) { return breaks ? coloured(value, Colour::red) : value; };
-    table.add({red(text(l, "bank")), text(l, "currency"), grouped(text(l, "pays")),
-               grouped(text(l, "receives")),
-               text(l, "available").empty() ? "no vostro" : grouped(text(l, "available")),
-               red(grouped(text(l, "short_by"))), red(grouped(text(l, "over_cap_by")))});
+    table.add(
+        {red(text(l, "bank")), text(l, "currency"), grouped(text(l, "pays")), grouped(text(l, "receives")),
+         text(l, "available").empty() ? in_own(say_ctl("ctl_no_vostro")) : grouped(text(l, "available")),
+         red(grouped(text(l, "short_by"))), red(grouped(text(l, "over_cap_by")))});
   }
   table.print();
 }
 
-void print_dry_run(const json& run, const std::string& title) {
-  std::printf("%s: %s\n", title.c_str(),
-              run.value("feasible", false)
-                  ? coloured("feasible", Colour::green).c_str()
-                  : coloured("not feasible: somebody's liquidity or cap would break", Colour::red).c_str());
+void print_dry_run(const json& run, const Text& title) {
+  print(say_ctl("ctl_netting_verdict", title,
+                run.value("feasible", false) ? coloured(say_ctl("ctl_feasible"), Colour::green)
+                                             : coloured(say_ctl("ctl_not_feasible"), Colour::red)));
   print_totals(run);
   std::puts("");
   print_lines(run);
@@ -160,21 +159,21 @@ int net(const Context& context, const NettingFlags& o) {
     print_totals(netting);
     std::puts("");
     print_positions(netting);
-    std::printf("\n%s booked at %s UTC%s\n", text(netting, "id").c_str(), moment(netting, "at").c_str(),
-                answer.replayed ? " (netted before under this key; not booked again)" : "");
+    std::puts("");
+    const auto id = text(netting, "id"), at = moment(netting, "at");
+    print(answer.replayed ? say_ctl("ctl_netted_before", id, at) : say_ctl("ctl_netted", id, at));
     return code;
   }
-  print_dry_run(netting, "Dry run, nothing was changed");
+  print_dry_run(netting, say_ctl("ctl_netting_dry_run"));
   if (const auto without = netting.find("without"); without != netting.end() && without->is_object()) {
     std::string banks;
     for (const auto& bank : without->value("banks", json::array()))
       banks += (banks.empty() ? "" : ", ") + bank.get<std::string>();
     std::puts("");
-    print_dry_run(*without, "Without " + banks);
-    std::printf("%zu obligations would stay open; %zu positions would newly break, %zu would no longer.\n",
-                without->value("left_open", json::array()).size(),
-                without->value("newly_broken", json::array()).size(),
-                without->value("healed", json::array()).size());
+    print_dry_run(*without, say_ctl("ctl_without", banks));
+    print(say_ctl("ctl_without_effect", without->value("left_open", json::array()).size(),
+                  without->value("newly_broken", json::array()).size(),
+                  without->value("healed", json::array()).size()));
   }
   return code;
 }

@@ -6,7 +6,7 @@
 #include "formats/csv.hpp"
 #include "formats/order_csv.hpp"
 #include "formats/pain001.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
 #include "text/json_text.hpp"
 #include "text/utf8.hpp"
 
@@ -34,18 +34,18 @@ std::string sentences(const OrderRow& row) {
     if (!all.empty()) all += ' ';
     if (!refusal.field.empty()) all += refusal.field + ": ";
     all += refusal.detail.in(lang);
-    if (!refusal.allowed.empty()) all += " (" + say("ctl_allowed", refusal.allowed).in(lang) + ')';
+    if (!refusal.allowed.empty()) all += " (" + say_ctl("ctl_allowed", refusal.allowed).in(lang) + ')';
     all += '.';
   };
   add(*row.refusal);
   for (const Refusal& other : row.others) add(other);
-  return all + ' ' + say("ctl_dry_run").in(lang);
+  return all + ' ' + say_ctl("ctl_dry_run").in(lang);
 }
 
 std::optional<Refusal> check_metadata(const std::string& metadata) {
   if (metadata.empty()) return std::nullopt;
   if (json::parse(metadata, nullptr, false).is_object()) return std::nullopt;
-  return Refusal{Errc::invalid_value, "metadata", verbatim("is not a JSON object"),
+  return Refusal{Errc::invalid_value, "metadata", say_ctl("ctl_metadata_no_object"),
                  verbatim("{\"key\":\"value\"}")};
 }
 
@@ -102,13 +102,10 @@ class Rows {
       row.duplicate_of = first->second + 1;
       row.status = "DUPLICATE";
       row.code = "duplicate";
-      row.detail = "The same order as row " + std::to_string(original.number) + "; it is paid once.";
+      row.detail = in_own(say_ctl("ctl_same_as_row", original.number));
     } else {
-      refuse(
-          row, to_string(Errc::idempotency_mismatch),
-          "Row " + std::to_string(original.number) +
-              " has another order for this obligation of this bank. An obligation is settled once. Nothing "
-              "was sent for this row.");
+      refuse(row, to_string(Errc::idempotency_mismatch),
+             in_own(say_ctl("ctl_other_order_in_row", original.number)));
     }
     row.key.clear();
     row.body.clear();
@@ -140,7 +137,7 @@ bool is_windows_text(std::ifstream& in) {
   }
   in.clear();
   in.seekg(0);
-  if (windows > 0 && utf8 > 0) throw Stop(exit_data, say("ctl_two_encodings", utf8, windows).in(own_lang()));
+  if (windows > 0 && utf8 > 0) throw Stop(exit_data, say_ctl("ctl_two_encodings", utf8, windows));
   return windows > 0;
 }
 
@@ -150,7 +147,7 @@ OrderFile read_csv(std::ifstream& in) {
   OrderCsvReader reader(in, {}, is_windows_text(in));
   if (reader.refusal())
     throw Stop(exit_data, reader.refusal()->detail.in(own_lang()) + ". " +
-                              say("ctl_columns", reader.refusal()->allowed).in(own_lang()));
+                              say_ctl("ctl_columns", reader.refusal()->allowed).in(own_lang()));
   Rows rows(file.rows, false);
   while (auto row = reader.next()) rows.add(std::move(*row));
   return file;
@@ -166,18 +163,15 @@ OrderFile read_xml(std::ifstream& in, bool ignore_totals) {
     text += *it;
   auto read = read_pain001(text, limits);
   if (!read) {
-    auto why = read.refusal().detail.in(Lang::en);
-    if (!read.refusal().allowed.empty()) why += " (allowed: " + read.refusal().allowed.in(Lang::en) + ')';
-    throw Stop(exit_data, "The file " + why + ". Nothing was sent.");
+    const auto& why = read.refusal();
+    throw Stop(exit_data, why.allowed.empty() ? say_ctl("ctl_xml_refused", why.detail)
+                                              : say_ctl("ctl_xml_refused_allowed", why.detail, why.allowed));
   }
   // This can mean that transfers were lost or doubled on the way.
   if (!read->warnings.empty() && !ignore_totals) {
     std::string why;
     for (const auto& warning : read->warnings) why += warning + ".\n";
-    throw Stop(exit_data,
-               why +
-                   "The file may be cut short or put together wrongly: refused as a whole. Nothing was "
-                   "sent. Where the transfers are right and the totals are not: --ignore-totals.");
+    throw Stop(exit_data, say_ctl("ctl_wrong_totals", why));
   }
   OrderFile file;
   file.format = read->version.empty() ? "pain.001" : read->version;
@@ -228,38 +222,35 @@ bool is_utf16(std::ifstream& in) {
 
 OrderFile read_order_file(const std::string& path, bool ignore_totals) {
   std::error_code ignored;
-  if (std::filesystem::is_directory(path, ignored))
-    throw Stop(exit_data, path + " is a folder, not a file of orders. Nothing was sent.");
+  if (std::filesystem::is_directory(path, ignored)) throw Stop(exit_data, say_ctl("ctl_is_folder", path));
   std::ifstream in(path, std::ios::binary);
-  if (!in) throw Stop(exit_data, path + " cannot be read. Nothing was sent.");
-  if (is_utf16(in))
-    throw Stop(exit_data,
-               path + " is in UTF-16. Save it as UTF-8 (iconv -f UTF-16 -t UTF-8). Nothing was sent.");
+  if (!in) throw Stop(exit_data, say_ctl("ctl_orders_unreadable", path));
+  if (is_utf16(in)) throw Stop(exit_data, say_ctl("ctl_utf16", path));
   // XML begins with '<', after blanks or a byte order mark.
   int c = in.get();
   while (c == ' ' || c == '\t' || c == '\r' || c == '\n' || c == 0xEF || c == 0xBB || c == 0xBF) c = in.get();
   in.clear();
   in.seekg(0);
-  if (!in) throw Stop(exit_data, path + " is not a file that can be read twice. Nothing was sent.");
+  if (!in) throw Stop(exit_data, say_ctl("ctl_read_once", path));
   auto file = c == '<' ? read_xml(in, ignore_totals) : read_csv(in);
-  if (file.rows.empty()) throw Stop(exit_data, path + " has no orders. Nothing was sent.");
+  if (file.rows.empty()) throw Stop(exit_data, say_ctl("ctl_no_orders", path));
   return file;
 }
 
 ResultFile::ResultFile(std::string path, const std::string& input)
     : path_(std::move(path)), unfinished_(path_ + ".part") {
   namespace fs = std::filesystem;
-  const auto refuse = [&](const std::string& why) {
-    throw Stop(exit_cannot_write, why + ". Name another file with --out. Nothing was sent.");
+  const auto refuse = [&](const Text& why) {
+    throw Stop(exit_cannot_write, say_ctl("ctl_name_another_file", why));
   };
   std::error_code ignored;
   for (const auto& file : {path_, unfinished_}) {
-    if (fs::equivalent(file, input, ignored)) refuse(file + " is the file of orders itself");
+    if (fs::equivalent(file, input, ignored)) refuse(say_ctl("ctl_out_is_input", file));
     const auto there = file == path_ ? fs::status(file, ignored) : fs::symlink_status(file, ignored);
-    if (fs::exists(there) && !fs::is_regular_file(there)) refuse(file + " is not a regular file");
+    if (fs::exists(there) && !fs::is_regular_file(there)) refuse(say_ctl("ctl_out_not_regular", file));
   }
   out_.open(unfinished_, std::ios::binary | std::ios::trunc);
-  if (!out_) refuse(unfinished_ + " cannot be written: " + std::strerror(errno));
+  if (!out_) refuse(say_ctl("ctl_out_unwritable", unfinished_, std::strerror(errno)));
 }
 
 ResultFile::~ResultFile() {
@@ -277,10 +268,9 @@ void ResultFile::write(const std::vector<Row>& rows) {
     csv.number(std::to_string(row.number)).text(row.obligation_id).text(row.id).text(row.status);
     csv.text(row.bank_reference).text(row.code).text(row.detail).end_row();
   }
-  if (!out_.flush())
-    throw Stop(exit_cannot_write, unfinished_ + " cannot be written. What was sent stays sent.");
+  if (!out_.flush()) throw Stop(exit_cannot_write, say_ctl("ctl_result_lost", unfinished_));
   out_.close();
   if (std::rename(unfinished_.c_str(), path_.c_str()) != 0)
-    throw Stop(exit_cannot_write, path_ + " cannot be written; the result is in " + unfinished_ + '.');
+    throw Stop(exit_cannot_write, say_ctl("ctl_result_elsewhere", path_, unfinished_));
 }
 }  // namespace settled::ctl

@@ -3,6 +3,7 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -33,12 +34,19 @@ void print_below(const std::string& words) {
 
 /// "  in doubt    209 payments  58 425 175 XOF  remark": a line for each currency, and nothing for no
 /// payment.
-void print_sums(const char* title, const json& sums, const std::string& remark = {}) {
-  const bool more = sums.value("more", false);
+void print_sums(const Text& title, const json& sums, const Text& remark = {}) {
+  const auto widest = std::max(width(in_own(say_ctl("ctl_in_doubt"))), width(in_own(say_ctl("ctl_waiting"))));
+  auto label = in_own(title);
+  label.append(widest - std::min(widest, width(label)), ' ');
   for (const auto& sum : sums.value("amounts", json::array())) {
     const auto count = sum.value("count", 0LL);
-    std::printf("  %-8s %7s payment%s  %s%s%s%s\n", title, grouped(count).c_str(), count == 1 ? " " : "s",
-                money(sum).c_str(), more ? " or more" : "", remark.empty() ? "" : "  ", remark.c_str());
+    auto number = grouped(count);
+    number.insert(0, 7 - std::min<std::size_t>(7, number.size()), ' ');
+    const auto amount = sums.value("more", false) ? say_ctl("ctl_or_more", money(sum)) : verbatim(money(sum));
+    const auto payments =
+        count == 1 ? say_ctl("ctl_sum_of_one", number, amount) : say_ctl("ctl_sum_of_many", number, amount);
+    std::printf("  %s %s%s%s\n", label.c_str(), in_own(payments).c_str(), remark.empty() ? "" : "  ",
+                in_own(remark).c_str());
   }
 }
 
@@ -54,14 +62,15 @@ Colour colour_of_bank(const std::string& state) {
 
 void print_connector(const json& c) {
   const auto state = text(c, "state"), since = clock_of(c, "since");
-  std::printf("%s  %s%s%s\n", text(c, "name").c_str(), coloured(state, colour_of_bank(state)).c_str(),
-              since.empty() ? "" : " since ", since.c_str());
+  const auto head = text(c, "name") + "  " + coloured(state, colour_of_bank(state));
+  print(since.empty() ? verbatim(head) : say_ctl("ctl_state_since", head, since));
   print_below(text(c, "text"));
-  print_sums("in doubt", c.at("in_doubt"), "do not send these again");
+  print_sums(say_ctl("ctl_in_doubt"), c.at("in_doubt"), say_ctl("ctl_do_not_resend"));
   const auto fails = clock_of(c.at("waiting"), "first_fails_at");
-  print_sums("waiting", c.at("waiting"), fails.empty() ? "" : "fail from " + fails + " on");
+  print_sums(say_ctl("ctl_waiting"), c.at("waiting"),
+             fails.empty() ? Text() : say_ctl("ctl_fail_from", fails));
   if (const auto n = c.value("in_progress", 0LL); n > 0)
-    std::printf("  at the bank now: %s of %s\n", grouped(n).c_str(), text(c, "room").c_str());
+    print(say_ctl("ctl_at_the_bank", grouped(n), text(c, "room")));
   if (const auto incident = text(c, "incident"); !incident.empty())
     std::printf("  incident  %s\n", incident.c_str());
 }
@@ -71,7 +80,7 @@ int show_connector(const Context& context, const std::vector<json>& connectors) 
     print_json(connectors);
     return exit_ok;
   }
-  if (connectors.empty()) std::puts("No connection to a bank is configured.");
+  if (connectors.empty()) print(say_ctl("ctl_no_connectors"));
   for (const json& one : connectors) print_connector(one);
   return exit_ok;
 }
@@ -93,13 +102,14 @@ void print_incident(const json& i) {
   const bool open = text(i, "state") == "open";
   std::printf("%s  %s  %s\n", text(i, "id").c_str(), text(i, "connector").c_str(),
               coloured(text(i, "state"), open ? Colour::red : Colour::plain).c_str());
-  std::printf("  from %s%s%s, %s\n", clock_of(i, "opened_at").c_str(), open ? "" : " to ",
-              clock_of(i, "closed_at").c_str(),
-              owner.empty() ? "nobody looks after it" : ("owner " + owner).c_str());
-  print_sums("in doubt", i.at("in_doubt"));
-  print_sums("waiting", i.at("waiting"));
-  print_sums("failed", i.at("failed"));
-  std::printf("  most in doubt at once: %s\n", text(i, "most_in_doubt").c_str());
+  const auto from = clock_of(i, "opened_at");
+  const auto who = owner.empty() ? say_ctl("ctl_no_owner") : say_ctl("ctl_owner", owner);
+  print(open ? say_ctl("ctl_incident_open", from, who)
+             : say_ctl("ctl_incident_closed", from, clock_of(i, "closed_at"), who));
+  print_sums(say_ctl("ctl_in_doubt"), i.at("in_doubt"));
+  print_sums(say_ctl("ctl_waiting"), i.at("waiting"));
+  print_sums(say_ctl("ctl_failed"), i.at("failed"));
+  print(say_ctl("ctl_most_in_doubt", text(i, "most_in_doubt")));
   for (const auto& note : i.at("notes"))
     print_below(clock_of(note, "at") + ' ' + text(note, "by") + ": " + text(note, "text"));
 }
@@ -109,7 +119,7 @@ int show_incidents(const Context& context, const std::vector<json>& incidents) {
     print_json(incidents);
     return exit_ok;
   }
-  if (incidents.empty()) std::puts("No incident.");
+  if (incidents.empty()) print(say_ctl("ctl_no_incident"));
   for (const json& one : incidents) print_incident(one);
   return exit_ok;
 }
@@ -133,14 +143,13 @@ int change_incident(const Context& context, const std::string& id, const char* w
 /// The ids of payments in a file: one per line, or a CSV that has them in any column.
 std::vector<std::string> ids_in(const std::string& file) {
   std::ifstream in(file);
-  if (!in) throw Stop(exit_data, "Cannot read " + file + '.');
+  if (!in) throw Stop(exit_data, say_ctl("ctl_list_unreadable", file));
   std::vector<std::string> ids;
   for (std::string line; std::getline(in, line);) {
     const auto at = line.find("set_");
     if (at != std::string::npos) ids.push_back(line.substr(at, 30));
   }
-  if (ids.empty())
-    throw Stop(exit_data, file + " names no payment. Each line needs an id such as set_01j9….");
+  if (ids.empty()) throw Stop(exit_data, say_ctl("ctl_list_empty", file));
   return ids;
 }
 
@@ -149,12 +158,12 @@ std::vector<std::string> in_doubt_at(ApiClient& client, const std::string& conne
   for (const auto& one : all_pages(client, "/api/v1/unknowns?limit=200"))
     if (text(one, "owner") == connector && text(one, "kind") == "doubt")
       ids.push_back(text(one, "settlement"));
-  if (ids.empty()) throw Stop(exit_data, "No payment over " + connector + " is in doubt.");
+  if (ids.empty()) throw Stop(exit_data, say_ctl("ctl_none_in_doubt", connector));
   return ids;
 }
 
 int resolve(const Context& context, const OutageFlags& o) {
-  if (o.name.empty() == o.file.empty()) throw Stop(exit_usage, "Name either --connector or --list.");
+  if (o.name.empty() == o.file.empty()) throw Stop(exit_usage, say_ctl("ctl_connector_or_list"));
   constexpr std::size_t most = 1'000;
   ApiClient client(context);
   auto ids = o.file.empty() ? in_doubt_at(client, o.name) : ids_in(o.file);
@@ -170,15 +179,10 @@ int resolve(const Context& context, const OutageFlags& o) {
     return exit_ok;
   }
   const auto shown = text(action, "shown"), id = text(action, "id");
-  std::printf("%s\n\ndigest\n  %s\n", shown.substr(0, shown.find("\n\n")).c_str(),
-              text(action, "digest").c_str());
-  std::printf(
-      "\nNothing has changed yet. A second person reads the list and approves it:\n"
-      "  settlectl actions approve %s\n",
-      id.c_str());
-  if (left > 0)
-    std::printf("%s more are in doubt: run this again after the approval.\n",
-                grouped(static_cast<long long>(left)).c_str());
+  print(say_ctl("ctl_list_with_digest", shown.substr(0, shown.find("\n\n")), text(action, "digest")));
+  std::puts("");
+  print(say_ctl("ctl_list_waits", id));
+  if (left > 0) print(say_ctl("ctl_more_in_doubt", grouped(static_cast<long long>(left))));
   return exit_ok;
 }
 

@@ -3,7 +3,7 @@
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/way.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/payment_words.hpp"
 
@@ -22,9 +22,6 @@ struct PaymentFlags {
   std::string payer_operator, payee_operator;
   bool wait = false;
 };
-
-/// A title of a column of numbers.
-std::string right(const Text& text) { return '>' + in_own(text); }
 
 std::string shown_state(const json& payment) {
   const auto state = payment.value("in_doubt", false) ? "IN_DOUBT" : text(payment, "status");
@@ -60,9 +57,9 @@ void print_payment(const json& payment) {
 
 void print_legs(const json& payment) {
   std::puts("");
-  print_line(in_own(say_payment("ctl_legs")));
-  Table table({in_own(say_payment("head_kind")), in_own(say_payment("head_operator")),
-               right(say_payment("head_amount")), in_own(say_payment("head_state")), "id"});
+  print_line(say_payment("ctl_legs"));
+  Table table({say_payment("head_kind"), say_payment("head_operator"), right(say_payment("head_amount")),
+               say_payment("head_state"), "id"});
   for (const auto& leg : payment.at("legs"))
     table.add({in_own(kind_in_words(text(leg, "kind"))), text(leg, "operator"), money(leg), shown_state(leg),
                text(leg, "id")});
@@ -72,8 +69,8 @@ void print_legs(const json& payment) {
 /// Each operator with its terms, or the reason why it cannot take the payment.
 void print_route(const json& choice) {
   std::puts("");
-  print_line(in_own(say_payment("ctl_route")));
-  std::vector<std::string> titles{in_own(say_payment("head_operator")), in_own(say("ctl_connector"))};
+  print_line(say_payment("ctl_route"));
+  std::vector<Column> titles{say_payment("head_operator"), say_ctl("ctl_connector")};
   for (const auto term : way_terms) titles.push_back(right(term_in_words(term)));
   titles.push_back(right(say_payment("ctl_score")));
   titles.emplace_back("");
@@ -144,8 +141,7 @@ int pay(const Context& context, const PaymentFlags& o, const char* type) {
   print_payment(payment);
   if (o.wait) return exit_code_of_payment(payment);
   const bool approves = !text(payment, "payer_msisdn").empty();
-  print_line(
-      in_own(approves ? say_payment("ctl_approve_on_phone", id) : say_payment("ctl_follow_payment", id)));
+  print_line(approves ? say_payment("ctl_approve_on_phone", id) : say_payment("ctl_follow_payment", id));
   return exit_ok;
 }
 

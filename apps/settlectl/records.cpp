@@ -2,6 +2,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -29,13 +31,13 @@ std::string path_of(const std::string& kind, const std::string& name) {
 }
 
 /// What became of a change.
-int told(const Context& context, const json& story, const std::string& what) {
+int told(const Context& context, const json& story, const Text& what) {
   if (context.json) {
     std::puts(dumped(story).c_str());
     return exit_ok;
   }
   if (story.at("proposal").is_null())
-    std::puts(what.c_str());
+    print(what);
   else
     print_proposal(story);
   return exit_ok;
@@ -47,13 +49,13 @@ int put(const Context& context, const RecordFlags& o, const std::string& kind, c
   if (!o.reason.empty()) change["reason"] = o.reason;
   if (!o.from.empty()) change["valid_from"] = o.from;
   return told(context, parsed(api.send("PUT", path_of(kind, o.name), dumped(change)), api.url()),
-              kind + ' ' + o.name + " is set.");
+              say_ctl("ctl_record_set", kind, o.name));
 }
 
 int remove(const Context& context, const std::string& kind, const std::string& name) {
   ApiClient api(context);
   return told(context, parsed(api.send("DELETE", path_of(kind, name), ""), api.url()),
-              kind + ' ' + name + " is removed.");
+              say_ctl("ctl_record_removed", kind, name));
 }
 
 std::vector<json> records(const Context& context, const std::string& kind) {
@@ -67,7 +69,8 @@ int list(const Context& context, const std::string& kind) {
     print_json(found);
     return exit_ok;
   }
-  Table table({kind, "value", "version", "since", "changed by"});
+  Table table(
+      {verbatim(kind), heading("col_value"), "version", heading("col_since"), heading("col_changed_by")});
   for (const json& one : found)
     table.add({text(one, "name"), dumped(one.at("value")), text(one, "version"), moment(one, "valid_from"),
                text(one, "changed_by")});
@@ -77,7 +80,7 @@ int list(const Context& context, const std::string& kind) {
 
 int list_participants(const Context& context) {
   if (context.json) return list(context, "participant");
-  Table table({"participant", "kind", "BIC", "name"});
+  Table table({"participant", heading("col_kind"), "BIC", heading("col_name")});
   for (const json& one : records(context, "participant")) {
     const auto& value = one.at("value");
     table.add({text(one, "name"), text(value, "kind"), text(value, "bic"), text(value, "name")});
@@ -88,13 +91,15 @@ int list_participants(const Context& context) {
 
 int list_clients(const Context& context) {
   if (context.json) return list(context, "client");
-  Table table({"client", "participant", "role", "scopes", "person", "name"});
+  Table table({"client", "participant", heading("col_role"), heading("col_scopes"), heading("col_person"),
+               heading("col_name")});
   for (const json& one : records(context, "client")) {
     const auto& value = one.at("value");
     std::string scopes;
     for (const auto& scope : value.value("scopes", json::array())) scopes += scope.get<std::string>() + ' ';
     table.add({text(one, "name"), text(value, "participant"), text(value, "role"),
-               scopes.empty() ? "all of the role" : scopes, value.value("person", false) ? "yes" : "no",
+               scopes.empty() ? in_own(say_ctl("ctl_all_of_role")) : scopes,
+               in_own(value.value("person", false) ? say_ctl("ctl_yes") : say_ctl("ctl_no")),
                text(value, "name")});
   }
   table.print();
@@ -122,8 +127,9 @@ int told_key(const Context& context, const json& key) {
     return exit_ok;
   }
   const auto ends = moment(key, "expires_at");
-  std::fprintf(stderr, "Key %s of client %s%s. It is shown only this once:\n", text(key, "id").c_str(),
-               text(key, "client").c_str(), ends.empty() ? "" : (", valid until " + ends + " UTC").c_str());
+  const auto id = text(key, "id"), client = text(key, "client");
+  print_err(ends.empty() ? say_ctl("ctl_new_key", id, client)
+                         : say_ctl("ctl_new_key_until", id, client, ends));
   std::puts(text(key, "key").c_str());
   return exit_ok;
 }
@@ -140,15 +146,14 @@ int rotate_key(const Context& context, const RecordFlags& o) {
   const auto path = "/api/v1/keys/" + percent_encoded(o.name) + "/rotate";
   const int code =
       told_key(context, parsed(api.post(path, dumped({{"overlap_hours", o.overlap_hours}})), api.url()));
-  if (!context.json) std::fprintf(stderr, "The old key ends in %d h.\n", o.overlap_hours);
+  if (!context.json) print_err(say_ctl("ctl_old_key_ends", o.overlap_hours));
   return code;
 }
 
 int revoke_key(const Context& context, const RecordFlags& o) {
   ApiClient api(context);
   require(api.send("DELETE", "/api/v1/keys/" + percent_encoded(o.name), ""), api.url());
-  if (!context.json)
-    std::printf("Key %s is revoked: requests with it get 401 from now on.\n", o.name.c_str());
+  if (!context.json) print(say_ctl("ctl_key_revoked", o.name));
   return exit_ok;
 }
 
@@ -162,7 +167,8 @@ int list_keys(const Context& context, const RecordFlags& o) {
     print_json(found);
     return exit_ok;
   }
-  Table table({"key", "client", "begins with", "state", "made", "by", "ends", "last used"});
+  Table table({heading("col_key"), "client", heading("col_begins_with"), heading("col_state"),
+               heading("col_made"), heading("col_by"), heading("col_ends"), heading("col_last_used")});
   for (const json& key : found)
     table.add({text(key, "id"), text(key, "client"), text(key, "begins_with"), text(key, "state"),
                moment(key, "created_at"), text(key, "created_by"), moment(key, "expires_at"),
@@ -173,11 +179,11 @@ int list_keys(const Context& context, const RecordFlags& o) {
 
 int set_record(const Context& context, const RecordFlags& o) {
   std::ifstream file(o.file, std::ios::binary);
-  if (o.file != "-" && !file) throw Stop(exit_data, o.file + " cannot be read. Nothing was set.");
+  if (o.file != "-" && !file) throw Stop(exit_data, say_ctl("ctl_setting_unreadable", o.file));
   std::istream& in = o.file == "-" ? std::cin : file;
   const std::string content{std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
   const auto value = json::parse(content, nullptr, false);
-  if (value.is_discarded()) throw Stop(exit_data, o.file + " is not JSON. Nothing was set.");
+  if (value.is_discarded()) throw Stop(exit_data, say_ctl("ctl_setting_not_json", o.file));
   return put(context, o, o.kind, value);
 }
 
@@ -193,13 +199,13 @@ int approve_record(const Context& context, const RecordFlags& o) {
   auto digest = o.digest;
   if (digest.empty()) {
     const auto proposal = fetch(api, path).at("proposal");
-    if (proposal.is_null()) throw Stop(exit_data, "No change of this record waits for a second person.");
+    if (proposal.is_null()) throw Stop(exit_data, say_ctl("ctl_no_proposal"));
     digest = text(proposal, "digest");
-    std::fprintf(stderr, "%s\n\ndigest %s\n\n", text(proposal, "shown").c_str(), digest.c_str());
-    if (!confirmed("Approve exactly this?", "give --digest " + digest)) return exit_failed;
+    print_err(say_ctl("ctl_change_to_approve", text(proposal, "shown"), digest));
+    if (!confirmed(say_ctl("ctl_approve_this"), say_ctl("ctl_give_digest", digest))) return exit_failed;
   }
   return told(context, parsed(api.post(path + "/approve", dumped({{"digest", digest}})), api.url()),
-              "Approved.");
+              say_ctl("ctl_approved"));
 }
 
 int reject_record(const Context& context, const RecordFlags& o) {
@@ -207,7 +213,7 @@ int reject_record(const Context& context, const RecordFlags& o) {
   return told(
       context,
       parsed(api.post(path_of(o.kind, o.name) + "/reject", dumped({{"reason", o.reason}})), api.url()),
-      "Rejected.");
+      say_ctl("ctl_rejected"));
 }
 
 template <class Run>

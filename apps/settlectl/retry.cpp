@@ -3,7 +3,8 @@
 #include "apps/settlectl/settle_rows.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/order_fields.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 #include "text/hex.hpp"
 
 #include <nlohmann/json.hpp>
@@ -54,9 +55,8 @@ int retry_one(const Context& context, const std::string& id) {
   if (context.json)
     std::puts(dumped(sent).c_str());
   else
-    print_line((answer.replayed ? say("ctl_retried_before", text(sent, "id"))
-                                : say("ctl_retried", text(sent, "id"), money(sent)))
-                   .in(own_lang()));
+    print_line(answer.replayed ? say_ctl("ctl_retried_before", text(sent, "id"))
+                               : say_ctl("ctl_retried", text(sent, "id"), money(sent)));
   const bool failed = text(sent, "status") == "FAILED";
   if (failed && !context.json) print_line(shown_status("FAILED") + ": " + text(sent.at("failure"), "detail"));
   return failed ? exit_failed : exit_ok;
@@ -69,7 +69,8 @@ int retry_expired(const Context& context, const RetryOptions& options) {
       client, "/api/v1/settlements?status=ROLLED_BACK&limit=200" + filter("to_bank", options.bank), most);
   std::size_t done = 0;
   OrderFile orders{.format = "expired orders", .rows = {}, .warnings = {}};
-  Table table({"id", ">amount", "", "from", "to", "obligation", "expired"});
+  Table table({"id", right(heading("col_amount")), "", heading("col_from"), heading("col_to"), "obligation",
+               heading("col_expired")});
   for (const auto& s : ended) {
     const auto failure = s.find("failure");
     if (failure == s.end() || !failure->is_object() || text(*failure, "code") != "expired") continue;
@@ -82,22 +83,19 @@ int retry_expired(const Context& context, const RetryOptions& options) {
     table.add({text(s, "id"), grouped(text(s, "amount")), text(s, "currency"), text(s, "from_bank"),
                text(s, "to_bank"), text(s, "obligation_id"), text(s, "finalized_at")});
   }
-  if (done > 0 && !context.json)
-    std::printf("%s expired orders were sent again already.\n",
-                grouped(static_cast<long long>(done)).c_str());
+  if (done > 0 && !context.json) print(say_ctl("ctl_resent_already", grouped(static_cast<long long>(done))));
   if (orders.rows.empty()) {
-    std::printf("No order that has expired%s is left to send.\n",
-                options.since.empty() ? "" : (" since " + options.since).c_str());
+    print(options.since.empty() ? say_ctl("ctl_none_expired")
+                                : say_ctl("ctl_none_expired_since", options.since));
     return exit_ok;
   }
-  const auto how_many = grouped(static_cast<long long>(orders.rows.size())) + " orders";
+  const auto how_many = grouped(static_cast<long long>(orders.rows.size()));
   if (!context.json) table.print();
   if (options.dry_run) {
-    if (!context.json) std::printf("%s have expired. Nothing was sent.\n", how_many.c_str());
+    if (!context.json) print(say_ctl("ctl_orders_expired", how_many));
     return exit_ok;
   }
-  if (!options.yes &&
-      !confirmed("Send these " + how_many + " again?", "Add --yes to send them without a question."))
+  if (!options.yes && !confirmed(say_ctl("ctl_send_again", how_many), say_ctl("ctl_add_yes")))
     return exit_failed;
   return send_rows(context, std::move(orders),
                    {.file = "retry", .out = options.out.empty() ? "retry.result.csv" : options.out});

@@ -3,7 +3,10 @@
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/settle_rows.hpp"
 #include "apps/settlectl/settle_run.hpp"
+#include "apps/settlectl/terminal.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -52,7 +55,7 @@ Counts finish(std::vector<Row>& rows) {
     if (row.status.empty()) {
       row.status = "UNKNOWN";
       row.code = "no_answer";
-      row.detail = "No definite answer. Send the same file again: an order that arrived is not paid twice.";
+      row.detail = in_own(say_ctl("ctl_row_no_answer"));
     }
     if (row.duplicate_of != 0) {
       const auto& first = rows[row.duplicate_of - 1];
@@ -83,9 +86,9 @@ void print_reasons(const std::vector<Row>& rows) {
       if (n++ == 0) example = &row;
     }
   if (by_code.empty()) return;
-  Table table({">rows", "code", "first", "reason"});
+  Table table({right(heading("col_rows")), "code", heading("col_first"), heading("col_reason")});
   for (const auto& [code, entry] : by_code)
-    table.add({std::to_string(entry.first), code, "row " + std::to_string(entry.second->number),
+    table.add({std::to_string(entry.first), code, in_own(say_ctl("ctl_row_number", entry.second->number)),
                entry.second->detail});
   table.print();
 }
@@ -121,13 +124,13 @@ void print_preview(const OrderFile& file) {
   const auto tell = [&](const Text& text, std::size_t indent = 2) {
     for (const auto& line : broken(text.in(own), indent)) std::fprintf(stderr, "%s\n", line.c_str());
   };
-  if (!wrong.empty()) tell(say("ctl_wrong_rows", number(wrong.size())));
+  if (!wrong.empty()) tell(say_ctl("ctl_wrong_rows", number(wrong.size())));
   constexpr std::size_t shown_max = 50;
   for (std::size_t i = 0; i < std::min(wrong.size(), shown_max); ++i)
-    tell(say("ctl_row", wrong[i]->number, wrong[i]->detail), 4);
-  if (wrong.size() > shown_max) tell(say("ctl_more_rows", number(wrong.size() - shown_max)));
-  if (repeated > 0) tell(say("ctl_repeated_rows", number(repeated)));
-  tell(say("ctl_preview", number(payments), amounts.empty() ? "0" : amounts));
+    tell(say_ctl("ctl_row", wrong[i]->number, wrong[i]->detail), 4);
+  if (wrong.size() > shown_max) tell(say_ctl("ctl_more_rows", number(wrong.size() - shown_max)));
+  if (repeated > 0) tell(say_ctl("ctl_repeated_rows", number(repeated)));
+  tell(say_ctl("ctl_preview", number(payments), amounts.empty() ? "0" : amounts));
 }
 }  // namespace
 
@@ -138,15 +141,15 @@ int settle(const Context& context, const SettleOptions& options) {
   const auto wrong =
       std::any_of(file.rows.begin(), file.rows.end(), [](const Row& row) { return row.failed(); });
   if (options.dry_run) {
-    std::fprintf(stderr, "%s\n", say("ctl_dry_run").in(own_lang()).c_str());
+    print_err(say_ctl("ctl_dry_run"));
     return wrong ? exit_failed : exit_ok;
   }
-  if (asks && !confirmed(say("ctl_send_these").in(own_lang()), "--yes")) return exit_failed;
+  if (asks && !confirmed(say_ctl("ctl_send_these"), verbatim("--yes"))) return exit_failed;
   return send_rows(context, std::move(file), options);
 }
 
 int send_rows(const Context& context, OrderFile file, const SettleOptions& options) {
-  for (const auto& warning : file.warnings) std::fprintf(stderr, "warning: %s\n", warning.c_str());
+  for (const auto& warning : file.warnings) print_err(say_ctl("ctl_warning", warning));
   ResultFile result_file(!options.out.empty()
                              ? options.out
                              : std::filesystem::path(options.file).stem().string() + ".result.csv",
@@ -176,22 +179,17 @@ int send_rows(const Context& context, OrderFile file, const SettleOptions& optio
     std::puts(result.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace).c_str());
   } else {
     const auto n = [](std::size_t value) { return grouped(static_cast<long long>(value)); };
-    std::printf("%s (%s): %s orders · %s completed · %s failed · %s refused · %s duplicate",
-                options.file.c_str(), file.format.c_str(), n(file.rows.size()).c_str(),
-                n(counts.completed).c_str(), n(counts.failed).c_str(), n(counts.refused).c_str(),
-                n(counts.duplicate).c_str());
-    if (counts.pending > 0) std::printf(" · %s pending", n(counts.pending).c_str());
-    if (counts.unknown > 0) std::printf(" · %s without an answer", n(counts.unknown).c_str());
-    std::printf("\n");
+    auto summary =
+        in_own(say_ctl("ctl_file_summary", options.file, file.format, n(file.rows.size()),
+                       n(counts.completed), n(counts.failed), n(counts.refused), n(counts.duplicate)));
+    if (counts.pending > 0) summary += " · " + in_own(say_ctl("ctl_rows_pending", n(counts.pending)));
+    if (counts.unknown > 0) summary += " · " + in_own(say_ctl("ctl_rows_unanswered", n(counts.unknown)));
+    std::puts(summary.c_str());
     print_reasons(file.rows);
-    std::printf("One row per order: %s\n", out.c_str());
+    print(say_ctl("ctl_result_file", out));
   }
   if (run.refused()) std::fprintf(stderr, "%s\n", run.refused()->what());
-  if (code == exit_pending)
-    std::fprintf(
-        stderr,
-        "Not finished. Orders that were accepted go on without us. Run the same command again: nothing "
-        "is paid twice.\n");
+  if (code == exit_pending) print_err(say_ctl("ctl_not_finished"));
   return code;
 }
 }  // namespace settled::ctl

@@ -1,7 +1,9 @@
 #include "apps/settlectl/settle_run.hpp"
 
 #include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/terminal.hpp"
 #include "domain/refusal.hpp"
+#include "text/catalogue_ctl.hpp"
 #include "text/hex.hpp"
 
 #include <nlohmann/json.hpp>
@@ -58,7 +60,8 @@ void SettleRun::run() {
   {
     ApiClient client(context_);
     const auto alive = client.get("/api/v1/health/live");
-    if (alive.status == 0) throw Stop(exit_away, sentences_of(alive, client.url()) + "\nNothing was sent.");
+    if (alive.status == 0)
+      throw Stop(exit_away, sentences_of(alive, client.url()) + '\n' + in_own(say_ctl("ctl_dry_run")));
   }
   moved_ = Clock::now();
   // Counted before the first thread takes a batch.
@@ -80,7 +83,7 @@ void SettleRun::guarded(void (SettleRun::*work)()) {
   } catch (const Stop& e) {
     ended = e;
   } catch (const std::exception& e) {
-    ended.emplace(exit_our_fault, std::string("settlectl stopped: ") + e.what());
+    ended.emplace(exit_our_fault, say_ctl("ctl_run_stopped", e.what()));
   }
   const std::lock_guard lock(mutex_);
   if (!refused_) refused_ = ended;
@@ -274,7 +277,7 @@ void SettleRun::ask_each(ApiClient& client, const std::map<std::string, std::siz
     auto& row = rows_[index];
     if (answer.status == 404) {
       row.code = "not_found";
-      row.detail = "This order was acknowledged and the server does not know it. Run settlectl verify.";
+      row.detail = in_own(say_ctl("ctl_order_lost"));
     }
     if (!answer.ok()) continue;
     const auto settlement = json::parse(answer.body, nullptr, false);

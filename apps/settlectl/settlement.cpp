@@ -3,7 +3,8 @@
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/order_fields.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -19,21 +20,20 @@ int exit_of(const std::string& status) {
 }
 
 void print_settlement_head(const json& s) {
-  std::printf("%s  %s  %s → %s  %s%s\n", text(s, "id").c_str(), money(s).c_str(),
-              text(s, "from_bank").c_str(), text(s, "to_bank").c_str(),
-              shown_status(text(s, "status")).c_str(),
-              s.value("unknown", false)
-                  ? coloured("  the bank has not told us yet whether it paid", Colour::violet).c_str()
-                  : "");
+  std::printf(
+      "%s  %s  %s → %s  %s%s\n", text(s, "id").c_str(), money(s).c_str(), text(s, "from_bank").c_str(),
+      text(s, "to_bank").c_str(), shown_status(text(s, "status")).c_str(),
+      s.value("unknown", false) ? coloured(say_ctl("ctl_bank_has_not_told"), Colour::violet).c_str() : "");
   if (s.contains("failure") && s["failure"].is_object())
     std::printf("%s: %s\n", text(s["failure"], "code").c_str(), text(s["failure"], "detail").c_str());
-  if (s.contains("waiting") && s["waiting"].is_object())
-    std::printf("waits for %s: %s%s%s\n", text(s["waiting"], "for").c_str(),
-                text(s["waiting"], "detail").c_str(),
-                text(s["waiting"], "release_at").empty() ? "" : ", until ",
-                moment(s["waiting"], "release_at").c_str());
-  if (const auto back = text(s, "compensated_by"); !back.empty())
-    std::printf("The money went back with %s.\n", back.c_str());
+  if (s.contains("waiting") && s["waiting"].is_object()) {
+    const auto& waiting = s["waiting"];
+    const auto what = text(waiting, "for"), detail = text(waiting, "detail"),
+               until = moment(waiting, "release_at");
+    print(until.empty() ? say_ctl("ctl_waits_for", what, detail)
+                        : say_ctl("ctl_waits_until", what, detail, until));
+  }
+  if (const auto back = text(s, "compensated_by"); !back.empty()) print(say_ctl("ctl_money_back", back));
 }
 }  // namespace
 
@@ -56,7 +56,8 @@ int settlement_list(const Context& context, const SettlementListOptions& o) {
   for (const auto& [name, value] : filters)
     if (!value->empty()) filter += std::string("&") + name + '=' + percent_encoded(*value);
   if (o.in_doubt) filter += "&in_doubt=true";
-  Table table({"id", "status", ">amount", "", "from", "to", "obligation", "created"});
+  Table table({"id", heading("col_status"), right(heading("col_amount")), "", heading("col_from"),
+               heading("col_to"), "obligation", heading("col_created")});
   std::string cursor;
   for (std::size_t left = o.limit; left > 0;) {
     auto path = "/api/v1/settlements?limit=" + std::to_string(std::min<std::size_t>(left, 200)) + filter;
@@ -82,8 +83,7 @@ int settlement_list(const Context& context, const SettlementListOptions& o) {
   const auto sums = fetch(client, "/api/v1/settlements/summary?" + filter);
   long long all = 0;
   for (const auto& sum : sums.at("data")) all += sum.value("count", 0LL);
-  print_line(
-      say("ctl_shown_of", o.limit, grouped(all) + (sums.value("more", false) ? "+" : "")).in(own_lang()));
+  print_line(say_ctl("ctl_shown_of", o.limit, grouped(all) + (sums.value("more", false) ? "+" : "")));
   return exit_ok;
 }
 
@@ -95,7 +95,7 @@ int settlement_show(const Context& context, const std::string& id) {
     return exit_ok;
   }
   print_settlement_head(s);
-  Table table({"field", "value"});
+  Table table({heading("col_field"), heading("col_value")});
   const auto show = [&](std::string_view field) {
     if (const auto value = text(s, std::string(field).c_str()); !value.empty() && value != "{}")
       table.add({std::string(field), value});

@@ -1,5 +1,7 @@
 #include "apps/settlectl/terminal.hpp"
 
+#include "text/catalogue_ctl.hpp"
+
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -7,9 +9,6 @@
 #include <unistd.h>
 
 namespace settled::ctl {
-namespace {
-/// How many columns a text takes on the screen. A colour code takes none, a character of several bytes takes
-/// one.
 std::size_t width(std::string_view text) {
   std::size_t n = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
@@ -22,6 +21,7 @@ std::size_t width(std::string_view text) {
   return n;
 }
 
+namespace {
 /// Breaks a text at its blanks into lines of at most `most` columns. A longer word has a line of its own.
 std::vector<std::string> wrapped(const std::string& text, std::size_t most, std::size_t indent) {
   std::vector<std::string> lines(1);
@@ -70,6 +70,10 @@ void print_line(const std::string& text, std::size_t indent) {
   for (const auto& line : broken(text, indent)) std::puts(line.c_str());
 }
 
+void print(const Text& text, Colour colour) { std::puts(coloured(text, colour).c_str()); }
+
+void print_err(const Text& text) { std::fprintf(stderr, "%s\n", in_own(text).c_str()); }
+
 bool is_terminal(int stream) { return ::isatty(stream) == 1; }
 
 bool colourful(int stream) {
@@ -107,10 +111,15 @@ std::string grouped(const std::string& decimal) {
 }
 std::string grouped(long long number) { return grouped(std::to_string(number)); }
 
-Table::Table(std::vector<std::string> titles) : titles_(std::move(titles)) {
-  for (auto& title : titles_) {
-    right_.push_back(title.starts_with('>'));
-    if (right_.back()) title.erase(0, 1);
+Column right(Column column) {
+  column.right_aligned = true;
+  return column;
+}
+
+Table::Table(const std::vector<Column>& all) {
+  for (const Column& column : all) {
+    titles_.push_back(column.title);
+    right_.push_back(column.right_aligned);
   }
 }
 
@@ -182,9 +191,9 @@ void Progress::show(std::size_t done, std::size_t failed, std::size_t total, boo
     const auto full = percent * bar / 100;
     line += '[' + std::string(full, '#') + std::string(bar - full, '.') + "] ";
   }
-  line += std::to_string(percent) + "%  " + grouped(rate) + "/s  done " +
-          grouped(static_cast<long long>(done)) + "  failed " + grouped(static_cast<long long>(failed)) +
-          "  remaining " + grouped(static_cast<long long>(total - std::min(ended, total)));
+  line += in_own(say_ctl("ctl_progress", percent, grouped(rate), grouped(static_cast<long long>(done)),
+                         grouped(static_cast<long long>(failed)),
+                         grouped(static_cast<long long>(total - std::min(ended, total)))));
   if (live)
     std::fprintf(stderr, "\r\033[K%s%s", line.c_str(), last ? "\n" : "");
   else

@@ -2,6 +2,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -17,7 +19,8 @@ struct TransferFlags {
 };
 
 void print_transfers(const std::vector<json>& transfers) {
-  Table table({"transfer", "status", ">amount", ">fee", "from", "to", "created"});
+  Table table({heading("col_transfer"), heading("col_status"), right(heading("col_amount")),
+               right(heading("col_fee")), heading("col_from"), heading("col_to"), heading("col_created")});
   for (const auto& t : transfers)
     table.add({text(t, "id"), text(t, "status"), money(t), grouped(text(t, "fee")), text(t, "sender_msisdn"),
                text(t, "receiver_msisdn"), moment(t, "created_at")});
@@ -29,8 +32,7 @@ int move(const Context& context, const std::string& path, const json& body, cons
   const auto key = given_key.empty() ? fresh_key() : given_key;
   ApiClient client(context);
   const auto answer = with_patience(context, client, [&] { return client.post(path, dumped(body), key); });
-  if (answer.transient())
-    std::fprintf(stderr, "No definite answer. To try again without paying twice: --key %s\n", key.c_str());
+  if (answer.transient()) print_err(say_ctl("ctl_pay_same_key", key));
   const auto transfer = parsed(answer, client.url());
   if (context.json)
     std::puts(dumped(transfer).c_str());
@@ -47,9 +49,8 @@ int quote(const Context& context, const TransferFlags& o) {
   if (context.json)
     std::puts(dumped(found).c_str());
   else
-    std::printf("The sender pays %s, the receiver gets %s, the fee is %s %s.\n",
-                grouped(text(found, "sender_pays")).c_str(), grouped(text(found, "receiver_gets")).c_str(),
-                grouped(text(found, "fee")).c_str(), o.currency.c_str());
+    print(say_ctl("ctl_quote", grouped(text(found, "sender_pays")), grouped(text(found, "receiver_gets")),
+                  grouped(text(found, "fee")), o.currency));
   return exit_ok;
 }
 
@@ -77,7 +78,7 @@ int list(const Context& context, const TransferFlags& o) {
   if (context.json)
     print_json(transfers);
   else if (transfers.empty())
-    std::puts("No transfers.");
+    print(say_ctl("ctl_no_transfers"));
   else
     print_transfers(transfers);
   return exit_ok;

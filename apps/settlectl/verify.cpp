@@ -7,6 +7,8 @@
 #include "config/config.hpp"
 #include "formats/csv.hpp"
 #include "storage/pg_connect.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -33,11 +35,8 @@ class SandboxLog {
       const auto answer =
           get_url(url_, "/sandbox/log?after=" + std::to_string(last_) + "&limit=" + std::to_string(page));
       if (!answer.ok())
-        throw Stop(exit_away,
-                   "The bank's log at " + url_ + " cannot be read (" +
-                       (answer.status == 0 ? answer.error : std::to_string(answer.status)) +
-                       "). Only a running settled-sandbox tells its log. To check the books alone: "
-                       "--sandbox none");
+        throw Stop(exit_away, say_ctl("ctl_log_unreadable", url_,
+                                      answer.status == 0 ? answer.error : std::to_string(answer.status)));
       const auto before = last_;
       std::int64_t lines = 0;
       for (std::size_t at = 0; at < answer.body.size();) {
@@ -49,8 +48,7 @@ class SandboxLog {
         at = end + 1;
       }
       if (lines == 0) return effects;
-      if (last_ <= before)
-        throw Stop(exit_data, "The bank's log does not count on from line " + std::to_string(before) + '.');
+      if (last_ <= before) throw Stop(exit_data, say_ctl("ctl_log_stuck", before));
     }
   }
 
@@ -64,8 +62,7 @@ class SandboxLog {
       effects.push_back({line.at("e2e").get<std::string>(), line.at("amount").get<std::int64_t>(),
                          line.at("ccy").get<std::string>(), line.at("creditor").get<std::string>()});
     } catch (const json::exception&) {
-      throw Stop(exit_data, "The bank's log has a line that cannot be read, after line " +
-                                std::to_string(last_) + ": " + text.substr(0, 120));
+      throw Stop(exit_data, say_ctl("ctl_log_bad_line", last_, text.substr(0, 120)));
     }
   }
   std::string url_;
@@ -75,15 +72,14 @@ class SandboxLog {
 /// Reads one id per line, or the column `id` of a result file of `settlectl settle`.
 std::vector<std::string> read_acknowledged(const std::string& path) {
   std::ifstream in(path, std::ios::binary);
-  if (!in) throw Stop(exit_data, path + " cannot be read.");
+  if (!in) throw Stop(exit_data, say_ctl("ctl_unreadable", path));
   CsvReader csv(in);
   std::vector<std::string> ids;
   std::size_t column = 0;
   bool first = true;
   while (auto row = csv.next()) {
     if (!row->problem.empty())
-      throw Stop(exit_data,
-                 path + " row " + std::to_string(row->number) + ' ' + row->problem.in(Lang::en) + '.');
+      throw Stop(exit_data, say_ctl("ctl_file_row", path, row->number, row->problem));
     if (first) {
       first = false;
       const auto id = std::find(row->fields.begin(), row->fields.end(), "id");
@@ -109,11 +105,9 @@ std::vector<VerifyInput::BankLog> bank_logs(const std::string& sandbox, bool pri
   for (const auto& option : more) {
     const auto equals = option.find('=');
     if (equals == 0 || equals == std::string::npos || equals + 1 == option.size())
-      throw Stop(exit_usage, "--bank-log " + option +
-                                 " is not CONNECTOR=URL. Write for instance DAKAR=http://127.0.0.1:9100.");
+      throw Stop(exit_usage, say_ctl("ctl_bank_log_form", option));
     const auto connector = option.substr(0, equals);
-    if (!given.insert(connector).second)
-      throw Stop(exit_usage, "--bank-log names the connector \"" + connector + "\" twice. Name it once.");
+    if (!given.insert(connector).second) throw Stop(exit_usage, say_ctl("ctl_bank_log_twice", connector));
     url_of[connector] = option.substr(equals + 1);
   }
   std::map<std::string, VerifyInput::BankLog> by_url;
@@ -149,11 +143,11 @@ bool events_broken(const Verdict& v) {
 /// "not compared: 514 via DAKAR (no log), 400 of them COMPLETED"
 void print_not_compared(const std::map<std::string, Verdict::Bank::NotCompared>& by_connector) {
   for (const auto& [connector, those] : by_connector) {
-    std::string line = "not compared: " + grouped(static_cast<long long>(those.payments)) + " via " +
-                       connector + " (no log)";
-    if (those.completed != those.payments)
-      line += ", " + grouped(static_cast<long long>(those.completed)) + " of them COMPLETED";
-    std::puts(coloured(line, Colour::yellow).c_str());
+    const auto count = grouped(those.payments);
+    print(those.completed == those.payments
+              ? say_ctl("ctl_no_log", count, connector)
+              : say_ctl("ctl_no_log_some_completed", count, connector, grouped(those.completed)),
+          Colour::yellow);
   }
 }
 
@@ -161,50 +155,57 @@ void print_numbers(const Verdict& v) {
   const auto n = [](std::int64_t value) { return grouped(static_cast<long long>(value)); };
   const auto same = [](std::int64_t a, std::int64_t b) { return a == b ? " = " : " ≠ "; };
   std::string line;
-  if (v.acknowledged)
-    line += "acknowledged " + n(*v.acknowledged) + same(*v.acknowledged, *v.acknowledged_recorded) +
-            "recorded " + n(*v.acknowledged_recorded) + " · ";
-  else
-    line += "recorded " + n(v.recorded) + " · ";
+  const auto term = [&](const char* sign, const Text& words) { line += sign + in_own(words); };
+  if (v.acknowledged) {
+    term("", say_ctl("ctl_term_acknowledged", n(*v.acknowledged)));
+    term(same(*v.acknowledged, *v.acknowledged_recorded),
+         say_ctl("ctl_term_recorded", n(*v.acknowledged_recorded)));
+  } else {
+    term("", say_ctl("ctl_term_recorded", n(v.recorded)));
+  }
   if (v.bank) {
     const auto told = v.bank->executed_told_open + v.bank->executed_told_closed;
     const auto known = v.bank->executed_completed + v.bank->executed_open + told;
     std::int64_t not_compared = 0;
     for (const auto& [connector, those] : v.bank->not_compared) not_compared += those.completed;
     const auto explained = v.bank->executed_completed + v.bank->completed_here + not_compared;
-    line += "executed " + n(v.bank->effects) +
-            (v.bank->completed_here > 0 ? " + in our own books " + n(v.bank->completed_here) : "") +
-            (not_compared > 0 ? " + not compared " + n(not_compared) : "") +
-            (v.bank->effects == known && explained == completed(v) ? " = " : " ≠ ") + "completed " +
-            n(completed(v));
-    if (v.bank->executed_open > 0) line += " + pending " + n(v.bank->executed_open);
+    term(" · ", say_ctl("ctl_term_executed", n(v.bank->effects)));
+    if (v.bank->completed_here > 0) term(" + ", say_ctl("ctl_term_here", n(v.bank->completed_here)));
+    if (not_compared > 0) term(" + ", say_ctl("ctl_term_not_compared", n(not_compared)));
+    term(v.bank->effects == known && explained == completed(v) ? " = " : " ≠ ",
+         say_ctl("ctl_term_completed", n(completed(v))));
+    if (v.bank->executed_open > 0) term(" + ", say_ctl("ctl_term_pending", n(v.bank->executed_open)));
     // Executed by the bank, but ended unpaid here, so our ledger has no entries for it.
     if (const auto open = v.bank->executed_told_open; open > 0)
-      line += " + " + n(open) + " told by " + (open == 1 ? "an open break" : "open breaks");
+      term(" + ", open == 1 ? say_ctl("ctl_term_open_break") : say_ctl("ctl_term_open_breaks", n(open)));
     if (const auto closed = v.bank->executed_told_closed; closed > 0)
-      line += " + " + n(closed) + " told by " + (closed == 1 ? "a closed break" : "closed breaks");
+      term(" + ",
+           closed == 1 ? say_ctl("ctl_term_closed_break") : say_ctl("ctl_term_closed_breaks", n(closed)));
   } else {
-    line += "completed " + n(completed(v)) + " (bank not asked)";
+    term(" · ", say_ctl("ctl_term_not_asked", n(completed(v))));
   }
-  line += " · sum " + sums_of(v) + " · orphan holds " + n(v.orphan_holds) + " · events " + n(v.events) +
-          (events_broken(v) ? " BROKEN" : " unbroken");
+  term(" · ", say_ctl("ctl_term_sum", sums_of(v)));
+  term(" · ", say_ctl("ctl_term_orphans", n(v.orphan_holds)));
+  term(" · ", events_broken(v) ? say_ctl("ctl_term_events_broken", n(v.events))
+                               : say_ctl("ctl_term_events", n(v.events)));
   std::puts(line.c_str());
-  std::string second = n(v.accounts) + " accounts (" + n(v.wallets) + " wallets), " + n(v.entries) +
-                       " entries, " + n(v.journals) + " journals, " + n(v.open_holds) +
-                       " open holds; settlements:" + (v.settlements.empty() ? " none" : "");
-  for (const auto& [status, count] : v.settlements) second += ' ' + n(count) + ' ' + status;
-  std::puts(coloured(second, Colour::dim).c_str());
+  std::string by_status;
+  for (const auto& [status, count] : v.settlements)
+    by_status += (by_status.empty() ? "" : " ") + n(count) + ' ' + status;
+  print(say_ctl("ctl_books_size", n(v.accounts), n(v.wallets), n(v.entries), n(v.journals), n(v.open_holds),
+                by_status.empty() ? say_ctl("ctl_none") : verbatim(by_status)),
+        Colour::dim);
   if (v.bank) print_not_compared(v.bank->not_compared);
 }
 
 void print_findings(const Verdict& v) {
-  Table table({"check", "subject", "expected", "found"});
+  Table table({heading("col_check"), heading("col_subject"), heading("col_expected"), heading("col_found")});
   for (const auto& f : v.findings)
     table.add({coloured(f.check, Colour::red), f.subject, f.expected, f.found});
   table.print();
   if (v.wrong > static_cast<std::int64_t>(v.findings.size()))
-    std::printf("… and %lld more.\n",
-                static_cast<long long>(v.wrong) - static_cast<long long>(v.findings.size()));
+    print(say_ctl("ctl_more_findings",
+                  static_cast<long long>(v.wrong) - static_cast<long long>(v.findings.size())));
 }
 
 json as_json(const Verdict& v) {
@@ -246,9 +247,7 @@ int verify_books(const Context& context, const VerifyOptions& options) {
   const auto endpoint = read_endpoint(context).value_or(Endpoint{});
   VerifyInput input;
   input.database_url = options.database_url.empty() ? endpoint.database_url : options.database_url;
-  if (input.database_url.empty())
-    throw Stop(exit_away, "No database named: " + context.data_dir +
-                              "/endpoint.json is not there. Start settled, or give --database-url.");
+  if (input.database_url.empty()) throw Stop(exit_away, say_ctl("ctl_no_database", context.data_dir));
   // The sandbox of the data folder belongs only to the database of that folder.
   const bool private_one =
       options.sandbox.empty() && input.database_url == endpoint.database_url && !endpoint.sandbox.empty();
@@ -262,12 +261,7 @@ int verify_books(const Context& context, const VerifyOptions& options) {
   } catch (const CannotVerify& e) {
     const std::string why = e.what();
     const bool no_password = why.find("no password supplied") != std::string::npos;
-    throw Stop(
-        exit_away,
-        why + (no_password ? "\nIn production endpoint.json has no password. Set PGPASSWORD, or write it "
-                             "into ~/.pgpass."
-                           : "\nA private PostgreSQL runs only while its settled runs; start it, or give "
-                             "--database-url."));
+    throw Stop(exit_away, no_password ? say_ctl("ctl_no_password", why) : say_ctl("ctl_database_away", why));
   } catch (const WrongDatabaseUrl& e) {
     throw Stop(exit_config, e.what());
   } catch (const UnknownConnector& e) {
@@ -279,10 +273,10 @@ int verify_books(const Context& context, const VerifyOptions& options) {
   }
   print_numbers(verdict);
   if (verdict.ok()) {
-    std::puts(coloured("The books are right.", Colour::green).c_str());
+    print(say_ctl("ctl_verified"), Colour::green);
     return exit_ok;
   }
-  std::puts(coloured("Wrong: " + grouped(static_cast<long long>(verdict.wrong)), Colour::red).c_str());
+  print(say_ctl("ctl_findings", grouped(static_cast<long long>(verdict.wrong))), Colour::red);
   print_findings(verdict);
   return exit_failed;
 }

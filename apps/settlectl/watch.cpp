@@ -2,6 +2,7 @@
 #include "apps/settlectl/api_client.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -100,8 +101,8 @@ int watch(const Context& context, const WatchOptions& options) {
     if (answer.status >= 400 && !answer.transient()) require(answer, client.url());
     connected = connected || answer.status == 200;
     events.broken();
-    std::fprintf(stderr, "connection lost; going on after event %s\n",
-                 events.last_id().empty() ? "(none yet)" : events.last_id().c_str());
+    print_err(events.last_id().empty() ? say_ctl("ctl_reconnecting")
+                                       : say_ctl("ctl_reconnecting_after", events.last_id()));
     std::this_thread::sleep_for(events.retry());
     client.look_again();
   }

@@ -2,6 +2,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_ctl.hpp"
+#include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -21,32 +23,41 @@ struct WindowFlags {
 /// "08:00", "21:00 the day before".
 std::string clock(const json& session, const std::string& name) {
   const auto day = session.value(name + "_day", 0);
-  return text(session, name.c_str()) + (day < 0 ? " the day before" : day > 0 ? " the day after" : "");
+  const auto time = text(session, name.c_str());
+  if (day == 0) return time;
+  return in_own(day < 0 ? say_ctl("ctl_day_before", time) : say_ctl("ctl_day_after", time));
 }
 
 std::string days(const json& window) {
-  constexpr const char* names[] = {"", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"};
+  const Text names[] = {say_ctl("ctl_monday"),   say_ctl("ctl_tuesday"), say_ctl("ctl_wednesday"),
+                        say_ctl("ctl_thursday"), say_ctl("ctl_friday"),  say_ctl("ctl_saturday"),
+                        say_ctl("ctl_sunday")};
   std::string out;
   for (const auto& day : window.value("weekdays", json::array()))
     if (day.is_number_integer() && day.get<int>() >= 1 && day.get<int>() <= 7)
-      out.append(out.empty() ? "" : " ").append(names[day.get<int>()]);
+      out.append(out.empty() ? "" : " ").append(in_own(names[day.get<int>() - 1]));
   return out;
 }
 
 void print_windows(const std::vector<json>& windows) {
-  Table table({"window", "for", "zone", "days", "opens", "cut-off", "closes", "calendar", "in force"});
+  Table table({heading("col_window"), heading("col_for"), heading("col_zone"), heading("col_days"),
+               heading("col_opens"), heading("col_cut_off"), heading("col_closes"), heading("col_calendar"),
+               heading("col_in_force")});
   for (const auto& w : windows) {
-    const auto of = [&](const char* key) {
-      return text(w, key).empty() ? "every " + std::string(key) : text(w, key);
+    const auto of = [&](const char* key, const Text& every) {
+      return text(w, key).empty() ? in_own(every) : text(w, key);
     };
+    const auto orders =
+        of("currency", say_ctl("ctl_every_currency")) + ", " + of("method", say_ctl("ctl_every_method"));
     auto force = text(w, "effective_from");
-    if (!text(w, "effective_to").empty()) force += " to " + text(w, "effective_to");
+    if (!text(w, "effective_to").empty())
+      force = in_own(say_ctl("ctl_in_force", force, text(w, "effective_to")));
     bool first = true;
     for (const auto& s : w.value("sessions", json::array())) {
       const auto once = [&](std::string value) { return first ? std::move(value) : std::string{}; };
-      table.add({once(text(w, "name")), once(of("currency") + ", " + of("method")), once(text(w, "zone")),
-                 once(days(w)), clock(s, "opens"), clock(s, "cut_off"), clock(s, "closes"),
-                 once(text(w, "calendar")), once(force.empty() ? "always" : force)});
+      table.add({once(text(w, "name")), once(orders), once(text(w, "zone")), once(days(w)), clock(s, "opens"),
+                 clock(s, "cut_off"), clock(s, "closes"), once(text(w, "calendar")),
+                 once(force.empty() ? in_own(say_ctl("ctl_always")) : force)});
       first = false;
     }
   }
@@ -59,7 +70,7 @@ int list_windows(const Context& context) {
   if (context.json)
     print_json(windows.get<std::vector<json>>());
   else if (windows.empty())
-    std::puts("No windows: no order can be sent. Set one: settlectl windows set FILE.json");
+    print(say_ctl("ctl_no_windows"));
   else
     print_windows(windows.get<std::vector<json>>());
   return exit_ok;
@@ -76,16 +87,13 @@ int next_window(const Context& context, const WindowFlags& o) {
     return code;
   }
   if (state == "none") {
-    std::printf("Never: %s.\n", text(next, "reason").c_str());
+    print(say_ctl("ctl_window_never", text(next, "reason")));
   } else if (state == "open") {
-    std::printf("%s is %s until the cut-off at %s UTC. Value date %s.\n", text(next, "window").c_str(),
-                coloured("open", Colour::green).c_str(), moment(next, "next_cut_off").c_str(),
-                text(next, "value_date").c_str());
+    print(say_ctl("ctl_window_open", text(next, "window"), coloured(say_ctl("ctl_open"), Colour::green),
+                  moment(next, "next_cut_off"), text(next, "value_date")));
   } else {
-    std::printf("%s: %s. Opens at %s UTC, cut-off %s UTC, value date %s.\n",
-                coloured("Shut", Colour::yellow).c_str(), text(next, "reason").c_str(),
-                moment(next, "opens_at").c_str(), moment(next, "next_cut_off").c_str(),
-                text(next, "value_date").c_str());
+    print(say_ctl("ctl_window_shut", coloured(say_ctl("ctl_shut"), Colour::yellow), text(next, "reason"),
+                  moment(next, "opens_at"), moment(next, "next_cut_off"), text(next, "value_date")));
   }
   return code;
 }
@@ -93,7 +101,7 @@ int next_window(const Context& context, const WindowFlags& o) {
 /// The result is `discarded` if the file is not JSON.
 json file_of(const std::string& path) {
   std::ifstream in(path, std::ios::binary);
-  if (!in) throw Stop(exit_data, path + " cannot be read. Nothing was set.");
+  if (!in) throw Stop(exit_data, say_ctl("ctl_setting_unreadable", path));
   const std::string content{std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
   return json::parse(content, nullptr, false);
 }
@@ -106,8 +114,7 @@ std::vector<json> windows_of(const std::string& path) {
   if (file.is_object() && file.contains("windows")) file = file["windows"];
   if (file.is_object()) windows.push_back(std::move(file));
   if (file.is_array()) windows.assign(file.begin(), file.end());
-  if (windows.empty())
-    throw Stop(exit_data, path + " is not a window as JSON, nor an array of them. Nothing was set.");
+  if (windows.empty()) throw Stop(exit_data, say_ctl("ctl_not_a_window", path));
   return windows;
 }
 
@@ -123,12 +130,10 @@ bool only_proposed(const Context& context, const Answer& answer) {
 
 int set_windows(const Context& context, const WindowFlags& o) {
   auto windows = windows_of(o.file);
-  if (!o.name.empty() && windows.size() != 1)
-    throw Stop(exit_usage, "--name is for a file with one window. Nothing was set.");
+  if (!o.name.empty() && windows.size() != 1) throw Stop(exit_usage, say_ctl("ctl_name_for_one"));
   for (auto& window : windows) {
     if (!o.name.empty() && window.is_object()) window["name"] = o.name;
-    if (text(window, "name").empty())
-      throw Stop(exit_data, "A window in " + o.file + " has no \"name\"; give --name. Nothing was set.");
+    if (text(window, "name").empty()) throw Stop(exit_data, say_ctl("ctl_window_unnamed", o.file));
   }
   ApiClient client(context);
   std::vector<json> set;
@@ -136,8 +141,7 @@ int set_windows(const Context& context, const WindowFlags& o) {
     const auto answer =
         client.send("PUT", "/api/v1/windows/" + percent_encoded(text(window, "name")), dumped(window));
     if (!answer.ok() && !set.empty())
-      std::fprintf(stderr, "%zu of %zu windows are set; this one is not: %s\n", set.size(), windows.size(),
-                   text(window, "name").c_str());
+      print_err(say_ctl("ctl_windows_partly_set", set.size(), windows.size(), text(window, "name")));
     if (!only_proposed(context, answer)) set.push_back(parsed(answer, client.url()));
   }
   if (context.json)
@@ -152,18 +156,17 @@ int drop_window(const Context& context, const WindowFlags& o) {
   const auto answer = client.send("DELETE", "/api/v1/windows/" + percent_encoded(o.name), "");
   if (only_proposed(context, answer)) return exit_ok;
   require(answer, client.url());
-  if (!context.json)
-    std::printf("%s is gone. Orders that wait for it wait for the next that fits.\n", o.name.c_str());
+  if (!context.json) print(say_ctl("ctl_window_dropped", o.name));
   return exit_ok;
 }
 
 void print_holidays(const std::vector<json>& calendars) {
-  Table table({"calendar", "date", "holiday", ""});
+  Table table({heading("col_calendar"), "date", heading("col_holiday"), ""});
   for (const auto& calendar : calendars)
     for (const auto& day : calendar.value("next", json::array()))
       table.add({text(calendar, "name"), text(day, "date"), text(day, "name"),
-                 day.value("provisional", false)  ? coloured("provisional: look again", Colour::yellow)
-                 : day.value("substitute", false) ? "given for a weekend"
+                 day.value("provisional", false)  ? coloured(say_ctl("ctl_provisional"), Colour::yellow)
+                 : day.value("substitute", false) ? in_own(say_ctl("ctl_substitute"))
                                                   : ""});
   table.print();
 }
@@ -174,7 +177,7 @@ int list_calendars(const Context& context, const WindowFlags& o) {
   std::vector<json> shown;
   for (const auto& calendar : calendars)
     if (o.name.empty() || text(calendar, "name") == o.name) shown.push_back(calendar);
-  if (shown.empty() && !o.name.empty()) throw Stop(exit_data, "There is no calendar \"" + o.name + "\".");
+  if (shown.empty() && !o.name.empty()) throw Stop(exit_data, say_ctl("ctl_no_calendar", o.name));
   if (context.json)
     print_json(shown);
   else
@@ -190,8 +193,7 @@ json rules_of(const std::string& path, const std::string& name) {
     for (const auto& one : json(file["calendars"]))
       if (text(one, "name") == name) file = one;
   if (file.is_object() && file.contains("rules")) file = file["rules"];
-  if (!file.is_array())
-    throw Stop(exit_data, path + " has no rules of a calendar as JSON: {\"rules\":[…]}. Nothing was set.");
+  if (!file.is_array()) throw Stop(exit_data, say_ctl("ctl_no_rules", path, "{\"rules\":[…]}"));
   return file;
 }
 
@@ -206,8 +208,7 @@ int put_calendar(const Context& context, const WindowFlags& o) {
     std::puts(dumped(calendar).c_str());
     return exit_ok;
   }
-  std::printf("%s has %zu rules. Its next holidays:\n", o.name.c_str(),
-              calendar.value("rules", json::array()).size());
+  print(say_ctl("ctl_calendar_set", o.name, calendar.value("rules", json::array()).size()));
   print_holidays({calendar});
   return exit_ok;
 }
@@ -221,7 +222,7 @@ int add_holiday(const Context& context, const WindowFlags& o, const std::string&
   if (context.json)
     std::puts(dumped(calendar).c_str());
   else
-    std::printf("%s is a holiday of %s.\n", o.date.c_str(), o.name.c_str());
+    print(say_ctl("ctl_holiday_added", o.date, o.name));
   return exit_ok;
 }
 
@@ -232,12 +233,12 @@ int drop_holiday(const Context& context, const WindowFlags& o) {
       "");
   if (only_proposed(context, answer)) return exit_ok;
   require(answer, client.url());
-  if (!context.json) std::printf("%s is no single holiday of %s any more.\n", o.date.c_str(), o.name.c_str());
+  if (!context.json) print(say_ctl("ctl_holiday_dropped", o.date, o.name));
   return exit_ok;
 }
 
 void print_banks(const std::vector<json>& banks) {
-  Table table({"bank", "status", "name"});
+  Table table({heading("col_bank"), heading("col_status"), heading("col_name")});
   for (const auto& b : banks) {
     const auto status = text(b, "status");
     table.add({text(b, "bic"), status == "active" ? status : coloured(status, Colour::red), text(b, "name")});
@@ -251,7 +252,7 @@ int list_banks(const Context& context) {
   if (context.json)
     print_json(banks.get<std::vector<json>>());
   else if (banks.empty())
-    std::puts("Nothing is noted about any bank: all are active.");
+    print(say_ctl("ctl_no_banks"));
   else
     print_banks(banks.get<std::vector<json>>());
   return exit_ok;

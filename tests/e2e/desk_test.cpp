@@ -83,6 +83,15 @@ BOOST_AUTO_TEST_CASE(a_large_sum_that_comes_in_is_recorded_by_two_people_and_onc
   check("account statement " + Running::vostro, 0, "solde final", "LANG=fr_SN.UTF-8 LC_ALL=");
 }
 
+BOOST_AUTO_TEST_CASE(sentences_titles_and_errors_follow_lang_and_json_does_not) {
+  const std::string french = "LANG=fr_SN.UTF-8 LC_ALL= LC_MESSAGES=";
+  check("held", 0, "No order is held for compliance.", "LC_ALL=C");
+  check("held", 0, "Aucun ordre n'est retenu", french);
+  check("account list", 0, "disponible", french);
+  check("account set " + Running::vostro, 64, "Rien à modifier", french);
+  check("account list --json", 0, "\"available\"", french);
+}
+
 BOOST_AUTO_TEST_CASE(a_file_from_a_french_spreadsheet_is_shown_then_paid_then_found) {
   const auto file = written("decembre.csv",
                             "\xEF\xBB\xBFN° facture;Banque payeuse;Bénéficiaire;Montant;Devise;Motif\r\n"
