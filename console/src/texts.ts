@@ -108,6 +108,7 @@ export const all = {
   nothing_in_doubt: ["No payment is in doubt, and none waits for a bank.", "Aucun paiement n'est en doute, aucun n'attend une banque."],
   no_such_bank: ["There is no bank connection {name}. There are:", "Il n'y a pas de liaison bancaire {name}. Il y a :"],
   works: ["Answers as usual.", "Répond normalement."],
+  silent_in_words: ["No answer from the bank since {since}. Payments are paused. Next check {next}.", "Pas de réponse de la banque depuis {since}. Les paiements attendent. Prochain essai {next}."],
   all_other_banks: ["all other banks", "toutes les autres banques"],
   last_hours: ["The last {hours} hours: answer times and outages", "Les {hours} dernières heures : temps de réponse et pannes"],
   slowest: ["Slowest answers: {time}", "Réponses les plus lentes : {time}"],

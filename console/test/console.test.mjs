@@ -54,6 +54,7 @@ test("the first view says within a second which bank is silent", async () => {
   const took = Date.now() - start;
   assert.ok(took < 1_000, `it took ${took} ms`);
   await page.locator(".strip", { hasText: "DAKAR silent since" }).waitFor();
+  await page.getByText(/Next check (now|in \d+\ss)\./).waitFor();
 });
 
 test("by keyboard alone, the silent bank is held", async () => {

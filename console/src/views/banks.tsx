@@ -30,6 +30,14 @@ function situation(all: Connector[]): string {
   return t("all_banks_answer", { count: all.length });
 }
 
+function nextCheck({ next_check_at }: Connector): string {
+  const left = Date.parse(next_check_at ?? "") - now.value;
+  return left >= 1_000 ? t("in_time", { time: countdown(left) }) : t("now");
+}
+/** The server's sentence about a silent bank names a time that soon passes. This one follows the clock. */
+export const bankInWords = (bank: Connector): string =>
+  bank.state === "silent" && bank.since && bank.next_check_at ? t("silent_in_words", { since: at(bank.since, true), next: nextCheck(bank) }) : bank.text;
+
 function All({ all }: { all: Connector[] }) {
   const incidents = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]);
   const doubt = all.reduce((sum, bank) => sum + bank.in_doubt.count, 0);
@@ -68,9 +76,9 @@ function Row({ bank }: { bank: Connector }) {
         <Link href={address}>{bank.name}</Link>
         <small>{bank.banks.join(", ") || t("all_other_banks")}</small>
       </div>
-      <p>{bank.text || t("works")}</p>
+      <p>{bankInWords(bank) || t("works")}</p>
       <div class="figure answers">
-        {bank.answer_ms && (
+        {bank.answer_ms && bank.state !== "silent" && (
           <>
             <b>{milliseconds(bank.answer_ms.p95)}</b>
             <small>{t("answer_time")}</small>
@@ -118,7 +126,7 @@ function Bank({ bank }: { bank: Connector }) {
   const allowed = may("operations:write");
   return (
     <>
-      <Answer tone={bank.state === "silent" ? "act" : undefined} note={bank.text || t("works")}>
+      <Answer tone={bank.state === "silent" ? "act" : undefined} note={bankInWords(bank) || t("works")}>
         <Mark tone={toneOfBank[bank.state]} /> {bank.name}
         {bank.state !== "working" && <> {t(bank.since ? `bank_is_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}</>}
       </Answer>
@@ -144,16 +152,16 @@ function Bank({ bank }: { bank: Connector }) {
             bank.hold && [t("held_by"), `${bank.hold.by}, ${at(bank.hold.at)}: ${bank.hold.reason}`],
             [t("last_answer"), <When when={bank.last_answer_at} seconds />],
             bank.last_error && [t("last_error"), <>{at(bank.last_error.at, true)} {bank.last_error.text}</>],
-            bank.next_check_at && [t("next_check"), Date.parse(bank.next_check_at) > now.value ? t("in_time", { time: countdown(Date.parse(bank.next_check_at) - now.value) }) : t("now")],
+            bank.next_check_at && [t("next_check"), nextCheck(bank)],
             [t("at_the_bank"), t("of_room", { count: bank.in_progress, room: bank.room })],
           ]}
         />
         <Facts
           rows={[
-            [t("in_doubt"), bank.in_doubt.count ? <Link href={to("doubt", "", { connector: bank.name })}>{t("payments", { count: bank.in_doubt.count })}</Link> : t("none")],
+            [t("view_doubt"), bank.in_doubt.count ? <Link href={to("doubt", "", { connector: bank.name })}>{t("payments", { count: bank.in_doubt.count })}</Link> : t("none")],
             bank.in_doubt.count > 0 && ["", <Total sums={bank.in_doubt} />],
             bank.in_doubt.count > 0 && [t("oldest"), <Since when={bank.in_doubt.oldest_at} />],
-            [t("wait"), bank.waiting.count ? <Link href={to("waiting", "", { connector: bank.name })}>{t("payments", { count: bank.waiting.count })}</Link> : t("none")],
+            [t("view_waiting"), bank.waiting.count ? <Link href={to("waiting", "", { connector: bank.name })}>{t("payments", { count: bank.waiting.count })}</Link> : t("none")],
             bank.waiting.count > 0 && ["", <Total sums={bank.waiting} />],
             bank.waiting.count > 0 && [t("first_fails"), first ? t("in_time", { time: countdown(Date.parse(first) - now.value) }) : t("never_while_held")],
           ]}

@@ -7,6 +7,7 @@ import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type T
 import { go, Link, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
+import { bankInWords } from "./banks";
 import { Resolve } from "./doubt";
 import { Cancel } from "./waiting";
 
@@ -34,7 +35,7 @@ export function Payment({ id }: { id: string }) {
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
   return (
     <>
-      <Answer tone={payment.unknown ? "doubt" : undefined} note={next(payment, bank?.text)}>
+      <Answer tone={payment.unknown ? "doubt" : undefined} note={next(payment, bank && bankInWords(bank))}>
         {t("payment_title", { sum, from: payment.from_bank, to: payment.to_bank })}
       </Answer>
       <div class="actions">
