@@ -237,7 +237,7 @@ export function Flow({ stages, label }: { stages: Stage[]; label: string }) {
               {count(stage.count)}
             </b>
             <span>{t(`flow_${stage.id}`)}</span>
-            <small>{listed(stage.amounts.slice(0, 1))}</small>
+            {stage.amounts.map((sum) => <small key={sum.currency}>{listed([sum])}</small>)}
           </Link>
         ))}
       </div>

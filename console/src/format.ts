@@ -91,6 +91,12 @@ export function countdown(ms: number): string {
 }
 /** "1 250 041 XOF" as "1 250 041". Any other text stays as it is. */
 export const withoutCurrency = (text: string): string => text.replace(/^([\d\s.,]*\d)\s+[A-Z]{3}\s*$/i, "$1");
+/** "1,250,041" and "1.250,50" without the marks between thousands. "1,250" could be a fraction, and stays. */
+export function ungrouped(text: string): string {
+  if (/^\d{1,3}(,\d{3})+(,\d{3}|\.\d+)$/.test(text)) return text.replaceAll(",", "");
+  if (/^\d{1,3}(\.\d{3})+(\.\d{3}|,\d+)$/.test(text)) return text.replaceAll(".", "").replace(",", ".");
+  return text;
+}
 export const milliseconds = (ms: number): string =>
   ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1).replace(".", lang.value === "fr" ? "," : ".")} s`;
 export const shortId = (id: string): string => (id.length > 14 ? `${id.slice(0, 4)}…${id.slice(-5)}` : id);

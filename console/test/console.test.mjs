@@ -107,6 +107,11 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
   await second.context().close();
 });
 
+test("an amount is found with commas between its thousands", async () => {
+  await page.goto(`${night.url}/console/find?text=1,250,041`);
+  await heading(page, "1 thing matches");
+});
+
 test("by keyboard alone, the bank is released when it answers again", async () => {
   await night.answer();
   await page.keyboard.press("1");

@@ -1,7 +1,7 @@
 // Where is the customer's 1 250 041 XOF? Which payment is this bank reference?
 import { useEffect, useState } from "preact/hooks";
 import { query, type Settlement } from "../api";
-import { withoutCurrency } from "../format";
+import { ungrouped, withoutCurrency } from "../format";
 import { Answer, StatusWord, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
@@ -35,11 +35,11 @@ export function Find() {
     const timer = setTimeout(() => filter("text", typed.trim()), 250);
     return () => clearTimeout(timer);
   }, [typed]);
-  const asked = useAsked<{ data: Hit[]; more?: boolean }>(text ? `/api/v1/find${query({ text: withoutCurrency(text) })}` : null, 0);
+  const asked = useAsked<{ data: Hit[]; more?: boolean }>(text ? `/api/v1/find${query({ text: ungrouped(withoutCurrency(text)) })}` : null, 0);
   const hits = asked.data?.data;
   return (
     <>
-      <Answer note={t("find_note")}>{!text ? t("find_answer") : hits ? t("found", { count: hits.length, text }) : t("asking")}</Answer>
+      <Answer note={t("find_note")}>{!text ? t("find_answer") : hits ? t(hits.length ? "found" : "found_nothing", { count: hits.length, text }) : t("asking")}</Answer>
       <input
         class="find" type="search" id="find" value={typed} aria-label={t("find")} placeholder={t("find_example")} spellcheck={false}
         onInput={(event) => setTyped(event.currentTarget.value)}
@@ -74,6 +74,7 @@ export function Find() {
           ))}
         </ul>
       )}
+      {hits?.length === 0 && /\d[.,]\d{3}/.test(text) && <p class="hint">{t("find_without_marks")}</p>}
       {asked.data?.more && <p class="hint">{t("more_hits")}</p>}
     </>
   );

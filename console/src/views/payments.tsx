@@ -1,7 +1,7 @@
 // Where are the payments of today? And of one payment: has it left, what does it wait for, what comes next?
 import { type Settlement, type Status, query } from "../api";
 import { Flow, type Stage } from "../charts";
-import { add, count } from "../format";
+import { add, count, ungrouped } from "../format";
 import { Answer, Money, Parties, StatusWord, Trouble, When } from "../parts";
 import { filter, place, to } from "../route";
 import { useAsked, useList } from "../store";
@@ -54,8 +54,8 @@ function Day() {
   const of = (id: Stage["id"]) => flow.find((stage) => stage.id === id)!.count;
   return (
     <>
-      <Answer note={total ? t("day_note", { waiting: of("waiting"), bank: of("at_bank") + of("in_doubt"), unpaid: of("unpaid") }) : undefined}>
-        {summary.data ? t("day_answer", { paid: of("paid"), count: total }) : t("view_payments")}
+      <Answer note={total ? t("day_note", { waiting: of("waiting"), bank: of("at_bank"), doubt: of("in_doubt"), unpaid: of("unpaid") }) : undefined}>
+        {summary.data ? t(summary.data.more ? "day_answer_more" : "day_answer", { paid: of("paid"), count: total }) : t("view_payments")}
       </Answer>
       <Trouble refusal={summary.refusal} />
       {total > 0 && <Flow stages={flow} label={t("flow")} />}
@@ -82,7 +82,6 @@ export function SettlementTable({ list, empty, selected }: { list: ReturnType<ty
   );
 }
 
-const statuses: Status[] = ["PENDING", "VALIDATING", "FUNDS_LOCKED", "EXECUTING", "CONFIRMING", "COMPLETED", "FAILED", "ROLLED_BACK"];
 const fields = ["bank", "amount", "currency", "bank_reference"] as const;
 function Filters() {
   const set = place.value.filters;
@@ -96,7 +95,7 @@ function Filters() {
     history.replaceState(null, "", to("payments", "", next));
     dispatchEvent(new PopStateEvent("popstate"));
   };
-  const groups = Object.entries(stages).filter(([, all]) => all.length > 1);
+  const groups = Object.entries(stages).filter(([, all]) => all.length > 0);
   return (
     <form class="filters" role="search" aria-label={t("filters")} onSubmit={(event) => event.preventDefault()}>
       <label class="field">
@@ -107,9 +106,7 @@ function Filters() {
           {groups.map(([id, all]) => (
             <option key={id} value={all.join(",")}>{t(`flow_${id as Stage["id"]}`)}</option>
           ))}
-          {statuses.map((each) => (
-            <option key={each} value={each}>{known(`status_${each}`, each)}</option>
-          ))}
+          {state && state !== "in_doubt" && !groups.some(([, all]) => all.join(",") === state) && <option value={state}>{known(`status_${state}`, state)}</option>}
         </select>
       </label>
       {fields.map((name) => (
@@ -119,7 +116,7 @@ function Filters() {
             value={set.get(name) ?? ""} autocomplete="off" spellcheck={false}
             onChange={(event) => {
               const value = event.currentTarget.value.trim();
-              filter(name, name === "amount" ? value.replace(/[\s ]/g, "").replace(",", ".") : name === "bank_reference" ? value : value.toUpperCase());
+              filter(name, name === "amount" ? ungrouped(value).replace(/[\s ]/g, "").replace(",", ".") : name === "bank_reference" ? value : value.toUpperCase());
             }}
           />
         </label>
