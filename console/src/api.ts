@@ -107,7 +107,7 @@ export interface FundLock {
 export interface Action {
   id: string;
   kind: string;
-  state: "pending" | "approved" | "superseded";
+  state: "pending" | "approved" | "superseded" | "rejected";
   settlement: string | null;
   settlements?: string[];
   verdict?: string;
@@ -120,6 +120,12 @@ export interface Action {
   approved_by: string | null;
   approved_at: string | null;
   results?: Outcome[];
+}
+export const paymentsOf = (action: Action): string[] => action.settlements ?? (action.settlement ? [action.settlement] : []);
+/** A setting with its versions, the newest first. */
+export interface RecordStory {
+  proposal: { shown: string; digest: string } | null;
+  history: { state: "in_force" | "proposed" | "rejected"; value: Record<string, unknown> | null; changed_by: string; approved_by: string | null; reason: string | null; at: string }[];
 }
 /** What became of each payment of a list, right after its approval. */
 export interface Outcome {

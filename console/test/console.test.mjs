@@ -107,6 +107,47 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
   await second.context().close();
 });
 
+test("a request shows the one that it replaced, and can be withdrawn", async () => {
+  const [{ settlement }] = (await night.ask("GET", "/api/v1/unknowns")).data;
+  const request = (outcome) => night.ask("POST", "/api/v1/actions", { operation: "resolve", outcome, settlements: [settlement], reason: "By phone" });
+  await request("executed");
+  const action = await request("not_executed");
+  await page.goto(`${night.url}/console/signatures`);
+  await page.locator(".letter").getByRole("link", { name: "Record 1 payment as paid" }).waitFor();
+  await page.route("**/reject", (route) => route.fulfill({ json: { ...action, state: "rejected" } }), { times: 1 });
+  await page.getByRole("button", { name: "Withdraw the request" }).press("Enter");
+  await page.getByLabel("Reason").fill("The wrong payment");
+  const [answer] = await Promise.all([page.waitForResponse(`**/api/v1/actions/${action.id}/reject`), page.keyboard.press("Enter")]);
+  assert.deepEqual(answer.request().postDataJSON(), { reason: "The wrong payment" });
+  assert.equal((await answer.json()).state, "rejected");
+  await page.locator("dialog").waitFor({ state: "detached" });
+});
+
+test("a second person rejects one change of a rule, and approves the next", async () => {
+  const rule = "/api/v1/records/risk_rule/huge";
+  const propose = (above) => night.ask("PUT", rule, { value: { check: "amount", currency: "GHS", above, action: "hold", text: "Too much" } });
+  await propose("9");
+  const second = await person(night.keys.second);
+  await second.goto(`${night.url}/console/signatures`);
+  await second.getByRole("link", { name: "Rule against fraud “huge”" }).press("Enter");
+  const letter = second.getByRole("article", { name: "huge" });
+  await letter.getByRole("button", { name: "Reject the request" }).press("Enter");
+  await letter.getByLabel("Reason").fill("Zeros are missing");
+  await second.keyboard.press("Enter");
+  await letter.getByText("Rejected by").waitFor();
+
+  const { proposal } = await propose("90000");
+  await letter.getByLabel("type the code").press("Enter");
+  await letter.getByText("Nothing was approved.").waitFor();
+  assert.equal((await night.ask("GET", rule)).current, null);
+  await second.keyboard.type(proposal.digest.slice(0, 8));
+  await second.keyboard.press("Enter");
+  await letter.getByText("Approved by").waitFor();
+  assert.equal((await night.ask("GET", rule)).current.value.above, "90000");
+  await second.getByRole("link", { name: "huge" }).waitFor({ state: "detached" });
+  await second.context().close();
+});
+
 test("an amount is found with commas between its thousands", async () => {
   await page.goto(`${night.url}/console/find?text=1,250,041`);
   await heading(page, "1 thing matches");

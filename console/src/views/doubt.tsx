@@ -1,12 +1,12 @@
 // How much may have been paid? How old is it? Which customers must not send again?
 import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
-import { type Action, post, query, Refusal, type Unknown } from "../api";
+import { type Action, type Page, paymentsOf, post, query, Refusal, type Unknown } from "../api";
 import { Times } from "../charts";
 import { count, grouped, listed, sums } from "../format";
 import { Answer, Dialog, Field, Money, Parties, PaymentLink, Section, Since, Total, Trouble, usePayerNames } from "../parts";
 import { filter, go, Link, place, to } from "../route";
-import { banks, may, samples, useList } from "../store";
+import { banks, may, samples, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { t } from "../text";
 
@@ -110,6 +110,8 @@ export function Resolve({ payments, close, done }: { payments: Doubtful[]; close
   const [reason, setReason] = useState("");
   const sum = listed(sums(fixed));
   const number = fixed.length;
+  const ids = new Set(fixed.map((each) => each.settlement));
+  const replaced = useAsked<Page<Action>>("/api/v1/actions?limit=200", 0, ["action."]).data?.data.filter((action) => paymentsOf(action).some((id) => ids.has(id)));
   const ask = async () => {
     let action: Action;
     try {
@@ -144,6 +146,7 @@ export function Resolve({ payments, close, done }: { payments: Doubtful[]; close
         ))}
       </fieldset>
       <Field label={t("proof")} value={reason} change={setReason} hint={t("proof_hint")} />
+      {replaced?.map((action) => <p class="trouble" key={action.id}>{t("replaces_request", { by: action.requested_by, text: action.reason })}</p>)}
       <p class="hint">{t("second_person")}</p>
       <details>
         <summary>{t("list_fixed", { count: number })}</summary>

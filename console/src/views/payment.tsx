@@ -160,7 +160,7 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told): string {
   const text = (name: string) => (typeof payload[name] === "string" ? payload[name] : "");
   const values = {
     sum: money(payment.amount, payment.currency), bank: payment.to_bank, from: payment.from_bank, words: text("words"),
-    reference: text("bank_reference"), by: text("by") || text("caller") || text("requested_by") || text("approved_by"), text: text("text") || text("reason"),
+    reference: text("bank_reference"), by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by"), text: text("why") || text("text") || text("reason"),
   };
   if (kind === "settlement.confirming" && text("sent") === "unknown") return t("event_no_answer", values);
   if (kind === "settlement.completed") return t(values.reference ? "event_paid_reference" : "event_paid", values);

@@ -1,47 +1,72 @@
 // What must I approve? Who asked, and why? The second person sees exactly what the first one saw.
 import { useState } from "preact/hooks";
-import { type Action, type Outcome, type Page, post, session } from "../api";
-import { at, grouped, listed, withoutCurrency } from "../format";
-import { Answer, Facts, Field, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
+import { type Action, type Outcome, type Page, paymentsOf, session } from "../api";
+import { at, listed } from "../format";
+import { Answer, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
 import { go, Link, place, to } from "../route";
 import { lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
+import { isRecordId, Proposal, useProposals } from "./proposal";
+import { Decide, SignedText } from "./signing";
 
 export function Signatures() {
   const pending = useAsked<Page<Action>>("/api/v1/actions?limit=200", 20, ["action."]);
-  const past = useAsked<Page<Action>>("/api/v1/actions?state=approved&limit=50", 60, ["action."]);
-  const waiting = pending.data?.data ?? [];
-  const all = [...waiting, ...(past.data?.data ?? [])];
-  const open = all.find((action) => action.id === place.value.id) ?? (place.value.id ? undefined : waiting[0]);
-  const mine = waiting.filter((action) => action.requested_by === session.value?.client).length;
+  const recent = useAsked<Page<Action>>("/api/v1/actions?state=all&limit=50", 60, ["action."]);
+  const proposals = useProposals();
+  const past = recent.data?.data.filter((action) => action.state !== "pending") ?? [];
+  const asked = pending.data?.data.filter((action) => !past.some(({ id }) => id === action.id)) ?? [];
+  const waiting = [...asked.map((action) => ({ id: action.id, title: title(action), by: action.requested_by, at: action.requested_at })), ...proposals.open];
+  const lines = [
+    ...waiting.map((each) => ({ ...each, state: "pending", note: t("asked_by", { by: each.by, at: at(each.at) }) })),
+    ...past.map((action) => ({ id: action.id, title: title(action), state: "ended", note: ending(action) })),
+  ];
+  const open = place.value.id || (waiting[0]?.id ?? "");
+  // While only one of the two lists is new, the other one still has the action.
+  const action = [...past, ...asked, ...(recent.data?.data ?? [])].find(({ id }) => id === open);
+  const mine = waiting.filter(({ by }) => by === session.value?.client).length;
+  const done = () => {
+    go(to("signatures", open), true);
+    if (isRecordId(open)) return proposals.again();
+    pending.again();
+    recent.again();
+    lookAgain();
+  };
   return (
     <>
       <Answer note={waiting.length ? t("signatures_note", { count: waiting.length - mine, mine }) : t("signatures_none_note")}>
-        {waiting.length ? t("signatures_answer", { count: waiting.length }) : pending.data ? t("signatures_none") : t("asking")}
+        {waiting.length ? t("signatures_answer", { count: waiting.length }) : pending.data && proposals.answered ? t("signatures_none") : t("asking")}
       </Answer>
       <Trouble refusal={pending.refusal} />
-      {place.value.id && pending.data && past.data && !open && <p class="trouble">{t("action_gone")}</p>}
-      {all.length > 0 && (
-        <div class="desk">
+      {proposals.incomplete && <p class="trouble">{t("proposals_incomplete")}</p>}
+      {open && !isRecordId(open) && pending.data && recent.data && !action && <p class="trouble">{t("action_gone")}</p>}
+      <div class="desk">
+        <div>
           <ul class="letters" aria-label={t("view_signatures")}>
-            {all.map((action) => (
-              <li key={action.id} class={`${action.state}${action === open ? " open" : ""}`}>
-                <Link href={to("signatures", action.id)} aria-current={action === open ? "true" : undefined}>
-                  <b>{title(action)}</b>
-                  <small>
-                    {action.state === "pending"
-                      ? t("asked_by", { by: action.requested_by, at: at(action.requested_at) })
-                      : t("approved_by", { by: action.approved_by ?? "", at: at(action.approved_at) })}
-                  </small>
+            {lines.map((line) => (
+              <li key={line.id} class={`${line.state}${line.id === open ? " open" : ""}`}>
+                <Link href={to("signatures", line.id)} aria-current={line.id === open ? "true" : undefined}>
+                  <b>{line.title}</b>
+                  <small>{line.note}</small>
                 </Link>
               </li>
             ))}
           </ul>
-          {open && <Letter key={open.id} action={open} again={() => { pending.again(); past.again(); lookAgain(); }} />}
+          <small>{t("proposals_of_a_day")}</small>
         </div>
-      )}
+        {action && <Letter key={open} action={action} earlier={earlierThan(action, past)} done={done} />}
+        {isRecordId(open) && <Proposal key={open} id={open} done={done} />}
+      </div>
     </>
   );
+}
+
+const ending = ({ state, approved_by, approved_at }: Action): string =>
+  state === "superseded" ? t("was_replaced") : t(state === "rejected" ? "rejected_by" : "approved_by", { by: approved_by ?? "", at: at(approved_at) });
+
+/** Requests about one of the same payments that were replaced or rejected. They may say the opposite. */
+function earlierThan(action: Action, past: Action[]): Action[] {
+  const payments = new Set(paymentsOf(action));
+  return past.filter((other) => other.state !== "approved" && other.requested_at < action.requested_at && paymentsOf(other).some((id) => payments.has(id)));
 }
 
 const verdict = (action: Action): string => action.outcome ?? action.verdict ?? "";
@@ -57,32 +82,11 @@ const amounts = (shown: string) =>
     amount: amount.replace(/\s/g, ""), currency,
   }));
 
-function Letter({ action, again }: { action: Action; again: () => void }) {
+function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; done: () => void }) {
   const one = action.settlements ? null : action.settlement;
   const total = amounts(action.shown);
-  const [typed, setTyped] = useState("");
-  const [said, setSaid] = useState("");
-  const [busy, setBusy] = useState(false);
   const [results, setResults] = useState<Outcome[]>([]);
   const left = results.filter((each) => each.detail);
-  const own = action.requested_by === session.value?.client;
-  const first = total[0];
-  const digits = (text: string) => text.replace(/[\s ]/g, "").replace(",", ".");
-  const approve = async (event: Event) => {
-    event.preventDefault();
-    if (busy) return;
-    if (first && digits(withoutCurrency(typed)) !== first.amount) return setSaid(t("amount_differs", { amount: grouped(first.amount) }));
-    setBusy(true);
-    try {
-      const answer = await post<{ action: Action }>(`/api/v1/actions/${action.id}/approve`, { digest: action.digest });
-      setResults(answer.action.results ?? []);
-      go(to("signatures", action.id), true);
-      again();
-    } catch (error) {
-      setSaid((error as Error).message || t("no_answer_to_change"));
-    }
-    setBusy(false);
-  };
   return (
     <article class="letter" aria-label={title(action)}>
       <h2>{title(action)}</h2>
@@ -93,13 +97,20 @@ function Letter({ action, again }: { action: Action; again: () => void }) {
         rows={[
           [t("asked_for_by"), <>{action.requested_by}, <When when={action.requested_at} seconds /></>],
           [t("reason"), action.reason],
-          action.approved_by && [t("approved_by_head"), <>{action.approved_by}, <When when={action.approved_at} seconds /></>],
+          action.approved_by && [t(action.state === "rejected" ? "rejected_by_head" : "approved_by_head"), <>{action.approved_by}, <When when={action.approved_at} seconds /></>],
+          action.state === "superseded" && [t("state"), ending(action)],
+          earlier.length > 0 && [
+            t("asked_before"),
+            earlier.map((other) => (
+              <p key={other.id}>
+                <Link href={to("signatures", other.id)}>{title(other)}</Link> ({other.requested_by}, {at(other.requested_at)}), {ending(other)}
+              </p>
+            )),
+          ],
           one && [t("payment"), <PaymentLink id={one} />],
         ]}
       />
-      <Section title={t("exactly_this")} aside={<span class="seal" title={action.digest}>{t("seal")} <b>{action.digest.slice(0, 4)} {action.digest.slice(4, 8)}</b></span>}>
-        <pre tabIndex={0}>{action.shown}</pre>
-      </Section>
+      <SignedText {...action} />
       {results.length > 0 && (
         <Section title={t("what_became")}>
           {left.length > 0 && <p class="trouble">{t("left_out", { count: left.length })}</p>}
@@ -112,20 +123,16 @@ function Letter({ action, again }: { action: Action; again: () => void }) {
           </ul>
         </Section>
       )}
-      {action.state === "pending" &&
-        (own ? (
-          <p class="hint">{t("own_request")}</p>
-        ) : !may("approve") ? (
-          <p class="hint">{t("may_not", { scope: "approve" })}</p>
-        ) : (
-          <form class="approve" onSubmit={(event) => void approve(event)}>
-            {first && <Field label={t("type_amount", { sum: listed([first]) })} value={typed} change={setTyped} />}
-            <button type="submit" class="primary" disabled={busy}>
-              {t("approve_verb")}
-            </button>
-            <p class="trouble" role="alert">{said}</p>
-          </form>
-        ))}
+      {action.state === "pending" && (
+        <Decide<{ action: Action }>
+          title={title(action)} path={`/api/v1/actions/${action.id}`} digest={action.digest} requester={action.requested_by} sum={total[0]}
+          mayReject={may("approve") || action.requested_by === session.value?.client}
+          done={(approved) => {
+            setResults(approved?.action.results ?? []);
+            done();
+          }}
+        />
+      )}
     </article>
   );
 }

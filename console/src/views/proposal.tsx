@@ -1,0 +1,65 @@
+// A change of a record that waits for a second person: a fee schedule, a rule against fraud, money that came in.
+import { useState } from "preact/hooks";
+import { query, type RecordStory, type TimelineEvent } from "../api";
+import { listed } from "../format";
+import { Facts, Trouble, When } from "../parts";
+import { may, useAsked } from "../store";
+import { known, t } from "../text";
+import { Decide, SignedText } from "./signing";
+
+/** "fee_schedule:XOF" names a record in an address. The id of an action has no colon. */
+export const recordId = ({ payload }: TimelineEvent): string => `${String(payload.kind)}:${String(payload.name)}`;
+export const isRecordId = (id: string): boolean => /^\w+:/.test(id);
+const kindAndName = (id: string) => [id.slice(0, id.indexOf(":")), id.slice(id.indexOf(":") + 1)] as const;
+export function recordTitle(id: string): string {
+  const [kind, name] = kindAndName(id);
+  return t("record_title", { kind: known(`record_${kind}`, kind), name });
+}
+
+/** The proposals among these events that no later one has ended. */
+export function openProposals(events: TimelineEvent[]) {
+  const newest = new Map(events.filter(({ kind }) => /^(record|rules)\./.test(kind)).map((event) => [recordId(event), event]));
+  return [...newest].filter(([, { kind }]) => kind === "record.proposed").map(([id, { payload, at }]) => ({ id, title: recordTitle(id), by: String(payload.by), at }));
+}
+
+/** The API has no list of proposals, so they are taken from the report of the last day. It is costly: no timer repeats it. */
+export function useProposals() {
+  const [since] = useState(() => new Date(Date.now() - 86_400_000).toISOString());
+  const { data, refusal, again } = useAsked<{ decisions: TimelineEvent[]; more: boolean }>(`/api/v1/report${query({ since })}`, 0, ["record."]);
+  return { open: openProposals(data?.decisions ?? []), answered: !!(data ?? refusal), incomplete: !!refusal || !!data?.more, again };
+}
+
+export function Proposal({ id, done }: { id: string; done: () => void }) {
+  const [kind, name] = kindAndName(id);
+  const path = `/api/v1/records/${kind}/${encodeURIComponent(name)}`;
+  const { data, refusal, again } = useAsked<RecordStory>(path, 30, ["record."]);
+  const newest = data?.history[0];
+  if (!newest) return <Trouble refusal={refusal} />;
+  const { proposal } = data;
+  const sum = kind === "funding" && newest.value ? { amount: String(newest.value.amount), currency: String(newest.value.currency) } : undefined;
+  const when = <When when={newest.at} seconds />;
+  return (
+    <article class="letter" aria-label={recordTitle(id)}>
+      <h2>{recordTitle(id)}</h2>
+      <p class="sum">{sum && <b>{listed([sum])}</b>}</p>
+      <Facts
+        rows={[
+          [t("asked_for_by"), <>{newest.changed_by}{proposal && <>, {when}</>}</>],
+          newest.approved_by && [t(newest.state === "rejected" ? "rejected_by_head" : "approved_by_head"), <>{newest.approved_by}, {when}</>],
+          newest.reason && [t("reason"), newest.reason],
+        ]}
+      />
+      {proposal && <SignedText {...proposal} />}
+      {proposal && (
+        // The key: what was typed for one proposal does not approve a newer one.
+        <Decide
+          key={proposal.digest} title={recordTitle(id)} path={path} digest={proposal.digest} requester={newest.changed_by} sum={sum} mayReject={may("approve")}
+          done={() => {
+            again();
+            done();
+          }}
+        />
+      )}
+    </article>
+  );
+}
