@@ -148,6 +148,14 @@ test("a second person rejects one change of a rule, and approves the next", asyn
   await second.context().close();
 });
 
+test("the shift says what is open, and takes a note about the outage", async () => {
+  await page.goto(`${night.url}/console/shift`);
+  await page.getByRole("link", { name: "1 outage" }).waitFor();
+  await page.getByLabel("Note for the next shift").fill("Call them again at six");
+  await page.keyboard.press("Enter");
+  await page.locator(".log").getByText("Call them again at six").waitFor();
+});
+
 test("an amount is found with commas between its thousands", async () => {
   await page.goto(`${night.url}/console/find?text=1,250,041`);
   await heading(page, "1 thing matches");

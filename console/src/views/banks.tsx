@@ -248,7 +248,7 @@ export function Outage({ incident, again }: { incident: Incident; again: () => v
     }
   };
   return (
-    <Section title={t("incident_since", { since: at(incident.opened_at) })}>
+    <Section title={t("incident_since", { name: incident.connector, since: at(incident.opened_at) })}>
       <div class="two">
         <div>
           <Facts

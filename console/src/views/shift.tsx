@@ -1,11 +1,13 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
 import { useState } from "preact/hooks";
-import { type Account, type Action, type Page, query, type TimelineEvent } from "../api";
+import { type Account, type Action, type Incident, type Page, query, type TimelineEvent } from "../api";
 import { at, count, grouped, longDay, money } from "../format";
 import { Answer, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
 import { known, t } from "../text";
+import { Outage } from "./banks";
+import { openProposals, recordId, recordTitle } from "./proposal";
 
 interface Part {
   count: number;
@@ -40,19 +42,29 @@ export function Shift() {
   const [start] = useState(shiftBegan);
   const since = set.get("since") ?? start;
   const until = set.get("until") ?? "";
-  const report = useAsked<Report>(`/api/v1/report${query({ since, until })}`, 30, ["action.", "incident.", "break."]);
+  const report = useAsked<Report>(`/api/v1/report${query({ since, until })}`, 30, ["action.", "incident.", "record."]);
   const unsigned = useAsked<Page<Action>>("/api/v1/actions?limit=200", 30, ["action."]).data?.data.length ?? 0;
+  const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=open", 60, ["incident."]);
   const found = report.data;
   const sum = (...of: (typeof parts)[number][]) =>
     found?.payments.reduce((all, row) => all + of.reduce((own, part) => own + row[part].count, 0), 0) ?? 0;
-  const open = unsigned + sum("in_doubt", "waiting") + (found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0);
+  const numbers = [
+    ["banks", outages.data?.data.length ?? 0],
+    ["doubt", sum("in_doubt")],
+    ["waiting", sum("waiting")],
+    ["signatures", unsigned + (until ? 0 : openProposals(found?.decisions ?? []).length)],
+    ["breaks", found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0],
+  ] as const;
+  const open = numbers.filter(([, number]) => number > 0).map(([view, number], index) => (
+    <span key={view}>{index > 0 && ", "}<Link href={to(view)}>{t(`shift_${view}`, { count: number })}</Link></span>
+  ));
   const change = (name: string) => (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
     filter(name, value && new Date(value).toISOString());
   };
   return (
     <>
-      <Answer note={found && t(open ? "shift_open" : "shift_nothing_open", { count: open })}>
+      <Answer note={found && (open.length ? <>{t("shift_open")} {open}.</> : t("shift_nothing_open"))}>
         {found ? t("shift_answer", { since: at(since), paid: sum("completed"), failed: sum("failed", "expired", "cancelled") }) : t("view_shift")}
       </Answer>
       <div class="actions">
@@ -68,6 +80,7 @@ export function Shift() {
       </div>
       <Trouble refusal={report.refusal} />
       {found && <Told report={found} />}
+      {outages.data?.data.map((incident) => <Outage key={incident.id} incident={incident} again={outages.again} />)}
       <Day />
     </>
   );
@@ -78,15 +91,16 @@ const tones: Record<string, Tone> = {
   "action.requested": "wait", "action.approved": "held",
 };
 /** An event of the log in a sentence. */
-function told({ kind, payload }: TimelineEvent): string {
+function told(event: TimelineEvent): string {
+  const { kind, payload } = event;
   const text = (...names: string[]) => {
     const found = names.map((name) => payload[name]).find((value) => typeof value === "string" && value);
     return typeof found === "string" ? found : "";
   };
   const decision = `action_${text("kind")}${text("verdict") && "_" + text("verdict")}`;
   const values = {
-    name: text("connector", "name", "bank"), by: text("approved_by", "by", "requested_by", "caller"), first: text("requested_by"),
-    text: text("text", "reason", "owner", "detail"),
+    name: text("connector", "name", "bank"), by: text("rejected_by", "approved_by", "by", "requested_by", "caller"), first: text("requested_by"),
+    text: text("why", "text", "reason", "owner", "detail"), record: recordTitle(recordId(event)),
     what: known(decision, "") ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) }) : text("kind"),
   };
   const id = `log_${kind.replace(".", "_")}`;
@@ -144,7 +158,8 @@ function Told({ report }: { report: Report }) {
           <ol class="log">
             {log.map((event) => (
               <li key={event.id}>
-                <time dateTime={event.at}>{at(event.at)}</time> <Mark tone={tones[event.kind] ?? "quiet"} /> <span>{told(event)}</span>
+                <time dateTime={event.at}>{at(event.at)}</time> <Mark tone={tones[event.kind] ?? "quiet"} />{" "}
+                {event.kind === "record.proposed" ? <Link href={to("signatures", recordId(event))}>{told(event)}</Link> : <span>{told(event)}</span>}
               </li>
             ))}
           </ol>
