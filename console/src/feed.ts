@@ -139,7 +139,8 @@ export class Feed {
             watch = setTimeout(() => stop.abort(), silence_max);
             const lines = (rest + part.value).split("\n");
             rest = lines.pop() ?? "";
-            for (const line of lines) this.take(line);
+            // Many events of one kind are one message to the tabs.
+            for (const line of new Set(lines.filter((each) => each.startsWith("event: ")))) this.take(line.slice(7));
           }
         }
       } catch {
@@ -151,9 +152,7 @@ export class Feed {
     }
   }
 
-  private take(line: string): void {
-    if (!line.startsWith("event: ")) return;
-    const kind = line.slice(7);
+  private take(kind: string): void {
     this.tell({ about: "event", kind });
     if (kind.startsWith("connector.") || kind.startsWith("incident.")) this.again();
   }

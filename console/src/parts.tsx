@@ -90,12 +90,22 @@ export function When({ when, seconds = false }: { when: string | null; seconds?:
   return <time dateTime={when} title={when}>{at(when, seconds)}</time>;
 }
 
+/** Sums that are costly for the server are asked for seldom. Then the view says how old they are. */
+function Counted({ asked }: { asked: Asked<unknown> }) {
+  if (!asked.at || now.value - asked.at < 15_000) return null;
+  return (
+    <>
+      {" "}{t("counted_at", { at: at(asked.at, true) })} <button type="button" class="small again" onClick={asked.again}>{t("count_again")}</button>
+    </>
+  );
+}
+
 /** A view begins with its answer. */
-export function Answer({ children, note, tone }: { children: ComponentChildren; note?: ComponentChildren; tone?: Tone }) {
+export function Answer({ children, note, tone, counted }: { children: ComponentChildren; note?: ComponentChildren; tone?: Tone; counted?: Asked<unknown> }) {
   return (
     <header class={`answer ${tone ?? ""}`}>
       <h1 tabIndex={-1}>{children}</h1>
-      {note && <p>{note}</p>}
+      {(note || counted) && <p>{note}{counted && <Counted asked={counted} />}</p>}
     </header>
   );
 }

@@ -71,6 +71,9 @@ export interface Asked<T> {
   again: () => void;
 }
 
+/** The server counts a whole day for these. The longer that takes, the later it is asked again: after 2 minutes at most. */
+const restAfter = (path: string, took: number): number => (/\/(summary|report)/.test(path) ? Math.min(300 * took, 120_000) : 0);
+
 /** Asks for `path` now, every `seconds`, and when an event comes whose kind begins with one of `on`. */
 export function useAsked<T>(path: string | null, seconds = 10, on: string[] = []): Asked<T> {
   const [found, setFound] = useState<{ path: string | null; data?: T; refusal?: Refusal; at: number }>({ path, at: 0 });
@@ -82,9 +85,18 @@ export function useAsked<T>(path: string | null, seconds = 10, on: string[] = []
     let gone = false;
     let timer = 0;
     let soon = false;
-    const ask = async () => {
-      soon = false;
+    let busy = false;
+    /** No event causes a question before this time. */
+    let quietUntil = 0;
+    const askSoon = () => {
       clearTimeout(timer);
+      timer = window.setTimeout(ask, Math.max(200, quietUntil - performance.now()));
+    };
+    const ask = async () => {
+      const began = performance.now();
+      const afterEvent = soon;
+      soon = false;
+      busy = true;
       if (!document.hidden)
         try {
           const data = await get<T>(path);
@@ -94,17 +106,21 @@ export function useAsked<T>(path: string | null, seconds = 10, on: string[] = []
           if (!gone) setFound((before) => ({ ...(before.path === path && !refusal.notOffered ? before : { at: 0 }), path, refusal }));
           if (refusal.notOffered) return;
         }
-      if (!gone && seconds > 0) timer = window.setTimeout(ask, seconds * 1_000);
+      busy = false;
+      if (gone) return;
+      const took = performance.now() - began;
+      if (afterEvent) quietUntil = began + Math.min(1_000 + 10 * took, 10_000);
+      if (soon) askSoon();
+      else if (seconds > 0) timer = window.setTimeout(ask, Math.max(seconds * 1_000, restAfter(path, took)));
     };
     const listener = (kind: string) => {
       if (kind !== "*" && !on.some((start) => kind.startsWith(start))) return;
       // Many events are one question, and it is asked soon even if they do not stop.
       if (soon) return;
       soon = true;
-      clearTimeout(timer);
-      timer = window.setTimeout(ask, 200);
+      if (!busy) askSoon();
     };
-    const seen = () => !document.hidden && void ask();
+    const seen = () => !document.hidden && listener("*");
     void ask();
     listeners.add(listener);
     document.addEventListener("visibilitychange", seen);
@@ -131,13 +147,11 @@ export interface Listed<T> {
 
 /** A list that grows page by page. Its first page is kept fresh as long as it is the only one. */
 export function useList<T>(path: string | null, seconds = 5, on: string[] = []): Listed<T> {
-  const first = useAsked<Page<T>>(path && path + (path.includes("?") ? "&" : "?") + "limit=200", seconds, on);
   const [rest, setRest] = useState<{ path: string | null; rows: T[]; cursor: string | null } | null>(null);
   const busy = useRef(false);
-  const start = useRef<Page<T> | undefined>(undefined);
   const grown = rest && rest.path === path ? rest : null;
   // Once further pages are there, the first one stays as it was: otherwise rows would be twice or missing.
-  if (!grown) start.current = first.data;
+  const first = useAsked<Page<T>>(path && path + (path.includes("?") ? "&" : "?") + "limit=200", grown ? 0 : seconds, grown ? [] : on);
   const rows = grown ? grown.rows : (first.data?.data ?? []);
   const cursor = grown ? grown.cursor : (first.data?.next_cursor ?? null);
   const next = async () => {

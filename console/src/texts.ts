@@ -79,6 +79,8 @@ export const all = {
   by_bank: ["By bank", "Par banque"],
   all_banks: ["All banks", "Toutes les banques"],
   detail: ["Detail", "Détail"],
+  counted_at: ["Counted at {at}.", "Compté à {at}."],
+  count_again: ["Count again", "Recompter"],
   select_hint: ["Select rows first.", "Choisissez d'abord des lignes."],
   select_row: ["Select", "Choisir"],
   select_all: ["Select the first {count}", "Choisir les {count} premiers"],

@@ -114,7 +114,6 @@ test("a request shows the one that it replaced, and can be withdrawn", async () 
   const action = await request("not_executed");
   await page.goto(`${night.url}/console/signatures`);
   await page.locator(".letter").getByRole("link", { name: "Record 1 payment as paid" }).waitFor();
-  await page.route("**/reject", (route) => route.fulfill({ json: { ...action, state: "rejected" } }), { times: 1 });
   await page.getByRole("button", { name: "Withdraw the request" }).press("Enter");
   await page.getByLabel("Reason").fill("The wrong payment");
   const [answer] = await Promise.all([page.waitForResponse(`**/api/v1/actions/${action.id}/reject`), page.keyboard.press("Enter")]);
@@ -233,6 +232,60 @@ test("100,000 rows scroll, and only the visible ones are drawn", async () => {
   assert.ok(Date.now() - start < 1_000, `the last row took ${Date.now() - start} ms`);
   assert.ok((await page.locator("[role=row]").count()) < 100);
   await page.unroute("**/api/v1/unknowns?*");
+});
+
+/** Bytes of the page's data. Compiled code is left out: it grows while the browser optimises. */
+async function dataBytes(own) {
+  const browser = await own.context().newCDPSession(own);
+  let text = "";
+  browser.on("HeapProfiler.addHeapSnapshotChunk", ({ chunk }) => (text += chunk));
+  await browser.send("HeapProfiler.takeHeapSnapshot");
+  await browser.detach();
+  const { nodes, snapshot: { meta } } = JSON.parse(text);
+  const size = meta.node_fields.indexOf("self_size");
+  let bytes = 0;
+  for (let at = 0; at < nodes.length; at += meta.node_fields.length)
+    if (!["code", "native", "object shape"].includes(meta.node_types[0][nodes[at]])) bytes += nodes[at + size];
+  return bytes;
+}
+
+test("200,000 events leave no more data in the tab than 20,000, and cause few requests", async (t) => {
+  const own = await person();
+  // The test writes the stream. Without a shared worker, the code that reads it is in the measured heap, too.
+  await own.addInitScript(() => {
+    delete globalThis.SharedWorker;
+    const real = fetch;
+    const body = new ReadableStream({ start: (stream) => void (globalThis.stream = stream) });
+    globalThis.fetch = async (path, options) => (path.startsWith("/api/v1/events") ? new Response(body) : real(path, options));
+  });
+  await own.goto(`${night.url}/console/books`);
+  for (const part of [".accounts", ".checks", ".strip"]) await own.locator(part).first().waitFor();
+  const accounts = (request) => request.url().includes("/api/v1/accounts");
+  let requests = 0;
+  own.on("request", (request) => (requests += accounts(request)));
+  const send = (from, to) =>
+    own.evaluate(async ([from, to]) => {
+      const kinds = ["account.funded", "action.requested", "break.opened", "record.changed"];
+      for (let id = from, text = ""; id < to; text = "") {
+        do text += `id: 0-${id}\nevent: ${kinds[id % 4]}\ndata: {"id":"0-${id}"}\n\n`;
+        while (++id % 10);
+        globalThis.stream.enqueue(new TextEncoder().encode(text));
+        if (id % 2_000 === 0) await new Promise((resolve) => setTimeout(resolve));
+      }
+    }, [from, to]);
+  const bytesAfter = async (from, to) => {
+    await Promise.all([own.waitForResponse(accounts), send(from, to)]);
+    await until("the stream is read", () => own.evaluate(() => globalThis.stream.desiredSize > 0));
+    return dataBytes(own);
+  };
+  const start = Date.now();
+  const few = await bytesAfter(0, 20_000);
+  const many = await bytesAfter(20_000, 200_000);
+  t.diagnostic(`${few} bytes, then ${many}; ${requests} requests`);
+  // Requests may be under way. One byte kept for each event would be 180,000.
+  assert.ok(many - few < 50_000, `${few} bytes became ${many}`);
+  assert.ok(requests <= 1 + (Date.now() - start) / 1_000, `${requests} requests`);
+  await own.context().close();
 });
 
 test("a console that is cut off says so, and says when it is live again", async () => {

@@ -32,7 +32,7 @@ export function Failed() {
   const codes = [...new Set(list.rows.map((row) => row.failure?.code ?? ""))].filter(Boolean);
   return (
     <>
-      <Answer note={number ? t("failed_note", { sum: listed(sums(all)) }) : undefined}>
+      <Answer counted={summary} note={number ? t("failed_note", { sum: listed(sums(all)) }) : undefined}>
         {summary.data ? t(number ? "failed_answer" : "failed_none", { count: number, hours }) : t("view_failed")}
       </Answer>
       <Trouble refusal={summary.refusal} />

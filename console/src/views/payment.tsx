@@ -15,8 +15,8 @@ const ended = ["COMPLETED", "FAILED", "ROLLED_BACK"];
 
 export function Payment({ id }: { id: string }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
-  const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, 3, ["action."]);
-  const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 10, ["action."]);
+  const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
+  const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 60, ["action."]);
   const [open, setOpen] = useState<"resolve" | "cancel" | "compensate" | "release" | "reject" | "retry" | null>(null);
   const payment = asked.data;
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;

@@ -1,4 +1,5 @@
 // Where are the payments of today? And of one payment: has it left, what does it wait for, what comes next?
+import { useEffect } from "preact/hooks";
 import { type Settlement, type Status, query } from "../api";
 import { Flow, type Stage } from "../charts";
 import { add, count, ungrouped } from "../format";
@@ -29,9 +30,13 @@ export function Payments() {
 function Day() {
   const set = place.value.filters;
   const since = set.get("created_from") ?? midnight();
-  const summary = useAsked<Summary>(`/api/v1/settlements/summary${query({ created_from: since, created_to: set.get("created_to") })}`, 5);
-  const doubt = useAsked<Summary>(`/api/v1/settlements/summary${query({ created_from: since, created_to: set.get("created_to"), in_doubt: true })}`, 5);
-  const list = useList<Settlement>(`/api/v1/settlements${set.size ? "?" + set.toString() : ""}`, 5);
+  const summary = useAsked<Summary>(`/api/v1/settlements/summary${query({ created_from: since, created_to: set.get("created_to") })}`, 10);
+  const doubt = useAsked<Summary>(`/api/v1/settlements/summary${query({ created_from: since, created_to: set.get("created_to"), in_doubt: true })}`, 0);
+  // One is subtracted from the other, so they are counted together.
+  useEffect(() => {
+    if (summary.at) doubt.again();
+  }, [summary.at]);
+  const list = useList<Settlement>(`/api/v1/settlements${set.size ? "?" + set.toString() : ""}`, 10);
   const found = (wanted: Status[], from: Summary["data"]) => from.filter((row) => wanted.includes(row.status));
   const unclear = doubt.data?.data ?? [];
   const flow: Stage[] = Object.entries(stages).map(([name, statuses]) => {
@@ -54,7 +59,7 @@ function Day() {
   const of = (id: Stage["id"]) => flow.find((stage) => stage.id === id)!.count;
   return (
     <>
-      <Answer note={total ? t("day_note", { waiting: of("waiting"), bank: of("at_bank"), doubt: of("in_doubt"), unpaid: of("unpaid") }) : undefined}>
+      <Answer counted={summary} note={total ? t("day_note", { waiting: of("waiting"), bank: of("at_bank"), doubt: of("in_doubt"), unpaid: of("unpaid") }) : undefined}>
         {summary.data ? t(summary.data.more ? "day_answer_more" : "day_answer", { paid: of("paid"), count: total }) : t("view_payments")}
       </Answer>
       <Trouble refusal={summary.refusal} />

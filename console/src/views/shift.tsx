@@ -64,7 +64,7 @@ export function Shift() {
   };
   return (
     <>
-      <Answer note={found && (open.length ? <>{t("shift_open")} {open}.</> : t("shift_nothing_open"))}>
+      <Answer counted={report} note={found && (open.length ? <>{t("shift_open")} {open}.</> : t("shift_nothing_open"))}>
         {found ? t("shift_answer", { since: at(since), paid: sum("completed"), failed: sum("failed", "expired", "cancelled") }) : t("view_shift")}
       </Answer>
       <div class="actions">

@@ -40,7 +40,7 @@ function All() {
   const there = accounts.data?.data.filter((account) => isOperator(account.bank) && account.status === "open") ?? [];
   return (
     <>
-      <Answer note={t("wallets_note")}>
+      <Answer counted={report} note={t("wallets_note")}>
         {some ? t("wallets_answer", { came: listed(total("came_in")), went: listed(total("went_out")) }) : report.data ? t("wallets_none") : t("view_wallets")}
       </Answer>
       <Trouble refusal={report.refusal} />
