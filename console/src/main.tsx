@@ -107,7 +107,8 @@ function Top({ help }: { help: () => void }) {
         )}
       </span>
       <button type="button" class="plain" lang={lang.value === "fr" ? "en" : "fr"} onClick={() => speak(lang.value === "fr" ? "en" : "fr")}>
-        {lang.value === "fr" ? "English" : "Français"}
+        <span class="long">{lang.value === "fr" ? "English" : "Français"}</span>
+        <span class="brief">{lang.value === "fr" ? "EN" : "FR"}</span>
       </button>
       <button type="button" class="plain" aria-label={t("keys")} onClick={help}>
         ?
@@ -131,14 +132,14 @@ function Views() {
   useEffect(() => {
     const current = bar.current?.querySelector<HTMLElement>("[aria-current]");
     if (current) bar.current!.scrollLeft = current.offsetLeft - 60;
-  }, [here]);
+  }, [here, Object.values(numbers).join()]);
   return (
     <nav aria-label={t("views")} ref={bar}>
       {names.map((name, index) => (
         <Link key={name} href={to(name)} aria-current={here === name ? "page" : undefined}>
           <kbd>{letters[index]}</kbd>
           <span>{t(`view_${name}`)}</span>
-          <b class={name}>{numbers[name] && numbers[name] !== "0" ? numbers[name] : ""}</b>
+          <b class={name in numbers ? name : undefined}>{numbers[name] && numbers[name] !== "0" ? numbers[name] : ""}</b>
         </Link>
       ))}
     </nav>
@@ -179,7 +180,7 @@ function Keys({ close }: { close: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [on, setOn] = useState(localStorage.getItem("keys") !== "off");
   useEffect(() => dialog.current?.showModal(), []);
-  const rows: [string, TextId][] = [["1 … 9, 0, w", "key_views"], ["/", "key_find"], ["↑ ↓  j k", "key_rows"], ["↵", "key_open"], ["␣", "key_select"], ["Esc", "key_back"], ["?", "key_help"]];
+  const rows: [string, TextId][] = [["1 … 9, 0, w, f, h, r", "key_views"], ["/", "key_find"], ["↑ ↓  j k", "key_rows"], ["↵", "key_open"], ["␣", "key_select"], ["Esc", "key_back"], ["?", "key_help"]];
   return (
     <dialog ref={dialog} onClose={close} aria-labelledby="keys">
       <form method="dialog">

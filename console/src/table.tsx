@@ -39,6 +39,10 @@ addEventListener("afterprint", () => (printing.value = false));
 const printed_max = 2_000;
 let tables = 0;
 
+function showIfCut({ currentTarget: cell }: { currentTarget: HTMLElement }): void {
+  cell.title = cell.scrollWidth > cell.clientWidth ? cell.textContent : "";
+}
+
 export function Table<T>({ label, columns, list, id, href, selected, empty }: Props<T>) {
   const { rows } = list;
   const name = useRef(`table${++tables}`).current;
@@ -147,7 +151,7 @@ export function Table<T>({ label, columns, list, id, href, selected, empty }: Pr
                 )}
                 {columns.map((column) => (
                   <span
-                    role="gridcell" key={column.head}
+                    role="gridcell" key={column.head} onMouseEnter={showIfCut}
                     class={`${column.right ? "right" : ""} ${column.phone ? `on-${column.phone}` : "off-phone"}`}
                   >
                     {column.cell(row)}

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Night, until } from "./night.mjs";
 
 const folder = process.argv[2];
-const views = ["banks", "banks/DAKAR", "doubt", "waiting", "payments", "find?text=1250041", "signatures", "failed", "breaks", "books", "shift", "wallets", "files", "hub", "review"];
+const views = ["banks", "banks/DAKAR", "doubt", "waiting", "payments", "find?text=1250041", "signatures", "signatures/risk_rule:large", "failed", "breaks", "books", "shift", "wallets", "files", "hub", "review"];
 const night = await Night.begin();
 try {
   const from = ["ABIDCIAB", "COTOBJBJ", "LOMETGTG"];
@@ -22,6 +22,7 @@ try {
   await night.suspect();
   const doubts = (await night.ask("GET", "/api/v1/unknowns")).data.slice(0, 12).map((each) => each.settlement);
   await night.ask("POST", "/api/v1/actions", { operation: "resolve", outcome: "executed", settlements: doubts, reason: "Statement of tonight, lines 1 to 12" });
+  await night.ask("PUT", "/api/v1/records/risk_rule/large", { value: { check: "amount", currency: "GHS", above: "800", action: "hold", text: "Few people send so much" }, reason: "Too many are held" });
   await sleep(3_000);
   const browser = await night.browser();
   for (const [size, viewport] of Object.entries({ desktop: { width: 1360, height: 860 }, phone: { width: 390, height: 844 } }))

@@ -52,7 +52,7 @@ export function Books() {
               <ul class="checks">
                 {[...bad, ...found.items.filter((item) => item.ok)].map((item) => (
                   <li key={item.name}>
-                    <Mark tone={item.ok ? "good" : "act"} /> <b>{item.name}</b> <span>{item.detail}</span>
+                    <Mark tone={item.ok ? "good" : "act"} /> <b>{known(`health_${item.name}`, item.name.replace(/^rail:/, ""))}</b> · <span>{item.detail}</span>
                   </li>
                 ))}
               </ul>

@@ -87,9 +87,9 @@ export function Doubt() {
           { head: t("amount"), width: "minmax(9rem, 12rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("in_doubt_for"), width: "6.5rem", right: true, phone: "b", cell: (row) => <Since when={row.since} /> },
           { head: t("payer_payee"), width: "minmax(12rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
-          { head: t("payer_name"), width: "minmax(6rem, 1fr)", cell: (row) => nameOf(row.from_bank) },
-          { head: t("bank"), width: "minmax(6rem, 10rem)", phone: "d", cell: (row) => row.owner },
-          { head: t("obligation"), width: "minmax(8rem, 1.3fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
+          { head: t("payer_name"), width: "minmax(6rem, 1.5fr)", cell: (row) => nameOf(row.from_bank) },
+          { head: t("bank"), width: "7rem", phone: "d", cell: (row) => row.owner },
+          { head: t("obligation"), width: "minmax(8rem, 1fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
         ]}
       />
       {deciding && <Resolve payments={chosen} close={() => setDeciding(false)} done={() => (selected.value = new Map())} />}

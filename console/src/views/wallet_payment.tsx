@@ -46,7 +46,7 @@ export function OneWalletPayment({ id }: { id: string }) {
         </Section>
       ))}
       {payment.legs.map((leg) => (
-        <Section key={leg.id} title={`${t("what_happened")}: ${t(`leg_${leg.kind}`)}${leg.operator ? `, ${leg.operator}` : ""}`}>
+        <Section key={leg.id} title={`${t("what_happened")} · ${t(`leg_${leg.kind}`)}${leg.operator ? `, ${leg.operator}` : ""}`}>
           <Story events={events.filter((event) => event.subject === leg.id)} payment={parties(payment, leg)} />
         </Section>
       ))}

@@ -1,7 +1,7 @@
 // Payments from and to wallets at operators: what moved today, our money there, and each payment.
 import { type Account, type Connector, type DailyReport, type Page, query, type WalletPayment } from "../api";
 import { Balance, Times } from "../charts";
-import { grouped, listed, type Sum, sums } from "../format";
+import { grouped, listed, type Sum, shortId, sums } from "../format";
 import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { banks, useAsked, useList } from "../store";
@@ -48,7 +48,7 @@ function All() {
         title={t("operators")}
         aside={
           <span>
-            {t("day_report")}: <a href={path + query({ zone, format: "html", lang: lang.value })}>{t("print")}</a>{" "}
+            {t("day_report")} <a href={path + query({ zone, format: "html", lang: lang.value })}>{t("print")}</a>{" · "}
             <a href={path + query({ zone, format: "csv", lang: lang.value })}>CSV</a>
           </span>
         }
@@ -61,12 +61,12 @@ function All() {
       <Table
         label={t("view_wallets")} list={list} id={(row) => row.id} href={(row) => to("wallets", row.id)} empty={set.size ? t("no_match") : t("wallets_empty")}
         columns={[
-          { head: t("amount"), width: "minmax(8rem, 10rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          { head: t("payer_payee"), width: "minmax(19rem, 1.3fr)", phone: "c", cell: (row) => <Parties from={payerOf(row)} to={payeeOf(row)} /> },
-          { head: t("state"), width: "minmax(8rem, 11rem)", phone: "b", cell: (row) => <WalletState {...row} /> },
+          { head: t("amount"), width: "8rem", right: true, phone: "a", cell: (row) => <Money {...row} /> },
+          { head: t("payer_payee"), width: "minmax(19rem, 1.3fr)", phone: "c", cell: (row) => <Parties from={row.payer_msisdn ?? shortId(payerOf(row))} to={row.payee_msisdn ?? shortId(payeeOf(row))} /> },
+          { head: t("state"), width: "9rem", phone: "b", cell: (row) => <WalletState {...row} /> },
           { head: t("operator"), width: "minmax(8rem, 1fr)", cell: (row) => [row.payer_operator, row.payee_operator].filter(Boolean).join(" → ") },
           { head: t("why"), width: "minmax(6rem, 1fr)", cell: (row) => row.failure?.detail ?? row.waiting ?? "" },
-          { head: t("your_reference"), width: "minmax(5rem, 9rem)", cell: (row) => row.reference ?? "" },
+          { head: t("your_reference"), width: "minmax(5rem, 7rem)", cell: (row) => row.reference ?? "" },
           { head: t("came"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
         ]}
       />
