@@ -132,7 +132,7 @@ function Views() {
   useEffect(() => {
     const current = bar.current?.querySelector<HTMLElement>("[aria-current]");
     if (current) bar.current!.scrollLeft = current.offsetLeft - 60;
-  }, [here, Object.values(numbers).join()]);
+  }, [here, Object.values(numbers).join().length]);
   return (
     <nav aria-label={t("views")} ref={bar}>
       {names.map((name, index) => (

@@ -34,6 +34,7 @@ try {
         mkdirSync(into, { recursive: true });
         for (const view of [...views, `payments/${doubts[0]}`, `wallets/${overOperators.id}`]) {
           await page.goto(`${night.url}/console/${view}`);
+          await page.locator(".strip").waitFor();
           await page.waitForTimeout(500);
           await page.screenshot({ path: join(into, `${view.replace(/[?/].*/, (rest) => (rest.startsWith("/") ? "-one" : ""))}.png`) });
         }

@@ -53,7 +53,7 @@ function All() {
           </span>
         }
       >
-        {there.length ? <Operators accounts={there} report={report.data} /> : <p class="empty">{t("no_operator")}</p>}
+        {there.length ? <Operators accounts={there} report={report.data} /> : accounts.data && <p class="empty">{t("no_operator")}</p>}
       </Section>
       {there.length > 0 && <Week accounts={there} report={report.data} />}
       <Filters />
