@@ -55,6 +55,13 @@ std::vector<const Record*> Records::in_force(std::string_view kind, Micros now) 
   return found;
 }
 
+std::vector<const Record*> Records::proposals() const {
+  std::vector<const Record*> open;
+  for (const auto& [name, versions] : all_)
+    if (versions.back().state == RecordState::proposed) open.push_back(&versions.back());
+  return open;
+}
+
 std::vector<std::string_view> Records::names(std::string_view kind) const {
   std::vector<std::string_view> found;
   for (auto at = all_.lower_bound(Name{kind, ""}); at != all_.end() && at->first.first == kind; ++at)

@@ -57,6 +57,8 @@ class Records {
   const Record* in_force(std::string_view kind, std::string_view name, Micros now) const;
   /// The newest version, if it waits for a second person.
   const Record* proposed(std::string_view kind, std::string_view name) const;
+  /// All such versions, in the order of kinds and names.
+  std::vector<const Record*> proposals() const;
   /// What holds at this time, in the order of the names.
   std::vector<const Record*> in_force(std::string_view kind, Micros now) const;
   /// The names that have a version, also those of removed records.

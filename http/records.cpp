@@ -72,15 +72,26 @@ const RecordType* type_in_path(Call& call) {
   return nullptr;
 }
 
+void answer_with_records(Ticket& ticket, const std::vector<const Record*>& records) {
+  answer_list(ticket, "records", records,
+              [](std::string& out, const Record* record) { append_record(out, *record); });
+}
+
+Task list_proposals(Call& call) {
+  query_of(call);
+  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{},
+                           [](Ticket& ticket, const RecordsFound& found) {
+                             answer_with_records(ticket, found.records.proposals());
+                           });
+}
+
 Task list_records(Call& call) {
   query_of(call);
   const RecordType* type = type_in_path(call);
   if (!type) return {};
   return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(type->name), ""},
                            [kind = type->name, now = call.now](Ticket& ticket, const RecordsFound& found) {
-                             answer_list(
-                                 ticket, "records", found.records.in_force(kind, now),
-                                 [](std::string& out, const Record* record) { append_record(out, *record); });
+                             answer_with_records(ticket, found.records.in_force(kind, now));
                            });
 }
 
@@ -217,6 +228,12 @@ Resource record_resource() {
   "history": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}, "description": "All versions, the newest first."}}}
 })json",
           .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/proposals",
+               .summary = "The changes of records that wait for a second person",
+               .needs = Scope::settings_read,
+               .answer = "Records",
+               .read = list_proposals},
               {.method = "GET",
                .pattern = "/api/v1/records/{kind}",
                .summary = "The records of a kind that hold now",

@@ -20,6 +20,8 @@ RecordsFound found(const Records& all, const std::string& kind, const std::strin
   const auto take = [&](std::string_view of_kind, std::string_view one) {
     for (const Record& version : all.history(of_kind, one)) answer.records.add(version);
   };
+  if (kind.empty())
+    for (const Record* open : all.proposals()) take(open->kind, open->name);
   if (!name.empty()) take(kind, name);
   if (name.empty())
     for (const auto each : all.names(kind)) take(kind, each);

@@ -11,7 +11,7 @@ namespace settled {
 
 /// Asks for all versions of a kind of record, or of one record. Answered with RecordsFound.
 struct ReadRecords {
-  std::string kind;
+  std::string kind;  // empty: of all kinds, the records that wait for a second person
   std::string name;  // empty: all of this kind
 };
 

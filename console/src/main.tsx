@@ -17,6 +17,7 @@ import { Files } from "./views/files";
 import { early, Find } from "./views/find";
 import { Hub } from "./views/hub";
 import { Payments } from "./views/payments";
+import { useProposals } from "./views/proposal";
 import { Review } from "./views/review";
 import { Shift } from "./views/shift";
 import { Signatures } from "./views/signatures";
@@ -119,12 +120,13 @@ function Top({ help }: { help: () => void }) {
 
 function Views() {
   const actions = useAsked<Page<Action>>("/api/v1/actions?limit=200", 60, ["action."]);
+  const proposals = useProposals();
   const breaks = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 60, ["break."]);
   const held = useAsked<Page<unknown>>("/api/v1/held?limit=200", 60, ["action."]);
   const sum = (of: "in_doubt" | "waiting") => banks.value?.reduce((all, bank) => all + bank[of].count, 0) ?? 0;
-  const page = (found?: Page<unknown>) => (found ? (found.next_cursor ? "200+" : found.data.length && count(found.data.length)) : 0);
+  const page = (found?: Page<unknown>, more = 0) => (found ? (found.next_cursor ? "200+" : found.data.length + more && count(found.data.length + more)) : 0);
   const numbers: Partial<Record<View, string | number>> = {
-    doubt: count(sum("in_doubt")), waiting: count(sum("waiting")), signatures: page(actions.data), breaks: page(breaks.data), review: page(held.data),
+    doubt: count(sum("in_doubt")), waiting: count(sum("waiting")), signatures: page(actions.data, proposals.open.length), breaks: page(breaks.data), review: page(held.data),
   };
   const bar = useRef<HTMLElement>(null);
   const here = place.value.view;

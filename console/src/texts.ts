@@ -342,8 +342,6 @@ export const all = {
   rejected_by_head: ["Rejected by", "Rejeté par"],
   was_replaced: ["replaced by a newer request", "remplacé par une demande plus récente"],
   asked_before: ["Asked for before", "Demandé auparavant"],
-  proposals_of_a_day: ["Changes of settings and money received are listed for 24 hours. For older ones, choose their day under Shift.", "Les réglages et les fonds reçus sont listés pendant 24 heures. Pour les plus anciens, choisissez leur jour sous Relève."],
-  proposals_incomplete: ["Changes of settings may be missing here. Look under Shift, with a short period.", "Des modifications de réglages peuvent manquer ici. Voyez sous Relève, sur une courte période."],
   record_title: ["{kind} “{name}”", "{kind} « {name} »"],
   record_fee_schedule: ["Fee schedule", "Barème de frais"],
   record_risk_rule: ["Rule against fraud", "Règle antifraude"],

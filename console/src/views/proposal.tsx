@@ -1,6 +1,5 @@
 // A change of a record that waits for a second person: a fee schedule, a rule against fraud, money that came in.
-import { useState } from "preact/hooks";
-import { query, type RecordStory, type TimelineEvent } from "../api";
+import { type RecordStory, type TimelineEvent } from "../api";
 import { listed } from "../format";
 import { Facts, Trouble, When } from "../parts";
 import { may, useAsked } from "../store";
@@ -16,17 +15,11 @@ export function recordTitle(id: string): string {
   return t("record_title", { kind: known(`record_${kind}`, kind), name });
 }
 
-/** The proposals among these events that no later one has ended. */
-export function openProposals(events: TimelineEvent[]) {
-  const newest = new Map(events.filter(({ kind }) => /^(record|rules)\./.test(kind)).map((event) => [recordId(event), event]));
-  return [...newest].filter(([, { kind }]) => kind === "record.proposed").map(([id, { payload, at }]) => ({ id, title: recordTitle(id), by: String(payload.by), at }));
-}
-
-/** The API has no list of proposals, so they are taken from the report of the last day. It is costly: no timer repeats it. */
 export function useProposals() {
-  const [since] = useState(() => new Date(Date.now() - 86_400_000).toISOString());
-  const { data, refusal, again } = useAsked<{ decisions: TimelineEvent[]; more: boolean }>(`/api/v1/report${query({ since })}`, 0, ["record."]);
-  return { open: openProposals(data?.decisions ?? []), answered: !!(data ?? refusal), incomplete: !!refusal || !!data?.more, again };
+  type Proposals = { records: { kind: string; name: string; changed_by: string; at: string }[] };
+  const { data, refusal, again } = useAsked<Proposals>("/api/v1/proposals", 60, ["record.", "rules."]);
+  const open = (data?.records ?? []).map(({ kind, name, changed_by: by, at }) => ({ id: `${kind}:${name}`, title: recordTitle(`${kind}:${name}`), by, at }));
+  return { open, answered: !!(data ?? refusal), refusal, again };
 }
 
 export function Proposal({ id, done }: { id: string; done: () => void }) {

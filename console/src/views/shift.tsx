@@ -7,7 +7,7 @@ import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
 import { known, t } from "../text";
 import { Outage } from "./banks";
-import { openProposals, recordId, recordTitle } from "./proposal";
+import { recordId, recordTitle, useProposals } from "./proposal";
 
 interface Part {
   count: number;
@@ -42,6 +42,7 @@ export function Shift() {
   const [start] = useState(shiftBegan);
   const since = set.get("since") ?? start;
   const until = set.get("until") ?? "";
+  const proposals = useProposals();
   const report = useAsked<Report>(`/api/v1/report${query({ since, until })}`, 30, ["action.", "incident.", "record."]);
   const unsigned = useAsked<Page<Action>>("/api/v1/actions?limit=200", 30, ["action."]).data?.data.length ?? 0;
   const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=open", 60, ["incident."]);
@@ -52,7 +53,7 @@ export function Shift() {
     ["banks", outages.data?.data.length ?? 0],
     ["doubt", sum("in_doubt")],
     ["waiting", sum("waiting")],
-    ["signatures", unsigned + (until ? 0 : openProposals(found?.decisions ?? []).length)],
+    ["signatures", unsigned + (until ? 0 : proposals.open.length)],
     ["breaks", found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0],
   ] as const;
   const open = numbers.filter(([, number]) => number > 0).map(([view, number], index) => (

@@ -37,7 +37,7 @@ export function Signatures() {
         {waiting.length ? t("signatures_answer", { count: waiting.length }) : pending.data && proposals.answered ? t("signatures_none") : t("asking")}
       </Answer>
       <Trouble refusal={pending.refusal} />
-      {proposals.incomplete && <p class="trouble">{t("proposals_incomplete")}</p>}
+      <Trouble refusal={pending.refusal ? undefined : proposals.refusal} />
       {open && !isRecordId(open) && pending.data && recent.data && !action && <p class="trouble">{t("action_gone")}</p>}
       <div class="desk">
         <div>
@@ -51,7 +51,6 @@ export function Signatures() {
               </li>
             ))}
           </ul>
-          <small>{t("proposals_of_a_day")}</small>
         </div>
         {action && <Letter key={open} action={action} earlier={earlierThan(action, past)} done={done} />}
         {isRecordId(open) && <Proposal key={open} id={open} done={done} />}
