@@ -8,22 +8,25 @@
 
 namespace settled::bench {
 namespace {
-/// Asks what the first view of the console asks (console/src/feed.ts), but every second and not every fifth.
+/// Asks what the first view of the console asks (console/src/feed.ts), as often as it does. `phase` is the
+/// tenth of a second at which it begins: ten consoles do not ask at the same moment.
 class OpenConsole {
  public:
-  explicit OpenConsole(const Server& server)
+  OpenConsole(const Server& server, int phase)
       : stream_("127.0.0.1", server.port()),
         listens_([this, &server] {
           stream_.set_read_timeout(60);
           stream_.Get("/api/v1/events?kind=account.,action.,break.,connector.,incident.,record.,rules.",
                       {{"X-API-Key", server.api_key()}}, [](const char*, std::size_t) { return true; });
         }),
-        asks_([web = server.web()](const std::stop_token& stop) {
-          for (const char* path : {"/api/v1/actions?limit=200", "/api/v1/breaks?limit=200",
-                                   "/api/v1/incidents?state=all&limit=200"})
-            web->get(path);
-          for (int tenth = 0; !stop.stop_requested(); sleep_ms(100))
-            if (tenth++ % 10 == 0) web->get("/api/v1/connectors");
+        asks_([web = server.web(), phase](const std::stop_token& stop) {
+          for (int tenth = 0; !stop.stop_requested(); ++tenth, sleep_ms(100)) {
+            if (tenth % 50 == phase) web->get("/api/v1/connectors");
+            if (tenth % 600 != phase * 12) continue;
+            for (const char* list : {"actions?limit=200", "breaks?limit=200", "held?limit=200", "proposals",
+                                     "incidents?state=all&limit=200"})
+              web->get(std::string("/api/v1/") + list);
+          }
         }) {}
   ~OpenConsole() { stream_.stop(); }
   OpenConsole(const OpenConsole&) = delete;
@@ -42,7 +45,7 @@ std::vector<Result> consoles(Lab& lab) {
   bool open = false;
   const auto measure = [&](Round& round) {
     std::list<OpenConsole> all;
-    while (open && all.size() < 10) all.emplace_back(stand.server());
+    while (open && all.size() < 10) all.emplace_back(stand.server(), 5 * static_cast<int>(all.size()));
     round[open ? "ours" : "reference"] = stand.drive(load, orders).cpu_us;
   };
   // The side that was second in one round is first in the next, because the ledger grows.
