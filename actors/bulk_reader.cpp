@@ -19,9 +19,9 @@ void refuse(ReaderSelf self, Refusal why) {
   end_with(self, {.found = {}, .refusals = {std::move(why)}});
 }
 auto gave_up(ReaderSelf self) {
-  return [self](caf::error& why) {
+  return [self](const caf::error& why) {
     caf::anon_send(self->state.settings.store, DropBulk{self->state.job.id});
-    self->state.asked.deliver(std::move(why));
+    self->state.asked.deliver(why);
     self->quit();
   };
 }
@@ -100,6 +100,9 @@ void read_on(ReaderSelf self) {
   while (rows.size() < static_cast<std::size_t>(state.settings.portion)) {
     auto cells = state.file->next();
     if (!cells) break;
+    if (++state.rows_read > state.settings.rows_max)
+      return refuse(self, {Errc::file_refused, "file", say_bulk("bulk_many_rows", state.settings.rows_max),
+                           say("split_file")});
     rows.push_back(state.check->read(std::move(*cells)));
   }
   if (state.file->refusal()) return refuse(self, *state.file->refusal());
@@ -127,8 +130,7 @@ void begin(ReaderSelf self) {
 
 caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
   auto& state = self->state;
-  state.content = q.content;
-  state.file = std::make_unique<PayrollFile>(*state.content, rfc3339(state.settings.clock()).substr(0, 10));
+  state.file = std::make_unique<PayrollFile>(q.content, rfc3339(state.settings.clock()).substr(0, 10));
   if (const auto& refusal = state.file->refusal()) {
     self->quit();
     return BulkFound{.found = {}, .refusals = {*refusal}};
@@ -136,7 +138,7 @@ caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
   state.country = q.country;
   state.job.policy = q.policy;
   state.job.file_name = q.file_name;
-  state.job.digest = q.digest;
+  state.job.digest = state.settings.digest(q.content);
   state.job.account = q.account;
   state.job.uploaded_by = q.caller;
   if (q.by_person) state.job.first_person = q.caller;
@@ -177,6 +179,11 @@ caf::result<BulkFound> rerun(ReaderSelf self, const RerunBulk& q) {
 
 BulkReaderActor::behavior_type bulk_reader(ReaderSelf self, BulkReaderSettings settings) {
   self->state.settings = std::move(settings);
+  self->set_exception_handler([self](std::exception_ptr& thrown) {
+    const auto why = caf::scheduled_actor::default_exception_handler(self, thrown);
+    if (self->state.asked.pending()) gave_up(self)(why);
+    return why;
+  });
   return {[=](const UploadBulk& q) { return upload(self, q); },
           [=](const RerunBulk& q) { return rerun(self, q); }};
 }

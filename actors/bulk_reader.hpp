@@ -1,11 +1,10 @@
 // BULK READER: reads one file of payments, finds everything that is wrong with it, and stores it row by row.
 //
-// Spawned by   actors/bulk_desk, one for each file, detached: to read a large file takes a second of one
-// core. Remembers    the file, and a portion of its rows. So 100,000 rows need little more memory than the
-// file itself. Also reads   the rows of an earlier job that have provably failed, to send them again: they
-// are checked as those of
-//              any file.
-// On failure   it ends without an answer. What it has stored is not seen, and the next start deletes it.
+// Spawned by   actors/bulk_desk, one for each file. Detached, because it reads from the disk for seconds.
+// Remembers    a portion of the rows. The file is read in pieces.
+// Also reads   the rows of an earlier job that have provably paid nothing, to send them again. They are
+//              checked as those of any file.
+// On failure   it answers with an error. What it has stored is not seen, and is deleted.
 #pragma once
 #include "domain/clock.hpp"
 #include "formats/payroll.hpp"
@@ -31,7 +30,10 @@ struct BulkReaderSettings {
   Ids ids;
   /// What the rows of a file in this currency are compared with, as it is now.
   std::function<BulkFacts(Currency)> facts;
+  std::function<Digest(const FileBytes&)> digest;
   int portion = 5'000;  // rows
+  /// The check remembers about 100 bytes of each row.
+  std::int64_t rows_max = 250'000;
 };
 
 struct BulkReaderState {
@@ -39,7 +41,7 @@ struct BulkReaderState {
   caf::typed_response_promise<BulkFound> asked;
   BulkJob job;
   std::string country;
-  std::shared_ptr<const std::string> content;
+  std::int64_t rows_read = 0;
   std::unique_ptr<PayrollFile> file;  // null: it reads the failed rows of job.rerun_of
   std::int64_t last_failed = 0;       // the last of these that was read
   std::optional<BulkCheck> check;

@@ -2,9 +2,12 @@
 // the creditor's agent. The reader accepts .001.03 to .12 and the German subsets. It looks at the elements
 // that are there, not at the version.
 #pragma once
+#include "formats/decimal_sum.hpp"
 #include "formats/order_row.hpp"
 #include "formats/xml_guard.hpp"
+#include "formats/xml_stream.hpp"
 
+#include <deque>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,6 +37,29 @@ struct Pain001 {
 /// Refuses the whole file if `check_xml` refuses it, if it is not well-formed, or if it is another message. A
 /// transfer that cannot be an order has its own refusal; the others are read.
 Result<Pain001> read_pain001(std::string_view xml, const XmlLimits& limits = {});
+
+/// Reads the same transfers one by one, from a file of any size.
+class Pain001Stream {
+ public:
+  explicit Pain001Stream(FileBytes content);
+  /// Returns nothing at the end. Only then do `refusal` and `warnings` speak for the whole file.
+  std::optional<Pain001Transfer> next();
+  const std::optional<Refusal>& refusal() const { return xml_.refusal(); }
+  /// As Pain001::warnings, but only of the first block or header that is wrong.
+  const std::vector<std::string>& warnings() const { return warnings_; }
+
+ private:
+  bool take(const pugi::xml_node& element, std::size_t depth);
+
+  struct Counted {
+    std::size_t transfers = 0;
+    DecimalSum sum;
+  };
+  XmlStream xml_;
+  std::deque<Pain001Transfer> ready_;
+  Counted block_, file_;
+  std::vector<std::string> warnings_;
+};
 
 enum class Pain001Version { v03, v09 };
 

@@ -2,6 +2,7 @@
 #include "formats/decimal_sum.hpp"
 #include "formats/pain001.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_bulk.hpp"
 #include "text/hex.hpp"
 #include "text/plain_text.hpp"
 #include "text/utf8.hpp"
@@ -169,19 +170,18 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
 }
 
 /// Compares the numbers that a header or a block states with the counted ones.
-void compare(Pain001& file, const std::string& where, const pugi::xml_node& header, std::size_t transfers,
-             const DecimalSum& sum) {
+void compare(std::vector<std::string>& warnings, const std::string& where, const pugi::xml_node& header,
+             std::size_t transfers, const DecimalSum& sum) {
   if (const auto said = text(header, "NbOfTxs"); !said.empty() && said != std::to_string(transfers)) {
     auto plain = said.substr(std::min(said.find_first_not_of('0'), said.size() - 1));
     if (plain != std::to_string(transfers))
-      file.warnings.push_back(where + ": NbOfTxs says " + quoted(said) + ", the file has " +
-                              std::to_string(transfers));
+      warnings.push_back(where + ": NbOfTxs says " + quoted(said) + ", the file has " +
+                         std::to_string(transfers));
   }
   if (const auto said = text(header, "CtrlSum"); !said.empty()) {
     DecimalSum stated;
     if (!stated.add(said) || !(stated == sum))
-      file.warnings.push_back(where + ": CtrlSum says " + quoted(said) + ", the amounts add up to " +
-                              sum.text());
+      warnings.push_back(where + ": CtrlSum says " + quoted(said) + ", the amounts add up to " + sum.text());
   }
 }
 
@@ -205,6 +205,19 @@ bool known_version(std::string_view version) {
           version.starts_with("pain.001.003.")) &&
          version.substr(13) >= "03" && version.substr(13) <= "12";
 }
+
+bool is_element(const pugi::xml_node& node) { return node.type() == pugi::node_element; }
+auto elements(const pugi::xml_node& node) { return std::count_if(node.begin(), node.end(), is_element); }
+
+std::optional<Refusal> other_message(const pugi::xml_node& root) {
+  const auto version = version_of(root);
+  const auto name = local_name(local_name(root) == "Document" ? root.find_child(is_element) : root);
+  if (name == "CstmrCdtTrfInitn" && known_version(version) && elements(root) == 1) return std::nullopt;
+  return refuse(Errc::invalid_value, "",
+                version.empty() ? say("pain_other", excerpt(name))
+                                : say("pain_other_version", excerpt(name), excerpt(version)),
+                verbatim("pain.001.001.03 … .12 (CstmrCdtTrfInitn)"));
+}
 }  // namespace
 
 Result<Pain001> read_pain001(std::string_view xml, const XmlLimits& limits) {
@@ -216,25 +229,13 @@ Result<Pain001> read_pain001(std::string_view xml, const XmlLimits& limits) {
     return refuse(Errc::malformed_body, "",
                   say("xml_broken", parsed.description(), 1 + std::count(xml.begin(), end, '\n')));
   }
-  const auto elements = [](const pugi::xml_node& node) {
-    return std::count_if(node.begin(), node.end(),
-                         [](const pugi::xml_node& c) { return c.type() == pugi::node_element; });
-  };
   const auto root = document.document_element();
   if (!root || elements(document) != 1) return refuse(Errc::malformed_body, "", say("xml_no_root"));
-  pugi::xml_node message;
-  for (const auto& c : root.children())
-    if (c.type() == pugi::node_element && !message) message = c;
-  const auto version = version_of(root);
-  const auto name = local_name(root) == "Document" ? local_name(message) : local_name(root);
-  if (name != "CstmrCdtTrfInitn" || !known_version(version) || elements(root) != 1)
-    return refuse(Errc::invalid_value, "",
-                  version.empty() ? say("pain_other", excerpt(name))
-                                  : say("pain_other_version", excerpt(name), excerpt(version)),
-                  verbatim("pain.001.001.03 … .12 (CstmrCdtTrfInitn)"));
+  if (auto other = other_message(root)) return *other;
+  const auto message = root.find_child(is_element);
 
   Pain001 file;
-  file.version = version;
+  file.version = version_of(root);
   const auto header = child(message, "GrpHdr");
   file.message_id = text(header, "MsgId");
   file.initiator = text(header, "InitgPty", "Nm");
@@ -252,10 +253,49 @@ Result<Pain001> read_pain001(std::string_view xml, const XmlLimits& limits) {
       total.add(read.amount);
       file.transfers.push_back(std::move(read));
     }
-    compare(file, "PmtInf " + quoted(text(block, "PmtInfId")), block, place, sum);
+    compare(file.warnings, "PmtInf " + quoted(text(block, "PmtInfId")), block, place, sum);
   }
-  compare(file, "GrpHdr", header, file.transfers.size(), total);
+  compare(file.warnings, "GrpHdr", header, file.transfers.size(), total);
   file.counted_sum = total.text();
   return file;
+}
+
+Pain001Stream::Pain001Stream(FileBytes content)
+    : xml_(std::move(content), std::bind_front(&Pain001Stream::take, this)) {}
+
+std::optional<Pain001Transfer> Pain001Stream::next() {
+  while (ready_.empty())
+    if (!xml_.read_on()) return std::nullopt;
+  auto transfer = std::move(ready_.front());
+  ready_.pop_front();
+  return transfer;
+}
+
+// The depths are: 1 Document, 2 CstmrCdtTrfInitn, 3 GrpHdr and PmtInf, 4 CdtTrfTxInf.
+bool Pain001Stream::take(const pugi::xml_node& element, std::size_t depth) {
+  if (depth > 4) return false;
+  if (depth < 4)
+    if (auto other = other_message(element.root().first_child())) xml_.refuse(std::move(*other));
+  const auto name = local_name(element);
+  if (depth == 4 && name == "CdtTrfTxInf" && local_name(element.parent()) == "PmtInf") {
+    auto& transfer = ready_.emplace_back(read_transfer(element.parent(), element, ++block_.transfers));
+    transfer.row.number = ++file_.transfers;
+    block_.sum.add(transfer.amount);
+    file_.sum.add(transfer.amount);
+    return true;
+  }
+  // The transfers before it were read without their date.
+  if (name == "ReqdExctnDt" && block_.transfers > 0)
+    xml_.refuse(refuse(Errc::malformed_body, "", say_bulk("bulk_xml_late_date")));
+  if (depth == 3 && name == "PmtInf") {
+    if (warnings_.empty())
+      compare(warnings_, "PmtInf " + quoted(text(element, "PmtInfId")), element, block_.transfers,
+              block_.sum);
+    block_ = {};
+    return true;
+  }
+  if (depth == 2 && warnings_.empty())
+    compare(warnings_, "GrpHdr", child(element, "GrpHdr"), file_.transfers, file_.sum);
+  return false;
 }
 }  // namespace settled

@@ -115,13 +115,24 @@ std::optional<Refusal> not_text(std::string_view content) {
   return std::nullopt;
 }
 
-/// Reads a text in memory without a copy.
-class Memory : public std::streambuf {
+class FileStream : private std::streambuf, public std::istream {
  public:
-  explicit Memory(std::string_view text) {
-    auto* begin = const_cast<char*>(text.data());  // a stream that only reads
-    setg(begin, begin, begin + text.size());
+  explicit FileStream(FileBytes content) : std::istream(this), content_(std::move(content)) {
+    exceptions(badbit);  // without this, an error of the disk would look like the end of the file
   }
+
+ private:
+  int underflow() override {
+    using Traits = std::char_traits<char>;
+    piece_ = content_.read(at_);
+    at_ += piece_.size();
+    setg(piece_.data(), piece_.data(), piece_.data() + piece_.size());
+    return piece_.empty() ? Traits::eof() : Traits::to_int_type(piece_.front());
+  }
+
+  FileBytes content_;
+  std::string piece_;
+  std::size_t at_ = 0;
 };
 
 /// Older spreadsheets write Windows-1252.
@@ -183,7 +194,7 @@ struct PayrollFile::Source {
 };
 
 struct PayrollFile::Csv : Source {
-  explicit Csv(std::string_view content) : memory(content), in(&memory), csv(in) { refusal = read_titles(); }
+  explicit Csv(const FileBytes& content) : in(content), csv(in) { refusal = read_titles(); }
 
   std::optional<Refusal> read_titles() {
     const auto row = csv.next();
@@ -263,61 +274,53 @@ struct PayrollFile::Csv : Source {
     return any;
   }
 
-  Memory memory;
-  std::istream in;
+  FileStream in;
   CsvReader csv;
   std::vector<Cell> columns;   // null: it is left out
   std::vector<bool> untitled;  // by column
 };
 
 struct PayrollFile::Xml : Source {
-  Xml(std::string_view content, std::string_view today) {
-    auto read = read_pain001(content);
-    if (!read) {
-      const auto& [code, field, why, allowed] = read.refusal();
-      refusal = refuse(Errc::file_refused, say_bulk("bulk_file_problem", why),
-                       allowed.empty() ? verbatim("pain.001, UTF-8") : allowed);
-      return;
-    }
-    if (!read->warnings.empty()) {  // transfers may have been lost on the way
-      refusal = refuse(Errc::file_refused, verbatim(read->warnings.front()), say_bulk("bulk_right_totals"));
-      return;
-    }
-    rows.reserve(read->transfers.size());
-    for (auto& transfer : read->transfers) {
-      if (transfer.date > today) {
-        refusal = refuse(Errc::file_refused, say_bulk("bulk_later_day", excerpt(transfer.date)),
-                         say_bulk("bulk_on_that_day"));
-        return;
-      }
-      auto& cells = rows.emplace_back();
-      cells.number = static_cast<std::int64_t>(transfer.row.number);
-      cells.payee = std::move(transfer.creditor_account);
-      cells.amount = std::move(transfer.amount);
-      cells.currency = std::move(transfer.currency);
-      cells.reference = std::move(transfer.row.obligation_id);
-      cells.purpose = one_line(std::move(transfer.remittance));
-      cells.name = one_line(std::move(transfer.creditor));
-      read_numbers(cells);
-    }
-  }
+  Xml(const FileBytes& content, std::string_view day) : transfers(content), today(day) {}
+
   std::optional<BulkCells> next() override {
-    return at < rows.size() ? std::optional(std::move(rows[at++])) : std::nullopt;
+    auto transfer = transfers.next();
+    if (const auto& why = transfers.refusal())
+      refusal = refuse(Errc::file_refused, say_bulk("bulk_file_problem", why->detail),
+                       why->allowed.empty() ? verbatim("pain.001, UTF-8") : why->allowed);
+    else if (!transfers.warnings().empty())  // transfers may have been lost on the way
+      refusal =
+          refuse(Errc::file_refused, verbatim(transfers.warnings().front()), say_bulk("bulk_right_totals"));
+    else if (transfer && transfer->date > today)
+      refusal = refuse(Errc::file_refused, say_bulk("bulk_later_day", excerpt(transfer->date)),
+                       say_bulk("bulk_on_that_day"));
+    if (refusal || !transfer) return std::nullopt;
+    BulkCells cells;
+    cells.number = static_cast<std::int64_t>(transfer->row.number);
+    cells.payee = std::move(transfer->creditor_account);
+    cells.amount = std::move(transfer->amount);
+    cells.currency = std::move(transfer->currency);
+    cells.reference = std::move(transfer->row.obligation_id);
+    cells.purpose = one_line(std::move(transfer->remittance));
+    cells.name = one_line(std::move(transfer->creditor));
+    read_numbers(cells);
+    return cells;
   }
 
-  std::vector<BulkCells> rows;
-  std::size_t at = 0;
+  Pain001Stream transfers;
+  std::string today;
 };
 
-PayrollFile::PayrollFile(std::string_view content, std::string_view today) {
-  if (auto wrong = not_text(content)) {
+PayrollFile::PayrollFile(const FileBytes& content, std::string_view today) {
+  const auto start = content.read(0);
+  if (auto wrong = not_text(start)) {
     source_ = std::make_unique<Source>();
     source_->refusal = std::move(wrong);
     return;
   }
-  const auto first = content.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
-  if (first != content.npos && content[first] == '<')
-    source_ = std::make_unique<Xml>(content, today);
+  const auto first = start.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
+  if (first != start.npos && start[first] == '<')
+    source_ = std::make_unique<Xml>(content.part(first, content.size() - first), today);
   else
     source_ = std::make_unique<Csv>(content);
 }

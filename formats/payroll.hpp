@@ -2,6 +2,7 @@
 // French, or pain.001. The first row of a CSV file names the columns, in any order.
 #pragma once
 #include "domain/bulk_check.hpp"
+#include "domain/file_bytes.hpp"
 
 #include <memory>
 #include <optional>
@@ -11,8 +12,8 @@ namespace settled {
 
 class PayrollFile {
  public:
-  /// `today` is YYYY-MM-DD. REQUIRES: the content outlives this object.
-  PayrollFile(std::string_view content, std::string_view today);
+  /// `today` is YYYY-MM-DD. This and `next` throw if the content cannot be read.
+  PayrollFile(const FileBytes& content, std::string_view today);
   ~PayrollFile();
   PayrollFile(const PayrollFile&) = delete;
   PayrollFile& operator=(const PayrollFile&) = delete;

@@ -2,7 +2,6 @@
 
 #include "http/bulk_json.hpp"
 #include "http/multipart.hpp"
-#include "security/digest.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
 #include "text/catalogue_payments.hpp"
@@ -44,8 +43,8 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, st
 }
 
 /// Takes the file and the settings out of a form.
-void read_form(Call& call, std::string_view type, UploadBulk& upload, std::string& content) {
-  std::string& body = call.request.body;
+void read_form(Call& call, std::string_view type, UploadBulk& upload) {
+  const FileBytes& body = call.request.file;
   const auto parts = form_parts(type, body);
   if (!parts)
     return call.errors.push_back(
@@ -56,17 +55,13 @@ void read_form(Call& call, std::string_view type, UploadBulk& upload, std::strin
       file = &part;
       set(upload, "file_name", part.file_name, call.errors);
     } else if (std::find(settings.begin(), settings.end(), part.name) != settings.end()) {
-      set(upload, part.name, body.substr(part.begin, std::min<std::size_t>(part.size, 200)), call.errors);
+      set(upload, part.name, body.read(part.begin, std::min<std::size_t>(part.size, 200)), call.errors);
     } else {
       call.errors.push_back({Errc::unknown_field, excerpt(part.name), say("unknown_field"),
                              verbatim("file, " + listed(settings))});
     }
   }
-  if (!file) return;
-  // In place: a file may be large.
-  body.resize(file->begin + file->size);
-  body.erase(0, file->begin);
-  content = std::move(body);
+  if (file) upload.content = body.part(file->begin, file->size);
 }
 
 }  // namespace
@@ -91,18 +86,15 @@ Task upload_bulk(Call& call) {
   for (const auto name : settings)
     if (const auto& value = (*query)[name]; !value.empty()) set(wish, name, value, call.errors);
   const auto* type = call.request.header("content-type");
-  std::string content;
   if (type && is_form(*type))
-    read_form(call, *type, wish, content);
+    read_form(call, *type, wish);
   else
-    content = std::move(call.request.body);
+    wish.content = call.request.file;
   if (!wish.account && call.errors.empty())
     call.errors.push_back({Errc::missing_field, "account", say("field_missing"), say("account_id")});
-  if (content.empty() && call.errors.empty())
+  if (wish.content.size() == 0 && call.errors.empty())
     call.errors.push_back({Errc::missing_field, "file", say_bulk("bulk_no_file"), say_bulk("bulk_a_file")});
   if (!call.errors.empty()) return {};
-  wish.digest = sha256(content);
-  wish.content = std::make_shared<const std::string>(std::move(content));
   return ask<BulkFound>(
       &FrontActors::bulk, std::move(wish),
       [](Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }, &FrontLimits::job_max);

@@ -104,6 +104,7 @@ std::optional<Response> Front::Impl::screen(Request& request) {
   if (auto problem = pass_gate(request, settings.gate, *keys, settings.now()))
     return refused(request, *problem);
   const Route& asked = route_of(request);
+  request.takes_file = asked.file_body;
   if (asked.about_health) return std::nullopt;
   if (draining) {
     Problem problem;
@@ -185,6 +186,7 @@ void Front::start(FrontActors actors) {
   server.port = impl.settings.port;
   server.threads = impl.settings.threads;
   server.limits = impl.settings.limits;
+  server.upload_folder = impl.settings.upload_folder;
   server.body_max = [usual = impl.settings.limits.body_bytes, large = large_bodies(impl.settings.limits),
                      callback = impl.settings.limits.callback_body_bytes](const Request& request) {
     if (request.path.starts_with(callback_paths)) return callback;

@@ -25,6 +25,8 @@ struct FrontSettings {
   GateRules gate;
   /// With the files of the console and of /api/docs and /api/redoc.
   std::filesystem::path pages_folder;
+  /// Large uploads are kept here while they are checked.
+  std::string upload_folder = "/tmp";
   /// The body of /metrics.
   std::function<std::string()> metrics_text = [] { return std::string(); };
   /// Told of every answer, on threads of the port and of the actor system: for metrics and the log.

@@ -62,26 +62,28 @@ bool is_form(std::string_view content_type) {
   return same_ignoring_case(trimmed(content_type.substr(0, content_type.find(';'))), "multipart/form-data");
 }
 
-std::optional<std::vector<FormPart>> form_parts(std::string_view content_type, std::string_view body) {
+std::optional<std::vector<FormPart>> form_parts(std::string_view content_type, const FileBytes& body) {
+  constexpr auto none = std::string::npos;
+  const auto has = [&](std::size_t at, std::string_view text) { return body.read(at, text.size()) == text; };
   const auto boundary = parameter(content_type, "boundary");
   if (!boundary || boundary->empty() || boundary->size() > 70) return std::nullopt;
   const auto first = "--" + *boundary, next = std::string(line_end) + first;
   // Text before the first boundary has no meaning.
-  auto at = body.starts_with(first) ? first.size() : body.find(next);
-  if (at == body.npos) return std::nullopt;
-  if (!body.starts_with(first)) at += next.size();
+  auto at = has(0, first) ? first.size() : body.find(next);
+  if (at == none) return std::nullopt;
+  if (!has(0, first)) at += next.size();
   std::vector<FormPart> parts;
-  while (!body.substr(at).starts_with("--")) {
-    if (!body.substr(at).starts_with(line_end) || parts.size() == parts_max) return std::nullopt;
+  while (!has(at, "--")) {
+    if (!has(at, line_end) || parts.size() == parts_max) return std::nullopt;
     at += line_end.size();
-    const auto head_end = body.substr(at, head_max).find("\r\n\r\n");
-    if (head_end == body.npos) return std::nullopt;
+    const auto head_end = body.read(at, head_max).find("\r\n\r\n");
+    if (head_end == none) return std::nullopt;
     FormPart part;
-    if (!read_head(body.substr(at, head_end), part)) return std::nullopt;
+    if (!read_head(body.read(at, head_end), part)) return std::nullopt;
     part.begin = at + head_end + 2 * line_end.size();
     // The line end before the next boundary belongs to the boundary, also if the content is empty.
     const auto end = body.find(next, part.begin - line_end.size());
-    if (end == body.npos) return std::nullopt;
+    if (end == none) return std::nullopt;
     part.size = std::max(end, part.begin) - part.begin;
     at = end + next.size();
     parts.push_back(std::move(part));

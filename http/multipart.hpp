@@ -1,5 +1,7 @@
 // Forms with files, as browsers and HTTP libraries send them: multipart/form-data (RFC 7578).
 #pragma once
+#include "domain/file_bytes.hpp"
+
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -18,6 +20,6 @@ struct FormPart {
 bool is_form(std::string_view content_type);
 /// The parts of a form, at most 32. Returns nothing if the body is not well formed, or if the type names no
 /// boundary.
-std::optional<std::vector<FormPart>> form_parts(std::string_view content_type, std::string_view body);
+std::optional<std::vector<FormPart>> form_parts(std::string_view content_type, const FileBytes& body);
 
 }  // namespace settled

@@ -3,6 +3,7 @@
 // their rows.
 #pragma once
 #include "domain/bulk.hpp"
+#include "domain/file_bytes.hpp"
 #include "messages/operating.hpp"
 
 #include <caf/typed_actor.hpp>
@@ -33,8 +34,7 @@ struct BulkFound {
 struct UploadBulk {
   std::string caller;
   std::string file_name;
-  std::shared_ptr<const std::string> content;
-  Digest digest{};  // of the content
+  FileBytes content;
   AccountId account;
   BulkPolicy policy = BulkPolicy::go_on;
   std::string country;  // see BulkFacts::country

@@ -40,7 +40,15 @@ using boost::system::error_code;
 struct CountedBody {
   struct value_type {
     std::string text;
+    std::shared_ptr<UploadFile> file;  // null: the body is kept in `text`
     bool discard = false;
+    std::size_t kept = 0;
+
+    void keep(std::string_view bytes) {
+      kept += bytes.size();
+      if (file) return file->append(bytes);
+      text += bytes;
+    }
   };
   class reader {
    public:
@@ -54,7 +62,7 @@ struct CountedBody {
       const auto end = asio::buffer_sequence_end(buffers);
       for (auto at = asio::buffer_sequence_begin(buffers); at != end; ++at) {
         const asio::const_buffer part = *at;
-        if (!body_.discard) body_.text.append(static_cast<const char*>(part.data()), part.size());
+        if (!body_.discard) body_.keep({static_cast<const char*>(part.data()), part.size()});
         size += part.size();
       }
       return size;
@@ -181,10 +189,13 @@ PortTask<std::size_t> Connection::wait_for_head(std::optional<HeadRefusal>& refu
 }
 
 PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBody>& parser) {
-  // A file comes over slow lines, too.
-  const auto kept = parser.get().body().discard ? 0 : parser.content_length().value_or(0);
-  stream_.expires_after(limits_.body_max * (1 + static_cast<int>(kept / limits_.body_bytes)));
+  std::size_t more_time_at = 0;
   while (!parser.is_done()) {
+    // Each MiB has its own time limit, because a file comes over slow lines, too.
+    if (parser.get().body().kept >= more_time_at) {
+      stream_.expires_after(limits_.body_max);
+      more_time_at += limits_.body_bytes;
+    }
     if (buffer_.size() == 0 && !co_await read_more(64 * 1024)) co_return Body::gone;
     error_code ec;
     const auto used = parser.put(buffer_.data(), ec);
@@ -310,6 +321,15 @@ PortTask<bool> Connection::serve_one() {
 
   if (has_body) {
     const bool waits = head.expects_continue && buffer_.size() == 0;
+    auto& body = parser.get().body();
+    if (!screened && request.takes_file && (head.chunked || length > limits_.body_bytes))
+      body.file = std::make_shared<UploadFile>(settings.upload_folder, head.chunked ? most : length, limits_,
+                                               shared_->uploads);
+    const auto check_file = [&] {
+      if (body.file && !body.file->trouble().empty()) screened = refused(503, body.file->trouble(), &request);
+    };
+    // A client that does not wait reads the answer only after it has sent its whole file.
+    if (waits) check_file();
     if (screened && (waits || length > limits_.discard_declared_bytes)) {
       co_await write_last(std::move(*screened), with_body);
       co_return false;
@@ -321,7 +341,7 @@ PortTask<bool> Connection::serve_one() {
                                  asio::redirect_error(use_task, ec));
       if (ec) co_return false;
     }
-    parser.get().body().discard = screened.has_value();
+    body.discard = screened.has_value();
     parser.body_limit(!screened ? most : length > 0 ? length : limits_.discard_undeclared_bytes);
     const auto outcome = co_await read_body(parser);
     if (outcome == Body::gone) co_return false;
@@ -331,7 +351,11 @@ PortTask<bool> Connection::serve_one() {
       co_await write_last(std::move(*screened), with_body);
       co_return false;
     }
-    request.body = std::move(parser.get().body().text);
+    check_file();
+    if (!request.takes_file)
+      request.body = std::move(body.text);
+    else if (!screened)
+      request.file = body.file ? body.file->content() : FileBytes(std::move(body.text));
   }
   if (screened) {
     if (head.keep_alive && !loop_.stopping) co_return co_await write(std::move(*screened), true, with_body);

@@ -2,6 +2,7 @@
 #pragma once
 #include "port/port_exchange.hpp"
 #include "port/server.hpp"
+#include "port/upload_file.hpp"
 #include "port/waiting_room.hpp"
 
 #include <boost/asio/awaitable.hpp>
@@ -33,6 +34,7 @@ struct PortShared {
   std::condition_variable gone;
   std::atomic<std::size_t> connections{0};
   WaitingRoom waiting;
+  UploadFile::OpenCount uploads = std::make_shared<std::atomic<std::size_t>>(0);
 
   void left() {
     if (connections.fetch_sub(1) == 1) {

@@ -1,6 +1,8 @@
 // A request as the port hands it on, and the ways to answer it: once, from any thread, without blocking.
 // Nothing here depends on the HTTP library.
 #pragma once
+#include "domain/file_bytes.hpp"
+
 #include <chrono>
 #include <cstdint>
 #include <functional>
@@ -27,6 +29,7 @@ struct Request {
   std::string query;  // as sent, without the '?'
   std::vector<Header> headers;
   std::string body;
+  FileBytes file;    // in place of `body`, if `takes_file`
   std::string peer;  // address of the client
   bool from_loopback = false;
   std::string request_id;
@@ -37,6 +40,7 @@ struct Request {
   std::shared_ptr<const Client> client;  // null on a route that needs no key
   std::string caller;                    // its id
   std::string trace_id;
+  bool takes_file = false;
 
   /// Returns null if there is no such header. The port has already checked that there is no second one, where
   /// only one is allowed.

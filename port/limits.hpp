@@ -15,8 +15,12 @@ struct HttpLimits {
   std::size_t callback_body_bytes = 16 * 1024;
   /// A body with up to 1,000 orders.
   std::size_t batch_body_bytes = 4 << 20;
-  /// A file of payments. 100,000 rows have about 8 MB.
-  std::size_t file_body_bytes = 16 << 20;
+  /// A file of payments. 100,000 rows have about 8 MB as CSV, and 30 to 100 MB as pain.001.
+  std::size_t file_body_bytes = 128 << 20;
+  /// Files above `body_bytes` are kept on the disk, so many at a time. One more gets a 503.
+  std::size_t upload_files = 4;
+  /// A file that would leave less room on the disk gets a 503, because the database may use the same disk.
+  std::size_t disk_reserve_bytes = 512 << 20;
   /// A refused body is read and dropped up to these sizes, so that the client can read our answer. The first
   /// is for a body with a declared length, the second for one without. If it is larger, the connection is
   /// closed early.

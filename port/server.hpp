@@ -20,6 +20,8 @@ struct ServerSettings {
   std::uint16_t port = 0;  // 0 picks a free one
   int threads = 2;
   HttpLimits limits;
+  /// For the large bodies of requests that take a file.
+  std::string upload_folder = "/tmp";
   /// The largest body that this request may have. Not set: limits.body_bytes.
   std::function<std::size_t(const Request&)> body_max;
   /// Checks the head before the body is read. An answer here refuses the request, and its body is dropped. So

@@ -2,6 +2,7 @@
 #include "actors/bulk_desk.hpp"
 #include "domain/bulk_limits.hpp"
 #include "runtime/system_impl.hpp"
+#include "security/digest.hpp"
 #include "storage/pg_bulk.hpp"
 #include "telemetry/log.hpp"
 
@@ -55,7 +56,8 @@ BulkDeskActor System::Impl::start_bulk() {
                             .reader = {.store = store,
                                        .clock = clock,
                                        .ids = system_ids(),
-                                       .facts = [this](Currency currency) { return bulk_facts(currency); }},
+                                       .facts = [this](Currency currency) { return bulk_facts(currency); },
+                                       .digest = sha256_of_file},
                             .job = {.store = store, .intake = intake_actor},
                             .alone_max =
                                 [this, production](Currency currency) {

@@ -88,6 +88,7 @@ void System::Impl::make_front() {
                .metrics_open_on_loopback = development,
                .development = development},
       .pages_folder = std::filesystem::path(program_dir) / "pages",
+      .upload_folder = config.storage.data_dir,
       .metrics_text = [this] { return exposition(); },
       .on_request =
           [this](const RequestSeen& seen) {

@@ -1,5 +1,6 @@
 #include "security/digest.hpp"
 
+#include "domain/file_bytes.hpp"
 #include "domain/refusal.hpp"
 
 #include <openssl/crypto.h>
@@ -16,13 +17,23 @@ struct Hasher {
   std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context{EVP_MD_CTX_new(), EVP_MD_CTX_free};
 };
 
+template <class Bytes>
+bool add_to_hash(EVP_MD_CTX* context, const Bytes& bytes) {
+  return EVP_DigestUpdate(context, bytes.data(), bytes.size()) == 1;
+}
+bool add_to_hash(EVP_MD_CTX* context, const FileBytes& file) {
+  for (std::size_t at = 0; at < file.size(); at += FileBytes::piece)
+    if (!add_to_hash(context, file.read(at))) return false;
+  return true;
+}
+
 template <class... Parts>
 Digest hash_of(const Parts&... parts) {
   thread_local Hasher hasher;
   Digest digest{};
   unsigned size = 0;
   bool ok = EVP_DigestInit_ex2(hasher.context.get(), hasher.algorithm.get(), nullptr) == 1;
-  ((ok = ok && EVP_DigestUpdate(hasher.context.get(), parts.data(), parts.size()) == 1), ...);
+  ((ok = ok && add_to_hash(hasher.context.get(), parts)), ...);
   ok = ok && EVP_DigestFinal_ex(hasher.context.get(), digest.data(), &size) == 1;
   ensure(ok && size == digest.size(), "SHA-256 works");
   return digest;
@@ -31,6 +42,7 @@ Digest hash_of(const Parts&... parts) {
 
 Digest sha256(std::string_view bytes) { return hash_of(bytes); }
 Digest sha256(const Digest& before, std::string_view bytes) { return hash_of(before, bytes); }
+Digest sha256_of_file(const FileBytes& file) { return hash_of(file); }
 bool same_digest(const Digest& a, const Digest& b) {
   return CRYPTO_memcmp(a.data(), b.data(), a.size()) == 0;
 }

@@ -6,7 +6,10 @@
 
 namespace settled {
 
+class FileBytes;
+
 Digest sha256(std::string_view bytes);
+Digest sha256_of_file(const FileBytes& file);
 /// The digest of `before` followed by `bytes`: one link of a chain.
 Digest sha256(const Digest& before, std::string_view bytes);
 /// Takes the same time wherever the digests differ, so that the time tells an attacker nothing.

@@ -47,6 +47,15 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "le fichier comme corps, ou dans le champ file d'un formulaire"},
     {"bulk_bad_form", "the form is not well formed", "le formulaire est mal formé"},
     {"bulk_form", "multipart/form-data with its boundary", "multipart/form-data avec son boundary"},
+    {"bulk_many_uploads", "{count} large files are being uploaded already. Send the file again in a moment.",
+     "{count} gros fichiers sont déjà en cours d'envoi. Renvoyez le fichier dans un instant."},
+    {"bulk_not_stored", "The server cannot write the file to its disk ({reason}). Tell its administrator.",
+     "Le serveur ne peut pas écrire le fichier sur son disque ({reason}). Prévenez son administrateur."},
+    {"bulk_many_rows", "the file has more than {most} rows", "le fichier a plus de {most} lignes"},
+    {"bulk_xml_large_part", "has a part that is too large for a payment, in line {line}",
+     "a une partie trop grande pour un paiement, à la ligne {line}"},
+    {"bulk_xml_late_date", "has ReqdExctnDt after the transfers of its block",
+     "a ReqdExctnDt après les virements de son bloc"},
 
     // Its rows.
     {"bulk_not_reached", "{phone} has no wallet in {currency} here, and no connected operator reaches it",

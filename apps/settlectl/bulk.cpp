@@ -2,6 +2,7 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "port/limits.hpp"
 #include "text/catalogue_bulk.hpp"
 #include "text/hex.hpp"
 
@@ -50,6 +51,15 @@ json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
   const auto query = filter("file_name", name) + filter("account", o.account) + filter("policy", o.policy) +
                      filter("country", o.country);
   const auto body = std::move(content).str();
+  // The server closes the connection when it refuses a very large body, and its answer is lost. So the size
+  // and the key are checked first.
+  constexpr HttpLimits limits;
+  if (body.size() > limits.file_body_bytes)
+    throw Stop(exit_data, o.file + " is larger than " + std::to_string(limits.file_body_bytes >> 20) +
+                              " MiB. Split it. Nothing was sent.");
+  if (body.size() > limits.discard_declared_bytes)
+    if (const auto answer = client.post(path, ""); exit_code_of(answer) == exit_not_allowed)
+      require(answer, client.url());
   // Sent again, the file is checked again. Only an approval pays.
   return parsed(
       with_patience(context, client,

@@ -1,6 +1,8 @@
 // Files of payments, from the upload to the result, over the real program.
+#include "security/digest.hpp"
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"
+#include "text/hex.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
@@ -98,6 +100,23 @@ File payroll(int rows) {
     file.text += phone(i) + ';' + std::to_string(100 + i) + ";Salaire\r\n";
   }
   return file;
+}
+
+std::string pain001(int rows) {
+  std::string text = "<Document><CstmrCdtTrfInitn><GrpHdr><NbOfTxs>" + std::to_string(rows) +
+                     "</NbOfTxs></GrpHdr><PmtInf>\n";
+  for (int i = 0; i < rows; ++i)
+    text += "<CdtTrfTxInf><Amt><InstdAmt Ccy=\"XOF\">" + std::to_string(100 + i) +
+            "</InstdAmt></Amt><Cdtr><Nm>Awa Diop</Nm></Cdtr><CdtrAcct><Id><Othr><Id>" + phone(i) +
+            "</Id></Othr></Id></CdtrAcct></CdtTrfTxInf>" + std::string(400, ' ') + '\n';
+  return text + "</PmtInf></CstmrCdtTrfInitn></Document>";
+}
+
+/// A file of the server's process in /proc.
+std::string about_server(const std::string& name) {
+  std::ostringstream text;
+  text << std::ifstream("/proc/" + std::to_string(Running::it->pid()) + '/' + name).rdbuf();
+  return text.str();
 }
 }  // namespace bulk_test
 
@@ -334,6 +353,36 @@ BOOST_AUTO_TEST_CASE(a_re_run_leaves_out_a_row_that_the_operator_has_paid_after_
   BOOST_REQUIRE(has_state(again, "DONE"));
   BOOST_TEST(http().get(path_of(again)).text("paid") == "1");
   BOOST_TEST(http().get(path_of(again) + "/rows").text("data/0/errors/0/code") == "already_resolved");
+}
+
+BOOST_AUTO_TEST_CASE(a_pain001_of_100000_rows_is_checked_with_less_than_50_mb) {
+  // A sanitizer keeps freed memory, and is slow.
+  const bool sanitized = about_server("maps").find("san.so") != std::string::npos;
+  const int rows = sanitized ? 5'000 : 100'000;
+  const auto text = pain001(rows);
+  const auto file = Running::it->folder() / "paie.xml";
+  std::ofstream(file) << text;
+  Running::it->end(SIGTERM);
+  Running::it->start();
+  const auto before_kb = Running::it->resident_kb();
+  const auto command = "--json bulk '" + file.string() + "' --account " + Running::account;
+  const auto checked = run_settlectl(*Running::it, command);
+  BOOST_REQUIRE_MESSAGE(checked.code == 0, checked.out);
+  BOOST_TEST(json::parse(checked.out)["payments"] == rows);
+  BOOST_TEST(json::parse(checked.out)["digest"] == hex_of(sha256(text)));
+  const auto status = about_server("status");
+  const auto grown_kb = std::stol(status.substr(status.find("VmHWM:") + 6)) - before_kb;
+  BOOST_TEST_MESSAGE(text.size() << " bytes, the peak is " << grown_kb << " kB higher");
+  if (!sanitized) BOOST_TEST(grown_kb < 50'000'000 / 1024);
+  const auto stranger = run_settlectl(*Running::it, command, "SETTLED_API_KEY=wrong");
+  BOOST_TEST(stranger.out.find("401") != std::string::npos, stranger.out);
+}
+
+BOOST_AUTO_TEST_CASE(each_large_upload_frees_its_place_for_the_next) {
+  auto text = pain001(2'000);
+  for (int i = 0; i < 5; ++i) BOOST_TEST(upload(text).text("payments") == "2000");
+  text.pop_back();
+  for (int i = 0; i < 5; ++i) BOOST_TEST(upload(text).text("code") == "file_refused");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

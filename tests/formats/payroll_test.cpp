@@ -14,7 +14,7 @@ struct Read {
   std::string refusal;  // in English
 };
 Read read(const std::string& content) {
-  PayrollFile file(content, "2026-12-20");
+  PayrollFile file(FileBytes(content), "2026-12-20");
   Read out;
   while (auto row = file.next()) out.rows.push_back(std::move(*row));
   if (const auto& why = file.refusal()) {
@@ -158,6 +158,49 @@ BOOST_AUTO_TEST_CASE(a_pain001_for_a_later_day_is_not_paid_today) {
   };
   BOOST_TEST(mentions(dated("2026-12-30").refusal, "2026-12-30"));
   BOOST_TEST(dated("2026-12-20").refusal == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_pain001_is_read_the_same_wherever_a_piece_ends) {
+  auto text = pain001("<CtrlSum>150000</CtrlSum>");
+  text.replace(text.find("Awa Diop"), 8, "Aïa &amp; <![CDATA[Sy]]>");
+  text.replace(text.find("150000.00"), 3, "15<!-- -->0");
+  for (std::size_t cut = 0; cut < text.size(); ++cut) {
+    const auto file = read(std::string(text).insert(text.find("<Document"), FileBytes::piece - cut, ' '));
+    BOOST_REQUIRE_MESSAGE(file.refusal.empty() && file.rows.size() == 1, cut << ' ' << file.refusal);
+    BOOST_TEST(file.rows[0].amount == "150000");
+    BOOST_TEST(file.rows[0].name == "Aïa & Sy");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_pain001_that_is_cut_anywhere_is_refused) {
+  const auto text = pain001("");
+  for (std::size_t size = 1; size < text.size(); ++size)
+    BOOST_TEST(read(text.substr(0, size)).refusal != "", size);
+}
+
+BOOST_AUTO_TEST_CASE(a_pain001_that_is_broken_or_would_fill_the_memory_is_refused) {
+  const auto with = [](const std::string& part, int times = 1) {
+    std::string parts, text = pain001("");
+    for (int i = 0; i < times; ++i) parts += part;
+    return read(text.insert(text.find("</PmtInf>"), parts)).refusal;
+  };
+  const std::string large(1 << 20, 'x');
+  BOOST_TEST(mentions(with("<a/>", 100'000), "too large"));
+  BOOST_TEST(mentions(with("<a>" + large + "</a>"), "too large"));
+  BOOST_TEST(mentions(with("<!--" + large + "-->"), "too large"));
+  BOOST_TEST(mentions(with("<a>", 100), "deeper"));
+  BOOST_TEST(mentions(with("<a>&secret;</a>"), "well-formed"));
+  BOOST_TEST(mentions(with("<a>Pay\xE9 hier</a>"), "UTF-8"));
+  BOOST_TEST(mentions(with("<ReqdExctnDt>2030-01-01</ReqdExctnDt>"), "ReqdExctnDt"));
+  BOOST_TEST(mentions(read(pain001("") + pain001("")).refusal, "well-formed"));
+}
+
+BOOST_AUTO_TEST_CASE(an_error_of_the_disk_is_not_taken_for_the_end_of_the_file) {
+  const FileBytes content(2 * FileBytes::piece, [](std::size_t at, std::size_t count) {
+    if (at > 0) throw std::runtime_error("the disk fails");
+    return ("msisdn,amount" + std::string(count, '\n')).substr(0, count);
+  });
+  BOOST_CHECK_THROW(PayrollFile(content, "2026-12-20").next(), std::runtime_error);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

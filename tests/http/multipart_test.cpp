@@ -15,7 +15,7 @@ const std::string form =
 BOOST_AUTO_TEST_CASE(the_parts_of_a_form_are_found_where_they_are) {
   BOOST_TEST(is_form(type));
   BOOST_TEST(!is_form("text/csv"));
-  const auto parts = form_parts(type, form);
+  const auto parts = form_parts(type, FileBytes(form));
   BOOST_REQUIRE(parts.has_value());
   BOOST_REQUIRE(parts->size() == 2U);
   BOOST_TEST((*parts)[0].name == "account");
@@ -26,7 +26,7 @@ BOOST_AUTO_TEST_CASE(the_parts_of_a_form_are_found_where_they_are) {
 
 BOOST_AUTO_TEST_CASE(an_empty_file_is_a_part_without_content) {
   const std::string empty = "--B\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n\r\n--B--";
-  const auto parts = form_parts("multipart/form-data; boundary=B", empty);
+  const auto parts = form_parts("multipart/form-data; boundary=B", FileBytes(empty));
   BOOST_REQUIRE(parts.has_value());
   BOOST_TEST(parts->at(0).size == 0U);
 }
@@ -34,12 +34,20 @@ BOOST_AUTO_TEST_CASE(an_empty_file_is_a_part_without_content) {
 BOOST_AUTO_TEST_CASE(a_form_that_is_cut_anywhere_is_refused) {
   const auto whole = form.find("--X Y--") + 7;
   for (std::size_t size = 0; size < whole - 2; ++size)
-    BOOST_TEST(!form_parts(type, std::string_view(form).substr(0, size)), size);
-  BOOST_TEST(!form_parts("multipart/form-data", form));
-  BOOST_TEST(!form_parts("multipart/form-data; boundary=\"X", form));
+    BOOST_TEST(!form_parts(type, FileBytes(form).part(0, size)), size);
+  BOOST_TEST(!form_parts("multipart/form-data", FileBytes(form)));
+  BOOST_TEST(!form_parts("multipart/form-data; boundary=\"X", FileBytes(form)));
   std::string many;
   for (int i = 0; i < 40; ++i) many += "--B\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\n1\r\n";
-  BOOST_TEST(!form_parts("multipart/form-data; boundary=B", many + "--B--"));
+  BOOST_TEST(!form_parts("multipart/form-data; boundary=B", FileBytes(many + "--B--")));
+}
+
+BOOST_AUTO_TEST_CASE(a_boundary_is_found_between_two_pieces_of_a_large_form) {
+  const std::string head = "--B\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n";
+  for (auto size = FileBytes::piece - 10; size < FileBytes::piece + 10; ++size) {
+    const FileBytes body(head + std::string(size, 'x') + "\r\n--B--");
+    BOOST_TEST(form_parts("multipart/form-data; boundary=B", body).value().at(0).size == size);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,38 @@
+// Reads an XML file of any size with little memory. libxml2 parses it piece by piece into a tree, and the
+// caller removes each element that it has read.
+#pragma once
+#include "domain/file_bytes.hpp"
+#include "domain/refusal.hpp"
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+namespace pugi {
+class xml_node;
+}
+
+namespace settled {
+
+class XmlStream {
+ public:
+  /// Called at the end of each element. The root has depth 1, and names have no prefix. True removes the
+  /// element from the tree.
+  using OnElement = std::function<bool(const pugi::xml_node& element, std::size_t depth)>;
+
+  XmlStream(FileBytes content, OnElement on_element);
+  ~XmlStream();
+
+  /// Parses the next piece. Returns false if the file has ended, or is refused.
+  bool read_on();
+  /// Ends the reading. The first refusal stays.
+  void refuse(Refusal why);
+  /// The stream itself refuses broken XML, any DOCTYPE, too deep nesting and a tree that grows too large.
+  const std::optional<Refusal>& refusal() const;
+
+ private:
+  struct Parser;
+  std::unique_ptr<Parser> parser_;
+};
+
+}  // namespace settled
