@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -44,6 +45,8 @@ struct RailAnswer {
   bool resend_refused = false;
   /// No inquiry is wanted for this many seconds.
   std::uint8_t pause_s = 0;
+  /// What the payee's house keeps of the amount by its quote, in minor units. Nothing: there was no quote.
+  std::optional<std::int64_t> payee_fee = {};
 
   /// We did not ask, because the bank has had as many inquiries as it takes.
   bool not_asked() const { return reached == Reached::held_back && pause_s > 0; }

@@ -252,6 +252,7 @@ constexpr std::string_view schemas = R"json({
   "status": {"enum": ["REJECTED", "VALIDATED", "SUBMITTED", "UNKNOWN", "COMPLETED", "FAILED"]},
   "reference": {"type": ["string", "null"]}, "purpose": {"type": ["string", "null"]}, "name": {"type": ["string", "null"]},
   "operator": {"type": ["string", "null"]}, "transfer_id": {"type": ["string", "null"]}, "attempts": {"type": "integer"}, "operator_reference": {"type": ["string", "null"]}, "fee": {"type": ["string", "null"]},
+  "payee_fee": {"type": ["string", "null"], "description": "What the payee's house has kept of the amount, by its quote."},
   "same_as_row": {"type": ["integer", "null"]}, "rerun_in": {"type": ["string", "null"]},
   "errors": {"type": "array", "items": {"type": "object", "properties": {"column": {"type": "string"}, "value": {"type": "string"}, "code": {"type": "string"}, "reason": {"type": "string"}, "suggestion": {"type": "string"}}}},
   "failure": {"$ref": "#/components/schemas/Failure"}}},

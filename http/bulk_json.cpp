@@ -126,6 +126,7 @@ void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item
   append_json_nullable(
       out, "fee",
       payment && item.status() != BulkItemStatus::FAILED ? format_amount(payment->fee, job.currency) : "");
+  append_json_nullable(out, "payee_fee", item.payee_fee);
   append_json_number(out, "attempts", payment ? payment->attempts : 0);
   append_json_name(out, "same_as_row");
   out += row.same_as != 0 ? std::to_string(row.same_as) : "null";
@@ -155,7 +156,8 @@ void write_result_titles(CsvWriter& csv, Lang lang) {
        {say_bulk("bulk_column_row"), say_bulk("bulk_column_phone"), say_bulk("bulk_column_amount"),
         say_bulk("bulk_column_currency"), say_bulk("bulk_column_ref"), say_bulk("bulk_column_name"),
         say_bulk("bulk_column_status"), say_bulk("bulk_column_operator"), say_bulk("bulk_column_payment"),
-        say_bulk("bulk_column_operator_ref"), say_bulk("bulk_column_fee"), say_bulk("bulk_column_error")})
+        say_bulk("bulk_column_operator_ref"), say_bulk("bulk_column_fee"), say_bulk("bulk_column_payee_fee"),
+        say_bulk("bulk_column_error")})
     csv.text(title.in(lang));
   csv.end_row();
 }
@@ -181,6 +183,7 @@ void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, 
     number(format_amount(payment->fee, job.currency));
   else
     csv.text("");
+  number(item.payee_fee);
   const bool failed = payment && !payment->failure_code.empty();
   std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
   for (const BulkError& error : row.errors) {

@@ -66,6 +66,8 @@ std::string advanced_payload(const Settlement& s, const AdvanceSettlement& step,
               to_string(step.attempt.answer.outcome));
     if (!step.attempt.answer.code.empty()) json.text("answer", step.attempt.answer.code);
     if (!step.attempt.answer.detail.empty()) json.text("words", step.attempt.answer.detail);
+    if (const auto fee = step.attempt.answer.payee_fee)
+      json.text("payee_fee", format_amount(*fee, s.order.amount.currency));
     json.number("took_us", step.attempt.ended_at - step.attempt.started_at);
   }
   if (!s.bank_reference.empty()) json.text("bank_reference", s.bank_reference);

@@ -83,6 +83,7 @@ struct ReadBulkItems {
 struct BulkItem {
   BulkRow row;
   std::optional<SettlementPtr> payment;  // the last one of the row
+  std::string payee_fee = {};            // what the payee's house has kept, such as "0.25"; empty: not known
   BulkItemStatus status() const { return item_status(row, payment ? &**payment : nullptr); }
 };
 struct BulkItemPage {

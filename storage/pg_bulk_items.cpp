@@ -132,6 +132,29 @@ std::unordered_map<std::int64_t, SettlementPtr> payments_of(pqxx::transaction_ba
   }
   return payments;
 }
+
+/// The fee of a quote is recorded only in the timeline. A payment may have had several quotes, so the event
+/// must name the transfer that has paid.
+void add_payee_fees(pqxx::transaction_base& tx, std::vector<BulkItem>& items) {
+  PgArray ids(Of::uuid), references(Of::text);
+  std::vector<BulkItem*> paid_outside;
+  for (BulkItem& item : items) {
+    if (item.row.operator_code == in_house || item.status() != BulkItemStatus::COMPLETED) continue;
+    ids.uuid((*item.payment)->id.uuid);
+    references.text((*item.payment)->bank_reference);
+    paid_outside.push_back(&item);
+  }
+  if (paid_outside.empty()) return;
+  for (const auto& row :
+       tx.exec_params(R"(
+         select t.place, e.fee from unnest($1::uuid[], $2::text[]) with ordinality t(id, reference, place),
+         lateral (select payload::json ->> 'payee_fee' as fee from events
+                  where subject = t.id and payload like '%"payee_fee":%'
+                    and payload::json ->> 'bank_reference' = t.reference
+                  order by seq desc limit 1) e)",
+                      pqxx::binarystring(ids.bytes()), pqxx::binarystring(references.bytes())))
+    paid_outside.at(row[0].as<std::size_t>() - 1)->payee_fee = row[1].c_str();
+}
 }  // namespace
 
 BulkItemPage read_bulk_items(pqxx::transaction_base& tx, const ReadBulkItems& q) {
@@ -146,6 +169,7 @@ BulkItemPage read_bulk_items(pqxx::transaction_base& tx, const ReadBulkItems& q)
         {.row = std::move(row),
          .payment = payment == payments.end() ? std::nullopt : std::optional(payment->second)});
   }
+  add_payee_fees(tx, page.items);
   return page;
 }
 }  // namespace settled

@@ -102,6 +102,9 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
     Done done;
     std::string id{};                     // of the transfer
     std::optional<RailAnswer> refusal{};  // why we refuse its quote
+    std::optional<std::int64_t> payee_fee{};
+
+    void note_fee(const SdkAnswer& said) { payee_fee = fee_of_quote(said, settlement->order.amount); }
   };
   using PassPtr = std::shared_ptr<Pass>;
   /// The answer of the whole send. Nothing: the next call has been made.
@@ -137,6 +140,7 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
     const auto said = read(response, "");
     if (!said) return no_answer(response, waits_for_us ? Outcome::not_sent : Outcome::unknown);
     pass->id = said->id;
+    pass->note_fee(*said);
     if (response.status != 200)
       return said->quoted ? verdict_of(*said, response) : refusal_of(*said, response);
     waits_for_us = said->waits_for_us();
@@ -167,6 +171,7 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
                         .reached = Reached::bank};
     // An SDK that accepts quotes by itself goes on without us.
     if (!said) return no_answer(response, Outcome::unknown);
+    pass->note_fee(*said);
     if (response.status == 200 && said->waits_for_us()) {
       if (auto problem = quote_problem(pass, *said)) return refuse_quote(pass, std::move(*problem));
       return accept_quote(pass);
@@ -217,7 +222,9 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
                       const bool goes_on = !answer || answer->code == payee_found;
                       line->tell(goes_on ? "quote" : "send", pass->settlement, pass->attempt,
                                  goes_on ? RailAnswer{.outcome = Outcome::accepted} : *answer, response);
-                      if (answer) pass->done(std::move(*answer));
+                      if (!answer) return;
+                      answer->payee_fee = pass->payee_fee;
+                      pass->done(std::move(*answer));
                     });
     return std::nullopt;
   }

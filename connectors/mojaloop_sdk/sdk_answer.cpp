@@ -166,6 +166,13 @@ bool unknown_to_hub(const SdkAnswer& said) {
   return false;
 }
 
+std::optional<std::int64_t> fee_of_quote(const SdkAnswer& said, const Money& amount) {
+  const auto code = amount.currency.code();
+  if (said.currency != code || (!said.received_in.empty() && said.received_in != code)) return std::nullopt;
+  const auto received = minor_of(said.received, amount.currency);
+  return received ? amount.minor - *received : minor_of(said.fee, amount.currency).value_or(0);
+}
+
 std::optional<RailAnswer> problem_of_quote(const SdkAnswer& said, const Money& amount, int fee_max_percent) {
   const auto refuse = [&](std::string code, std::string detail) {
     auto answer = sdk_says(Outcome::rejected, said, std::move(code), std::move(detail));
@@ -181,8 +188,7 @@ std::optional<RailAnswer> problem_of_quote(const SdkAnswer& said, const Money& a
   if (*moves != amount.minor)
     return refuse("other_amount",
                   "the quote would move " + shown(*moves) + " and not " + shown(amount.minor));
-  const auto received = minor_of(said.received, currency), own_fee = minor_of(said.fee, currency);
-  const auto fee = received ? amount.minor - *received : own_fee.value_or(0);
+  const auto fee = fee_of_quote(said, amount).value_or(0);
   const auto most = amount.minor / 100 * fee_max_percent + amount.minor % 100 * fee_max_percent / 100;
   if (fee > most)
     return refuse("fee_too_high", "the payee's house wants a fee of " + shown(fee) + ", and " +

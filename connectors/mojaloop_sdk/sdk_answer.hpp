@@ -39,6 +39,9 @@ RailAnswer refusal_of(const SdkAnswer& said, const HttpResponse& response);
 /// The hub says that it does not know the transfer.
 bool unknown_to_hub(const SdkAnswer& said);
 
+/// What the payee's house keeps of the amount, in minor units. Nothing: the answer has no quote in its
+/// currency.
+std::optional<std::int64_t> fee_of_quote(const SdkAnswer& said, const Money& amount);
 /// Why we do not accept this quote: it moves another amount, or the payee's house keeps too much of it.
 /// Nothing: we accept it.
 std::optional<RailAnswer> problem_of_quote(const SdkAnswer& said, const Money& amount, int fee_max_percent);

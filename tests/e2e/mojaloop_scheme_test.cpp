@@ -159,4 +159,19 @@ BOOST_AUTO_TEST_CASE(each_of_the_500_rows_of_a_file_is_paid_once) {
   BOOST_TEST(std::ranges::count(moved("wages"), "COMMITTED") == 500);
 }
 
+BOOST_AUTO_TEST_CASE(the_fee_of_the_other_house_is_in_the_result_and_in_the_timeline) {
+  auto http = Running::it->http();
+  const auto job = http.post("/api/v1/bulk?account=" + Running::employer,
+                             "msisdn,amount\n2250703000512,10000\n2250703000533,100\n");
+  const auto path = "/api/v1/bulk/" + job.text("id");
+  http.post(path + "/approve", Json{{"digest", job.text("digest")}}.dump());
+  BOOST_REQUIRE(eventually([&] { return http.get(path).text("paid") == "2"; }));
+  const auto rows = http.get(path + "/rows");
+  BOOST_TEST(rows.text("data/0/payee_fee") == "25");
+  BOOST_TEST(rows.text("data/1/payee_fee") == "0");  // its answer was lost
+  BOOST_TEST(http.get(path + "/result").body.find(",0,25,\r\n") != std::string::npos);
+  const auto timeline = http.get("/api/v1/payments/" + rows.text("data/0/transfer_id") + "/timeline").body;
+  BOOST_TEST(timeline.find(R"("payee_fee":"25")") != std::string::npos, timeline);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
