@@ -63,7 +63,8 @@ void start(BulkDeskSelf self, BulkId id) {
 
 void take_up(BulkDeskSelf self, const TakeUpBulks& wish) {
   self->request(self->state.settings.store, caf::infinite,
-                ReadRunningBulks{wish.at_start, wish.at_start && self->state.settings.quarantined()})
+                ReadRunningBulks{wish.at_start, wish.at_start && self->state.settings.quarantined(),
+                                 self->state.settings.job.process_start})
       .then(
           [self](const BulkPage& running) {
             for (const BulkView& one : running.jobs)

@@ -59,9 +59,10 @@ void note_failure(BulkJobState& state, const BulkRow& row, std::string_view code
     state.trouble = say_bulk("bulk_row_failed", row.number, why);
 }
 
-void take_answer(JobSelf self, std::vector<BulkRow>& rows, const Submissions& answer) {
+void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, const Submissions& answer) {
   auto& state = self->state;
-  KeepBulkPortion portion{.job = state.job.id, .last_row = rows.back().number, .refused = {}};
+  KeepBulkPortion portion{
+      .job = state.job.id, .last_row = rows.back().number, .refused = {}, .portion = begun};
   std::vector<BulkRow> again;
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const Submission& one = answer.results.at(i);
@@ -90,7 +91,7 @@ void take_answer(JobSelf self, std::vector<BulkRow>& rows, const Submissions& an
   state.to_keep.push_back(std::move(portion));
 }
 
-void send(JobSelf self) {
+void send(JobSelf self, std::int64_t portion) {
   auto& state = self->state;
   auto rows = std::move(state.ready.front());
   state.ready.pop_front();
@@ -99,14 +100,13 @@ void send(JobSelf self) {
   for (const BulkRow& row : rows)
     question.orders.push_back({bulk_key(state.job.id, row.number), bulk_digest(state.job.id, row),
                                order_of(state.job, row), trace_of(state.job.id)});
-  state.sending = true;
   const auto sent = std::make_shared<std::vector<BulkRow>>(std::move(rows));
   // Without a time limit: whatever was recorded is found again under its key.
   self->request(state.settings.intake, caf::infinite, std::move(question))
       .then(
           [=](const Submissions& answer) {
             self->state.sending = false;
-            take_answer(self, *sent, answer);
+            take_answer(self, portion, *sent, answer);
             go_on(self);
           },
           [=](const caf::error&) {
@@ -114,6 +114,23 @@ void send(JobSelf self) {
             self->state.ready.push_front(std::move(*sent));
             go_on_later(self);
           });
+}
+
+void begin_portion(JobSelf self) {
+  auto& state = self->state;
+  const auto& rows = state.ready.front();
+  state.sending = true;
+  self->request(state.settings.store, caf::infinite,
+                BeginBulkPortion{state.job.id, rows.front().number, rows.back().number,
+                                 state.settings.process_start})
+      .then(
+          [self](const BulkPortionBegun& begun) {
+            if (begun.portion != 0) return send(self, begun.portion);
+            self->state.sending = false;
+            self->state.held = true;
+            go_on(self);
+          },
+          later(self, &BulkJobState::sending));
 }
 
 void keep(JobSelf self) {
@@ -209,7 +226,7 @@ void go_on(JobSelf self) {
   }
   if (!state.reading && !state.read_all && state.ready.size() < 2) read(self);
   const auto open_max = state.job.policy == BulkPolicy::go_on ? state.settings.open_max : 1;
-  if (!state.sending && !state.ready.empty() && state.open < open_max) send(self);
+  if (!state.sending && !state.ready.empty() && state.open < open_max) begin_portion(self);
 }
 
 void begin(JobSelf self, BulkId job) {

@@ -3,6 +3,7 @@
 // Spawned by   actors/bulk_desk, one for each job that is approved or running, and again after a restart.
 // Remembers    nothing that the store does not have, but for the portions in progress. It can end at any
 //              moment: a row that is sent again has the same key, and gets the settlement that it has.
+// Asks         the store before each portion. So no portion begins after a pause or a stop is recorded.
 // Waits for    the intake, if it has no room, and for the operators: at most `open_max` payments are on
 //              their way. If an error stops the job, a portion waits for the end of the one before.
 // Pauses       the job if the account has no money left, and if its policy says that errors stop it.
@@ -34,6 +35,8 @@ using BulkJobActor =
 struct BulkJobSettings {
   BulkStoreActor store;
   IntakeActor intake;
+  /// REQUIRES: the process had taken over the ledger by then.
+  Micros process_start = 0;
   int portion = 1'000;  // rows in one question to the intake
   /// The same if an error stops the job: the rest of such a portion is still paid.
   int careful_portion = 100;

@@ -326,8 +326,8 @@ Resource bulk_resource() {
                        change<BulkStep::pause>),
           change_route("/api/v1/bulk/{id}/resume", "Go on after a pause", change<BulkStep::resume>),
           change_route("/api/v1/bulk/{id}/stop", "Send no further row, for good", change<BulkStep::stop>),
-          change_route("/api/v1/bulk/{id}/rerun", "Make a new job of the rows that have provably failed",
-                       rerun, 202),
+          change_route("/api/v1/bulk/{id}/rerun",
+                       "Make a new job of the rows that have provably paid nothing", rerun, 202),
       }};
 }
 }  // namespace settled

@@ -52,8 +52,8 @@ struct ChangeBulk {
   Text note = {};              // why the program itself pauses the job
 };
 
-/// Makes a new job of all rows that have provably failed and were not sent again before. A person has to
-/// approve it, as any other. A row in doubt is never in it. Answer: BulkFound, with the new job.
+/// Makes a new job of all rows that have provably paid nothing and were not sent again before. A person has
+/// to approve it, as any other. A row in doubt is never in it. Answer: BulkFound, with the new job.
 struct RerunBulk {
   BulkId job;
   std::string caller;
@@ -144,6 +144,8 @@ struct DropBulk {
 struct ReadRunningBulks {
   bool at_start = false;
   bool restored = false;  // the database is an older backup: pause them all
+  /// With `at_start`: the portions of earlier processes are forgotten, because those cannot commit any more.
+  Micros process_start = 0;
 };
 /// The next rows that can be sent. Answer: BulkRows.
 struct ReadUnsentRows {
@@ -154,18 +156,29 @@ struct ReadUnsentRows {
 struct BulkRows {
   std::vector<BulkRow> rows;
 };
-/// The next rows that have provably failed and were not sent again before. Answer: BulkRows.
+/// The next rows that have provably failed, or that a stopped job has provably never sent. Leaves out those
+/// that another job has taken over. Answer: BulkRows.
 struct ReadFailedRows {
   BulkId job;
   std::int64_t after = 0;
   int limit = 1'000;
 };
-/// All rows up to `last_row` have their settlement, but for these, which the ledger refused. Answer:
-/// BulkFound.
+/// Records that these rows are about to go to the ledger. So a stop knows which rows may still be paid.
+struct BeginBulkPortion {
+  BulkId job;
+  std::int64_t first_row = 0, last_row = 0;
+  Micros process_start = 0;
+};
+struct BulkPortionBegun {
+  std::int64_t portion = 0;  // 0: the job does not run, and the rows must not be sent
+};
+/// The ledger has answered a portion. All rows up to `last_row` have their settlement, but for these, which
+/// the ledger refused. Answer: BulkFound.
 struct KeepBulkPortion {
   BulkId job;
   std::int64_t last_row = 0;
   std::vector<BulkRow> refused;
+  std::int64_t portion = 0;
 };
 
 /// storage/pg_bulk: the jobs and their rows in the database.
@@ -176,6 +189,7 @@ using BulkStoreActor = caf::typed_actor<
     caf::replies_to<ReadUnsentRows>::with<BulkRows>, caf::replies_to<KeepBulkPortion>::with<BulkFound>,
     caf::replies_to<ReadFailedRows>::with<BulkRows>, caf::replies_to<ChangeBulk>::with<BulkFound>,
     caf::replies_to<ReadBulk>::with<BulkFound>, caf::replies_to<ListBulks>::with<BulkPage>,
-    caf::replies_to<ReadBulkItems>::with<BulkItemPage>>;
+    caf::replies_to<ReadBulkItems>::with<BulkItemPage>,
+    caf::replies_to<BeginBulkPortion>::with<BulkPortionBegun>>;
 
 }  // namespace settled

@@ -58,7 +58,7 @@ BulkDeskActor System::Impl::start_bulk() {
                                        .ids = system_ids(),
                                        .facts = [this](Currency currency) { return bulk_facts(currency); },
                                        .digest = sha256_of_file},
-                            .job = {.store = store, .intake = intake_actor},
+                            .job = {.store = store, .intake = intake_actor, .process_start = clock()},
                             .alone_max =
                                 [this, production](Currency currency) {
                                   return bulk_alone_max(records.get(), currency, clock())

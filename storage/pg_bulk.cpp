@@ -239,8 +239,15 @@ BulkFound answer(pqxx::work& tx, const ChangeBulk& q) {
 // The job is paid.
 
 BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
-  if (q.at_start)
+  if (q.at_start) {
     for (const BulkJob& job : read_bulk_jobs(tx, "state = 'CHECKING'")) answer(tx, DropBulk{job.id});
+    tx.exec_params0("delete from bulk_portions where process_start < $1", q.process_start);
+  }
+  // Any row may have been paid after the backup was made.
+  if (q.restored)
+    tx.exec0(R"(
+        insert into bulk_portions(job, first_row) select id, 0 from bulk_jobs
+        where state not in ('REFUSED','DONE') and id not in (select job from bulk_portions where last_row is null))");
   BulkPage page;
   for (BulkJob& job : read_bulk_jobs(tx, "state in ('APPROVED','RUNNING') order by id"))
     if (q.restored)
@@ -283,9 +290,19 @@ BulkRows answer(pqxx::work& tx, const ReadUnsentRows& q) {
 
 BulkRows answer(pqxx::work& tx, const ReadFailedRows& q) { return read_bulk_rows(tx, q); }
 
+BulkPortionBegun answer(pqxx::work& tx, const BeginBulkPortion& q) {
+  const auto begun = tx.exec_params(R"(
+      insert into bulk_portions(job, first_row, last_row, process_start)
+      select id, $2, $3, $4 from bulk_jobs where id = $1::uuid and state = 'RUNNING' for share
+      returning id)",
+                                    to_string(q.job.uuid), q.first_row, q.last_row, q.process_start);
+  return {begun.empty() ? 0 : begun[0][0].as<std::int64_t>()};
+}
+
 BulkFound answer(pqxx::work& tx, const KeepBulkPortion& q) {
   auto job = read_bulk_job(tx, q.job, true);
   if (!job) return no_job(q.job);
+  tx.exec_params0("delete from bulk_portions where id = $1", q.portion);
   job->refused += refuse_bulk_rows(tx, q.job, q.refused);
   job->last_row = std::max(job->last_row, q.last_row);
   write_bulk_job(tx, *job);
@@ -349,6 +366,7 @@ BulkStoreActor::behavior_type pg_bulk(PgBulkSelf self, std::string database_url)
       [=](const ReadRunningBulks& q) { return ask(self, q); },
       [=](const ReadUnsentRows& q) { return ask(self, q); },
       [=](const ReadFailedRows& q) { return ask(self, q); },
+      [=](const BeginBulkPortion& q) { return ask(self, q); },
       [=](const KeepBulkPortion& q) { return ask(self, q); },
       [=](const ChangeBulk& q) { return ask(self, q); },
       [=](const ReadBulk& q) { return ask(self, q); },

@@ -5,7 +5,8 @@
 //              questions, so that a long result delays no payment.
 // Remembers    its connection.
 // Decides      whether a person may approve, pause, resume or stop a job: in one transaction with the change.
-// Repeats      a request whose connection broke. Each one leaves the same rows when it comes twice.
+// Repeats      a request whose connection broke. Each one leaves the same rows when it comes twice,
+//              but for a portion: its second record only keeps its rows out of a re-run.
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/bulk.hpp"

@@ -242,9 +242,13 @@ BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadUnsentRows& q) {
 
 // A payment may have been tried over several operators: each of these settlements must have failed. A break
 // says that somebody claims the opposite.
+//
+// A row was never sent if it has neither a settlement nor an open portion. One statement looks at both,
+// because a portion is deleted after its settlements are committed.
 BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
   const auto job = read_bulk_job(tx, q.job);
   if (!job) return {};
+  const bool stopped_after_approval = job->state == BulkState::STOPPED && !job->approved_by.empty();
   const auto start = bulk_key_start(q.job);
   return bulk_rows_from(tx.exec_params(
       R"(
@@ -264,11 +268,15 @@ BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
           bulk_row_columns + R"( from bulk_rows r
       where job = $1::uuid and n > $2 and rerun_in is null
         and (n in (select n from failed)
-             or (refused and not exists (select from settlement_transactions s
-                                         where s.caller = $5 and s.idem_key = $6::text || r.n
-                                         offset 0)))
+             or ((refused or ($7 and errors = '' and not exists (
+                    select from bulk_portions p
+                    where p.job = r.job and r.n between p.first_row and coalesce(p.last_row, r.n))))
+                 and not exists (select from settlement_transactions s
+                                 where s.caller = $5 and s.idem_key = $6::text || r.n
+                                 offset 0)))
       order by n limit $3)",
-      to_string(q.job.uuid), q.after, q.limit, start.size() + 1, job->approved_by, start));
+      to_string(q.job.uuid), q.after, q.limit, start.size() + 1, job->approved_by, start,
+      stopped_after_approval));
 }
 
 std::int64_t refuse_bulk_rows(pqxx::transaction_base& tx, BulkId job, const std::vector<BulkRow>& refused) {

@@ -186,7 +186,7 @@ void add_bulk(CLI::App& app, Line& line) {
   c->add_flag("--pause", o->pause, "Send no further row until --resume");
   c->add_flag("--resume", o->resume);
   c->add_flag("--stop", o->stop, "Send no further row, for good");
-  c->add_flag("--rerun", o->rerun, "Make a new job of the rows that have provably failed");
+  c->add_flag("--rerun", o->rerun, "Make a new job of the rows that have provably paid nothing");
   c->add_option("--out", o->out, "Write the result: all rows in their order, as CSV");
   c->callback([&line, o] { line.run = [&line, o] { return bulk(line.context, *o); }; });
 }

@@ -70,6 +70,7 @@ BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, BooksPtr 
             }
         return found();
       },
+      [=](const BeginBulkPortion&) { return BulkPortionBegun{books->job.state == BulkState::RUNNING}; },
       [](const ReadFailedRows&) { return BulkRows{}; },
       [=](const ChangeBulk& q) {
         const auto to = next(books->job.state, q.step);
@@ -288,6 +289,15 @@ BOOST_AUTO_TEST_CASE(a_job_that_was_paused_sends_nothing_more) {
   caf::anon_send(actor, EndBulkJob{});
   world.advance(2h);
   BOOST_TEST(books->recorded == before);
+  BOOST_TEST(world.living("bulk_job").empty());
+}
+
+BOOST_AUTO_TEST_CASE(no_portion_begins_after_a_stop_that_the_actor_has_not_heard_of) {
+  start();
+  while (books->recorded == 0) BOOST_REQUIRE(world.step());
+  books->job.state = BulkState::STOPPED;
+  world.advance(60s);
+  BOOST_TEST(books->recorded == 10U);
   BOOST_TEST(world.living("bulk_job").empty());
 }
 

@@ -1,4 +1,5 @@
 // Files of payments, from the upload to the result, over the real program.
+#include "domain/ids.hpp"
 #include "security/digest.hpp"
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"
@@ -383,6 +384,44 @@ BOOST_AUTO_TEST_CASE(each_large_upload_frees_its_place_for_the_next) {
   for (int i = 0; i < 5; ++i) BOOST_TEST(upload(text).text("payments") == "2000");
   text.pop_back();
   for (int i = 0; i < 5; ++i) BOOST_TEST(upload(text).text("code") == "file_refused");
+}
+
+BOOST_AUTO_TEST_CASE(a_stopped_job_and_its_re_run_pay_each_row_once) {
+  const auto file = payroll(12'000);
+  const auto before = paid_to_wallets();
+  const auto job = upload(file.text, "&policy=stop_on_error");
+  approve(job, "", second_key());
+  BOOST_REQUIRE(eventually([&] { return http().get(path_of(job)).text("paid") != "0"; }));
+  BOOST_REQUIRE(http().post(path_of(job) + "/stop", "").text("state") == "STOPPED");
+  const auto rest = http().post(path_of(job) + "/rerun", "");
+  BOOST_REQUIRE_MESSAGE(rest.status == 202, rest.body);
+  approve(rest, "", second_key());
+  BOOST_REQUIRE(has_state(rest, "DONE"));
+  BOOST_TEST(paid_to_wallets() - before == file.sum);
+  BOOST_TEST(http().post(path_of(job) + "/rerun", "").text("code") == "already_resolved");
+}
+
+BOOST_AUTO_TEST_CASE(a_portion_without_an_answer_is_re_run_only_after_the_next_start) {
+  const auto job = upload(payroll(5).text);
+  const auto rerun = [&] { return http().post(path_of(job) + "/rerun", ""); };
+  http().post(path_of(job) + "/stop", "");
+  BOOST_TEST(rerun().text("code") == "already_resolved");  // it was never approved
+  {
+    // Rows 2 and 3 are on their way. Row 6 is in doubt for good, as after a restored backup.
+    pqxx::connection db(Running::it->database_url());
+    pqxx::nontransaction tx(db);
+    const auto id = to_string(BulkId::from(job.text("id"))->uuid);
+    tx.exec_params("update bulk_jobs set approved_by = 'approver' where id = $1", id);
+    tx.exec_params(
+        "insert into bulk_portions(job, first_row, last_row, process_start) "
+        "values ($1, 2, 3, 1), ($1, 6, null, null)",
+        id);
+  }
+  BOOST_TEST(rerun().text("needed") == std::to_string(102 + 103));
+  Running::it->end(SIGKILL);
+  Running::it->start();
+  BOOST_TEST(rerun().text("needed") == std::to_string(100 + 101));
+  BOOST_TEST(rerun().text("code") == "already_resolved");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

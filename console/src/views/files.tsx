@@ -281,7 +281,7 @@ function Verbs({ job, again }: { job: Job; again: () => void }) {
         {(moves || job.state === "PAUSED" || job.state === "CHECKED") && (
           <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("stop")}>{t("file_stop")}…</button>
         )}
-        {(job.state === "DONE" || job.state === "STOPPED") && job.failed > 0 && (
+        {(job.state === "DONE" || job.state === "STOPPED") && job.approved_by && job.failed + job.not_sent > 0 && (
           <button type="button" disabled={!may("transfers:write")} onClick={() => void act("rerun")}>{t("file_rerun")}</button>
         )}
       </div>
