@@ -122,6 +122,7 @@ void begin(ReaderSelf self) {
             s.job = begun.found->job;
             auto facts = s.settings.facts(s.job.currency);
             facts.country = s.country;
+            facts.payer_tier = begun.found->payer_tier;
             s.check.emplace(std::move(facts));
             read_on(self);
           },

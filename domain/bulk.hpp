@@ -99,6 +99,13 @@ enum class PayeeWallet : std::uint8_t {
   payer,  // the account that pays
 };
 
+struct BulkPayee {
+  PayeeWallet wallet = PayeeWallet::none;
+  // Of a wallet in this ledger:
+  std::int16_t tier = 0;
+  std::int64_t balance = 0;
+};
+
 /// What the good rows of one operator add up to, in minor units.
 struct BulkTotal {
   std::string operator_code;

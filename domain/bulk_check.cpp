@@ -119,13 +119,37 @@ BulkRow BulkCheck::read(BulkCells cells) const {
   return row;
 }
 
-void BulkCheck::place(BulkRow& row, PayeeWallet wallet) {
+void BulkCheck::check_payer_tier(BulkRow& row) const {
+  if (!facts_.payer_tier) return;
+  const auto most = facts_.tiers.at(static_cast<std::size_t>(*facts_.payer_tier)).transfer_max;
+  if (row.amount > most)
+    refuse(row, "amount", format_amount(row.amount, facts_.currency),
+           {Errc::amount_above_max, "",
+            say("tier_sends_less", format_for_people(row.amount, facts_.currency), *facts_.payer_tier),
+            say("at_most", format_for_people(most, facts_.currency))});
+}
+
+void BulkCheck::check_payee_tier(BulkRow& row, const BulkPayee& payee) {
+  const auto most = facts_.tiers.at(static_cast<std::size_t>(payee.tier)).balance_max;
+  if (most == largest_balance || row.amount == 0) return;
+  auto& credited = credited_[row.payee.digits()];
+  if (payee.balance + credited > most - row.amount)
+    refuse(row, "amount", format_amount(row.amount, facts_.currency),
+           {Errc::amount_above_max, "", say("tier_holds_less", payee.tier), say("smaller_amount_or_tier")});
+  const auto& fees = facts_.in_house_fees;
+  if (row.errors.empty())
+    credited += row.amount - (fees && fees->payee_pays ? std::min(row.amount, fee_of(*fees, row.amount)) : 0);
+}
+
+void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
   ++rows_;
-  if (row.payee && wallet == PayeeWallet::payer) {
+  check_payer_tier(row);
+  if (row.payee && payee.wallet == PayeeWallet::payer) {
     refuse(row, "msisdn", row.payee.text(),
            {Errc::same_bank, "", say("same_wallet", row.payee.text()), say("two_numbers")});
-  } else if (row.payee && wallet == PayeeWallet::here) {
+  } else if (row.payee && payee.wallet == PayeeWallet::here) {
     row.operator_code = in_house;
+    check_payee_tier(row, payee);
   } else if (row.payee) {
     int best = -1;
     const Operator* chosen = nullptr;

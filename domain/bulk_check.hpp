@@ -4,7 +4,9 @@
 #include "domain/fees.hpp"
 #include "domain/limits.hpp"
 #include "domain/operators.hpp"
+#include "domain/wallet_limits.hpp"
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -34,6 +36,8 @@ struct BulkFacts {
   AmountLimits limits;
   std::vector<ReachedOperator> operators;
   std::optional<FeeSchedule> in_house_fees, payout_fees;
+  std::array<WalletLimits, 10> tiers;
+  std::optional<std::int16_t> payer_tier;  // nothing: the account that pays is no wallet
 };
 
 class BulkCheck {
@@ -43,7 +47,7 @@ class BulkCheck {
   /// Reads the cells. Call `place` next: only the database knows where the payee has a wallet.
   BulkRow read(BulkCells cells) const;
   /// Finds the way to the payee, and counts the row. REQUIRES: each row once, in their order.
-  void place(BulkRow& row, PayeeWallet wallet);
+  void place(BulkRow& row, const BulkPayee& payee);
 
   /// Sets rows, totals and the expected time of the job.
   void sum_up(BulkJob& job) const;
@@ -62,10 +66,14 @@ class BulkCheck {
   };
   void read_payee(const std::string& cell, BulkRow& row) const;
   void read_amount(const std::string& cell, BulkRow& row) const;
+  void check_payer_tier(BulkRow& row) const;
+  void check_payee_tier(BulkRow& row, const BulkPayee& payee);
   void add(BulkRow& row);
 
   const BulkFacts facts_;
   std::unordered_map<Payment, std::int64_t, PaymentHash> first_;  // the first row that pays this
+  /// What earlier rows pay to each wallet that has a limit, by its number.
+  std::unordered_map<std::uint64_t, std::int64_t> credited_;
   std::vector<BulkTotal> totals_;
   std::int64_t rows_ = 0, wrong_ = 0, repeated_ = 0, sum_ = 0;
 };

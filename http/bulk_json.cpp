@@ -53,7 +53,8 @@ void append_twins(std::string& out, const BulkJob& job) {
 }
 
 void append_progress(std::string& out, const BulkView& view) {
-  const auto& [job, counts, available, alone_max] = view;
+  const BulkJob& job = view.job;
+  const BulkCounts& counts = view.counts;
   append_json_number(out, "paid", counts.paid);
   append_money(out, "paid_amount", counts.paid_amount, job.currency);
   append_money(out, "fee", counts.fee, job.currency);

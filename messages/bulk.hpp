@@ -23,6 +23,8 @@ struct BulkView {
   Money available;  // on the account that pays
   /// Above this sum, the person who has uploaded the file cannot approve it. Set by the desk.
   std::int64_t alone_max = 0;
+  /// Only in the answer to BeginBulk, and only if a wallet pays.
+  std::optional<std::int16_t> payer_tier = {};
 };
 struct BulkFound {
   std::optional<BulkView> found;  // nothing: there is no such job, or the request was refused
@@ -123,7 +125,7 @@ struct FindPayees {
   std::vector<PhoneNumber> phones;
 };
 struct PayeesFound {
-  std::vector<PayeeWallet> wallets;
+  std::vector<BulkPayee> wallets;
 };
 struct KeepBulkRows {
   BulkId job;

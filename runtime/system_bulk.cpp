@@ -32,6 +32,8 @@ BulkFacts System::Impl::bulk_facts(Currency currency) {
                   .operators = {},
                   .in_house_fees = fee_schedule(all, currency, now, Charged::transfer),
                   .payout_fees = fee_schedule(all, currency, now, Charged::payout)};
+  for (std::size_t tier = 0; tier < facts.tiers.size(); ++tier)
+    facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);
   const auto known = operators(all, now);
   for (const WalletRail& rail : board.now())
     for (const auto& code : rail.operators) {

@@ -52,22 +52,27 @@ BulkFound answer(pqxx::work& tx, const BeginBulk& q) {
     return refused({Errc::account_closed, "account", say("this_account_closed", job.account.text())});
   job.currency = payer->currency;
   write_bulk_job(tx, job);
-  return {.found = BulkView{.job = std::move(job), .counts = {}, .available = {}}, .refusals = {}};
+  BulkView view{.job = std::move(job), .counts = {}, .available = {}};
+  if (payer->kind == AccountKind::wallet) view.payer_tier = payer->tier;
+  return {.found = std::move(view), .refusals = {}};
 }
 
 PayeesFound answer(pqxx::work& tx, const FindPayees& q) {
   PgArray phones(PgArray::Of::int8);
   for (const PhoneNumber phone : q.phones) phones.int8(static_cast<std::int64_t>(phone.digits()));
   PayeesFound found;
-  found.wallets.assign(q.phones.size(), PayeeWallet::none);
+  found.wallets.resize(q.phones.size());
   // One look at the index for each number: the ledger may have millions of wallets.
   for (const auto& row : tx.exec_params(
-           "select t.place, a.id = $2::uuid from unnest($1::bigint[]) with ordinality t(msisdn, place), "
-           "lateral (select id from accounts where msisdn = t.msisdn and currency = $3 and kind = 'wallet' "
-           "and status = 'open' limit 1) a",
+           R"(
+         select t.place, a.id = $2::uuid, a.tier, a.balance from unnest($1::bigint[]) with ordinality t(msisdn, place),
+         lateral (select id, tier, balance from accounts
+                  where msisdn = t.msisdn and currency = $3 and kind = 'wallet' and status = 'open' limit 1) a)",
            pqxx::binarystring(phones.bytes()), to_string(q.payer.uuid), std::string(q.currency.code())))
-    found.wallets.at(row[0].as<std::size_t>() - 1) =
-        row[1].as<bool>() ? PayeeWallet::payer : PayeeWallet::here;
+    found.wallets.at(row[0].as<std::size_t>() - 1) = {
+        .wallet = row[1].as<bool>() ? PayeeWallet::payer : PayeeWallet::here,
+        .tier = row[2].as<std::int16_t>(),
+        .balance = row[3].as<std::int64_t>()};
   return found;
 }
 

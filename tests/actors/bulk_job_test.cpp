@@ -301,6 +301,23 @@ BOOST_AUTO_TEST_CASE(no_portion_begins_after_a_stop_that_the_actor_has_not_heard
   BOOST_TEST(world.living("bulk_job").empty());
 }
 
+BOOST_AUTO_TEST_CASE(all_or_nothing_sends_nothing_after_a_payment_that_is_open_or_has_failed) {
+  books->job.policy = BulkPolicy::all_or_nothing;
+  books->decide = [](const NewSettlement& order) {
+    Settlement s;
+    s.status = order.order.amount.minor == 3 ? Status::EXECUTING : Status::COMPLETED;
+    return Submission{.kind = Submission::Kind::accepted, .settlement = s, .refusal = {}};
+  };
+  run();
+  world.kill(actor);
+  run();
+  BOOST_TEST((books->job.state == BulkState::RUNNING));
+  books->payments.at(bulk_key(books->job.id, 3)).status = Status::ROLLED_BACK;
+  world.advance(60s);
+  BOOST_TEST((books->job.state == BulkState::PAUSED));
+  BOOST_TEST(books->recorded == 3U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

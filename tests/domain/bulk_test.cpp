@@ -29,7 +29,7 @@ struct Checked {
 
   BulkRow add(BulkCells row, PayeeWallet wallet = PayeeWallet::here) {
     auto read = check.read(std::move(row));
-    check.place(read, wallet);
+    check.place(read, {wallet});
     return read;
   }
   BulkJob job() const {
@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(fees_that_the_payer_pays_are_part_of_what_a_file_needs) {
                    .operators = {},
                    .in_house_fees = FeeSchedule{.currency = xof, .bands = {{.flat = 7}}}}};
   auto row = check.read(cells(2, "+221771234567", "100"));
-  check.place(row, PayeeWallet::here);
+  check.place(row, {PayeeWallet::here});
   BulkJob job;
   check.sum_up(job);
   BOOST_TEST(job.needed().minor == 107);

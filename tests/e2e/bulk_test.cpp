@@ -424,4 +424,31 @@ BOOST_AUTO_TEST_CASE(a_portion_without_an_answer_is_re_run_only_after_the_next_s
   BOOST_TEST(rerun().text("code") == "already_resolved");
 }
 
+BOOST_AUTO_TEST_CASE(the_check_knows_what_the_tiers_of_payer_and_payee_allow) {
+  const std::string record = "/api/v1/records/wallet_limits/XOF-3";
+  const auto change = http().send(
+      "PUT", record, {{"X-API-Key", Running::it->api_key()}, {"Content-Type", "application/json"}},
+      R"({"value":{"transfer_max":"300","balance_max":"1000"},"reason":"test"})");
+  BOOST_REQUIRE_MESSAGE(change.status == 202, change.body);
+  Http(Running::it->url(), second_key())
+      .post(record + "/approve", json{{"digest", change.text("proposal/digest")}}.dump());
+  const std::string payee = "+221770000081";
+  std::string payer;
+  for (const std::string& number : {payee, std::string("+221770000082")}) {
+    const json wallet{{"kind", "wallet"}, {"msisdn", number}, {"currency", "XOF"}, {"tier", 3}};
+    payer = http().post("/api/v1/accounts", wallet.dump()).text("id");
+    http().post("/api/v1/accounts/" + payer + "/fund", R"({"amount":"600","currency":"XOF"})", payer);
+  }
+  std::string file = "msisdn,amount\n";
+  for (const char* amount : {"301", "300", "101", "100"}) file += payee + ',' + amount + '\n';
+  const auto job = http().post("/api/v1/bulk?account=" + payer, file);
+  BOOST_TEST(job.text("needed") == "400", job.body);
+  const auto rows = http().get(path_of(job) + "/rows");
+  BOOST_TEST(rows.text("data/0/errors/0/reason").find("may send") != std::string::npos);
+  BOOST_TEST(rows.text("data/1/errors/0/reason").find("would hold") != std::string::npos);
+  approve(job, "", second_key());
+  BOOST_REQUIRE(has_state(job, "DONE"));
+  BOOST_TEST(http().get(path_of(job)).text("paid") == "2");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
