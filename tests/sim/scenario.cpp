@@ -3,6 +3,7 @@
 #include "domain/kinds.hpp"
 #include "tests/sim/sim_books.hpp"
 #include "tests/sim/sim_clients.hpp"
+#include "tests/sim/sim_payroll.hpp"
 #include "tests/sim/sim_process.hpp"
 
 #include <caf/send.hpp>
@@ -31,6 +32,7 @@ struct Weather {
   int creep = 0;         // the time moves although messages wait: per step
   int wall_jump = 0;     // the wall clock is set, per step, in 1/10 of a thousandth
   int pause = 0;         // an actor gets no turn for a while: per step, the same
+  int interrupt = 0;     // a person pauses or stops the file of payments: the same
   BankTrouble bank;
   microseconds lasts{0};
 };
@@ -53,6 +55,9 @@ class Scenario {
   void look_at_late_money();
   bool paid_too_late(const Settlement& s) const;
   void plan_orders();
+  void plan_payroll();
+  void change_payroll(BulkStep step);
+  void resume_payroll();
   void storm();
   void trouble_actors();
   void trouble_bank();
@@ -86,6 +91,7 @@ class Scenario {
   std::shared_ptr<SimBank> bank_;
   std::unique_ptr<SimProcess> process_;
   std::unique_ptr<SimClients> clients_;
+  std::unique_ptr<SimPayroll> payroll_;  // null: this run has no file of payments
   AccountId shop_;
 };
 
@@ -309,6 +315,27 @@ void Scenario::plan_orders() {
     if (!batch.empty()) world_.after(1ms, [this, batch = batch] { clients_->send(batch); });
 }
 
+void Scenario::plan_payroll() {
+  payroll_ = std::make_unique<SimPayroll>(world_, process_->ledger(), books_, [this] {
+    const bool fails = stormy_ && world_.chance().per_mille(weather_.commit_fault / 2);
+    if (fails) fault("the bulk store fails");
+    return fails;
+  });
+  process_->pay_files([this] { return payroll_->spawn_store(); });
+  weather_.interrupt = world_.chance().one_of(0, 200);
+  resume_payroll();
+}
+
+void Scenario::change_payroll(BulkStep step) {
+  if (process_->runs()) caf::anon_send(process_->desk(), ChangeBulk{.job = payroll_->job().id, .step = step});
+}
+
+/// A person looks at the job until it has ended, and resumes it if it is paused.
+void Scenario::resume_payroll() {
+  if (payroll_->job().state == BulkState::PAUSED) change_payroll(BulkStep::resume);
+  if (!payroll_->ended()) world_.after(5s, [this] { resume_payroll(); });
+}
+
 void Scenario::step_or_wait() {
   if (stormy_ && world_.chance().per_mille(weather_.creep)) {
     if (world_.wait()) return;
@@ -332,6 +359,8 @@ void Scenario::trouble_actors() {
   if (rarely(weather_.crash) && process_->runs()) crash();
   if (rarely(weather_.usurp) && process_->runs()) usurp();
   if (rarely(weather_.pause)) pause_one();
+  if (rarely(weather_.interrupt) && !payroll_->ended())
+    change_payroll(world_.chance().one_of(BulkStep::pause, BulkStep::stop));
   if (rarely(weather_.wall_jump)) {
     fault("the wall clock is set");
     world_.set_wall(std::chrono::seconds(world_.chance().between(-3'600, 3'600)));
@@ -348,8 +377,10 @@ void Scenario::trouble_bank() {
 
 caf::strong_actor_ptr Scenario::any_actor() {
   auto& chance = world_.chance();
-  const auto living = world_.living(chance.one_of("settlement", "settlement", "settlement", "intake",
-                                                  "circuit_breaker", "connector", "ledger_writer"));
+  const char* name = chance.one_of("settlement", "settlement", "settlement", "intake", "circuit_breaker",
+                                   "connector", "ledger_writer");
+  if (payroll_ && chance.per_mille(300)) name = chance.one_of("bulk_job", "bulk_job", "bulk_desk");
+  const auto living = world_.living(name);
   return living.empty() ? nullptr : living[chance.below(living.size())];
 }
 
@@ -409,6 +440,7 @@ void Scenario::fund_everybody() {
 }
 
 bool Scenario::at_rest() const {
+  if (payroll_ && !payroll_->ended()) return false;
   if (!clients_->all_answered() || bank_->on_the_way > 0) return false;
   return std::all_of(books_->settlements.begin(), books_->settlements.end(), [&](const auto& one) {
     return final_status(one.second.settlement->status) && !paid_too_late(one.second.settlement);
@@ -439,6 +471,7 @@ void Scenario::final_checks() {
   if (auto why = wrong_in_history(*books_); !why.empty()) return verdict_.fail(why);
   if (!clients_->all_answered()) return verdict_.fail("a client never had its answer");
   if (auto why = wrong_at_the_end(*books_, *bank_); !why.empty()) return verdict_.fail(why);
+  if (auto why = payroll_ ? payroll_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   if (const auto left = world_.living("settlement").size(); left > 0)
     return verdict_.fail(std::to_string(left) + " actors of settlements that are final");
   const auto health = world_.ask<HealthReport>(process_->intake(), ReadHealth{});
@@ -452,6 +485,7 @@ void Scenario::final_checks() {
 void Scenario::run() {
   process_->start();
   open_accounts();
+  if (seed_ % 3 == 0) plan_payroll();
   plan_orders();
   storm();
   if (!verdict_.failed()) {

@@ -1,5 +1,6 @@
 #include "tests/sim/sim_process.hpp"
 
+#include "actors/bulk_desk.hpp"
 #include "runtime/supervisor.hpp"
 #include "tests/sim/lossy_rail.hpp"
 
@@ -69,6 +70,27 @@ void SimProcess::start() {
       10min));
   start_rail();
   start_intake();
+  if (spawn_bulk_store_) start_desk();
+}
+
+void SimProcess::pay_files(std::function<BulkStoreActor()> spawn_store) {
+  spawn_bulk_store_ = std::move(spawn_store);
+  start_desk();
+}
+
+void SimProcess::start_desk() {
+  const auto store = spawn_bulk_store_();
+  const BulkDeskSettings settings{.store = store,
+                                  .answers = store,
+                                  .job = {.store = store,
+                                          .intake = intake_,
+                                          .process_start = world_.now(),
+                                          .portion = 3,
+                                          .careful_portion = 2},
+                                  .alone_max = [](Currency) { return 0; }};
+  desk_ = caf::actor_cast<BulkDeskActor>(supervised("bulk_desk", [settings](caf::event_based_actor* self) {
+    return caf::actor_cast<caf::actor>(self->spawn(bulk_desk, settings));
+  }));
 }
 
 RailActor SimProcess::lossy(RailActor next, bool watch) {

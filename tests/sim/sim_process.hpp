@@ -5,6 +5,7 @@
 #include "actors/connector.hpp"
 #include "actors/intake.hpp"
 #include "ledger/ledger_writer.hpp"
+#include "messages/bulk.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
 #include "tests/sim/sim_bank.hpp"
 
@@ -34,6 +35,8 @@ class SimProcess {
   SimProcess(VirtualActors& world, Verdict& verdict, SimProcessSettings settings);
 
   void start();
+  /// From now on the process has a bulk desk, also after each start.
+  void pay_files(std::function<BulkStoreActor()> spawn_store);
   /// All that is in memory is lost at once. What the bank has received remains there.
   void kill();
   bool runs() const { return runs_; }
@@ -45,6 +48,7 @@ class SimProcess {
 
   const LedgerActor& ledger() const { return ledger_; }
   const IntakeActor& intake() const { return intake_; }
+  const BulkDeskActor& desk() const { return desk_; }
   const SimProcessSettings& settings() const { return settings_; }
   int restarts = 0;  // of actors by their supervisors
   int starts = 0;
@@ -56,6 +60,7 @@ class SimProcess {
   RailActor lossy(RailActor next, bool watch);
   void start_rail();
   void start_intake();
+  void start_desk();
   void sender_seen(const caf::strong_actor_ptr& who, const std::string& reference);
 
   VirtualActors& world_;
@@ -67,6 +72,8 @@ class SimProcess {
   LedgerActor ledger_;
   RailActor rail_;
   IntakeActor intake_;
+  std::function<BulkStoreActor()> spawn_bulk_store_;
+  BulkDeskActor desk_;
   std::map<std::string, caf::actor_id> senders_;  // by reference: the newest actor that has sent it
 };
 
