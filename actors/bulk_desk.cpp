@@ -36,7 +36,11 @@ void pass_on(BulkDeskSelf self, Promise promise, const Handle& to, const Questio
             if (found.found && then) then(*found.found);
             promise.deliver(std::move(found));
           },
-          [=](caf::error& why) mutable { promise.deliver(std::move(why)); });
+          [=](caf::error& why) mutable {
+            // The store may have recorded an approval or a resume, although its answer is lost.
+            if constexpr (std::is_same_v<Question, ChangeBulk>) self->send(self, TakeUpBulks{});
+            promise.deliver(std::move(why));
+          });
 }
 
 /// Gives a file, or the failed rows of a job, to an actor of its own.

@@ -101,8 +101,8 @@ void send(JobSelf self, std::int64_t portion) {
     question.orders.push_back({bulk_key(state.job.id, row.number), bulk_digest(state.job.id, row),
                                order_of(state.job, row), trace_of(state.job.id)});
   const auto sent = std::make_shared<std::vector<BulkRow>>(std::move(rows));
-  // Without a time limit: whatever was recorded is found again under its key.
-  self->request(state.settings.intake, caf::infinite, std::move(question))
+  // A repeat is safe: whatever was recorded is found again under its key.
+  self->request(state.settings.intake, state.settings.answer_max, std::move(question))
       .then(
           [=](const Submissions& answer) {
             self->state.sending = false;

@@ -42,6 +42,8 @@ struct BulkJobSettings {
   int careful_portion = 100;
   std::int64_t open_max = 2'000;
   std::chrono::milliseconds retry_after{500};
+  /// An intake that fails does not answer the portion that it has. After this time the portion is sent again.
+  std::chrono::milliseconds answer_max{60'000};
   /// Between two looks at what has become of the rows: at least ten times as long as a look takes, and up to
   /// the second time while nothing happens.
   std::chrono::milliseconds look_every{200}, look_every_max{10'000};
