@@ -121,7 +121,8 @@ bool sees(const Ticket& ticket, const Settlement& s) {
 
 bool owns(const Ticket& ticket, const Settlement& s) {
   const auto& owner = ticket.only_owner;
-  return owner.empty() || owner == s.order.owner || owner == s.order.payee_owner;
+  return owner.empty() || owner == s.order.owner ||
+         (owner == s.order.payee_owner && s.status == Status::COMPLETED);
 }
 
 bool sees(const Ticket& ticket, const Account& account) {

@@ -20,7 +20,8 @@ EventView for_partner(EventView event);
 /// May the client of the ticket see it?
 bool sees(const Ticket& ticket, const Settlement& settlement);
 bool sees(const Ticket& ticket, const Account& account);
-/// The same for a transfer or a payment, which belongs to the owners of its wallets.
+/// The same for a transfer or a payment, which belongs to the owners of its wallets. The receiver sees it
+/// once it is paid.
 bool owns(const Ticket& ticket, const Settlement& settlement);
 
 }  // namespace settled

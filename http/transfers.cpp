@@ -10,6 +10,7 @@
 #include "http/resources.hpp"
 #include "http/timelines.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_payments.hpp"
 #include "text/utf8.hpp"
 
 namespace settled {
@@ -164,6 +165,21 @@ void show_one(Ticket& ticket, const Settlement& s) {
   answer_json(ticket, 200, [&](std::string& out) { append_now(out, s, ticket); });
 }
 
+/// Each client chooses its own ids, so two transfers can have the same one. Then a client gets only its own.
+void show_by_own_id(Desk desk, const TicketPtr& ticket, const ListSettlements& question,
+                    const std::string& caller) {
+  const auto show = [=](Ticket& t, const SettlementPage& page) {
+    const bool among_several = !question.caller.empty();
+    if (page.settlements.empty())
+      return t.refuse(nothing_here(among_several ? say_payment("several_transfers") : say("no_transfer")));
+    if (!page.next || among_several) return show_one(t, page.settlements.front());
+    auto own = question;
+    own.caller = caller;
+    show_by_own_id(desk, ticket, own, caller);
+  };
+  desk.search<SettlementPage>(question, ticket, show, Text());
+}
+
 Task show_transfer(Call& call) {
   query_of(call);
   const auto uuid = transfer_in_path(call);
@@ -172,19 +188,13 @@ Task show_transfer(Call& call) {
   by_own_id.kinds = {OrderKind::transfer};  // a refund has the transfer_id of its transfer
   by_own_id.obligation_id = to_string(*uuid);
   by_own_id.limit = 1;
-  return [id = SettlementId{*uuid}, by_own_id](Desk desk, const TicketPtr& ticket) {
+  return [id = SettlementId{*uuid}, by_own_id, caller = call.caller()](Desk desk, const TicketPtr& ticket) {
     desk.ask<SettlementFound>(
         &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
           if (found.found && owns(t, found.settlement) &&
               (stays_inside(found.settlement->order.kind) || to_another_house(found.settlement->order)))
             return show_one(t, found.settlement);
-          desk.search<SettlementPage>(
-              by_own_id, ticket,
-              [](Ticket& asked, const SettlementPage& page) {
-                if (page.settlements.empty()) return asked.refuse(nothing_here(say("no_transfer")));
-                show_one(asked, page.settlements.front());
-              },
-              Text());
+          show_by_own_id(desk, ticket, by_own_id, caller);
         });
   };
 }

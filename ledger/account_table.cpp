@@ -52,6 +52,7 @@ void AccountTable::add(const Account& account) {
   ensure(by_id_.insert(number).second, "an account is in the book once");
   if (account.kind == AccountKind::vostro) vostros_.insert(number);
   if (account.kind == AccountKind::wallet) wallets_.insert(number);
+  if (!account.owner.empty()) owners_.insert(account.owner);
   set_limits(row, account);
 }
 

@@ -11,6 +11,7 @@
 #include <memory>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 namespace settled {
@@ -62,6 +63,7 @@ class AccountTable {
 
   /// The participant that owns a wallet. Empty for all other accounts, and for null.
   std::string_view owner(const AccountRow* row) const;
+  bool has_wallets(const std::string& owner) const { return owners_.contains(owner); }
   /// With its name and its thresholds.
   Account whole(const AccountRow& row) const;
 
@@ -135,6 +137,7 @@ class AccountTable {
   std::string names_;
   std::vector<std::uint32_t> name_at_;                    // where each row's name begins
   std::unordered_map<AccountId, Thresholds> thresholds_;  // of watched accounts
+  std::unordered_set<std::string> owners_;
 };
 
 }  // namespace settled

@@ -79,6 +79,8 @@ std::optional<Refusal> LedgerBook::find_owner(SettlementOrder& order, const Sett
     const auto sender = phone_from(order.from_bank);
     if (!claim(accounts().owner(sender ? accounts().wallet(*sender, order.amount.currency) : nullptr)))
       return foreign("/sender_msisdn", order.from_bank);
+  } else if (!order.owner.empty() && !accounts().has_wallets(order.owner)) {
+    return Refusal{Errc::forbidden, "/type", say_payment("owns_no_wallet", order.owner)};
   }
   return std::nullopt;
 }

@@ -27,7 +27,7 @@ struct ListSettlements {  // answer: SettlementPage
   std::string only_bank = {};   // payer or payee
   std::string only_owner = {};  // of one of its wallets
   std::string bank = {};        // the same, as a filter of the client
-  std::string connector = {}, failure_code = {}, trace_id = {};
+  std::string connector = {}, failure_code = {}, trace_id = {}, caller = {};
   std::string reference = {}, bank_reference = {};  // ours at the bank, and the bank's own
   AmountRange amount = {};
   bool in_doubt = false;

@@ -88,7 +88,8 @@ EventPage read(pqxx::work& tx, const ReadTimeline& q) {
              where subject = $1 and seq > $2 and
                ($4 = '' or kind ~ '^(settlement|account)[.]' and
                  (exists (select from settlement_transactions where id = $1 and
-                            ($4 in (from_bank, to_bank) or nullif($5, '') in (owner, payee_owner)))
+                            ($4 in (from_bank, to_bank) or
+                             nullif($5, '') in (owner, case status when 'COMPLETED' then payee_owner end)))
                   or exists (select from accounts where id = $1 and
                                (bank = $4 and accounts.kind = 'vostro' or owner = nullif($5, '')))))
              order by seq limit $3)",

@@ -86,7 +86,11 @@ Conditions::Conditions(const ListSettlements& q) {
   equal("currency", q.currency);
   of_bank(q.bank);
   of_bank(q.only_bank);
-  if (!q.only_owner.empty()) in_order(parameter(q.only_owner) + " in (owner, payee_owner)");
+  if (!q.only_owner.empty()) {
+    const auto owner = parameter(q.only_owner);
+    in_order("(owner = " + owner + " or (payee_owner = " + owner + " and status = 'COMPLETED'))");
+  }
+  equal("caller", q.caller);
   equal("connector", q.connector);
   equal("failure_code", q.failure_code);
   equal("reference", q.reference);

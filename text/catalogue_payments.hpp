@@ -21,6 +21,12 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
      "seul le bénéficiaire d'un transfert peut le rembourser"},
     {"for_the_house", "this route is for clients of the house, and {client} belongs to {participant}",
      "cette route est réservée aux clients de la maison, et {client} appartient à {participant}"},
+    {"several_transfers",
+     "Several other clients have used this transfer_id. Ask with our id, which begins with set_.",
+     "Plusieurs autres clients ont utilisé ce transfer_id. Utilisez notre identifiant, qui commence par "
+     "set_."},
+    {"owns_no_wallet", "{participant} has no wallet here, so its clients cannot start payments",
+     "{participant} n'a pas de portefeuille ici : ses clients ne peuvent pas lancer de paiement"},
     {"too_many_prefixes", "there are {count} prefixes", "il y a {count} préfixes"},
     {"prefix_form", "1 to 6 digits, such as 24", "de 1 à 6 chiffres, par exemple 24"},
     {"above_min", "not less than min", "pas moins que min"},

@@ -356,4 +356,39 @@ BOOST_AUTO_TEST_CASE(the_owner_of_a_wallet_must_be_a_participant) {
   BOOST_TEST(refused.text("errors/0/pointer") == "/owner");
 }
 
+BOOST_AUTO_TEST_CASE(a_transfer_id_of_another_client_does_not_hide_the_own_transfer) {
+  const std::string uuid = "0b2c7a3e-5d1f-4c8e-9a57-3f6d2e1b4c90", house_key = Running::it->api_key();
+  const auto send = [&](const std::string& key, const char* from, const char* to) {
+    auto body = json::parse(Running::transfer(from, to));
+    body["transfer_id"] = uuid;
+    return Http(Running::it->url(), key).post("/api/v1/transfers", body.dump()).text("id");
+  };
+  const auto first = send(house_key, "+233551110002", "+233551110001"),
+             second = send(Running::abidjan_key, "+233551110001", "+233551110002");
+  BOOST_TEST(first != second);
+  BOOST_TEST(get(house_key, "/api/v1/transfers/" + uuid).text("id") == first);
+  BOOST_TEST(get(Running::abidjan_key, "/api/v1/transfers/" + uuid).text("id") == second);
+}
+
+BOOST_AUTO_TEST_CASE(the_receiver_does_not_see_a_transfer_that_failed) {
+  auto body = json::parse(Running::transfer("+233551110002", "+233551110001"));
+  body["amount"] = "5000";
+  const auto id = Running::it->http().post("/api/v1/transfers", body.dump(), "short").text("existing");
+  BOOST_REQUIRE(id.starts_with("set_"));
+  for (const char* part : {"", "/timeline"})
+    BOOST_TEST(get(Running::abidjan_key, "/api/v1/transfers/" + id + part).status == 404);
+  BOOST_TEST(get(Running::abidjan_key, "/api/v1/transfers").body.find(id) == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_participant_without_a_wallet_asks_no_customer_for_money) {
+  const json body{{"type", "transfer"},
+                  {"payer_msisdn", "+233241234567"},
+                  {"payee_msisdn", "+233241234568"},
+                  {"amount", "5"},
+                  {"currency", "GHS"}};
+  BOOST_TEST(Http(Running::it->url(), Running::lome_key)
+                 .post("/api/v1/payments/initiate", body.dump(), "any")
+                 .status == 403);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
