@@ -368,7 +368,7 @@ Resource payment_resource() {
            .answer = "PaymentRefund",
            .refusals = with_amount(with_key(
                {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::amount_above_max,
-                Errc::currency_mismatch, Errc::insufficient_funds, Errc::no_operator})),
+                Errc::currency_mismatch, Errc::insufficient_funds, Errc::no_operator, Errc::blocked_party})),
            .read = refund},
       }};
 }

@@ -329,9 +329,9 @@ Resource transfer_resource() {
                .body = "Refund",
                .status = 201,
                .answer = "Transfer",
-               .refusals = with_amount(
-                   with_key({Errc::not_found, Errc::illegal_transition, Errc::already_resolved,
-                             Errc::amount_above_max, Errc::currency_mismatch, Errc::insufficient_funds})),
+               .refusals = with_amount(with_key(
+                   {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::amount_above_max,
+                    Errc::currency_mismatch, Errc::insufficient_funds, Errc::blocked_party})),
                .read_orders = refund},
               {.method = "POST",
                .pattern = "/api/v1/fees/quote",

@@ -7,6 +7,7 @@
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_payments.hpp"
 #include "text/json_text.hpp"
 #include "text/time.hpp"
 
@@ -168,6 +169,9 @@ Submission LedgerBook::open(const std::string& caller, const OpenSettlements::It
     if (const auto* a = accounts().find(id); a && a->status != AccountStatus::open)
       return {.refusal = {Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
                           say("account_closed", id.text(), a->holder_name())}};
+  // The intake could not screen a refund: its parties are known only now.
+  if (order.parent && !settings_.held_because(s.order).empty())
+    return {.refusal = {Errc::blocked_party, "path:id", say_payment("refund_blocked")}};
   if (item.admission.refusal.code != Errc::ok) return {.refusal = item.admission.refusal};
   const auto risk = assess_risk(s, item.admission);
   const Admission& admission = risk && risk->admission ? *risk->admission : item.admission;

@@ -27,6 +27,8 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
      "set_."},
     {"owns_no_wallet", "{participant} has no wallet here, so its clients cannot start payments",
      "{participant} n'a pas de portefeuille ici : ses clients ne peuvent pas lancer de paiement"},
+    {"refund_blocked", "a party or the reason of this refund is on the list of blocked parties",
+     "une partie ou le motif de ce remboursement figure sur la liste des parties bloquées"},
     {"too_many_prefixes", "there are {count} prefixes", "il y a {count} préfixes"},
     {"prefix_form", "1 to 6 digits, such as 24", "de 1 à 6 chiffres, par exemple 24"},
     {"above_min", "not less than min", "pas moins que min"},

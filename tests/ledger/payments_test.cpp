@@ -129,6 +129,16 @@ BOOST_AUTO_TEST_CASE(after_an_operators_cut_off_another_way_to_the_wallet_comes_
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_customer_who_was_blocked_after_the_payment_gets_no_refund) {
+  const auto payment = collect(500);
+  ends(payment, true);
+  settings.held_because = [](const SettlementOrder& order) {
+    return order.payee_phone == ama ? verbatim("blocked") : Text();
+  };
+  restart();
+  BOOST_TEST((refund(payment, 500).refusal.code == Errc::blocked_party));
+}
+
 BOOST_AUTO_TEST_CASE(a_customer_pays_a_shop_over_the_operator_of_the_number) {
   const auto payment = collect(500);
   BOOST_TEST(payment->connector == "mtn");
