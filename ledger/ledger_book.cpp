@@ -44,6 +44,10 @@ Settlement new_settlement(const std::string& caller, const OpenSettlements::Item
   return s;
 }
 
+bool comes_to_a_wallet(const SettlementOrder& order) {
+  return order.kind == OrderKind::transfer || (needs_approval(order) && order.account);
+}
+
 void wait_no_more(Settlement& s) {
   s.waiting = Waiting::no;
   set_waiting_detail(s, {});
@@ -264,7 +268,7 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
     found->second = row;
     return SettlementFound{true, row, true};
   }
-  open_.erase(found);
+  drop_open(row->id);
   end_doubt(row, batch);
   if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere && may_go_elsewhere(row->order))
     if (auto other = try_elsewhere(row, batch); other->id)
@@ -336,8 +340,16 @@ void LedgerBook::record_failed(Settlement& s, const Refusal& refusal) {
 
 void LedgerBook::keep_open(const SettlementPtr& s) {
   waiting_.remove(s);
-  open_.insert_or_assign(s->id, s);
+  const bool is_new = open_.insert_or_assign(s->id, s).second;
+  if (is_new && comes_to_a_wallet(s->order)) incoming_[s->credit_account] += s->order.amount.minor;
   if (holds_nothing(s->status)) waiting_.add(s);
+}
+
+void LedgerBook::drop_open(SettlementId id) {
+  const auto dropped = open_.extract(id);
+  if (!dropped || !comes_to_a_wallet(dropped.mapped()->order)) return;
+  const Settlement& s = dropped.mapped();
+  if ((incoming_.at(s.credit_account) -= s.order.amount.minor) == 0) incoming_.erase(s.credit_account);
 }
 
 void LedgerBook::end_doubt(const Settlement& s, LedgerBatch& batch) {

@@ -278,6 +278,7 @@ class LedgerBook {
   /// `s` was paid. If it is a repayment, its collection counts it.
   static void count_repayment(const Settlement& s, LedgerBatch& batch);
   void keep_open(const SettlementPtr& s);
+  void drop_open(SettlementId id);
   /// An order that waited has ended.
   void forget_waiting(const Settlement& s);
   /// Closes what waited for the settlement's end: its break for the doubt, a pending action.
@@ -311,6 +312,8 @@ class LedgerBook {
   LedgerBookSettings settings_;
   LedgerCore core_;
   std::unordered_map<SettlementId, SettlementPtr> open_;  // in flight
+  /// What these will bring to each wallet. It counts for the largest balance of its tier.
+  __extension__ std::unordered_map<AccountId, __int128> incoming_;
   WaitingOrders waiting_;
   AwaitedAccounts awaited_;                  // by PENDING orders that may wait for funds
   std::unordered_set<SettlementId> passed_;  // in flight, and released by two people after a review

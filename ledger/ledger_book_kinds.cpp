@@ -125,8 +125,10 @@ std::optional<Refusal> LedgerBook::beyond_tier(const Settlement& s, const char* 
                    say("tier_sends_less", format_for_people(amount.minor, amount.currency), sender.tier()),
                    say("at_most", format_amount(most, amount.currency))};
   const AccountRow& receiver = accounts().at(s.credit_account);
+  const auto incoming = incoming_.find(receiver.id);
+  const auto expected = receiver.balance + (incoming == incoming_.end() ? 0 : incoming->second);
   if (const auto most = limits_of(receiver).balance_max;
-      receiver.kind == AccountKind::wallet && receiver.balance > most - amount.minor)
+      receiver.kind == AccountKind::wallet && expected > most - amount.minor)
     return Refusal{Errc::amount_above_max, field, say("tier_holds_less", receiver.tier()),
                    say("smaller_amount_or_tier")};
   return std::nullopt;

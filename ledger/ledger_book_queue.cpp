@@ -226,7 +226,7 @@ void LedgerBook::forget_waiting(const Settlement& s) {
   waiting_.remove(s);
   awaited_.remove(s.id);
   passed_.erase(s.id);
-  open_.erase(s.id);
+  drop_open(s.id);
 }
 
 SettlementPtr LedgerBook::fail_waiting(const Settlement& waiting, const Refusal& refusal,

@@ -139,6 +139,17 @@ BOOST_AUTO_TEST_CASE(a_customer_who_was_blocked_after_the_payment_gets_no_refund
   BOOST_TEST((refund(payment, 500).refusal.code == Errc::blocked_party));
 }
 
+BOOST_AUTO_TEST_CASE(collections_under_way_count_for_the_largest_balance_of_a_tier) {
+  const auto first = collect(600);
+  set("wallet_limits", "GHS-0", R"({"transfer_max":"10","balance_max":"10"})");
+  collect(400);
+  const auto refused =
+      send({.amount = {1, ghs}, .kind = OrderKind::collection, .payer_phone = ama, .account = shop});
+  BOOST_TEST((refused.refusal.code == Errc::amount_above_max));
+  ends(first, false);
+  collect(600);
+}
+
 BOOST_AUTO_TEST_CASE(a_customer_pays_a_shop_over_the_operator_of_the_number) {
   const auto payment = collect(500);
   BOOST_TEST(payment->connector == "mtn");
