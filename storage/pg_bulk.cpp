@@ -248,11 +248,11 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
     for (const BulkJob& job : read_bulk_jobs(tx, "state = 'CHECKING'")) answer(tx, DropBulk{job.id});
     tx.exec_params0("delete from bulk_portions where process_start < $1", q.process_start);
   }
-  // Any row may have been paid after the backup was made.
+  // Any row may have been paid after the backup was made, also by a re-run that the backup has lost.
   if (q.restored)
     tx.exec0(R"(
         insert into bulk_portions(job, first_row) select id, 0 from bulk_jobs
-        where state not in ('REFUSED','DONE') and id not in (select job from bulk_portions where last_row is null))");
+        where state <> 'REFUSED' and id not in (select job from bulk_portions where last_row is null))");
   BulkPage page;
   for (BulkJob& job : read_bulk_jobs(tx, "state in ('APPROVED','RUNNING') order by id"))
     if (q.restored)

@@ -267,6 +267,7 @@ BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
       select )" +
           bulk_row_columns + R"( from bulk_rows r
       where job = $1::uuid and n > $2 and rerun_in is null
+        and not exists (select from bulk_portions p where p.job = r.job and p.last_row is null and r.n >= p.first_row)
         and (n in (select n from failed)
              or ((refused or ($7 and errors = '' and not exists (
                     select from bulk_portions p

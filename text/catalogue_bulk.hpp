@@ -93,8 +93,11 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "plus d'argent sur le compte, ou un fichier plus petit"},
     {"bulk_nothing_failed", "no row of {job} is provably unpaid and waits to be sent again",
      "aucune ligne de {job} n'est impayée de façon prouvée et n'attend d'être renvoyée"},
-    {"bulk_rerun_when", "an approved file that is DONE or STOPPED, with rows that failed or were never sent",
-     "un fichier approuvé, DONE ou STOPPED, avec des lignes échouées ou jamais envoyées"},
+    {"bulk_rerun_when",
+     "an approved file that is DONE or STOPPED, with rows that failed or were never sent; not one from "
+     "before a restored backup",
+     "un fichier approuvé, DONE ou STOPPED, avec des lignes échouées ou jamais envoyées ; pas un fichier "
+     "d'avant une restauration"},
     {"bulk_verbs", "approve, pause, resume, stop, rerun: each in its state",
      "approve, pause, resume, stop, rerun : chacun dans son état"},
     {"bulk_too_many", "{count} files are being read already",

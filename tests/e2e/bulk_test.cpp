@@ -407,11 +407,13 @@ BOOST_AUTO_TEST_CASE(a_portion_without_an_answer_is_re_run_only_after_the_next_s
   http().post(path_of(job) + "/stop", "");
   BOOST_TEST(rerun().text("code") == "already_resolved");  // it was never approved
   {
-    // Rows 2 and 3 are on their way. Row 6 is in doubt for good, as after a restored backup.
+    // Rows 2 and 3 are on their way. Row 6 was refused, and yet is in doubt for good, as after a restored
+    // backup.
     pqxx::connection db(Running::it->database_url());
     pqxx::nontransaction tx(db);
     const auto id = to_string(BulkId::from(job.text("id"))->uuid);
     tx.exec_params("update bulk_jobs set approved_by = 'approver' where id = $1", id);
+    tx.exec_params("update bulk_rows set refused = true where job = $1 and n = 6", id);
     tx.exec_params(
         "insert into bulk_portions(job, first_row, last_row, process_start) "
         "values ($1, 2, 3, 1), ($1, 6, null, null)",
