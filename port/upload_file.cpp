@@ -19,7 +19,8 @@ UploadFile::UploadFile(const std::string& folder, std::size_t size_max, const Ht
   if (open_->fetch_add(1) >= limits.upload_files) {
     trouble_ = say_bulk("bulk_many_uploads", limits.upload_files);
     close();
-  } else if (std::filesystem::space(folder, unreadable).available < size_max + limits.disk_reserve_bytes) {
+  } else if (std::filesystem::space(folder, unreadable).available <
+             open_->load() * size_max + limits.disk_reserve_bytes) {
     give_up(ENOSPC);
   } else {
     descriptor_ = ::mkostemp(name.data(), O_CLOEXEC);
