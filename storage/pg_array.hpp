@@ -100,16 +100,14 @@ class PgArray {
   void add(std::uint32_t size, std::string_view value) {
     const bool repeated = alike_ && count_ > 0 && is_first(size, value);
     if (alike_ && count_ > 0 && !repeated) repeat_first();
+    if (count_ == 0) first_size_ = size;
     ++count_;
     if (repeated) return;
     put(size);
     out_ += value;
   }
   bool is_first(std::uint32_t size, std::string_view value) const {
-    const auto size_bytes = big_endian(size);
-    const auto first = std::string_view(out_).substr(header);
-    return first.size() == size_bytes.size() + value.size() && first.ends_with(value) &&
-           first.starts_with(std::string_view(size_bytes.data(), size_bytes.size()));
+    return size == first_size_ && std::string_view(out_).ends_with(value);
   }
   /// From now on, `out_` has all values.
   void repeat_first() {
@@ -119,7 +117,7 @@ class PgArray {
   }
 
   std::string out_;
-  std::uint32_t count_ = 0;
+  std::uint32_t count_ = 0, first_size_ = 0;
   bool alike_ = true;
 };
 

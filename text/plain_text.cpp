@@ -29,6 +29,7 @@ constexpr std::array blanks{Range{0x20, 0x20},     Range{0xA0, 0xA0},     Range{
 }  // namespace
 
 Text hidden_in(std::string_view utf8) {
+  if (visible_ascii(utf8)) return {};
   const auto text = decode_utf8(utf8);
   if (!text) return say("not_utf8");
   for (const char32_t c : *text) {

@@ -1,7 +1,7 @@
 #include "text/time.hpp"
 
+#include <algorithm>
 #include <chrono>
-#include <cstdio>
 
 namespace settled {
 namespace {
@@ -72,18 +72,25 @@ std::optional<Micros> time_from(std::string_view text) {
   return at + (Micros{h} * 3600 + (min - *offset) * 60 + s) * 1'000'000 + fraction;
 }
 
+// Each receipt has several times, and snprintf took 3 % of a settlement's CPU.
 std::string rfc3339(Micros at) {
-  const std::chrono::sys_time<std::chrono::microseconds> time{std::chrono::microseconds{at}};
-  const auto day = std::chrono::floor<std::chrono::days>(time);
-  const std::chrono::year_month_day date{day};
-  const std::chrono::hh_mm_ss clock{time - day};
-  char text[40];
-  const int size =
-      std::snprintf(text, sizeof text, "%04d-%02u-%02uT%02d:%02d:%02d.%06dZ", static_cast<int>(date.year()),
-                    static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
-                    static_cast<int>(clock.hours().count()), static_cast<int>(clock.minutes().count()),
-                    static_cast<int>(clock.seconds().count()), static_cast<int>(clock.subseconds().count()));
-  return {text, static_cast<std::size_t>(size)};
+  using namespace std::chrono;
+  const sys_time<microseconds> moment{microseconds(at)};
+  const auto midnight = floor<days>(moment);
+  const year_month_day date(midnight);
+  const hh_mm_ss time(moment - midnight);
+  std::string text = "0000-00-00T00:00:00.000000Z";
+  const auto put = [&](std::size_t end, std::int64_t number) {
+    for (; number > 0; number /= 10) text[--end] = static_cast<char>('0' + number % 10);
+  };
+  put(4, std::min(static_cast<int>(date.year()), 9999));
+  put(7, static_cast<unsigned>(date.month()));
+  put(10, static_cast<unsigned>(date.day()));
+  put(13, time.hours().count());
+  put(16, time.minutes().count());
+  put(19, time.seconds().count());
+  put(26, time.subseconds().count());
+  return text;
 }
 
 std::string clock_time(Micros at) {
