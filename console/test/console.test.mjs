@@ -249,6 +249,16 @@ async function dataBytes(own) {
   return bytes;
 }
 
+/** For a moment after each answer, the tab holds about 70 KB more. A leak would be in each of the five looks. */
+async function keptBytes(own) {
+  const looks = [];
+  while (looks.length < 5) {
+    await own.waitForTimeout(700);
+    looks.push(await dataBytes(own));
+  }
+  return Math.min(...looks);
+}
+
 test("200,000 events leave no more data in the tab than 20,000, and cause few requests", async (t) => {
   const own = await person();
   // The test writes the stream. Without a shared worker, the code that reads it is in the measured heap, too.
@@ -276,13 +286,13 @@ test("200,000 events leave no more data in the tab than 20,000, and cause few re
   const bytesAfter = async (from, to) => {
     await Promise.all([own.waitForResponse(accounts), send(from, to)]);
     await until("the stream is read", () => own.evaluate(() => globalThis.stream.desiredSize > 0));
-    return dataBytes(own);
+    return keptBytes(own);
   };
   const start = Date.now();
   const few = await bytesAfter(0, 20_000);
   const many = await bytesAfter(20_000, 200_000);
   t.diagnostic(`${few} bytes, then ${many}; ${requests} requests`);
-  // Requests may be under way. One byte kept for each event would be 180,000.
+  // One byte kept for each event would be 180,000.
   assert.ok(many - few < 50_000, `${few} bytes became ${many}`);
   assert.ok(requests <= 1 + (Date.now() - start) / 1_000, `${requests} requests`);
   await own.context().close();
