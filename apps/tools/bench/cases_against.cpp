@@ -93,13 +93,24 @@ std::vector<Result> cpu_per_settlement(Lab& lab, const std::string& name, const 
   orders = std::max<std::uint64_t>(1, run(sides.old()).traffic.acknowledged);
   sides.round([&](Side& side) { return &side == &sides.old() ? 0 : run(side).cpu_us; });  // warm up, too
   lab.say("  " + std::to_string(orders) + " orders in each run");
-  const auto rounds = lab.rounds([&] { return sides.round([&](Side& side) { return run(side).cpu_us; }); });
+  std::vector<Round> rates;
+  const auto rounds = lab.rounds([&] {
+    Round& rate = rates.emplace_back();
+    return sides.round([&](Side& side) {
+      const auto done = run(side);
+      rate[side.label] = done.completed_per_s;
+      return done.cpu_us;
+    });
+  });
   auto result = by_turns(name, "us of CPU", rounds);
   result.bar = cpu_ratio_max;
   result.broken = sides.faults();
   result.note = "CPU of settled and its PostgreSQL for a settlement, " + std::to_string(orders) +
                 " of them in each run";
-  return {result.settle()};
+  auto rate = by_turns(name + ".rate", "settlements/s", rates);
+  rate.less_is_better = false;
+  rate.note = "of the same runs; it has no bar, because it changes more with the machine than the CPU does";
+  return {result.settle(), rate.settle()};
 }
 
 std::vector<Result> single(Lab& lab) { return cpu_per_settlement(lab, "http-single", {}); }
