@@ -84,7 +84,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "  à la banque maintenant : {count} sur {most}"},
     {"ctl_no_connectors", "No connection to a bank is configured.",
      "Aucune connexion à une banque n'est configurée."},
-    {"ctl_no_owner", "nobody looks after it", "personne ne s'en occupe"},
+    {"ctl_no_owner", "no owner", "personne ne s'en occupe"},
     {"ctl_owner", "owner {name}", "{name} s'en occupe"},
     {"ctl_incident_open", "  from {start}, {owner}", "  depuis {start}, {owner}"},
     {"ctl_incident_closed", "  from {start} to {end}, {owner}", "  de {start} à {end}, {owner}"},
@@ -189,7 +189,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_in_all", "in all", "en tout"},
     {"ctl_final_by_now", "final by now", "terminés depuis"},
     {"ctl_still_open", "still open", "encore ouverts"},
-    {"ctl_parked", "parked: nobody works on them", "mis de côté : rien ne les traite"},
+    {"ctl_parked", "parked after repeated errors", "mis de côté après des erreurs répétées"},
 
     // Expired orders.
     {"ctl_resent_already", "{count} expired orders were sent again already.",
@@ -336,7 +336,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_no_vostro", "no vostro", "pas de vostro"},
     {"ctl_netting_verdict", "{title}: {verdict}", "{title} : {verdict}"},
     {"ctl_feasible", "feasible", "réalisable"},
-    {"ctl_not_feasible", "not feasible: somebody's liquidity or cap would break",
+    {"ctl_not_feasible", "not feasible: a bank would lack funds or pass its cap",
      "irréalisable : une banque manquerait de liquidité ou dépasserait son plafond"},
     {"ctl_netted_before", "{id} booked at {time} UTC (netted before under this key; not booked again)",
      "{id} comptabilisé le {time} UTC (déjà compensé avec cette clé ; pas de nouvelle écriture)"},
@@ -501,7 +501,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "settlectl record approve {kind} {name}",
      "{change}\n\nempreinte {digest}\n\nRien n'a encore changé. Une deuxième personne doit approuver, avec "
      "sa propre clé :\n  settlectl record approve {kind} {name}"},
-    {"ctl_no_terminal", "Nobody can be asked here. {instead}",
+    {"ctl_no_terminal", "There is no terminal to ask on. {instead}",
      "Il n'y a pas de terminal pour poser la question. {instead}"},
     {"ctl_reconnecting", "connection lost; going on after event (none yet)",
      "connexion perdue avant le premier événement ; nouvel essai"},
