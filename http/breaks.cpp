@@ -59,6 +59,7 @@ Resource break_resource() {
   "settlement": {"type": ["string", "null"]}, "detail": {"type": "string"}, "opened_at": {"$ref": "#/components/schemas/Time"},
   "reference": {"type": "string", "description": "Ours towards the bank."}, "connector": {"type": "string"}, "bank": {"type": "string"},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "owner": {"type": ["string", "null"], "description": "Who looks after it: the author of the last note."}, "note": {"type": ["string", "null"]},
   "closed_at": {"$ref": "#/components/schemas/Time"}, "closed_by": {"type": ["string", "null"]}, "close_reason": {"type": ["string", "null"]}}},
 "ClosedBreak": {"type": "object", "required": ["id", "state"], "properties": {"id": {"type": "string"}, "state": {"const": "closed"}}},
 "Note": {"type": "object", "additionalProperties": false, "required": ["text"], "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 500}}},

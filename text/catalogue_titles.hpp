@@ -80,6 +80,7 @@ inline constexpr auto title_catalogue = std::to_array<Phrase>({
     {"col_settlements", "settlements", "règlements"},
     {"col_short_by", "short by", "manque"},
     {"col_side", "side", "sens"},
+    {"col_owner", "owner", "suivi par"},
     {"col_since", "since", "depuis"},
     {"col_state", "state", "état"},
     {"col_status", "status", "statut"},

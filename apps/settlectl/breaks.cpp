@@ -35,10 +35,11 @@ int list_breaks(const Context& context, const BreakFlags& o) {
     return exit_ok;
   }
   Table table({heading("col_break"), heading("col_kind"), heading("col_state"), heading("col_settlement"),
-               right(heading("col_amount")), heading("col_since"), heading("col_detail")});
+               right(heading("col_amount")), heading("col_since"), heading("col_owner"),
+               heading("col_detail")});
   for (const auto& b : breaks)
     table.add({text(b, "id"), text(b, "kind"), text(b, "state"), text(b, "settlement"), money(b),
-               moment(b, "opened_at"), detail_of_break(b)});
+               moment(b, "opened_at"), text(b, "owner"), detail_of_break(b)});
   table.print();
   return exit_ok;
 }

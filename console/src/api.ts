@@ -153,6 +153,9 @@ export interface Break {
   detail: string;
   amount?: string;
   currency?: string;
+  /** The author of the last note. */
+  owner: string | null;
+  note: string | null;
   opened_at: string;
   closed_at: string | null;
 }

@@ -200,6 +200,20 @@ test("by keyboard alone, a payment that a rule holds is found with its reason", 
   assert.ok(page.url().endsWith(id));
 });
 
+test("the hub shows who is missing, and a disagreement shows who looks after it", async () => {
+  await night.hub();
+  await page.goto(`${night.url}/console/hub`);
+  await page.getByText("wave-sn").first().waitFor();
+  const { data } = await night.ask("GET", "/api/v1/breaks");
+  await page.goto(`${night.url}/console/breaks/${data.find(({ kind }) => kind === "notice_conflict").id}`);
+  await page.locator("dd", { hasText: "no owner yet" }).waitFor();
+  await page.getByRole("button", { name: "Add a note" }).press("Enter");
+  await page.getByLabel("Note", { exact: true }).fill("I call MTN at eight");
+  await page.keyboard.press("Enter");
+  await page.locator("dd", { hasText: "I call MTN at eight" }).waitFor();
+  assert.equal(await page.locator("dd", { hasText: "no owner yet" }).count(), 0);
+});
+
 test("no view has a serious barrier", async () => {
   const [payment] = (await night.ask("GET", "/api/v1/settlements?currency=XOF")).data;
   const [wallet] = (await night.ask("GET", "/api/v1/payments")).data;

@@ -1,4 +1,5 @@
 // A night for the console: a settled of its own with a few banks, of which Dakar can be made silent.
+import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -112,6 +113,17 @@ not_found_final_after_ms = 2000
     const { proposal } = await this.ask("PUT", rule, { value: { check: "amount", currency: "GHS", above: "500", action: "hold", text: "Few people send so much" } });
     await this.ask("POST", `${rule}/approve`, { digest: proposal.digest }, { "X-API-Key": this.keys.second });
     return this.ask("POST", "/api/v1/payments/initiate", { type: "transfer", amount: "900", currency: "GHS", payer_msisdn: "+233241234567", payee_msisdn: "+233201234567" });
+  }
+
+  /** A settlement at the hub that waits for wave-sn. mtn-ci has sent two amounts, which opens a break. */
+  async hub() {
+    const transfers = [{ from: "mtn-ci", to: "wave-sn", amount: "50000", currency: "XOF" }];
+    const made = await fetch(`${this.endpoint.sandbox}/hub/sandbox/settlements`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ transfers }) });
+    const { id } = await made.json();
+    const notify = (amount) => this.ask("POST", `/external-settlement/${id}`, { participantId: "mtn-ci", amount, currency: "XOF", reference: "RTGS-1" });
+    await notify(50_000);
+    await assert.rejects(notify(40_000), /409/);
+    return id;
   }
 
   /** Dakar takes requests, and does not answer any more. */

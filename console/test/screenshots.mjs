@@ -20,6 +20,7 @@ try {
   await send(30);
   const overOperators = await night.shop();
   await night.suspect();
+  await night.hub();
   const doubts = (await night.ask("GET", "/api/v1/unknowns")).data.slice(0, 12).map((each) => each.settlement);
   await night.ask("POST", "/api/v1/actions", { operation: "resolve", outcome: "executed", settlements: doubts, reason: "Statement of tonight, lines 1 to 12" });
   await night.ask("PUT", "/api/v1/records/risk_rule/large", { value: { check: "amount", currency: "GHS", above: "800", action: "hold", text: "Few people send so much" }, reason: "Too many are held" });

@@ -165,6 +165,16 @@ BOOST_AUTO_TEST_CASE(a_note_is_an_event_of_an_open_break_and_refused_once_it_is_
   BOOST_TEST(query(notes) == 1);
 }
 
+BOOST_AUTO_TEST_CASE(the_author_of_the_last_note_looks_after_a_break) {
+  paid_late("k", 100);
+  const BreakId id{*uuid_from(query<std::string>("select id from breaks where state = 'open'"))};
+  BOOST_TEST(query("select count(owner) from lists.breaks") == 0);
+  ask<ActionAnswered>(NoteBreak{.caller = "awa", .id = id, .text = "called the bank"});
+  ask<ActionAnswered>(NoteBreak{.caller = "kofi", .id = id, .text = "taken over"});
+  BOOST_TEST(query<std::string>("select owner || ': ' || note from lists.breaks where state = 'open'") ==
+             "kofi: taken over");
+}
+
 BOOST_AUTO_TEST_CASE(a_closed_break_does_not_come_back_while_the_bank_says_the_same) {
   const auto s = paid_late("k", 100);
   BOOST_TEST(open_breaks() == 1);

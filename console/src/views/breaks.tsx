@@ -1,7 +1,7 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
 import { type Break, post } from "../api";
-import { Answer, Dialog, Facts, Field, PaymentLink, Section, Since, Trouble, When } from "../parts";
+import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, place, to } from "../route";
 import { may, useList } from "../store";
 import { Table } from "../table";
@@ -21,7 +21,15 @@ export function Breaks() {
       <Trouble refusal={list.refusal} />
       {one && (
         <Section title={known(`break_${one.kind}`, one.kind)}>
-          <Facts rows={[[t("what_it_is"), one.detail], !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />], [t("opened"), <When when={one.opened_at} seconds />]]} />
+          <Facts
+            rows={[
+              [t("what_it_is"), one.detail],
+              !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />],
+              [t("opened"), <When when={one.opened_at} seconds />],
+              [t("break_owner"), one.owner ?? t("break_no_owner")],
+              one.note && [t("note"), one.note],
+            ]}
+          />
           {!one.closed_at && (
             <div class="actions">
               <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>{t("add_note")}…</button>
@@ -43,8 +51,10 @@ export function Breaks() {
         label={t("view_breaks")} list={list} id={(row) => row.id} href={(row) => to("breaks", row.id, { state: state === "open" ? "" : state })} empty={t("breaks_empty")}
         columns={[
           { head: t("what_it_is"), width: "minmax(14rem, 1fr)", phone: "a", cell: (row) => known(`break_${row.kind}`, row.kind) },
-          { head: t("detail"), width: "minmax(14rem, 1.6fr)", phone: "c", cell: (row) => row.detail },
-          { head: t("payment"), width: "minmax(8rem, 1fr)", cell: (row) => row.settlement && <PaymentLink id={row.settlement} /> },
+          { head: t("amount"), width: "8rem", right: true, phone: "d", cell: ({ amount, currency }) => amount && currency && <Money amount={amount} currency={currency} /> },
+          { head: t("break_owner"), width: "9rem", phone: "c", cell: (row) => row.owner ?? t("break_no_owner") },
+          { head: t("detail"), width: "minmax(8rem, 1fr)", cell: (row) => row.detail },
+          { head: t("payment"), width: "8rem", cell: (row) => row.settlement && <PaymentLink id={row.settlement} /> },
           { head: t("open_for"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.closed_at ? <When when={row.closed_at} /> : <Since when={row.opened_at} />) },
         ]}
       />
@@ -58,7 +68,7 @@ function Change({ row, kind, close, done }: { row: Break; kind: "close" | "note"
   return (
     <Dialog
       title={t(kind === "close" ? "close_break_title" : "add_note")} verb={t(kind === "close" ? "close_break" : "add_note")} close={close}
-      effects={kind === "close" ? [t("close_break_effect"), t("close_break_money")] : []} missing={text.trim() ? undefined : t("reason_missing")}
+      effects={kind === "close" ? [t("close_break_effect"), t("close_break_money")] : [t("break_note_effect")]} missing={text.trim() ? undefined : t("reason_missing")}
       act={async () => {
         await post(`/api/v1/breaks/${row.id}/${kind === "close" ? "close" : "notes"}`, kind === "close" ? { reason: text.trim() } : { text: text.trim() });
         done();
