@@ -69,6 +69,10 @@ void GroupCommit::write(const LedgerBatch& rows, std::shared_future<void> before
   if (!rows.empty()) store_.commit(rows);
 }
 
+bool GroupCommit::would_wait(std::size_t size) const {
+  return size < ahead_from && !commits_.empty() && !ready(commits_.front());
+}
+
 bool GroupCommit::next_is_ready() const { return !commits_.empty() && ready(commits_.front()); }
 
 GroupCommit::Batch GroupCommit::next_durable() {

@@ -46,6 +46,9 @@ class GroupCommit {
   /// A large batch is on its way when this returns. So the caller can send the answers of earlier batches
   /// meanwhile.
   void submit(Batch batch);
+  /// Is a batch of this size too small to go AHEAD of one that another thread writes? Then `on_written` will
+  /// be called.
+  bool would_wait(std::size_t size) const;
   /// Can next_durable() return, or write the batch itself, without waiting for another thread?
   bool next_is_ready() const;
   /// Returns the oldest batch as soon as it is durable. Throws what the store has thrown. Then nothing of the

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <numeric>
 #include <optional>
 #include <string>
 #include <type_traits>
@@ -221,11 +222,14 @@ void answer_all(Self self) {
   while (self->state.commits && !self->state.commits->empty()) answer_next(self);
 }
 
+std::size_t orders_and_steps(const std::unique_ptr<PendingRequest>& request) {
+  return request->orders ? request->orders->items.size() : 1;
+}
+
 PendingRequests::iterator next_batch_end(LedgerWriterState& state) {
   std::size_t size = 0;
   auto end = state.pending.begin();
-  for (; end != state.pending.end() && size < state.settings.batch_max; ++end)
-    size += (*end)->orders ? (*end)->orders->items.size() : 1;
+  for (; end != state.pending.end() && size < state.settings.batch_max; ++end) size += orders_and_steps(*end);
   return end;
 }
 
@@ -281,14 +285,22 @@ caf::error or_end(Self self, const Step& step) {
   }
 }
 
+/// A batch that is decided during a commit takes no later requests. So a few requests wait for the end of
+/// that commit, which calls `write` again. Then they share their commit with all that have come meanwhile.
+bool waits_for_more(const LedgerWriterState& state) {
+  return state.commits &&
+         state.commits->would_wait(std::transform_reduce(state.pending.begin(), state.pending.end(),
+                                                         std::size_t{0}, std::plus(), orders_and_steps));
+}
+
 /// `written`: a large commit is over.
 void write(Self self, bool written) {
   auto& state = self->state;
   const auto ended = or_end(self, [&] {
     if (written) answer_ready(self);
-    write_next_batch(self);
+    if (!waits_for_more(state)) write_next_batch(self);
   });
-  if (!ended && !state.pending.empty() && !std::exchange(state.scheduled, true))
+  if (!ended && !state.pending.empty() && !waits_for_more(state) && !std::exchange(state.scheduled, true))
     self->send(self, WriteBatch{});
 }
 

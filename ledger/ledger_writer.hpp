@@ -4,7 +4,7 @@
 //              failure the supervisor starts the next one.
 // Remembers    nothing that the store does not have. A new writer takes a new epoch and loads the ledger.
 // Batches      Requests that arrive during a commit form the next batch. There is no timer: an idle writer
-//              commits at once. It decides the next batch while the last one is being written
+//              commits at once. It decides a large batch while the last one is being written
 //              (ledger/group_commit.hpp).
 // Answers      only what is durable. If the database is away, the writer waits for it; so do the clients.
 // Refusals     If the database refuses a batch, the writer loads the ledger again and halves the batch, until

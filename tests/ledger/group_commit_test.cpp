@@ -110,6 +110,20 @@ BOOST_AUTO_TEST_CASE(a_large_batch_is_written_while_the_caller_does_something_el
   BOOST_TEST(next() == 8);
 }
 
+BOOST_AUTO_TEST_CASE(a_batch_would_wait_only_for_a_commit_that_reports_its_end) {
+  BOOST_TEST(!commits.would_wait(100));
+  commits.submit(batch_of(1));
+  BOOST_TEST(!commits.would_wait(100));
+  next();
+  database.hold_commits();
+  commits.submit(batch_of(100));
+  BOOST_TEST(commits.would_wait(100));
+  BOOST_TEST(!commits.would_wait(600));
+  database.let_commits_go();
+  written.wait(0);
+  BOOST_TEST(!commits.would_wait(100));
+}
+
 BOOST_AUTO_TEST_CASE(a_small_batch_is_written_when_its_caller_asks_for_it) {
   commits.submit(batch_of(1));
   BOOST_TEST(commits.next_is_ready());
