@@ -12,7 +12,7 @@
 namespace settled {
 namespace {
 /// Transfers of one multi handle; it keeps as many connections.
-constexpr std::size_t transfers_max = 64;
+constexpr std::size_t transfers_max = 16;
 /// A multi handle without transfers goes after so long, with its connections. Curl looks after those only
 /// when it needs one.
 constexpr std::chrono::seconds idle_max{20};

@@ -167,6 +167,8 @@ CURL* new_handle(const HttpClientSettings& settings) {
   set(CURLOPT_SSLVERSION, CURL_SSLVERSION_TLSv1_2, "TLS 1.2 or later");
   set(CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(settings.connect_max.count()), "connect time-out");
   set(CURLOPT_MAXAGE_CONN, static_cast<long>(settings.idle_max.count()), "age of kept connections");
+  // Curl allocates this buffer for each call. Answers are small.
+  set(CURLOPT_BUFFERSIZE, 4096L, "size of the buffer");
   set(CURLOPT_WRITEFUNCTION, &on_body, "body");
   set(CURLOPT_HEADERFUNCTION, &on_header, "header");
   set(CURLOPT_PREREQFUNCTION, &on_before_request, "before the request");
