@@ -629,6 +629,7 @@ export const all = {
   file_approve: ["Pay {sum}", "Payer {sum}"],
   file_approve_title: ["Have {name} paid", "Faire payer {name}"],
   file_pays: ["{count} {count|payment leaves|payments leave}, together {sum}.", "{count} {count|paiement part|paiements partent}, en tout {sum}."],
+  file_payer: ["The money leaves the account {payer}.", "L'argent sort du compte {payer}."],
   file_leaves_out: ["{count} {count|row|rows} with errors {count|is|are} left out.", "{count} {count|ligne avec erreurs est ignorée|lignes avec erreurs sont ignorées}."],
   file_pays_twice: ["{count} {count|row pays|rows pay} the same as an earlier one, and {count|is|are} paid, too.", "{count} {count|ligne paie|lignes paient} comme une précédente, et {count|est payée|sont payées} aussi."],
   file_seal: ["You approve the file with the code {code}.", "Vous approuvez le fichier au code {code}."],

@@ -200,6 +200,17 @@ test("by keyboard alone, a payment that a rule holds is found with its reason", 
   assert.ok(page.url().endsWith(id));
 });
 
+test("a file shows its errors and the account that pays, and is paid after its approval", async () => {
+  await page.goto(`${night.url}/console/files`);
+  await page.getByLabel("Paid from").selectOption(await page.locator("option", { hasText: "Caisse du Golfe" }).getAttribute("value"));
+  await page.getByLabel("Drop a file").setInputFiles(await night.salaries());
+  await page.getByRole("row", { name: /77 12.*country code/ }).waitFor();
+  await page.getByRole("button", { name: /^Pay / }).press("Enter");
+  await page.getByText("The money leaves the account Caisse du Golfe").waitFor();
+  await page.locator("dialog").getByRole("button", { name: /^Pay / }).press("Enter");
+  await heading(page, "Done: 1 paid, 0 failed");
+});
+
 test("the hub shows who is missing, and a disagreement shows who looks after it", async () => {
   await night.hub();
   await page.goto(`${night.url}/console/hub`);

@@ -115,6 +115,12 @@ not_found_final_after_ms = 2000
     return this.ask("POST", "/api/v1/payments/initiate", { type: "transfer", amount: "900", currency: "GHS", payer_msisdn: "+233241234567", payee_msisdn: "+233201234567" });
   }
 
+  /** A file of salaries with one good row and one wrong row. */
+  async salaries() {
+    await this.ask("POST", "/api/v1/accounts", { kind: "wallet", msisdn: "+221771234567", currency: "XOF" });
+    return { name: "salaires.csv", mimeType: "text/csv", buffer: Buffer.from("Téléphone;Montant\n+221 77 123 45 67;1 500\n77 12;900\n") };
+  }
+
   /** A settlement at the hub that waits for wave-sn. mtn-ci has sent two amounts, which opens a break. */
   async hub() {
     const transfers = [{ from: "mtn-ci", to: "wave-sn", amount: "50000", currency: "XOF" }];

@@ -26,6 +26,13 @@ try {
   await night.ask("PUT", "/api/v1/records/risk_rule/large", { value: { check: "amount", currency: "GHS", above: "800", action: "hold", text: "Few people send so much" }, reason: "Too many are held" });
   await sleep(3_000);
   const browser = await night.browser();
+  const upload = await browser.newPage();
+  await upload.goto(`${night.url}/console/files`);
+  await upload.locator("option", { hasText: "Lagune" }).waitFor({ state: "attached" });
+  await upload.locator("[type=file]").setInputFiles(await night.salaries());
+  await upload.waitForURL("**/files/*");
+  views.push(upload.url().split("/console/")[1]);
+  await upload.close();
   for (const [size, viewport] of Object.entries({ desktop: { width: 1360, height: 860 }, phone: { width: 390, height: 844 } }))
     for (const locale of ["en-GB", "fr-SN"])
       for (const colorScheme of ["light", "dark"]) {

@@ -97,6 +97,8 @@ function All() {
   );
 }
 
+const nameOf = (account: Account): string => account.name || account.bank || account.msisdn || account.id;
+
 /** A file is dropped, or chosen. Nothing is paid before a person has approved it. */
 function Upload() {
   const vostros = useAsked<Page<Account>>("/api/v1/accounts?kind=vostro&limit=200", 0);
@@ -157,7 +159,7 @@ function Upload() {
         >
           {accounts.map((each) => (
             <option key={each.id} value={each.id}>
-              {each.name || each.bank || each.msisdn || each.id} · {money(each.available, each.currency)}
+              {nameOf(each)} · {money(each.available, each.currency)}
             </option>
           ))}
         </select>
@@ -178,6 +180,8 @@ function One({ id }: { id: string }) {
 
 function Shown({ job, again }: { job: Job; again: () => void }) {
   const rows = useList<Row>(`${path}/${job.id}/rows`, job.state === "RUNNING" ? 3 : 15);
+  const account = useAsked<Account>(`/api/v1/accounts/${job.account}`, 0).data;
+  const payer = account ? nameOf(account) : job.account;
   const values = { count: job.payments, sum: money(job.needed, job.currency), paid: job.paid, failed: job.failed };
   return (
     <>
@@ -187,7 +191,7 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
       {job.started_at && (
         <progress max={Math.max(1, job.payments)} value={job.paid + job.failed} aria-label={t("file_progress")} />
       )}
-      <Verbs job={job} again={again} />
+      <Verbs job={job} payer={payer} again={again} />
       <div class="two">
         <Facts
           rows={[
@@ -200,6 +204,7 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
               t("file_paid_before"), <Link href={to("files", twin.job)}>{t("file_same_rows", { count: twin.rows })}</Link>,
             ]),
             [t("file_needs"), <Money amount={job.needed} currency={job.currency} />],
+            [t("file_account"), payer],
             [t("file_has"), <Money amount={job.available} currency={job.currency} />],
             job.state === "CHECKED" && [t("file_lasts"), lasting(job.expected_seconds * 1_000)],
             [t("file_by"), <>{job.uploaded_by}, <When when={job.uploaded_at} /></>],
@@ -252,7 +257,7 @@ function Problem({ row }: { row: Row }) {
   return row.transfer_id ? <PaymentLink id={row.transfer_id} /> : null;
 }
 
-function Verbs({ job, again }: { job: Job; again: () => void }) {
+function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => void }) {
   const [open, setOpen] = useState<"approve" | "stop" | null>(null);
   const [said, setSaid] = useState("");
   const repeat = useRef(false);
@@ -291,6 +296,7 @@ function Verbs({ job, again }: { job: Job; again: () => void }) {
           title={t("file_approve_title", { name: job.file_name })} verb={t("file_approve", { sum })} close={() => setOpen(null)}
           effects={[
             t("file_pays", { count: job.payments, sum }),
+            t("file_payer", { payer }),
             job.wrong > 0 && t("file_leaves_out", { count: job.wrong }),
             job.repeated > 0 && t("file_pays_twice", { count: job.repeated }),
             t("file_seal", { code: `${job.digest.slice(0, 4)} ${job.digest.slice(4, 8)}` }),
