@@ -283,6 +283,8 @@ class LedgerBook {
   void forget_waiting(const Settlement& s);
   /// Closes what waited for the settlement's end: its break for the doubt, a pending action.
   void end_doubt(const Settlement& s, LedgerBatch& batch);
+  /// Ends each request about a list that has nothing left to decide.
+  void end_lists_without_doubt(LedgerBatch& batch);
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
   void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
   void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch);

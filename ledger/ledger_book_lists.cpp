@@ -82,6 +82,20 @@ ActionAnswered LedgerBook::propose_list(ActionId id, const ProposeAction& reques
   return answer;
 }
 
+void LedgerBook::end_lists_without_doubt(LedgerBatch& batch) {
+  const auto in_doubt = [&](SettlementId id) {
+    const auto found = open_.find(id);
+    return found != open_.end() && found->second->status == Status::CONFIRMING;
+  };
+  std::vector<OperatorAction> over;
+  for (const auto& [id, list] : actions_.lists())
+    if (std::none_of(list.settlements.begin(), list.settlements.end(), in_doubt)) over.push_back(list);
+  for (OperatorAction& list : over) {
+    list.state = ActionState::superseded;
+    actions_.end(std::move(list), settings_.clock(), core_, batch);
+  }
+}
+
 ActionAnswered LedgerBook::approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
                                         LedgerBatch& batch) {
   OperatorAction a = *pending_action(request);

@@ -19,6 +19,7 @@ class PendingActions {
   const OperatorAction* of(SettlementId settlement) const;
   /// The action that the request names, directly or by its settlement.
   const OperatorAction* find(const ApproveAction& request) const;
+  const std::map<ActionId, OperatorAction>& lists() const { return lists_; }
   /// The oldest list, if there are so many that a new one must take its place. Null: there is room.
   const OperatorAction* list_to_drop() const {
     return lists_.size() < lists_max ? nullptr : &lists_.begin()->second;

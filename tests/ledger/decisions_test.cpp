@@ -367,6 +367,21 @@ BOOST_AUTO_TEST_CASE(a_threshold_that_is_crossed_as_it_is_set_is_told_at_once) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
+BOOST_FIXTURE_TEST_CASE(a_list_waits_for_no_signature_once_the_bank_has_answered_all_of_it, Deciding) {
+  const auto first = heard(sent("l1", 100), Outcome::unknown, {Event::doubt});
+  const auto second = heard(sent("l2", 100), Outcome::unknown, {Event::doubt});
+  ProposeAction request{.caller = "one", .verdict = "executed", .reason = "statement, page 3"};
+  request.settlements = {first.id, second.id};
+  ask<ActionAnswered>(request);
+  const auto state_after = [&](const Settlement& paid) {
+    heard(paid, Outcome::completed, {Event::confirm});
+    ask<Count>(EscalateUnknowns{});
+    return query<std::string>("select state from operator_actions");
+  };
+  BOOST_TEST(state_after(first) == "pending");
+  BOOST_TEST(state_after(second) == "superseded");
+}
+
 BOOST_FIXTURE_TEST_CASE(one_signature_covers_a_list_and_leaves_out_what_has_changed_since, Deciding) {
   std::vector<Settlement> doubts;
   ProposeAction request{.caller = "one", .verdict = "executed", .reason = "statement, page 3"};
