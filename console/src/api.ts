@@ -93,6 +93,7 @@ export interface Unknown {
   action: string | null;
 }
 export interface FundLock {
+  obligation_id: string;
   connector: string;
   settlement: string;
   amount: string;
