@@ -44,6 +44,7 @@ export function Find() {
         class="find" type="search" id="find" value={typed} aria-label={t("find")} placeholder={t("find_example")} spellcheck={false}
         onInput={(event) => setTyped(event.currentTarget.value)}
         onKeyDown={(event) => {
+          if (event.key === "Escape") event.currentTarget.blur();
           if (event.key !== "ArrowDown" && event.key !== "Enter") return;
           event.preventDefault();
           document.querySelector<HTMLElement>(".hits a")?.focus();
