@@ -93,7 +93,6 @@ export interface Unknown {
   action: string | null;
 }
 export interface FundLock {
-  obligation_id: string;
   connector: string;
   settlement: string;
   amount: string;

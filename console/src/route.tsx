@@ -25,9 +25,9 @@ export function go(address: string, replace = false): void {
   place.value = read();
   if (before.view !== place.value.view || before.id !== place.value.id) {
     scrollTo(0, 0);
-    // A screen reader begins with what the new view says. The search takes digits, which would else change the view.
+    // A screen reader begins with what the new view says.
     requestAnimationFrame(() => {
-      if (!document.activeElement?.closest("main")) (document.getElementById("find") ?? document.querySelector<HTMLElement>("main h1"))?.focus({ preventScroll: true });
+      if (!document.activeElement?.closest("main")) document.querySelector<HTMLElement>("main h1")?.focus({ preventScroll: true });
     });
   }
 }

@@ -173,18 +173,6 @@ test("by keyboard alone, the bank is released when it answers again", async () =
   await until("nothing is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 0);
 });
 
-test("a click leads into the search, and a second send is shown with the bank's proof", async () => {
-  await fetch(`${night.dakar}/sandbox/faults`, { method: "POST", body: JSON.stringify({ kind: "drop_before", count: 1 }) });
-  await night.pay(777_001, { wait: 20 });
-  await page.goto(`${night.url}/console`);
-  await page.getByRole("link", { name: "Find a payment" }).click();
-  await page.locator("#find:focus").waitFor();
-  await page.keyboard.type("777001");
-  await page.locator(".hits a").first().click();
-  await page.getByText("it never got the order").waitFor();
-  assert.equal(await page.locator(".story").getByText("reserved.").count(), 1);
-});
-
 test("by keyboard alone, a payment over two operators shows its way and the reasons for it", async () => {
   const { id } = await night.shop();
   await page.goto(`${night.url}/console`);

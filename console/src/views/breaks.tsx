@@ -12,7 +12,7 @@ export function Breaks() {
   const list = useList<Break>(`/api/v1/breaks?state=${state}`, 15, ["break."]);
   const one = list.rows.find((row) => row.id === place.value.id);
   const [open, setOpen] = useState<"close" | "note" | null>(null);
-  const urgent = list.rows.filter((row) => row.kind !== "unknown_outcome" && row.kind !== "failure_ahead").length;
+  const urgent = list.rows.filter((row) => row.kind === "late_success" || row.kind === "late_refusal").length;
   return (
     <>
       <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" && list.rows.length ? t("breaks_note", { count: urgent }) : undefined}>

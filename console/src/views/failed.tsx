@@ -71,7 +71,7 @@ export function Failed() {
           { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
           { head: t("payer_name"), width: "minmax(6rem, 1.2fr)", cell: (row) => nameOf(row.from_bank) },
-          { head: t("why"), width: "minmax(10rem, 1.2fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{row.failure?.code === "bank_refused" ? row.failure.detail : known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
+          { head: t("why"), width: "minmax(10rem, 1.2fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
           { head: t("obligation"), width: "minmax(6rem, 8rem)", cell: (row) => row.obligation_id },
           { head: t("ended"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.finalized_at} /> },
         ]}
