@@ -354,11 +354,7 @@ void LedgerBook::drop_open(SettlementId id) {
 
 void LedgerBook::end_doubt(const Settlement& s, LedgerBatch& batch) {
   const Micros now = settings_.clock();
-  if (const OperatorAction* pending = actions_.of(s.id)) {
-    OperatorAction superseded = *pending;
-    superseded.state = ActionState::superseded;
-    actions_.end(std::move(superseded), now, core_, batch);
-  }
+  if (const OperatorAction* pending = actions_.of(s.id)) actions_.supersede(*pending, now, core_, batch);
   for (const char* kind : {Breaks::unknown_outcome, Breaks::failure_ahead})
     if (const BreakId* open = breaks_.find(kind, s.id))
       breaks_.close(*open, "settled", "the outcome is known: " + std::string(to_string(s.status)), now, core_,

@@ -72,11 +72,8 @@ ActionAnswered LedgerBook::propose_list(ActionId id, const ProposeAction& reques
                    .totals = totals_of(rows)};
   a.shown = shown_list(a, rows);
   a.digest = sha256(a.shown);
-  if (const OperatorAction* oldest = actions_.list_to_drop()) {
-    OperatorAction superseded = *oldest;
-    superseded.state = ActionState::superseded;
-    actions_.end(std::move(superseded), a.requested_at, core_, batch);
-  }
+  if (const OperatorAction* oldest = actions_.list_to_drop())
+    actions_.supersede(*oldest, a.requested_at, core_, batch);
   actions_.add(a, core_, batch);
   answer.action = std::move(a);
   return answer;
@@ -90,10 +87,7 @@ void LedgerBook::end_lists_without_doubt(LedgerBatch& batch) {
   std::vector<OperatorAction> over;
   for (const auto& [id, list] : actions_.lists())
     if (std::none_of(list.settlements.begin(), list.settlements.end(), in_doubt)) over.push_back(list);
-  for (OperatorAction& list : over) {
-    list.state = ActionState::superseded;
-    actions_.end(std::move(list), settings_.clock(), core_, batch);
-  }
+  for (OperatorAction& list : over) actions_.supersede(std::move(list), settings_.clock(), core_, batch);
 }
 
 ActionAnswered LedgerBook::approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,

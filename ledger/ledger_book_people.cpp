@@ -89,11 +89,8 @@ ActionAnswered LedgerBook::propose(ActionId id, const ProposeAction& request, co
   // From here on it cannot fail.
   a.shown = shown_text(a, s);
   a.digest = sha256(a.shown);
-  if (const OperatorAction* older = actions_.of(s.id)) {
-    OperatorAction superseded = *older;
-    superseded.state = ActionState::superseded;
-    actions_.end(std::move(superseded), a.requested_at, core_, batch);
-  }
+  if (const OperatorAction* older = actions_.of(s.id))
+    actions_.supersede(*older, a.requested_at, core_, batch);
   actions_.add(a, core_, batch);
   return {.action = std::move(a), .settlement = settlement};
 }

@@ -49,13 +49,15 @@ void PendingActions::add(const OperatorAction& action, LedgerCore& core, LedgerB
     if (std::any_of(list.settlements.begin(), list.settlements.end(),
                     [&](SettlementId one) { return about.contains(one); }))
       older.push_back(list);
-  for (OperatorAction& one : older) {
-    one.state = ActionState::superseded;
-    end(std::move(one), action.requested_at, core, batch);
-  }
+  for (OperatorAction& one : older) supersede(std::move(one), action.requested_at, core, batch);
   core.event(batch, action.requested_at, "action.requested", action.settlement.uuid, payload_of(action));
   batch.new_actions.push_back(action);
   keep(action);
+}
+
+void PendingActions::supersede(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch) {
+  action.state = ActionState::superseded;
+  end(std::move(action), at, core, batch);
 }
 
 void PendingActions::end(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch,

@@ -27,6 +27,8 @@ class PendingActions {
 
   /// REQUIRES: the settlement has no pending action.
   void add(const OperatorAction& action, LedgerCore& core, LedgerBatch& batch);
+  /// Ends a pending action without a decision.
+  void supersede(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch);
   /// `action` is the pending one with what is to be recorded of its end: state, second person, time.
   void end(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch,
            std::string_view why_rejected = {});
