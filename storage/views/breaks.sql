@@ -4,8 +4,8 @@ select id, kind, state, settlement_id as settlement, reference, connector, bank,
        opened_at, closed_at, closed_by, close_reason,
        last_note.said ->> 'by' as owner,
        last_note.said ->> 'text' as note
-from breaks b,
-     lateral (select (select e.payload::json from events e
-                      where e.subject = coalesce(b.settlement_id, b.id) and e.kind = 'break.noted'
-                        and e.payload::json ->> 'break' = type_id('brk', b.id)
-                      order by e.seq desc limit 1) as said) last_note;
+from breaks b
+left join lateral (select e.payload::json as said from events e
+                   where e.subject = coalesce(b.settlement_id, b.id) and e.kind = 'break.noted'
+                     and e.payload::json ->> 'break' = type_id('brk', b.id)
+                   order by e.seq desc limit 1) last_note on true;
