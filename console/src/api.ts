@@ -93,6 +93,7 @@ export interface Unknown {
   action: string | null;
 }
 export interface FundLock {
+  obligation_id: string;
   connector: string;
   settlement: string;
   amount: string;
@@ -146,6 +147,9 @@ export interface Held {
   expires_at: string | null;
   action: string | null;
 }
+export interface Jobs {
+  jobs: { name: string; purpose: string; every_seconds: number; last_ended: string | null; last_ok: boolean | null; last_result: string | null }[];
+}
 export interface Break {
   id: string;
   kind: string;
@@ -153,6 +157,7 @@ export interface Break {
   detail: string;
   amount?: string;
   currency?: string;
+  reference?: string;
   /** The author of the last note. */
   owner: string | null;
   note: string | null;

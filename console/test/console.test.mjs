@@ -70,6 +70,14 @@ test("by keyboard alone, the silent bank is held", async () => {
   await page.locator(".strip", { hasText: "It did not answer our last call." }).waitFor();
 });
 
+test("what was not paid during an outage is shown by payer", async () => {
+  await night.payAndCancel(61_000, "LOMETGTG");
+  await page.keyboard.press("7");
+  await page.getByLabel("During the outage").selectOption((await night.bank("DAKAR")).incident);
+  await heading(page, "1 payment was not paid during this outage of DAKAR");
+  await page.getByRole("row", { name: /Caisse du Golfe.*1 payment.*61\s000/ }).waitFor();
+});
+
 test("by keyboard alone, a payment is found by its amount, and two people settle its doubt", async () => {
   await page.keyboard.press("/");
   await page.keyboard.type("1 250 041 XOF");
@@ -171,6 +179,26 @@ test("by keyboard alone, the bank is released when it answers again", async () =
   await page.keyboard.press("Enter");
   await page.locator(".strip", { hasText: "banks answer" }).waitFor();
   await until("nothing is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 0);
+});
+
+test("a click leads into the search, and a second send is shown with the bank's proof", async () => {
+  // Else the fault may strike a payment of the outage that is being sent again.
+  await until("all payments have ended", async () => (await night.ask("GET", "/api/v1/settlements")).data.every((each) => each.finalized_at));
+  await fetch(`${night.dakar}/sandbox/faults`, { method: "POST", body: JSON.stringify({ kind: "drop_before", count: 1 }) });
+  await night.pay(777_001, { wait: 20 });
+  await page.goto(`${night.url}/console`);
+  await page.getByRole("link", { name: "Find a payment" }).click();
+  await page.locator("#find:focus").waitFor();
+  await page.keyboard.type("777001");
+  await page.locator(".hits a").first().click();
+  await page.getByText("it never got the order").waitFor();
+  assert.equal(await page.locator(".story").getByText("reserved.").count(), 1);
+});
+
+test("a wrong decision of two people shows as a disagreement when the banks are asked", async () => {
+  await page.goto(`${night.url}/console/breaks`);
+  await page.getByRole("button", { name: "Ask the banks now" }).press("Enter");
+  await page.getByRole("row", { name: /1\s250\s041/ }).waitFor();
 });
 
 test("by keyboard alone, a payment over two operators shows its way and the reasons for it", async () => {

@@ -92,6 +92,13 @@ not_found_final_after_ms = 2000
     return this.ask("POST", "/api/v1/settlements", order, wait ? { Prefer: `wait=${wait}` } : {});
   }
 
+  /** Only while Dakar takes no payments: else it is too late. */
+  async payAndCancel(amount, from) {
+    const { id } = await this.pay(amount, { from });
+    await until("the payment waits", async () => (await this.ask("GET", `/api/v1/settlements/${id}`)).status === "FUNDS_LOCKED");
+    await this.ask("POST", `/api/v1/settlements/${id}/cancel`, { reason: "The payer takes another way" });
+  }
+
   /** Our accounts at operators of wallets, a shop, and payments of its customers. The last one is over two operators. */
   async shop() {
     const fund = (account, amount) => this.ask("POST", `/api/v1/accounts/${account.id}/fund`, { amount, currency: "GHS" });

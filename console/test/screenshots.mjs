@@ -18,6 +18,7 @@ try {
   await send(40);
   await until("Dakar is silent", async () => (await night.bank("DAKAR")).state === "silent");
   await send(30);
+  for (const payer of from) await night.payAndCancel(61_000, payer);
   const overOperators = await night.shop();
   await night.suspect();
   await night.hub();

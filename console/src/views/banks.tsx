@@ -101,6 +101,14 @@ function Row({ bank }: { bank: Connector }) {
           </Link>
         </div>
       )}
+      {bank.hold && (
+        <div class="next">
+          <span>{t(answers(bank) ? "held_answers" : "held_silent")} {t("hold_until")}</span>
+          <Link class="button" href={address}>
+            {t("release", { name: bank.name })}, {t("ask_or")}
+          </Link>
+        </div>
+      )}
     </li>
   );
 }
@@ -237,6 +245,7 @@ export function Outage({ incident, again }: { incident: Incident; again: () => v
   const [note, setNote] = useState("");
   const [owner, setOwner] = useState<string | null>(null);
   const [said, setSaid] = useState("");
+  const bank = banks.value?.find(({ name }) => name === incident.connector);
   const send = async (path: string, body: unknown, done: () => void) => {
     try {
       await post(`/api/v1/incidents/${incident.id}/${path}`, body);
@@ -253,8 +262,9 @@ export function Outage({ incident, again }: { incident: Incident; again: () => v
         <div>
           <Facts
             rows={[
-              [t("most_in_doubt"), t("payments", { count: incident.most_in_doubt })],
-              [t("failed_in_it"), incident.failed.count ? <Link href={to("failed", "", { connector: incident.connector })}>{t("payments", { count: incident.failed.count })}</Link> : t("none")],
+              (bank?.state === "working" || bank?.state === "recovering") && [t("state"), t("outage_ends_soon")],
+              [t("most_in_doubt"), t("payments", { count: Math.max(incident.most_in_doubt, bank?.in_doubt.count ?? 0) })],
+              [t("failed_in_it"), incident.failed.count ? <Link href={to("failed", "", { outage: incident.id })}>{t("payments", { count: incident.failed.count })}</Link> : t("none")],
             ]}
           />
           <form

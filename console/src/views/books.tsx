@@ -1,5 +1,5 @@
 // Do the books balance? May we send? Is there enough in each account until the cut-off?
-import { type Account, type Page } from "../api";
+import { type Account, type Jobs, type Page } from "../api";
 import { Balance } from "../charts";
 import { countdown, grouped, lasting } from "../format";
 import { Answer, Loaded, Mark, Section, Since } from "../parts";
@@ -19,9 +19,6 @@ interface Health {
   ready: boolean;
   items: { name: string; ok: boolean; detail: string }[];
   in_flight: number;
-}
-interface Jobs {
-  jobs: { name: string; purpose: string; every_seconds: number; last_ended: string | null; last_ok: boolean | null; last_result: string | null }[];
 }
 interface Window {
   state: string;

@@ -1,9 +1,10 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
-import { type Break, post } from "../api";
+import { type Break, type Jobs, post } from "../api";
+import { lasting } from "../format";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, place, to } from "../route";
-import { may, useList } from "../store";
+import { may, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
 
@@ -12,7 +13,7 @@ export function Breaks() {
   const list = useList<Break>(`/api/v1/breaks?state=${state}`, 15, ["break."]);
   const one = list.rows.find((row) => row.id === place.value.id);
   const [open, setOpen] = useState<"close" | "note" | null>(null);
-  const urgent = list.rows.filter((row) => row.kind === "late_success" || row.kind === "late_refusal").length;
+  const urgent = list.rows.filter((row) => row.kind !== "unknown_outcome" && row.kind !== "failure_ahead").length;
   return (
     <>
       <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" && list.rows.length ? t("breaks_note", { count: urgent }) : undefined}>
@@ -25,6 +26,7 @@ export function Breaks() {
             rows={[
               [t("what_it_is"), one.detail],
               !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />],
+              one.reference && [t("your_reference"), one.reference],
               [t("opened"), <When when={one.opened_at} seconds />],
               [t("break_owner"), one.owner ?? t("break_no_owner")],
               one.note && [t("note"), one.note],
@@ -46,6 +48,7 @@ export function Breaks() {
             <option value="closed">{t("state_closed")}</option>
           </select>
         </label>
+        <AskAgain />
       </div>
       <Table
         label={t("view_breaks")} list={list} id={(row) => row.id} href={(row) => to("breaks", row.id, { state: state === "open" ? "" : state })} empty={t("breaks_empty")}
@@ -59,6 +62,19 @@ export function Breaks() {
         ]}
       />
       {one && open && <Change row={one} kind={open} close={() => setOpen(null)} done={list.again} />}
+    </>
+  );
+}
+
+/** A disagreement about a payment that has ended shows only when its bank is asked again. The job `retry` does that. */
+function AskAgain() {
+  const job = useAsked<Jobs>("/api/v1/jobs", 0).data?.jobs.find(({ name }) => name === "retry");
+  const [said, setSaid] = useState("");
+  const ask = () => post("/api/v1/jobs/retry/run").then(() => setSaid(t("ended_asked")), (error: Error) => setSaid(error.message || t("no_answer")));
+  return (
+    <>
+      <button type="button" disabled={!may("operations:write")} onClick={() => void ask()}>{t("ask_banks_now")}</button>
+      <span role="status">{said || (job && t("ended_asked_every", { time: lasting(job.every_seconds * 1_000) }))}</span>
     </>
   );
 }

@@ -1,9 +1,9 @@
 // Whom do we call? What can be sent again?
 import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
-import { query, type Settlement } from "../api";
-import { count, listed, sums } from "../format";
-import { Answer, Money, Parties, Trouble, When, usePayerNames } from "../parts";
+import { type Incident, type Page, query, type Settlement } from "../api";
+import { at, count, listed, sums } from "../format";
+import { Answer, Money, Parties, Section, Trouble, When, usePayerNames } from "../parts";
 import { filter, place, to } from "../route";
 import { may, useAsked, useList } from "../store";
 import { Table } from "../table";
@@ -18,10 +18,12 @@ const ago = (hours: number) => new Date(Math.floor(Date.now() / 600_000) * 600_0
 export function Failed() {
   const nameOf = usePayerNames();
   const set = place.value.filters;
-  const connector = set.get("connector") ?? "";
+  const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]).data?.data ?? [];
+  const outage = outages.find(({ id }) => id === set.get("outage"));
   const code = set.get("failure_code") ?? "";
   const hours = Number(set.get("hours") ?? 12);
-  const filters = query({ status: "ROLLED_BACK,FAILED", finalized_from: ago(hours), connector, failure_code: code });
+  const period = outage ? { connector: outage.connector, finalized_from: outage.opened_at, finalized_to: outage.closed_at } : { finalized_from: ago(hours) };
+  const filters = query({ status: "ROLLED_BACK,FAILED", failure_code: code, ...period });
   const summary = useAsked<Summary>(`/api/v1/settlements/summary${filters}`, 10);
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
   const selected = useSignal(new Map<string, Settlement>());
@@ -33,13 +35,25 @@ export function Failed() {
   return (
     <>
       <Answer counted={summary} note={number ? t("failed_note", { sum: listed(sums(all)) }) : undefined}>
-        {summary.data ? t(number ? "failed_answer" : "failed_none", { count: number, hours }) : t("view_failed")}
+        {!summary.data ? t("view_failed")
+          : outage ? t("failed_in_outage", { count: number, name: outage.connector })
+          : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
+      {list.rows.length > 0 && <Payers payments={list.rows} more={list.more} nameOf={nameOf} />}
       <div class="actions">
+        <label class="field">
+          <span>{t("during_outage")}</span>
+          <select value={outage?.id ?? ""} onChange={(event) => filter("outage", event.currentTarget.value)}>
+            <option value="">–</option>
+            {outages.map((each) => (
+              <option key={each.id} value={each.id}>{each.connector}, {at(each.opened_at)}</option>
+            ))}
+          </select>
+        </label>
         <label class="field short">
           <span>{t("of_the_last")}</span>
-          <select value={String(hours)} onChange={(event) => filter("hours", event.currentTarget.value)}>
+          <select value={String(hours)} disabled={!!outage} onChange={(event) => filter("hours", event.currentTarget.value)}>
             {[1, 4, 12, 24, 72].map((each) => (
               <option key={each} value={String(each)}>{each} h</option>
             ))}
@@ -54,11 +68,6 @@ export function Failed() {
             ))}
           </select>
         </label>
-        {connector && (
-          <button type="button" onClick={() => filter("connector", "")}>
-            {t("only", { what: connector })} ×
-          </button>
-        )}
         <button type="button" class="primary" disabled={!chosen.length || !may("settlements:write")} onClick={() => setSending(true)}>
           {t("retry_verb", { count: Math.max(1, chosen.length) })}…
         </button>
@@ -71,12 +80,36 @@ export function Failed() {
           { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
           { head: t("payer_name"), width: "minmax(6rem, 1.2fr)", cell: (row) => nameOf(row.from_bank) },
-          { head: t("why"), width: "minmax(10rem, 1.2fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
+          { head: t("why"), width: "minmax(10rem, 1.2fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{row.failure?.code === "bank_refused" ? row.failure.detail : known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
           { head: t("obligation"), width: "minmax(6rem, 8rem)", cell: (row) => row.obligation_id },
           { head: t("ended"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.finalized_at} /> },
         ]}
       />
       {sending && <Retry payments={chosen} close={() => setSending(false)} done={() => { selected.value = new Map(); list.again(); }} />}
     </>
+  );
+}
+
+/** Those who have sent these payments. They must be told. */
+function Payers({ payments, more, nameOf }: { payments: Settlement[]; more: boolean; nameOf: (bic: string) => string }) {
+  const payers = [...new Set(payments.map((payment) => payment.from_bank))].filter(Boolean);
+  return (
+    <Section title={t("whom_to_call")}>
+      <table class="plain">
+        <tbody>
+          {payers.map((payer) => {
+            const own = payments.filter((payment) => payment.from_bank === payer);
+            return (
+              <tr key={payer}>
+                <td>{nameOf(payer) || payer} <small>{nameOf(payer) && payer}</small></td>
+                <td class="right">{t("payments", { count: own.length })}</td>
+                <td class="right">{listed(sums(own))}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      {more && <p class="hint">{t("payers_of_newest", { count: payments.length })}</p>}
+    </Section>
   );
 }

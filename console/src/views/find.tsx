@@ -1,5 +1,5 @@
 // Where is the customer's 1 250 041 XOF? Which payment is this bank reference?
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { query, type Settlement } from "../api";
 import { ungrouped, withoutCurrency } from "../format";
 import { Answer, StatusWord, Trouble, When } from "../parts";
@@ -23,11 +23,12 @@ export const early: { text: string | null } = { text: null };
 export function Find() {
   const text = place.value.filters.get("text") ?? "";
   const [typed, setTyped] = useState(text);
-  useEffect(() => setTyped(text), [text]);
-  useEffect(() => {
-    if (early.text === null) return;
+  useLayoutEffect(() => setTyped(text), [text]);
+  // Before the next key arrives: outside of the field, a digit changes the view.
+  useLayoutEffect(() => {
+    if (text) return;
     document.getElementById("find")!.focus();
-    setTyped(early.text);
+    setTyped(early.text ?? "");
     early.text = null;
   }, []);
   useEffect(() => {

@@ -35,7 +35,7 @@ export function Payment({ id }: { id: string }) {
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
   return (
     <>
-      <Answer tone={payment.unknown ? "doubt" : undefined} note={next(payment, bank && bankInWords(bank))}>
+      <Answer tone={payment.unknown ? "doubt" : undefined} note={next(payment, bank && bankInWords(bank), !!bank?.hold)}>
         {t("payment_title", { sum, from: payment.from_bank, to: payment.to_bank })}
       </Answer>
       <div class="actions">
@@ -90,10 +90,10 @@ export function Payment({ id }: { id: string }) {
 }
 
 /** Has money moved, and what comes next? */
-function next(payment: Settlement, bankText = ""): string {
+function next(payment: Settlement, bankText = "", held = false): string {
   if (payment.unknown) return `${t("next_doubt")} ${bankText}`;
   if (payment.waiting) {
-    const until = payment.waiting.release_at ?? payment.waiting.until;
+    const until = payment.waiting.release_at ?? (held ? null : payment.waiting.until);
     return `${t("next_not_sent")} ${payment.waiting.detail}${until ? ` (${at(until)})` : ""}`;
   }
   if (payment.compensated_by) return t("next_compensated");
@@ -164,7 +164,8 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told): string {
   };
   if (kind === "settlement.confirming" && text("sent") === "unknown") return t("event_no_answer", values);
   if (kind === "settlement.completed") return t(values.reference ? "event_paid_reference" : "event_paid", values);
-  if (kind === "settlement.executing" && !Array.isArray(payload.steps)) return t("event_sent_again", values);
+  if (kind === "settlement.executing" && text("proof")) return t("event_sent_again");
+  if (kind === "settlement.executing" && String(payload.steps) === "EXECUTING") return t("event_tried_again");
   const own = known(`event_${kind.replace(".", "_")}`, "");
   return own ? t(`event_${kind.replace(".", "_")}` as "event_paid", values) : kind;
 }

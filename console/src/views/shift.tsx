@@ -183,6 +183,7 @@ function Day() {
       title={t("statements", { day: longDay(Date.parse(day + "T12:00:00")) })}
       aside={<input type="date" aria-label={t("day")} value={day} max={today} onChange={(event) => filter("day", event.currentTarget.value)} />}
     >
+      {day === today && <p class="hint">{t("day_not_over")}</p>}
       <Loaded asked={accounts}>
         {(page) => (
           <ul class="files">
