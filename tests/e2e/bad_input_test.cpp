@@ -161,12 +161,15 @@ BOOST_FIXTURE_TEST_CASE(bad_input_is_refused_by_name_and_costs_no_memory, Runnin
     BOOST_TEST(!reply.text("detail").empty(), what);
     BOOST_TEST(!reply.header("x-request-id").empty(), what);
   }
-  // The same again, many times: what it costs once is not counted.
-  for (int i = 0; i < 500; ++i) send(http, settled.api_key(), all[static_cast<std::size_t>(i) % all.size()]);
-  const auto before = settled.resident_kb();
-  for (int i = 0; i < 2'000; ++i)
-    send(http, settled.api_key(), all[static_cast<std::size_t>(i) % all.size()]);
-  const auto grown = settled.resident_kb() - before;
+  const auto growth_kb = [&] {
+    const auto before = settled.resident_kb();
+    for (std::size_t i = 0; i < 2'000; ++i) send(http, settled.api_key(), all[i % all.size()]);
+    return settled.resident_kb() - before;
+  };
+  // What it costs once is not counted: in its first seconds, ThreadSanitizer reads 250 MB of symbols.
+  for (int i = 0; i < 5; ++i)
+    if (growth_kb() < 4 * 1024) break;
+  const auto grown = growth_kb();
   BOOST_TEST_MESSAGE("resident size grew by " << grown << " kB in 2,000 bad requests");
   BOOST_TEST(grown < 32 * 1024);
 
