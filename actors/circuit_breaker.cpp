@@ -116,15 +116,18 @@ RailAnswer bank_is_away(const CircuitBreakerState& state) {
 
 void go_on(BreakerSelf self);
 
+std::int64_t& in_progress(CircuitBreakerState& state, CallKind kind) {
+  return kind == CallKind::payment ? state.status.in_progress : state.asking;
+}
+
 template <class Call>
 void pass_on(BreakerSelf self, BreakerTicket ticket, const Call& call, CircuitBreakerState::Promise promise) {
   const Micros began = self->state.settings.clock();
-  const int payment = ticket.kind == CallKind::payment ? 1 : 0;
-  self->state.status.in_progress += payment;
+  ++in_progress(self->state, ticket.kind);
   self->request(self->state.connector, self->state.settings.answer_max, call)
       .then(
           [=](RailAnswer& answer) mutable {
-            self->state.status.in_progress -= payment;
+            --in_progress(self->state, ticket.kind);
             note(self->state, answer, ticket.kind, self->state.settings.clock() - began);
             judge(self->state, ticket, answer);
             promise.deliver(std::move(answer));
@@ -132,7 +135,7 @@ void pass_on(BreakerSelf self, BreakerTicket ticket, const Call& call, CircuitBr
           },
           [=](const caf::error&) mutable {
             // The connector also answers when its bank does not. So this error says nothing about the bank.
-            self->state.status.in_progress -= payment;
+            --in_progress(self->state, ticket.kind);
             self->state.breaker.abandoned(ticket);
             promise.deliver(RailAnswer{
                 .outcome = Outcome::unknown, .code = "no_answer", .detail = "the connector did not answer"});
@@ -169,6 +172,35 @@ void begin_sends(BreakerSelf self) {
       return;
     }
     state.sends.pop_front();
+  }
+}
+
+/// Counts an inquiry against the bank's limit. Those of one second may go at once.
+bool may_inquire(CircuitBreakerState& state) {
+  const Micros time = state.settings.clock();
+  if (time < state.next_inquiry) return false;
+  if (const auto limit = static_cast<Micros>(state.settings.inquiries_per_s); limit > 0)
+    state.next_inquiry = std::max(state.next_inquiry, time - one_second + 1) + one_second / limit;
+  return true;
+}
+
+void begin_inquiries(BreakerSelf self) {
+  auto& state = self->state;
+  for (; !state.inquiries.empty(); state.inquiries.pop_front()) {
+    auto& [waiter, not_after] = state.inquiries.front();
+    const bool too_old = state.settings.clock() > not_after;
+    if (!too_old && state.asking >= state.settings.inquiries_max) return;
+    if (too_old || !may_inquire(state))
+      waiter.promise.deliver(RailAnswer{.code = "not_asked", .reached = Reached::held_back, .pause_s = 1});
+    else if (const auto ticket = state.breaker.may_call(now(state), CallKind::question))
+      pass_on(self, *ticket, InquirePayment{waiter.settlement}, waiter.promise);
+    else
+      waiter.promise.deliver(RailAnswer{
+          .outcome = Outcome::unknown,
+          .code = "breaker_open",
+          .detail =
+              state.settings.connector + " was not asked: it has not answered for " + seconds_since(state),
+          .reached = Reached::held_back});
   }
 }
 
@@ -241,20 +273,12 @@ void go_on(BreakerSelf self) {
   std::erase_if(state.expected, [&](const auto& one) { return one.second < time; });
   call_the_line(self);
   begin_sends(self);
+  begin_inquiries(self);
   if (state.breaker.answers_questions())
     for (auto& [place, waiter] : std::exchange(state.doubts, {})) let_go(waiter);
   if (state.breaker.state() == BreakerState::OPEN && now(state) >= state.breaker.next_question())
     ask_the_bank(self);
   look_soon(self);
-}
-
-/// Counts an inquiry against the bank's limit. Those of one second may go at once.
-bool may_inquire(CircuitBreakerState& state) {
-  const Micros time = state.settings.clock();
-  if (time < state.next_inquiry) return false;
-  if (const auto limit = static_cast<Micros>(state.settings.inquiries_per_s); limit > 0)
-    state.next_inquiry = std::max(state.next_inquiry, time - one_second + 1) + one_second / limit;
-  return true;
 }
 
 std::string words_for_operators(const CircuitBreakerState& state) {
@@ -293,17 +317,10 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
       },
       [=](const InquirePayment& inquiry) -> caf::result<RailAnswer> {
         auto& s = self->state;
-        if (!may_inquire(s))
-          return RailAnswer{.code = "not_asked", .reached = Reached::held_back, .pause_s = 1};
-        const auto ticket = s.breaker.may_call(now(s), CallKind::question);
-        if (!ticket)
-          return RailAnswer{
-              .outcome = Outcome::unknown,
-              .code = "breaker_open",
-              .detail = s.settings.connector + " was not asked: it has not answered for " + seconds_since(s),
-              .reached = Reached::held_back};
         auto promise = self->make_response_promise<RailAnswer>();
-        pass_on(self, *ticket, inquiry, promise);
+        s.inquiries.push_back(
+            {{inquiry.settlement, promise}, s.settings.clock() + micros(s.settings.answer_max)});
+        begin_inquiries(self);
         return promise;
       },
       [=](const AwaitRail& wish) -> caf::result<RailAnswer> {

@@ -10,8 +10,7 @@
 // OPEN         A payment is answered with not_sent at once, an inquiry with unknown. From time to time the
 //              breaker asks the bank about one payment. If the bank answers, one payment may go.
 // Sends stop   in quarantine, while the ledger is wrong or not checked yet, and while people hold the
-// connector.
-//              Payments then wait in the same line. Inquiries go on.
+//              connector. Payments then wait in the same line. Inquiries go on.
 // On failure   the supervisor restarts it. Settlements whose answer was lost treat the outcome as unknown and
 //              ask the bank.
 #pragma once
@@ -37,6 +36,8 @@ struct CircuitBreakerSettings {
   /// The longest wait for the connector's answer.
   std::chrono::milliseconds answer_max{45'000};
   std::size_t inquiries_per_s = 0;  // 0: no limit
+  /// Further inquiries wait here. CAF searches all open requests of an actor for each answer.
+  std::int64_t inquiries_max = 512;
   /// Why no payment may be sent, even to a healthy bank. Empty: payments may go. Inquiries may always go.
   std::function<std::string()> sends_stopped = [] { return std::string(); };
   std::function<void(BreakerState)> on_state = [](BreakerState) {};
@@ -54,6 +55,10 @@ struct CircuitBreakerState {
     SettlementPtr settlement;
     Promise promise;
   };
+  struct Inquiry {
+    Waiter waiter;
+    Micros not_after = 0;  // then its settlement has stopped waiting
+  };
   struct Place {
     int rank = 0;  // negative priority: the most urgent first
     SettlementId id;
@@ -69,6 +74,8 @@ struct CircuitBreakerState {
   /// Settlements that have a place, and the time until which it is kept. Their payment comes as soon as its
   /// intent is recorded.
   std::unordered_map<SettlementId, Micros> expected;
+  std::deque<Inquiry> inquiries;  // in order of arrival
+  std::int64_t asking = 0;        // inquiries at the connector
   Place last_asked;
   Micros next_inquiry = 0;  // none before this time
   bool looks = false;       // a LookAtRail is on its way

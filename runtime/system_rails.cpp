@@ -119,6 +119,8 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
       .wall = clock,
       .answer_max = rail_answer_max(c),
       .inquiries_per_s = c.inquiries_per_s,
+      // Twice its places, so that the connector always has the next inquiry.
+      .inquiries_max = static_cast<std::int64_t>(2 * limits.inquiries_max),
       .sends_stopped =
           [this, name = c.name] {
             auto why = books.sends_held();

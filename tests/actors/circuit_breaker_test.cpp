@@ -94,6 +94,28 @@ BOOST_AUTO_TEST_CASE(a_bank_is_asked_no_more_often_than_it_allows) {
   BOOST_TEST(!inquire().not_asked());
 }
 
+BOOST_AUTO_TEST_CASE(inquiries_that_wait_do_not_go_to_a_bank_that_has_fallen_silent) {
+  breaker = caf::actor_cast<RailActor>(
+      world.system().spawn(circuit_breaker, connector,
+                           CircuitBreakerSettings{.connector = "bank",
+                                                  .breaker = {.failure_threshold = 3},
+                                                  .clock = world.steady(),
+                                                  .inquiries_max = 2}));
+  const auto ask_hundred = [&](Outcome outcome) {
+    rail->inquiries.clear();
+    rail->on_inquiry = [=] { return reply(outcome, 100ms); };
+    world.system().spawn([this](caf::event_based_actor* self) {
+      for (int n = 0; n < 100; ++n)
+        self->request(breaker, 60min, InquirePayment{row(n)}).then([this](const RailAnswer&) { ++answers; });
+    });
+    world.advance(10s);
+    return rail->inquiries.size();
+  };
+  BOOST_TEST(ask_hundred(Outcome::accepted) == 100U);
+  BOOST_TEST(ask_hundred(Outcome::unknown) == 4U);
+  BOOST_TEST(answers == 200);
+}
+
 BOOST_AUTO_TEST_CASE(open_it_answers_a_payment_with_not_sent_and_an_inquiry_with_unknown) {
   open();
   const auto sent = send();
