@@ -10,6 +10,8 @@ using namespace std::chrono_literals;
 
 /// This many new entries wake the thread, even if none of them is due.
 constexpr std::size_t laid_down_max = 1'024;
+/// What is due within one tick shares a wake-up. Each payment that waits for an operator has a timer.
+using Tick = std::chrono::duration<std::int64_t, std::ratio<4, 1'000>>;
 
 template <class To, class From>
 std::unique_ptr<To> as(std::unique_ptr<From>& entry) {
@@ -75,7 +77,8 @@ void ActorClock::run() {
       // Entries that arrived while the thread worked are not in the schedule yet.
       if (laid_down_.empty() && !ended_) {
         looks_at_ = schedule_.empty() ? clock_type::now() + 1h : schedule_.begin()->first;
-        early_.wait_until(lock, looks_at_, [this] { return ended_ || looks_at_ == time_point::min(); });
+        early_.wait_until(lock, std::chrono::ceil<Tick>(looks_at_),
+                          [this] { return ended_ || looks_at_ == time_point::min(); });
       }
       if (ended_) break;
       looks_at_ = time_point::min();

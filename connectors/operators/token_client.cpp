@@ -29,7 +29,7 @@ HttpResponse without_token(const HttpResponse& why) {
 struct TokenClient::State : std::enable_shared_from_this<State> {
   State(HttpClient& c, TokenSettings s) : client(c), settings(std::move(s)) {}
 
-  /// Gets the token, or none and why.
+  /// Gets the token, or none and why. It is called once.
   using Use = std::function<void(const std::string& token, const HttpResponse& why_none)>;
 
   HttpClient& client;
@@ -102,17 +102,18 @@ struct TokenClient::State : std::enable_shared_from_this<State> {
   void perform(std::shared_ptr<const HttpRequest> request, std::optional<HttpResponse> refusal,
                HttpClient::Done done) {
     with_token([self = shared_from_this(), request = std::move(request), refusal = std::move(refusal),
-                done = std::move(done)](const std::string& valid, const HttpResponse& why_none) {
+                done = std::move(done)](const std::string& valid, const HttpResponse& why_none) mutable {
       if (valid.empty()) return done(refusal ? *refusal : without_token(why_none));
       HttpRequest signed_in = *request;
       signed_in.headers.push_back("Authorization: Bearer " + valid);
       const bool first = !refusal;
-      self->client.perform(std::move(signed_in), [=](HttpResponse answer) {
-        if (!first || answer.kind != Kind::answered || !self->settings.refuses_token(answer))
-          return done(std::move(answer));
-        self->drop(valid);
-        self->perform(request, std::move(answer), done);
-      });
+      self->client.perform(
+          std::move(signed_in), [self, request, valid, first, done = std::move(done)](HttpResponse answer) {
+            if (!first || answer.kind != Kind::answered || !self->settings.refuses_token(answer))
+              return done(std::move(answer));
+            self->drop(valid);
+            self->perform(request, std::move(answer), done);
+          });
     });
   }
 };
