@@ -108,6 +108,7 @@ std::vector<Result> cpu_per_settlement(Lab& lab, const std::string& name, const 
   result.note = "CPU of settled and its PostgreSQL for a settlement, " + std::to_string(orders) +
                 " of them in each run";
   auto rate = by_turns(name + ".rate", "settlements/s", rates);
+  rate.broken = result.broken;
   rate.less_is_better = false;
   rate.note = "of the same runs; it has no bar, because it changes more with the machine than the CPU does";
   return {result.settle(), rate.settle()};
