@@ -49,7 +49,7 @@ std::optional<Found> find(std::string_view path) {
   constexpr const char* html = "text/html; charset=utf-8";
   if (path == "/api/docs") return Found{"docs.html", html};
   if (path == "/api/redoc") return Found{"redoc.html", html, policy_of_redoc};
-  for (const std::string_view folder : {"/api/pages/", "/console/files/"})
+  for (const std::string_view folder : {"/api/pages/", "/console/assets/"})
     if (path.starts_with(folder)) return file_named(path.substr(folder.size()));
   // Each view of the console has an address below it. The page reads it.
   if (path == "/console" || path.starts_with("/console/")) return Found{"console.html", html};

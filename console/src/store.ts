@@ -50,7 +50,7 @@ export function connect(): void {
     again = () => feed.again();
     return;
   }
-  const { port } = new SharedWorker("/console/files/worker.js", { type: "module", name: `settled ${lang.value}` });
+  const { port } = new SharedWorker("/console/assets/worker.js", { type: "module", name: `settled ${lang.value}` });
   port.onmessage = (event: MessageEvent<News>) => hear(event.data);
   again = () => port.postMessage("again");
   hangUp = () => {

@@ -233,6 +233,7 @@ test("a file shows its errors and the account that pays, and is paid after its a
   await page.getByLabel("Paid from").selectOption(await page.locator("option", { hasText: "Caisse du Golfe" }).getAttribute("value"));
   await page.getByLabel("Drop a file").setInputFiles(await night.salaries());
   await page.getByRole("row", { name: /77 12.*country code/ }).waitFor();
+  await page.reload(); // as the colleague who gets its address
   await page.getByRole("button", { name: /^Pay / }).press("Enter");
   await page.getByText("The money leaves the account Caisse du Golfe").waitFor();
   await page.locator("dialog").getByRole("button", { name: /^Pay / }).press("Enter");

@@ -110,9 +110,9 @@ BOOST_FIXTURE_TEST_CASE(every_address_below_the_console_is_its_page, Installed) 
   for (const char* path :
        {"/console/", "/console/banks/DAKAR", "/console/payments/set_01m7z0ved7fa29z9vrpd70s9f6"})
     BOOST_TEST(get(path).body == page.body, path);
-  BOOST_TEST(get("/console/files/main.js").content_type == "text/javascript; charset=utf-8");
-  BOOST_TEST(get("/console/files/gone.js").status == 404);
-  BOOST_TEST(!pages.answer({.method = "GET", .path = "/console/files/../settled"}));
+  BOOST_TEST(get("/console/assets/main.js").content_type == "text/javascript; charset=utf-8");
+  BOOST_TEST(get("/console/assets/gone.js").status == 404);
+  BOOST_TEST(!pages.answer({.method = "GET", .path = "/console/assets/../settled"}));
   BOOST_TEST(!pages.answer({.method = "GET", .path = "/consoles"}));
 }
 
