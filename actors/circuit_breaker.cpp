@@ -245,7 +245,7 @@ void look_soon(BreakerSelf self) {
 }
 
 /// True if the settlement ended while it waited, because people cancelled it.
-bool has_ended(CircuitBreakerState::Waiter& waiter) {
+bool has_ended(CircuitBreakerState::Waiter waiter) {
   const caf::response_promise& promise = waiter.promise;
   const auto* settlement = caf::actor_cast<caf::abstract_actor*>(promise.source());
   return settlement && settlement->getf(caf::abstract_actor::is_terminated_flag);
@@ -335,7 +335,8 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
         return promise;
       },
       [=](const ReadHealth&) {
-        const auto& s = self->state;
+        auto& s = self->state;
+        std::erase_if(s.line, [](const auto& one) { return has_ended(one.second); });
         return HealthReport{.ready = true,
                             .items = {{"rail:" + s.settings.connector,
                                        s.breaker.state() == BreakerState::CLOSED, words_for_operators(s)}}};

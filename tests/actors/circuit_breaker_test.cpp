@@ -202,6 +202,15 @@ BOOST_AUTO_TEST_CASE(a_settlement_that_ended_while_it_waited_takes_no_place) {
   BOOST_TEST(may_go == (std::vector<std::string>{"6"}), boost::test_tools::per_element());
 }
 
+BOOST_AUTO_TEST_CASE(a_cancelled_settlement_does_not_count_as_waiting) {
+  stopped = "held";
+  wait_for_bank(row(1));
+  wait_for_bank(row(2));
+  world.kill(wait_for_bank(row(3)));
+  BOOST_TEST(world.ask<HealthReport>(breaker, ReadHealth{}).items.at(0).detail ==
+             "answers; 2 payments wait for it");
+}
+
 BOOST_AUTO_TEST_CASE(a_place_that_is_not_used_is_free_again_after_some_seconds) {
   for (int n = 1; n <= 8; ++n) wait_for_bank(row(n));
   BOOST_TEST(may_go.size() == 4U);
