@@ -79,6 +79,8 @@ Json parameters() {
       {"finalized_from", parameter("query", "finalized_from", text, "Ended at or after this day or time.")},
       {"finalized_to",
        parameter("query", "finalized_to", text, "Ended before this time, or until the end of this day.")},
+      {"still_owed", parameter("query", "still_owed", {{"type", "boolean"}},
+                               "Only orders that ended unpaid and were not sent again.")},
       {"in_doubt",
        parameter("query", "in_doubt", {{"type", "boolean"}}, "Only payments that the bank may have made.")},
       {"text", parameter("query", "text", {{"type", "string"}, {"minLength", 1}, {"maxLength", 140}},

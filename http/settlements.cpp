@@ -13,9 +13,10 @@
 namespace settled {
 namespace {
 const std::vector<std::string_view> filters{
-    "status",       "connector",    "bank",       "from_bank",      "to_bank",        "currency",
-    "amount",       "amount_min",   "amount_max", "reference",      "bank_reference", "obligation_id",
-    "failure_code", "created_from", "created_to", "finalized_from", "finalized_to",   "in_doubt"};
+    "status",         "connector",     "bank",         "from_bank",    "to_bank",
+    "currency",       "amount",        "amount_min",   "amount_max",   "reference",
+    "bank_reference", "obligation_id", "failure_code", "created_from", "created_to",
+    "finalized_from", "finalized_to",  "in_doubt",     "still_owed"};
 
 void check_statuses(Call& call, std::string_view all) {
   while (!all.empty()) {
@@ -37,6 +38,13 @@ AmountRange amount_filter(Call& call, const Query& query) {
     if (const auto& text = query[name]; !text.empty() && !range.narrow(text, bound))
       call.errors.push_back(not_allowed(name, text, say("amount_form")));
   return range;
+}
+
+bool flag_filter(Call& call, const Query& query, const char* name) {
+  const auto& value = query[name];
+  if (!value.empty() && value != "true" && value != "false")
+    call.errors.push_back(not_allowed(name, value, verbatim("true, false")));
+  return value == "true";
 }
 
 /// The filters of a list of settlements and of its sums.
@@ -62,10 +70,8 @@ ListSettlements read_filters(Call& call, const Query& query) {
   question.created = {time_filter(call, query, "created_from"), time_filter(call, query, "created_to", true)};
   question.finalized = {time_filter(call, query, "finalized_from"),
                         time_filter(call, query, "finalized_to", true)};
-  const auto& in_doubt = query["in_doubt"];
-  question.in_doubt = in_doubt == "true";
-  if (!in_doubt.empty() && in_doubt != "true" && in_doubt != "false")
-    call.errors.push_back(not_allowed("in_doubt", in_doubt, verbatim("true, false")));
+  question.in_doubt = flag_filter(call, query, "in_doubt");
+  question.still_owed = flag_filter(call, query, "still_owed");
   question.only_bank = call.only_bank();
   return question;
 }

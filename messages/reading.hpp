@@ -31,6 +31,7 @@ struct ListSettlements {  // answer: SettlementPage
   std::string reference = {}, bank_reference = {};  // ours at the bank, and the bank's own
   AmountRange amount = {};
   bool in_doubt = false;
+  bool still_owed = false;  // ended unpaid, and was not sent again
   TimeRange created = {}, finalized = {};
 };
 /// How many settlements match, and how much money that is, by status and currency. `before` and `limit` mean

@@ -60,13 +60,24 @@ std::string joined(const std::vector<OrderKind>& kinds) {
   return text;
 }
 
+/// `offset 0` makes the server look up each order in the index. As a join, it might read all settlements.
+constexpr const char* not_sent_again_or_paid_late = R"(
+  (obligation_id = '' or not exists (
+    select from settlement_transactions later
+    where hashtextextended(later.obligation_id, 0) = hashtextextended(settlement_transactions.obligation_id, 0)
+      and (later.obligation_id, later.from_bank, later.to_bank, later.amount)
+        = (settlement_transactions.obligation_id, settlement_transactions.from_bank,
+           settlement_transactions.to_bank, settlement_transactions.amount)
+      and later.created_at > settlement_transactions.finalized_at offset 0))
+  and id not in (select settlement_id from breaks where state = 'open' and kind = 'late_success'))";
+
 Conditions::Conditions(const ListSettlements& q) {
   if (q.before) in_order("id < " + parameter(to_string(q.before)) + "::uuid");
   created(q.created);
   // Each of these three has an index that holds few rows.
   if (!q.status.empty())
     in_order("status = any(" + parameter('{' + q.status + '}') + "::settlement_status[])");
-  if (!q.failure_code.empty()) in_order("status in ('FAILED', 'ROLLED_BACK')");
+  if (!q.failure_code.empty() || q.still_owed) in_order("status in ('FAILED', 'ROLLED_BACK')");
   if (q.in_doubt) in_order("status = 'CONFIRMING' and unknown_since is not null");
 
   about_one_ = !q.obligation_id.empty();
@@ -96,6 +107,7 @@ Conditions::Conditions(const ListSettlements& q) {
   equal("reference", q.reference);
   equal("bank_reference", q.bank_reference);
   equal("trace_id", q.trace_id);
+  if (q.still_owed) other(not_sent_again_or_paid_late);
   of_amount(q.amount, q.currency);
   within("finalized_at", q.finalized);
   const char* const leaving =
@@ -151,7 +163,7 @@ void Conditions::of_amount(const AmountRange& range, const std::string& currency
 bool frequent(pqxx::transaction_base& tx, const Conditions& wanted) {
   const auto found = wanted.run(
       tx, "select exists (select from (select * from settlement_transactions where " + wanted.in_order() +
-              " order by id desc limit 20000) newest where " + wanted.others() + ')');
+              " order by id desc limit 20000) settlement_transactions where " + wanted.others() + ')');
   return found[0][0].as<bool>();
 }
 

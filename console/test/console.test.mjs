@@ -74,7 +74,7 @@ test("what was not paid during an outage is shown by payer", async () => {
   await night.payAndCancel(61_000, "LOMETGTG");
   await page.keyboard.press("7");
   await page.getByLabel("During the outage").selectOption((await night.bank("DAKAR")).incident);
-  await heading(page, "1 payment was not paid during this outage of DAKAR");
+  await heading(page, "1 payment of this outage of DAKAR is still unpaid");
   await page.getByRole("row", { name: /Caisse du Golfe.*1 payment.*61\s000/ }).waitFor();
 });
 
@@ -179,6 +179,20 @@ test("by keyboard alone, the bank is released when it answers again", async () =
   await page.keyboard.press("Enter");
   await page.locator(".strip", { hasText: "banks answer" }).waitFor();
   await until("nothing is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 0);
+});
+
+test("an order that was sent again leaves the unpaid ones, and leads to the new order", async () => {
+  const [cancelled] = (await night.ask("GET", "/api/v1/settlements?still_owed=true&bank=LOMETGTG")).data;
+  await page.goto(`${night.url}/console/failed`);
+  await page.getByRole("row", { name: /another way/ }).getByRole("checkbox").click();
+  await page.getByRole("button", { name: "Send again" }).click();
+  await page.getByText("1 was cancelled. Ask the payer first").waitFor();
+  await page.locator("dialog").getByRole("button", { name: "Send again" }).click();
+  await page.getByText("Nothing is left to do.").waitFor();
+  await page.goto(`${night.url}/console/failed`);
+  await heading(page, "Every payment of the last 12 hours was paid");
+  await page.goto(`${night.url}/console/payments/${cancelled.id}`);
+  await page.getByRole("link", { name: "Show the new order" }).waitFor();
 });
 
 test("a click leads into the search, and a second send is shown with the bank's proof", async () => {

@@ -23,7 +23,7 @@ using Polls = std::vector<Poll>;
 /// twice.
 std::vector<Polls> ten_views() {
   const auto shift = rfc3339(now_us() - 12 * 3'600 * one_second);
-  const auto unpaid = "?status=ROLLED_BACK,FAILED&finalized_from=" + shift,
+  const auto unpaid = "?still_owed=true&finalized_from=" + shift,
              sums = "settlements/summary?created_from=" + shift;
   const Poll outages{"incidents?state=all&limit=200", 60};
   std::vector<Polls> views{

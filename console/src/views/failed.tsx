@@ -16,14 +16,13 @@ interface Summary {
 const ago = (hours: number) => new Date(Math.floor(Date.now() / 600_000) * 600_000 - hours * 3_600_000).toISOString();
 
 export function Failed() {
-  const nameOf = usePayerNames();
   const set = place.value.filters;
   const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]).data?.data ?? [];
   const outage = outages.find(({ id }) => id === set.get("outage"));
   const code = set.get("failure_code") ?? "";
   const hours = Number(set.get("hours") ?? 12);
   const period = outage ? { connector: outage.connector, finalized_from: outage.opened_at, finalized_to: outage.closed_at } : { finalized_from: ago(hours) };
-  const filters = query({ status: "ROLLED_BACK,FAILED", failure_code: code, ...period });
+  const filters = query({ still_owed: true, failure_code: code, ...period });
   const summary = useAsked<Summary>(`/api/v1/settlements/summary${filters}`, 10);
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
   const selected = useSignal(new Map<string, Settlement>());
@@ -40,7 +39,7 @@ export function Failed() {
           : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
-      {list.rows.length > 0 && <Payers payments={list.rows} more={list.more} nameOf={nameOf} />}
+      <Payers payments={list.rows} more={list.more} />
       <div class="actions">
         <label class="field">
           <span>{t("during_outage")}</span>
@@ -79,20 +78,21 @@ export function Failed() {
         columns={[
           { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
-          { head: t("payer_name"), width: "minmax(6rem, 1.2fr)", cell: (row) => nameOf(row.from_bank) },
-          { head: t("why"), width: "minmax(10rem, 1.2fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{row.failure?.code === "bank_refused" ? row.failure.detail : known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
+          { head: t("why"), width: "minmax(10rem, 3fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{row.failure?.code === "bank_refused" || row.failure?.code === "cancelled" ? row.failure.detail : known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
           { head: t("obligation"), width: "minmax(6rem, 8rem)", cell: (row) => row.obligation_id },
           { head: t("ended"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.finalized_at} /> },
         ]}
       />
-      {sending && <Retry payments={chosen} close={() => setSending(false)} done={() => { selected.value = new Map(); list.again(); }} />}
+      {sending && <Retry payments={chosen} close={() => setSending(false)} done={() => { selected.value = new Map(); list.again(); summary.again(); }} />}
     </>
   );
 }
 
-/** Those who have sent these payments. They must be told. */
-function Payers({ payments, more, nameOf }: { payments: Settlement[]; more: boolean; nameOf: (bic: string) => string }) {
-  const payers = [...new Set(payments.map((payment) => payment.from_bank))].filter(Boolean);
+/** The banks that have sent these payments. Operators such as MTN-GH have only passed theirs on. */
+function Payers({ payments, more }: { payments: Settlement[]; more: boolean }) {
+  const nameOf = usePayerNames();
+  const payers = [...new Set(payments.map((payment) => payment.from_bank))].filter((payer) => /^[A-Z0-9]+$/.test(payer));
+  if (!payers.length) return null;
   return (
     <Section title={t("whom_to_call")}>
       <table class="plain">
@@ -102,8 +102,8 @@ function Payers({ payments, more, nameOf }: { payments: Settlement[]; more: bool
             return (
               <tr key={payer}>
                 <td>{nameOf(payer) || payer} <small>{nameOf(payer) && payer}</small></td>
-                <td class="right">{t("payments", { count: own.length })}</td>
-                <td class="right">{listed(sums(own))}</td>
+                <td class="right money">{t("payments", { count: own.length })}</td>
+                <td class="right">{sums(own).map((sum) => <div key={sum.currency}><Money {...sum} /></div>)}</td>
               </tr>
             );
           })}

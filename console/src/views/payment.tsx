@@ -1,8 +1,8 @@
 // One payment, told in sentences.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Action, type Page, post, type Settlement, type TimelineEvent } from "../api";
-import { at, lasting, money, shortId } from "../format";
+import { type Action, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
+import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
 import { go, Link, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
@@ -19,6 +19,7 @@ export function Payment({ id }: { id: string }) {
   const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 60, ["action."]);
   const [open, setOpen] = useState<"resolve" | "cancel" | "compensate" | "release" | "reject" | "retry" | null>(null);
   const payment = asked.data;
+  const later = useSentAgain(payment);
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
   const row = { settlement: payment.id, amount: payment.amount, currency: payment.currency };
@@ -35,7 +36,7 @@ export function Payment({ id }: { id: string }) {
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
   return (
     <>
-      <Answer tone={payment.unknown ? "doubt" : undefined} note={next(payment, bank && bankInWords(bank), !!bank?.hold)}>
+      <Answer tone={payment.unknown ? "doubt" : undefined} note={later ? t("next_sent_again") : next(payment, bank && bankInWords(bank), !!bank?.hold)}>
         {t("payment_title", { sum, from: payment.from_bank, to: payment.to_bank })}
       </Answer>
       <div class="actions">
@@ -58,7 +59,8 @@ export function Payment({ id }: { id: string }) {
         {payment.status === "COMPLETED" && !payment.compensated_by && !decision && (
           <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("compensate")}>{t("compensate_verb")}…</button>
         )}
-        {unpaid && (
+        {later && <Link class="button" href={to("payments", later.id)}>{t("the_new_order")}</Link>}
+        {unpaid && !later && (
           <button type="button" disabled={!may("settlements:write")} onClick={() => setOpen("retry")}>{t("retry_verb", { count: 1 })}…</button>
         )}
       </div>
@@ -87,6 +89,13 @@ export function Payment({ id }: { id: string }) {
       {open === "retry" && <Retry payments={[payment]} close={close} done={again} />}
     </>
   );
+}
+
+/** The order that took the place of an unpaid one, by the rule of the API's filter `still_owed`. */
+function useSentAgain(payment?: Settlement): Settlement | undefined {
+  const { failure, obligation_id, from_bank, to_bank, amount, finalized_at } = payment ?? {};
+  const same = useAsked<Page<Settlement>>(failure && obligation_id ? `/api/v1/settlements${query({ obligation_id, amount })}` : null, 10);
+  return same.data?.data.find((other) => other.from_bank === from_bank && other.to_bank === to_bank && other.created_at > finalized_at!);
 }
 
 /** Has money moved, and what comes next? */
@@ -192,11 +201,17 @@ function Ask({ payment, kind, close }: { payment: Settlement; kind: "compensate"
 export function Retry({ payments, close, done }: { payments: Settlement[]; close: () => void; done: () => void }) {
   const [fixed] = useState(payments);
   const [made, setMade] = useState<string[]>([]);
-  const sum = fixed.length === 1 ? money(fixed[0]!.amount, fixed[0]!.currency) : "";
+  const warning = (code: string, id: "retry_cancelled" | "retry_refused") => {
+    const count = fixed.filter((payment) => payment.failure?.code === code).length;
+    return count ? [<b class="act">{t(id, { count })}</b>] : [];
+  };
   return (
     <Dialog
       title={t("retry_title", { count: fixed.length })} verb={t("retry_verb", { count: fixed.length })} close={close}
-      effects={[t("retry_new", { count: fixed.length, sum }), t("retry_checked"), t("retry_once")]}
+      effects={[
+        t("retry_new", { count: fixed.length, sum: listed(sums(fixed)) }), ...warning("cancelled", "retry_cancelled"), ...warning("bank_refused", "retry_refused"),
+        t("retry_checked"), t("retry_once"),
+      ]}
       act={async () => {
         for (const payment of fixed.slice(made.length)) {
           // The same key whenever and by whom it is sent again: it is never paid twice.
