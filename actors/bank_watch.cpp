@@ -125,8 +125,10 @@ void ask_bank(WatchSelf self, std::size_t n, Then then) {
 void watch(WatchSelf self) {
   auto& state = self->state;
   for (std::size_t n = 0; n < state.connections.size(); ++n) {
-    const Connection& c = state.connections[n];
+    Connection& c = state.connections[n];
     if (!c.rail) continue;
+    const bool was_silent = std::exchange(c.silent, c.rail->breaker == BreakerState::OPEN);
+    if (was_silent && !c.silent) state.settings.on_back();
     report(self, n);
     const bool unheard =
         c.rail->breaker != BreakerState::CLOSED || c.rail->last_answer_at <= c.incident.opened_at;

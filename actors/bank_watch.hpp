@@ -38,6 +38,8 @@ struct BankWatchSettings {
   Clock clock;
   /// Whether people hold this connector.
   std::function<ConnectorHold(const std::string&)> hold = [](const std::string&) { return ConnectorHold{}; };
+  /// A silent bank answers again.
+  std::function<void()> on_back = [] {};
   std::chrono::milliseconds look_every{1'000};
   std::chrono::milliseconds calm{300'000};
   /// As SettlementSettings::warns_before: the orders of a released connector have at least this time.
@@ -54,6 +56,7 @@ struct BankWatchState {
   struct Connection {
     BankConnection of;
     std::optional<RailStatus> rail;      // nothing: the breaker did not answer
+    bool silent = false;                 // at the last look
     std::optional<ConnectorState> told;  // what the ledger writer knows; nothing: it was not asked yet
     bool telling = false;                // a report is on its way
     Incident incident;                   // the open one; without an id there is none

@@ -151,6 +151,8 @@ BankWatchActor System::Impl::start_bank_watch() {
                              .reader = reader,
                              .clock = clock,
                              .hold = [this](const std::string& connector) { return holds.of(connector); }};
+  // People may have decided payments while the bank was away. This job asks it whether they were right.
+  settings.on_back = [jobs = scheduler_actor] { caf::anon_send(jobs, RunJob{"bank_watch", "retry"}); };
   for (std::size_t i = 0; i < rails.size(); ++i) {
     const Rail& rail = rails[i];
     if (!rail.watched) continue;  // no bank is behind it

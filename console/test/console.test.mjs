@@ -198,7 +198,7 @@ test("an order that was sent again leaves the unpaid ones, and leads to the new 
 test("a click leads into the search, and a second send is shown with the bank's proof", async () => {
   // Else the fault may strike a payment of the outage that is being sent again.
   await until("all payments have ended", async () => (await night.ask("GET", "/api/v1/settlements")).data.every((each) => each.finalized_at));
-  await fetch(`${night.dakar}/sandbox/faults`, { method: "POST", body: JSON.stringify({ kind: "drop_before", count: 1 }) });
+  await night.fault({ kind: "drop_before", count: 1 });
   await night.pay(777_001, { wait: 20 });
   await page.goto(`${night.url}/console`);
   await page.getByRole("link", { name: "Find a payment" }).click();
@@ -209,10 +209,33 @@ test("a click leads into the search, and a second send is shown with the bank's 
   assert.equal(await page.locator(".story").getByText("reserved.").count(), 1);
 });
 
-test("a wrong decision of two people shows as a disagreement when the banks are asked", async () => {
+test("a wrong decision of two people shows by itself when the bank is back", async () => {
   await page.goto(`${night.url}/console/breaks`);
-  await page.getByRole("button", { name: "Ask the banks now" }).press("Enter");
-  await page.getByRole("row", { name: /1\s250\s041/ }).waitFor();
+  await page.getByText("The bank did not pay what we booked").click();
+  await page.getByRole("link", { name: "Show the payment" }).click();
+  await heading(page, "041 XOF from ABIDCIAB");
+  await page.getByText("the bank says that it did not pay").waitFor();
+});
+
+test("what a bank paid after we gave it up is not owed, and two people book it", async () => {
+  const approve = ({ id, digest }) => night.ask("POST", `/api/v1/actions/${id}/approve`, { digest }, { "X-API-Key": night.keys.second });
+  await night.fault({ kind: "drop_answer", op: "ANY", rate: 1 });
+  const { id } = await night.pay(555_001);
+  await until("it is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 1);
+  await approve(await night.ask("POST", `/api/v1/unknowns/${id}/resolve`, { verdict: "not_executed", reason: "By phone" }));
+  await night.answer();
+  await page.goto(`${night.url}/console/breaks`);
+  await page.getByRole("button", { name: "Ask the banks now" }).click();
+  await page.getByText("The banks are being asked.").waitFor();
+  await page.goto(`${night.url}/console/payments/${id}`);
+  await page.getByRole("button", { name: "Book it as paid" }).click();
+  assert.deepEqual((await night.ask("GET", "/api/v1/settlements?still_owed=true")).data, []);
+  await page.getByLabel("Reason").fill("It is on their statement");
+  await page.keyboard.press("Enter");
+  await page.waitForURL("**/signatures/*");
+  await approve((await night.ask("GET", "/api/v1/actions")).data[0]);
+  await page.goto(`${night.url}/console/payments/${id}`);
+  await page.getByText("Two people recorded it as paid").waitFor();
 });
 
 test("by keyboard alone, a payment over two operators shows its way and the reasons for it", async () => {

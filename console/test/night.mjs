@@ -139,9 +139,10 @@ not_found_final_after_ms = 2000
     return id;
   }
 
+  fault = (script) => fetch(`${this.dakar}/sandbox/faults`, { method: "POST", body: JSON.stringify(script) });
   /** Dakar takes requests, and does not answer any more. */
   async silence() {
-    await fetch(`${this.dakar}/sandbox/faults`, { method: "POST", body: JSON.stringify({ kind: "hang", op: "ANY", rate: 1, ms: 60_000 }) });
+    await this.fault({ kind: "hang", op: "ANY", rate: 1, ms: 60_000 });
   }
   async answer() {
     await fetch(`${this.dakar}/sandbox/faults`, { method: "DELETE" });

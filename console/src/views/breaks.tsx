@@ -1,10 +1,10 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
-import { type Break, type Jobs, post } from "../api";
+import { answers, type Break, type Jobs, post } from "../api";
 import { lasting } from "../format";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
-import { filter, place, to } from "../route";
-import { may, useAsked, useList } from "../store";
+import { filter, Link, place, to } from "../route";
+import { may, troubled, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
 
@@ -14,9 +14,13 @@ export function Breaks() {
   const one = list.rows.find((row) => row.id === place.value.id);
   const [open, setOpen] = useState<"close" | "note" | null>(null);
   const urgent = list.rows.filter((row) => row.kind !== "unknown_outcome" && row.kind !== "failure_ahead").length;
+  const passing = list.rows.length - urgent;
+  const names = troubled.value.filter((bank) => !answers(bank)).map((bank) => bank.name).join(", ");
+  const note = [urgent && t("breaks_note", { count: urgent }), passing && t("breaks_passing", { count: passing }), names && t("breaks_unheard", { names })];
+  const advice = one && !one.closed_at && known(`advice_${one.kind}`, "");
   return (
     <>
-      <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" && list.rows.length ? t("breaks_note", { count: urgent }) : undefined}>
+      <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" ? note.filter(Boolean).join(" ") : undefined}>
         {state !== "open" ? t("breaks_closed") : !list.loaded ? t("view_breaks") : t(list.rows.length ? "breaks_answer" : "breaks_none", { count: list.rows.length })}
       </Answer>
       <Trouble refusal={list.refusal} />
@@ -25,6 +29,7 @@ export function Breaks() {
           <Facts
             rows={[
               [t("what_it_is"), one.detail],
+              !!advice && [t("what_to_do"), advice],
               !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />],
               one.reference && [t("your_reference"), one.reference],
               [t("opened"), <When when={one.opened_at} seconds />],
@@ -34,7 +39,8 @@ export function Breaks() {
           />
           {!one.closed_at && (
             <div class="actions">
-              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>{t("add_note")}…</button>
+              {one.settlement && <Link class="button" href={to("payments", one.settlement)}>{t("the_payment")}</Link>}
+              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>{t("take_break")}…</button>
               <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("close")}>{t("close_break")}…</button>
             </div>
           )}

@@ -1,7 +1,7 @@
 // One payment, told in sentences.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Action, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
+import { type Action, type Break, type Connector, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
 import { go, Link, to } from "../route";
@@ -12,14 +12,16 @@ import { Resolve } from "./doubt";
 import { Cancel } from "./waiting";
 
 const ended = ["COMPLETED", "FAILED", "ROLLED_BACK"];
+type Asking = "book" | "compensate" | "release" | "reject";
 
 export function Payment({ id }: { id: string }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
   const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
   const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 60, ["action."]);
-  const [open, setOpen] = useState<"resolve" | "cancel" | "compensate" | "release" | "reject" | "retry" | null>(null);
+  const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
   const later = useSentAgain(payment);
+  const dispute = useAsked<Page<Break>>(`/api/v1/breaks?settlement=${id}`, 60, ["break."]).data?.data.find(({ kind }) => kind.startsWith("late_"));
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
   const row = { settlement: payment.id, amount: payment.amount, currency: payment.currency };
@@ -34,9 +36,15 @@ export function Payment({ id }: { id: string }) {
   const compliance = payment.waiting?.for === "compliance";
   const waits = !ended.includes(payment.status) && !payment.unknown && ["PENDING", "VALIDATING", "FUNDS_LOCKED"].includes(payment.status);
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
+  const decided = payment.status === "COMPLETED" && timeline.data?.data.some(({ kind, payload }) => kind === "action.approved" && payload.kind === "resolve");
+  const note = payment.compensated_by ? t("next_compensated")
+    : dispute ? known(`advice_${dispute.kind}`, dispute.detail)
+    : later ? t("next_sent_again")
+    : decided ? t("next_decided", { at: at(payment.finalized_at, true) })
+    : next(payment, bank);
   return (
     <>
-      <Answer tone={payment.unknown ? "doubt" : undefined} note={later ? t("next_sent_again") : next(payment, bank && bankInWords(bank), !!bank?.hold)}>
+      <Answer tone={dispute ? "act" : payment.unknown ? "doubt" : undefined} note={note}>
         {t("payment_title", { sum, from: payment.from_bank, to: payment.to_bank })}
       </Answer>
       <div class="actions">
@@ -60,7 +68,11 @@ export function Payment({ id }: { id: string }) {
           <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("compensate")}>{t("compensate_verb")}…</button>
         )}
         {later && <Link class="button" href={to("payments", later.id)}>{t("the_new_order")}</Link>}
-        {unpaid && !later && (
+        {dispute && <Link class="button" href={to("breaks", dispute.id)}>{t("the_disagreement")}</Link>}
+        {dispute && unpaid && !decision && (
+          <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("book")}>{t("book_verb")}…</button>
+        )}
+        {unpaid && !later && !dispute && (
           <button type="button" disabled={!may("settlements:write")} onClick={() => setOpen("retry")}>{t("retry_verb", { count: 1 })}…</button>
         )}
       </div>
@@ -85,7 +97,7 @@ export function Payment({ id }: { id: string }) {
       </Section>
       {open === "resolve" && <Resolve payments={[row]} close={close} />}
       {open === "cancel" && <Cancel payments={[row]} close={close} done={again} />}
-      {(open === "compensate" || open === "release" || open === "reject") && <Ask payment={payment} kind={open} close={close} />}
+      {(open === "book" || open === "compensate" || open === "release" || open === "reject") && <Ask payment={payment} kind={open} close={close} />}
       {open === "retry" && <Retry payments={[payment]} close={close} done={again} />}
     </>
   );
@@ -99,13 +111,12 @@ function useSentAgain(payment?: Settlement): Settlement | undefined {
 }
 
 /** Has money moved, and what comes next? */
-function next(payment: Settlement, bankText = "", held = false): string {
-  if (payment.unknown) return `${t("next_doubt")} ${bankText}`;
+function next(payment: Settlement, bank?: Connector): string {
+  if (payment.unknown) return `${t("next_doubt")} ${bank && !bank.hold ? bankInWords(bank) : ""}`;
   if (payment.waiting) {
-    const until = payment.waiting.release_at ?? (held ? null : payment.waiting.until);
+    const until = payment.waiting.release_at ?? (bank?.hold ? null : payment.waiting.until);
     return `${t("next_not_sent")} ${payment.waiting.detail}${until ? ` (${at(until)})` : ""}`;
   }
-  if (payment.compensated_by) return t("next_compensated");
   if (payment.status === "COMPLETED") return t("next_paid", { at: at(payment.finalized_at, true) });
   if (payment.failure) return `${t("next_unpaid")} ${payment.failure.detail}`;
   return t(payment.status === "FUNDS_LOCKED" ? "next_not_sent" : "next_at_bank");
@@ -179,7 +190,7 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told): string {
   return own ? t(`event_${kind.replace(".", "_")}` as "event_paid", values) : kind;
 }
 
-function Ask({ payment, kind, close }: { payment: Settlement; kind: "compensate" | "release" | "reject"; close: () => void }) {
+function Ask({ payment, kind, close }: { payment: Settlement; kind: Asking; close: () => void }) {
   const [reason, setReason] = useState("");
   const values = { sum: money(payment.amount, payment.currency), from: payment.from_bank, to: payment.to_bank };
   return (
@@ -187,9 +198,9 @@ function Ask({ payment, kind, close }: { payment: Settlement; kind: "compensate"
       title={t(`${kind}_payment_title`, values)} verb={t("ask_second_person")} close={close} effects={[t(`${kind}_effect`, values), t("second_person")]}
       missing={reason.trim() ? undefined : t("reason_missing")}
       act={async () => {
-        const path = kind === "compensate" ? "compensate" : "decide";
-        const body = kind === "compensate" ? { reason: reason.trim() } : { verdict: kind, reason: reason.trim() };
-        const action = await post<Action>(`/api/v1/settlements/${payment.id}/${path}`, body);
+        const path = kind === "book" ? `unknowns/${payment.id}/resolve` : `settlements/${payment.id}/${kind === "compensate" ? "compensate" : "decide"}`;
+        const verdict = { book: "executed", compensate: undefined, release: "release", reject: "reject" }[kind];
+        const action = await post<Action>(`/api/v1/${path}`, { verdict, reason: reason.trim() });
         go(to("signatures", action.id));
       }}
     >
