@@ -2,7 +2,6 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_in_operating.hpp"
-#include "http/json_values.hpp"
 #include "http/resources.hpp"
 #include "http/work_lists.hpp"
 
@@ -32,10 +31,7 @@ Task close(Call& call) {
 Task note_break(Call& call) {
   const auto id = id_in_path<BreakId>(call);
   if (!id) return {};
-  const auto read_text = [](JsonFields& fields, const JsonTree&, auto&) {
-    return fields.line("text", true, 1, 500).value_or("");
-  };
-  const auto text = body_of(call, parse_object<std::string>(call.request.body, {"text"}, read_text));
+  const auto text = body_of(call, parse_note(call.request.body));
   if (!text) return {};
   const NoteBreak note{call.caller(), *id, *text};
   return ask<ActionAnswered>(&FrontActors::ledger, note,

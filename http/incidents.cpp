@@ -1,6 +1,7 @@
 // Incidents: outages of banks, with an owner and notes for the next shift.
 #include "http/call.hpp"
 #include "http/desk.hpp"
+#include "http/json_in_operating.hpp"
 #include "http/json_values.hpp"
 #include "http/resources.hpp"
 
@@ -92,11 +93,8 @@ Task set_owner(Call& call) {
 }
 
 Task note_incident(Call& call) {
-  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    return fields.line("text", true, 1, 500).value_or("");
-  };
   const auto id = id_in_path<IncidentId>(call);
-  const auto note = body_of(call, parse_object<std::string>(call.request.body, {"text"}, read));
+  const auto note = body_of(call, parse_note(call.request.body));
   if (!id || !note) return {};
   return change({.caller = call.caller(), .id = *id, .owner = {}, .note = *note});
 }

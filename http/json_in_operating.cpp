@@ -177,6 +177,12 @@ Parsed<std::string> parse_reason(std::string& body) {
       body, {"reason"}, [](JsonFields& fields, const JsonTree&, auto&) { return reason_of(fields); });
 }
 
+Parsed<std::string> parse_note(std::string& body) {
+  return parse_object<std::string>(body, {"text"}, [](JsonFields& fields, const JsonTree&, auto&) {
+    return fields.line("text", true, 1, 500).value_or("");
+  });
+}
+
 Parsed<Digest> parse_approval(std::string& body) {
   return parse_object<Digest>(body, {"digest"}, [](JsonFields& fields, const JsonTree&, auto&) {
     const auto text = fields.text("digest", true);

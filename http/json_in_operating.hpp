@@ -16,6 +16,8 @@ struct ProposalIn {
 Parsed<ProposalIn> parse_proposal(std::string& body, ActionKind kind);
 /// {"reason": …} of a cancellation or of a break that is closed.
 Parsed<std::string> parse_reason(std::string& body);
+/// {"text": …} about a break, an incident or a shift.
+Parsed<std::string> parse_note(std::string& body);
 /// {"digest": 64 hex digits}.
 Parsed<Digest> parse_approval(std::string& body);
 

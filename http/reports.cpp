@@ -1,9 +1,11 @@
 // What people at the desk ask: where is this payment, and what happened in the last shift?
 #include "http/call.hpp"
 #include "http/desk.hpp"
+#include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
 #include "http/sums.hpp"
 #include "text/catalogue.hpp"
+#include "text/json_text.hpp"
 #include "text/utf8.hpp"
 #include "text/words.hpp"
 
@@ -137,6 +139,16 @@ Task report_shift(Call& call) {
       },
       say("shorter_period"));
 }
+
+Task note_shift(Call& call) {
+  const auto text = body_of(call, parse_note(call.request.body));
+  if (!text) return {};
+  const auto note = JsonObject{}.text("by", call.caller()).text("text", *text).done();
+  return ask<EventNoted>(&FrontActors::ledger, NoteEvent{"shift.noted", note},
+                         [note](Ticket& ticket, const EventNoted&) {
+                           answer_json(ticket, 201, [&](std::string& out) { out += note; });
+                         });
+}
 }  // namespace
 
 Resource report_resource() {
@@ -148,6 +160,7 @@ Resource report_resource() {
     "title": {"type": "string"}, "status": {"type": ["string", "null"]}, "at": {"$ref": "#/components/schemas/Time"}}}},
   "more": {"type": "boolean", "description": "There may be more. The list of settlements has filters that search further."}}},
 "CountAndAmount": {"type": "object", "required": ["count", "amount"], "properties": {"count": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}}},
+"ShiftNote": {"type": "object", "required": ["by", "text"], "properties": {"by": {"type": "string"}, "text": {"type": "string"}}},
 "ShiftReport": {"type": "object", "required": ["since", "until", "payments", "open_breaks", "incidents", "decisions", "notes", "others", "more"], "properties": {
   "since": {"$ref": "#/components/schemas/Time"}, "until": {"$ref": "#/components/schemas/Time"},
   "payments": {"type": "array", "items": {"type": "object", "required": ["connector", "currency", "completed", "failed", "expired", "cancelled", "in_doubt", "waiting"], "properties": {
@@ -178,6 +191,14 @@ Resource report_resource() {
                .parameters = {"since", "until"},
                .refusals = {Errc::search_too_long},
                .read = report_shift},
+              {.method = "POST",
+               .pattern = "/api/v1/report/notes",
+               .summary = "Leave a note for the next shift",
+               .needs = Scope::operations_write,
+               .body = "Note",
+               .status = 201,
+               .answer = "ShiftNote",
+               .read = note_shift},
           }};
 }
 }  // namespace settled

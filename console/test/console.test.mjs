@@ -161,6 +161,10 @@ test("the shift says what is open, and takes a note about the outage", async () 
   await page.getByLabel("Note for the next shift").fill("Call them again at six");
   await page.keyboard.press("Enter");
   await page.locator(".log").getByText("Call them again at six").waitFor();
+  await page.getByRole("button", { name: "Add a note" }).press("Enter");
+  await page.getByLabel("Note", { exact: true }).fill("Lomé expects our call");
+  await page.keyboard.press("Enter");
+  await page.locator(".log").getByText("Lomé expects our call").waitFor();
 });
 
 test("an amount is found with commas between its thousands", async () => {

@@ -36,7 +36,10 @@ std::vector<Polls> ten_views() {
       {{"settlements" + unpaid + "&limit=200", 10}, {"settlements/summary" + unpaid, 10}, outages},
       {{"breaks?state=open&limit=200", 15}},
       {{"invariants", 15}, {"health/detailed", 5}, {"accounts?limit=200", 10}, {"jobs", 30}},
-      {{"report?since=" + shift, 30}, {"actions?limit=200", 30}, {"incidents?state=open", 60}}};
+      {{"report?since=" + shift, 30},
+       {"actions?limit=200", 30},
+       {"incidents?state=open", 60},
+       {"settlements/summary" + unpaid, 30}}};
   for (Micros n = 0; Polls & view : views) {
     view.insert(view.end(), {{"connectors", 5},
                              {"actions?limit=200", 60},

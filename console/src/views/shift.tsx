@@ -1,10 +1,10 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
 import { useState } from "preact/hooks";
-import { type Account, type Action, type Incident, type Page, query, type TimelineEvent } from "../api";
+import { type Account, type Action, type Incident, type Page, post, query, type TimelineEvent } from "../api";
 import { at, count, grouped, longDay, money } from "../format";
-import { Answer, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
+import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
-import { useAsked } from "../store";
+import { may, useAsked } from "../store";
 import { known, t } from "../text";
 import { Outage } from "./banks";
 import { recordId, recordTitle, useProposals } from "./proposal";
@@ -40,12 +40,14 @@ const local = (iso: string) => {
 export function Shift() {
   const set = place.value.filters;
   const [start] = useState(shiftBegan);
+  const [noting, setNoting] = useState(false);
   const since = set.get("since") ?? start;
   const until = set.get("until") ?? "";
   const proposals = useProposals();
   const report = useAsked<Report>(`/api/v1/report${query({ since, until })}`, 30, ["action.", "incident.", "record."]);
   const unsigned = useAsked<Page<Action>>("/api/v1/actions?limit=200", 30, ["action."]).data?.data.length ?? 0;
   const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=open", 60, ["incident."]);
+  const owed = useAsked<Page<Part>>(`/api/v1/settlements/summary${query({ still_owed: true, finalized_from: since, finalized_to: until })}`, 30).data?.data;
   const found = report.data;
   const sum = (...of: (typeof parts)[number][]) =>
     found?.payments.reduce((all, row) => all + of.reduce((own, part) => own + row[part].count, 0), 0) ?? 0;
@@ -54,6 +56,7 @@ export function Shift() {
     ["doubt", sum("in_doubt")],
     ["waiting", sum("waiting")],
     ["signatures", unsigned + (until ? 0 : proposals.open.length)],
+    ["failed", owed?.reduce((all, row) => all + row.count, 0) ?? 0],
     ["breaks", found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0],
   ] as const;
   const open = numbers.filter(([, number]) => number > 0).map(([view, number], index) => (
@@ -78,18 +81,32 @@ export function Shift() {
           <input type="datetime-local" value={until && local(until)} onChange={change("until")} />
         </label>
         <button type="button" onClick={() => print()}>{t("print")}</button>
+        <button type="button" disabled={!may("operations:write")} onClick={() => setNoting(true)}>{t("add_note")}…</button>
       </div>
       <Trouble refusal={report.refusal} />
       {found && <Told report={found} />}
       {outages.data?.data.map((incident) => <Outage key={incident.id} incident={incident} again={outages.again} />)}
       <Day />
+      {noting && <Note close={() => setNoting(false)} done={report.again} />}
     </>
+  );
+}
+
+function Note({ close, done }: { close: () => void; done: () => void }) {
+  const [text, setText] = useState("");
+  return (
+    <Dialog
+      title={t("note_for_next_shift")} verb={t("add_note")} close={close} missing={text.trim() ? undefined : t("reason_missing")}
+      act={() => post("/api/v1/report/notes", { text: text.trim() }).then(done)}
+    >
+      <Field label={t("note")} value={text} change={setText} focus />
+    </Dialog>
   );
 }
 
 const tones: Record<string, Tone> = {
   "incident.opened": "act", "incident.closed": "good", "connector.held": "held", "connector.released": "good",
-  "action.requested": "wait", "action.approved": "held",
+  "action.requested": "wait", "action.approved": "held", "break.opened": "act",
 };
 /** An event of the log in a sentence. */
 function told(event: TimelineEvent): string {
@@ -102,15 +119,16 @@ function told(event: TimelineEvent): string {
   const values = {
     name: text("connector", "name", "bank"), by: text("rejected_by", "approved_by", "by", "requested_by", "caller"), first: text("requested_by"),
     text: text("why", "text", "reason", "owner", "detail"), record: recordTitle(recordId(event)),
-    what: known(decision, "") ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) }) : text("kind"),
+    what: known(decision, "") ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) }) : known(`break_${text("kind")}`, text("kind")),
   };
   const id = `log_${kind.replace(".", "_")}`;
   return known(id, "") ? t(id as "log_incident_opened", values) : [kind, values.name, values.text, values.by].filter(Boolean).join(" · ");
 }
 
 function Told({ report }: { report: Report }) {
+  const disputes = report.others.filter(({ kind, payload }) => kind === "break.opened" && String(payload.kind).startsWith("late_"));
   // "connector.changed" says once more what the outage says.
-  const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes]
+  const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...disputes]
     .sort((a, b) => a.at.localeCompare(b.at) || a.id.localeCompare(b.id));
   return (
     <>
