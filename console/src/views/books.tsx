@@ -4,8 +4,9 @@ import { Balance } from "../charts";
 import { countdown, grouped, lasting } from "../format";
 import { Answer, Loaded, Mark, Section, Since } from "../parts";
 import { place } from "../route";
-import { now, useAsked } from "../store";
+import { banks, now, useAsked } from "../store";
 import { known, t } from "../text";
+import { bankInWords } from "./banks";
 
 interface Invariants {
   ok: boolean | null;
@@ -24,6 +25,12 @@ interface Window {
   state: string;
   next_cut_off: string | null;
   reason?: string;
+}
+
+/** The server's detail is English. It is shown where only it can say what is wrong. */
+function healthInWords({ name, ok, detail }: Health["items"][0]): string {
+  const bank = banks.value?.find((each) => name === `rail:${each.name}`);
+  return (bank && bankInWords(bank)) || (ok ? t(name === "sending" ? "sending_allowed" : "in_order") : detail);
 }
 
 export function Books() {
@@ -49,7 +56,7 @@ export function Books() {
               <ul class="checks">
                 {[...bad, ...found.items.filter((item) => item.ok)].map((item) => (
                   <li key={item.name}>
-                    <Mark tone={item.ok ? "good" : "act"} /> <b>{known(`health_${item.name}`, item.name.replace(/^rail:/, ""))}</b> · <span>{item.detail}</span>
+                    <Mark tone={item.ok ? "good" : "act"} /> <b>{known(`health_${item.name}`, item.name.replace(/^rail:/, ""))}</b> · <span title={item.detail}>{healthInWords(item)}</span>
                   </li>
                 ))}
               </ul>
@@ -82,7 +89,7 @@ export function Books() {
                     <td>
                       <Mark tone={job.last_ok === false ? "act" : job.last_ok ? "good" : "quiet"} /> {job.name}
                     </td>
-                    <td>{job.purpose}</td>
+                    <td>{known(`purpose_${job.name}`, job.purpose)}</td>
                     <td>{job.last_result}</td>
                     <td class="right"><Since when={job.last_ended} /></td>
                   </tr>
