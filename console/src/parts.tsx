@@ -1,6 +1,6 @@
 // The small things of which the views are made.
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Account, Page, Connector, Refusal, Sums } from "./api";
 import { at, grouped, lasting } from "./format";
 import { Link, to } from "./route";
@@ -189,11 +189,10 @@ export function Dialog({ title, effects = [], children, verb, danger, missing, a
   const dialog = useRef<HTMLDialogElement>(null);
   const [refusal, setRefusal] = useState<string>();
   const [busy, setBusy] = useState(false);
-  useEffect(() => {
-    const before = document.activeElement as HTMLElement | null;
-    dialog.current!.showModal();
-    return () => before?.focus();
-  }, []);
+  const [before] = useState(document.activeElement as HTMLElement | null);
+  // Before the next key arrives: without an open dialog, a letter changes the view.
+  useLayoutEffect(() => dialog.current!.showModal(), []);
+  useEffect(() => () => before?.focus(), []);
   const submit = async (event: Event) => {
     event.preventDefault();
     if (busy) return;

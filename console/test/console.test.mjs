@@ -181,7 +181,8 @@ test("by keyboard alone, the bank is released when it answers again", async () =
   await page.keyboard.press("Enter");
   await page.keyboard.type("They are back");
   await page.keyboard.press("Enter");
-  await page.locator(".strip", { hasText: "banks answer" }).waitFor();
+  await page.locator(".strip", { hasText: /All \d+ banks answer/ }).waitFor();
+  assert.equal((await night.bank("DAKAR")).hold, null);
   await until("nothing is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 0);
 });
 
