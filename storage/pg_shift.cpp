@@ -66,14 +66,14 @@ StatementFound read_statement(pqxx::transaction_base& tx, const ReadStatement& q
   if (found.too_long) return found;
   for (const auto& row : tx.exec_params(
            R"(
-             select e.version, e.journal_id, e.amount, e.balance_after, e.at, s.id is not null,
-                    coalesce(s.kind::text, j.kind, case when c.id is not null then 'compensation' else 'netting' end),
+             select e.version, e.journal_id, e.amount, e.balance_after, e.at, s.id is not distinct from e.journal_id,
+                    case when c.id is not null then 'compensation' else coalesce(s.kind::text, j.kind, 'netting') end,
                     s.from_bank, s.to_bank, s.obligation_id, coalesce(s.reference, j.reference), s.bank_reference,
-                    s.purpose, coalesce(s.value_date, j.value_date)
+                    s.purpose, case when c.id is null then coalesce(s.value_date, j.value_date) end
              from ledger_entries e
-             left join settlement_transactions s on s.id = e.journal_id
              left join journal_entries j on j.id = e.journal_id
              left join compensation_transactions c on c.id = e.journal_id
+             left join settlement_transactions s on s.id = coalesce(c.settlement_id, e.journal_id)
              where e.account_id = $1 and e.version >= $2 and e.version < $3 order by e.version)",
            account, first, end)) {
     const Uuid journal = uuid_from(row[1].c_str()).value();
