@@ -33,7 +33,8 @@ export function toneOf(status: string, unknown = false): Tone {
   if (status === "FAILED" || status === "ROLLED_BACK") return "quiet";
   return status === "EXECUTING" || status === "CONFIRMING" ? "held" : "wait";
 }
-export function StatusWord({ status, unknown = false }: { status: string; unknown?: boolean }) {
+export function StatusWord({ status, unknown = false, compensated_by }: { status: string; unknown?: boolean; compensated_by?: string | null }) {
+  if (compensated_by) return <span class="state"><Mark tone="quiet" />{t("status_given_back")}</span>;
   return (
     <span class="state">
       <Mark tone={toneOf(status, unknown)} />

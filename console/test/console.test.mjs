@@ -35,6 +35,7 @@ async function tabTo(own, text) {
   }
   assert.fail(`Tab does not lead to "${text}"`);
 }
+const approve = ({ id, digest }) => night.ask("POST", `/api/v1/actions/${id}/approve`, { digest }, { "X-API-Key": night.keys.second });
 const heading = (own, text) => own.locator("h1", { hasText: text }).waitFor();
 
 before(async () => {
@@ -112,6 +113,8 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
   await heading(second, "No decision waits for a signature");
   const paid = (await night.ask("GET", "/api/v1/settlements?amount=1250041")).data;
   assert.deepEqual(paid.map((payment) => payment.status), ["COMPLETED"]);
+  await second.goto(`${night.url}/console/payments/${paid[0].id}`);
+  await second.getByText(/Two people recorded it as paid.*Fatou Ndiaye/).waitFor();
   await second.context().close();
 });
 
@@ -195,7 +198,7 @@ test("an order that was sent again leaves the unpaid ones, and leads to the new 
   await page.locator("dialog").getByRole("button", { name: "Send again" }).click();
   await page.getByText("Nothing is left to do.").waitFor();
   await page.goto(`${night.url}/console/failed`);
-  await heading(page, "Every payment of the last 12 hours was paid");
+  await page.getByText("Nothing of this time is left to send again.").waitFor();
   await page.goto(`${night.url}/console/payments/${cancelled.id}`);
   await page.getByRole("link", { name: "Show the new order" }).waitFor();
 });
@@ -215,15 +218,27 @@ test("a click leads into the search, and a second send is shown with the bank's 
 });
 
 test("a wrong decision of two people shows by itself when the bank is back", async () => {
-  await page.goto(`${night.url}/console/breaks`);
+  await page.goto(`${night.url}/console`);
+  await page.getByRole("link", { name: "disagree about 1 payment" }).click();
   await page.getByText("The bank did not pay what we booked").click();
   await page.getByRole("link", { name: "Show the payment" }).click();
   await heading(page, "041 XOF from ABIDCIAB");
   await page.getByText("the bank says that it did not pay").waitFor();
 });
 
+test("money that was given back does not show as paid, and its statement names the payment", async () => {
+  const [{ id, obligation_id }] = (await night.ask("GET", "/api/v1/settlements?amount=1250041")).data;
+  await approve(await night.ask("POST", `/api/v1/settlements/${id}/compensate`, { reason: "The bank never got it" }));
+  for (const view of ["find?text=1250041", "failed", "payments"]) {
+    await page.goto(`${night.url}/console/${view}`);
+    await page.getByText("given back", { exact: true }).waitFor();
+  }
+  const account = (await night.ask("GET", "/api/v1/accounts")).data.find(({ bank }) => bank === "ABIDCIAB");
+  const { entries } = await night.ask("GET", `/api/v1/accounts/${account.id}/statement?date=${new Date().toISOString().slice(0, 10)}`);
+  assert.equal(entries.find(({ kind }) => kind === "compensation").obligation_id, obligation_id);
+});
+
 test("what a bank paid after we gave it up is not owed, and two people book it", async () => {
-  const approve = ({ id, digest }) => night.ask("POST", `/api/v1/actions/${id}/approve`, { digest }, { "X-API-Key": night.keys.second });
   await night.fault({ kind: "drop_answer", op: "ANY", rate: 1 });
   const { id } = await night.pay(555_001);
   await until("it is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 1);

@@ -1,6 +1,6 @@
 // Who does not answer, since when? What have we paused? When do we ask again?
 import { useState } from "preact/hooks";
-import { answers, type Connector, type Incident, type Page, post } from "../api";
+import { answers, type Break, type Connector, type Incident, type Page, post } from "../api";
 import { Night, Times } from "../charts";
 import { at, count, countdown, listed, milliseconds } from "../format";
 import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../parts";
@@ -40,6 +40,7 @@ export const bankInWords = (bank: Connector): string =>
 
 function All({ all }: { all: Connector[] }) {
   const incidents = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]);
+  const disputes = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data.filter(({ kind }) => kind.startsWith("late_")).length ?? 0;
   const doubt = all.reduce((sum, bank) => sum + bank.in_doubt.count, 0);
   const waiting = all.reduce((sum, bank) => sum + bank.waiting.count, 0);
   const order = { silent: 0, held: 1, recovering: 2, working: 3 };
@@ -52,6 +53,7 @@ function All({ all }: { all: Connector[] }) {
       >
         {situation(all)}
       </Answer>
+      {disputes > 0 && <p class="trouble"><Link href={to("breaks")}>{t("breaks_answer", { count: disputes })}</Link></p>}
       <ul class="banks">
         {sorted.map((bank) => (
           <Row key={bank.name} bank={bank} />
@@ -76,7 +78,7 @@ function Row({ bank }: { bank: Connector }) {
         <Link href={address}>{bank.name}</Link>
         <small>{bank.banks.join(", ") || t("all_other_banks")}</small>
       </div>
-      <p>{bankInWords(bank) || t("works")}</p>
+      <p>{bankInWords(bank) || t(bank.last_answer_at ? "works" : "not_called_yet")}</p>
       <div class="figure answers">
         {bank.answer_ms && bank.state !== "silent" && (
           <>
@@ -134,7 +136,7 @@ function Bank({ bank }: { bank: Connector }) {
   const allowed = may("operations:write");
   return (
     <>
-      <Answer tone={bank.state === "silent" ? "act" : undefined} note={bankInWords(bank) || t("works")}>
+      <Answer tone={bank.state === "silent" ? "act" : undefined} note={bankInWords(bank) || t(bank.last_answer_at ? "works" : "not_called_yet")}>
         <Mark tone={toneOfBank[bank.state]} /> {bank.name}
         {bank.state !== "working" && <> {t(bank.since ? `bank_is_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}</>}
       </Answer>

@@ -1,6 +1,6 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
-import { answers, type Break, type Jobs, post } from "../api";
+import { answers, type Break, type Jobs, post, type Settlement } from "../api";
 import { lasting } from "../format";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -17,7 +17,8 @@ export function Breaks() {
   const passing = list.rows.length - urgent;
   const names = troubled.value.filter((bank) => !answers(bank)).map((bank) => bank.name).join(", ");
   const note = [urgent && t("breaks_note", { count: urgent }), passing && t("breaks_passing", { count: passing }), names && t("breaks_unheard", { names })];
-  const advice = one && !one.closed_at && known(`advice_${one.kind}`, "");
+  const payment = useAsked<Settlement>(one?.settlement ? `/api/v1/settlements/${one.settlement}` : null, 0, ["action."]).data;
+  const advice = one && !one.closed_at && (payment?.compensated_by ? t("advice_given_back") : known(`advice_${one.kind}`, ""));
   return (
     <>
       <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" ? note.filter(Boolean).join(" ") : undefined}>

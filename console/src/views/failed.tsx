@@ -1,10 +1,10 @@
 // Whom do we call? What can be sent again?
 import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
-import { type Incident, type Page, query, type Settlement } from "../api";
+import { type Break, type Incident, type Page, query, type Settlement } from "../api";
 import { at, count, listed, sums } from "../format";
-import { Answer, Money, Parties, Section, Trouble, When, usePayerNames } from "../parts";
-import { filter, place, to } from "../route";
+import { Answer, Money, Parties, Section, StatusWord, Trouble, When, usePayerNames } from "../parts";
+import { filter, Link, place, to } from "../route";
 import { may, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
@@ -25,6 +25,8 @@ export function Failed() {
   const filters = query({ still_owed: true, failure_code: code, ...period });
   const summary = useAsked<Summary>(`/api/v1/settlements/summary${filters}`, 10);
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
+  const denied = (useAsked<Page<Break>>(`/api/v1/breaks${query({ state: "all", connector: outage?.connector, limit: "200" })}`, 0, ["break."]).data?.data ?? [])
+    .filter(({ kind, opened_at }) => kind === "late_refusal" && opened_at >= period.finalized_from);
   const selected = useSignal(new Map<string, Settlement>());
   const [sending, setSending] = useState(false);
   const all = summary.data?.data ?? [];
@@ -34,12 +36,17 @@ export function Failed() {
   return (
     <>
       <Answer counted={summary} note={number ? t("failed_note", { sum: listed(sums(all)) }) : undefined}>
-        {!summary.data ? t("view_failed")
+        {!summary.data || (!number && denied.length) ? t("view_failed")
           : outage ? t("failed_in_outage", { count: number, name: outage.connector })
           : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
       <Payers payments={list.rows} more={list.more} />
+      {denied.length > 0 && (
+        <Section title={t("break_late_refusal")}>
+          <ul class="checks">{denied.map(({ id, settlement }) => <Denied key={id} id={settlement} />)}</ul>
+        </Section>
+      )}
       <div class="actions">
         <label class="field">
           <span>{t("during_outage")}</span>
@@ -85,6 +92,18 @@ export function Failed() {
       />
       {sending && <Retry payments={chosen} close={() => setSending(false)} done={() => { selected.value = new Map(); list.again(); summary.again(); }} />}
     </>
+  );
+}
+
+/** It is COMPLETED in our books, so the list does not have it. But its payer must be told, too. */
+function Denied({ id }: { id: string }) {
+  const payment = useAsked<Settlement>(`/api/v1/settlements/${id}`, 0, ["action."]).data;
+  if (!payment) return null;
+  return (
+    <li>
+      <Link href={to("payments", id)}><Money {...payment} /></Link> <Parties from={payment.from_bank} to={payment.to_bank} /> {payment.obligation_id}{" "}
+      {payment.compensated_by && <StatusWord {...payment} />}
+    </li>
   );
 }
 

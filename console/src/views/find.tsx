@@ -82,8 +82,8 @@ export function Find() {
   );
 }
 
-/** Only the payment itself says whether it is in doubt. */
+/** Only the payment itself says whether it is in doubt, or was given back. */
 function State({ id, status }: { id: string; status: string }) {
-  const payment = useAsked<Settlement>(status === "CONFIRMING" ? `/api/v1/settlements/${id}` : null, 10).data;
-  return <StatusWord status={payment?.status ?? status} unknown={payment?.unknown} />;
+  const payment = useAsked<Settlement>(["CONFIRMING", "COMPLETED"].includes(status) ? `/api/v1/settlements/${id}` : null, status === "CONFIRMING" ? 10 : 0).data;
+  return <StatusWord status={status} {...payment} />;
 }

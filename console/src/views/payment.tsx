@@ -1,7 +1,7 @@
 // One payment, told in sentences.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Action, type Break, type Connector, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
+import { type Action, type Break, type Connector, type Page, paymentsOf, post, query, type Settlement, type TimelineEvent } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
 import { go, Link, to } from "../route";
@@ -18,6 +18,7 @@ export function Payment({ id }: { id: string }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
   const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
   const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 60, ["action."]);
+  const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
   const later = useSentAgain(payment);
@@ -36,11 +37,11 @@ export function Payment({ id }: { id: string }) {
   const compliance = payment.waiting?.for === "compliance";
   const waits = !ended.includes(payment.status) && !payment.unknown && ["PENDING", "VALIDATING", "FUNDS_LOCKED"].includes(payment.status);
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
-  const decided = payment.status === "COMPLETED" && timeline.data?.data.some(({ kind, payload }) => kind === "action.approved" && payload.kind === "resolve");
+  const decided = past.data?.data.find((action) => action.state === "approved" && action.verdict === "executed" && paymentsOf(action).includes(id));
   const note = payment.compensated_by ? t("next_compensated")
     : dispute ? known(`advice_${dispute.kind}`, dispute.detail)
     : later ? t("next_sent_again")
-    : decided ? t("next_decided", { at: at(payment.finalized_at, true) })
+    : decided ? t("next_decided", { first: decided.requested_by, second: decided.approved_by ?? "", text: decided.reason })
     : next(payment, bank);
   return (
     <>
@@ -48,7 +49,7 @@ export function Payment({ id }: { id: string }) {
         {t("payment_title", { sum, from: payment.from_bank, to: payment.to_bank })}
       </Answer>
       <div class="actions">
-        <StatusWord status={payment.status} unknown={payment.unknown} />
+        <StatusWord {...payment} />
         {payment.unknown && (
           <button type="button" class="primary" disabled={!may("operations:write")} onClick={() => setOpen("resolve")}>
             {t("record_answer", { count: 1 })}…
@@ -214,7 +215,7 @@ export function Retry({ payments, close, done }: { payments: Settlement[]; close
   const [made, setMade] = useState<string[]>([]);
   const warning = (code: string, id: "retry_cancelled" | "retry_refused") => {
     const count = fixed.filter((payment) => payment.failure?.code === code).length;
-    return count ? [<b class="act">{t(id, { count })}</b>] : [];
+    return count ? [<span class="act">{t(id, { count })}</span>] : [];
   };
   return (
     <Dialog

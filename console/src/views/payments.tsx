@@ -78,7 +78,7 @@ export function SettlementTable({ list, empty, selected }: { list: ReturnType<ty
       columns={[
         { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
         { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
-        { head: t("state"), width: "minmax(9rem, 12rem)", phone: "b", cell: (row) => <StatusWord status={row.status} unknown={row.unknown} /> },
+        { head: t("state"), width: "minmax(9rem, 12rem)", phone: "b", cell: (row) => <StatusWord {...row} /> },
         { head: t("why"), width: "minmax(8rem, 1.4fr)", cell: (row) => row.failure?.detail ?? row.waiting?.detail ?? "" },
         { head: t("obligation"), width: "minmax(6rem, 10rem)", cell: (row) => <a class="id" tabIndex={-1} href={to("payments", row.id)}>{row.obligation_id || row.id}</a> },
         { head: t("came"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },

@@ -62,10 +62,10 @@ export function Signatures() {
 const ending = ({ state, approved_by, approved_at }: Action): string =>
   state === "superseded" ? t("was_replaced") : t(state === "rejected" ? "rejected_by" : "approved_by", { by: approved_by ?? "", at: at(approved_at) });
 
-/** Requests about one of the same payments that were replaced or rejected. They may say the opposite. */
+/** Earlier requests about one of the same payments. They may say the opposite. */
 function earlierThan(action: Action, past: Action[]): Action[] {
   const payments = new Set(paymentsOf(action));
-  return past.filter((other) => other.state !== "approved" && other.requested_at < action.requested_at && paymentsOf(other).some((id) => payments.has(id)));
+  return past.filter((other) => other.requested_at < action.requested_at && paymentsOf(other).some((id) => payments.has(id)));
 }
 
 const verdict = (action: Action): string => action.outcome ?? action.verdict ?? "";

@@ -5,7 +5,7 @@ import { type FundLock, post, query, Refusal } from "../api";
 import { count, countdown, listed, sums } from "../format";
 import { Answer, Dialog, Field, Mark, Money, Parties, PaymentLink, Total, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
-import { banks, may, now, useList } from "../store";
+import { banks, lookAgain, may, now, useList } from "../store";
 import { Table } from "../table";
 import { t } from "../text";
 
@@ -74,14 +74,14 @@ export function Waiting() {
         label={t("view_waiting")} list={waiting} id={(row) => row.settlement} href={(row) => to("payments", row.settlement)} selected={selected}
         empty={t("waiting_empty")}
         columns={[
-          { head: t("fails_in"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.expires_at && !of.some((bank) => bank.name === row.connector && bank.hold) ? <span class={`clock${left(row.expires_at) < 600_000 ? " act" : ""}`}>{countdown(left(row.expires_at))}</span> : "–") },
+          { head: t("fails_in"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.expires_at ? <span class={`clock${left(row.expires_at) < 600_000 ? " act" : ""}`}>{countdown(left(row.expires_at))}</span> : "–") },
           { head: t("amount"), width: "minmax(9rem, 12rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
           { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <span title={row.why}>{row.why}</span> },
           { head: t("obligation"), width: "minmax(8rem, 1fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
         ]}
       />
-      {cancelling && <Cancel payments={chosen} close={() => setCancelling(false)} done={() => { selected.value = new Map(); list.again(); }} />}
+      {cancelling && <Cancel payments={chosen} close={() => setCancelling(false)} done={() => { selected.value = new Map(); list.again(); lookAgain(); }} />}
     </>
   );
 }
