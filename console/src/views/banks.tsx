@@ -30,13 +30,16 @@ function situation(all: Connector[]): string {
   return t("all_banks_answer", { count: all.length });
 }
 
-function nextCheck({ next_check_at }: Connector): string {
+export function nextCheck({ next_check_at }: Connector): string {
   const left = Date.parse(next_check_at ?? "") - now.value;
   return left >= 1_000 ? t("in_time", { time: countdown(left) }) : t("now");
 }
 /** The server's sentence about a silent bank names a time that soon passes. This one follows the clock. */
 export const bankInWords = (bank: Connector): string =>
   bank.state === "silent" && bank.since && bank.next_check_at ? t("silent_in_words", { since: at(bank.since, true), next: nextCheck(bank) }) : bank.text;
+
+const withoutTrouble = (bank: Connector): string =>
+  t(!answers(bank) ? "held_silent" : bank.last_answer_at || bank.in_progress ? "works" : "not_called_yet");
 
 function All({ all }: { all: Connector[] }) {
   const incidents = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]);
@@ -78,7 +81,7 @@ function Row({ bank }: { bank: Connector }) {
         <Link href={address}>{bank.name}</Link>
         <small>{bank.banks.join(", ") || t("all_other_banks")}</small>
       </div>
-      <p>{bankInWords(bank) || t(bank.last_answer_at ? "works" : "not_called_yet")}</p>
+      <p>{bankInWords(bank) || withoutTrouble(bank)}</p>
       <div class="figure answers">
         {bank.answer_ms && bank.state !== "silent" && (
           <>
@@ -136,7 +139,7 @@ function Bank({ bank }: { bank: Connector }) {
   const allowed = may("operations:write");
   return (
     <>
-      <Answer tone={bank.state === "silent" ? "act" : undefined} note={bankInWords(bank) || t(bank.last_answer_at ? "works" : "not_called_yet")}>
+      <Answer tone={bank.state === "silent" ? "act" : undefined} note={bankInWords(bank) || withoutTrouble(bank)}>
         <Mark tone={toneOfBank[bank.state]} /> {bank.name}
         {bank.state !== "working" && <> {t(bank.since ? `bank_is_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}</>}
       </Answer>

@@ -7,7 +7,7 @@ import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type T
 import { go, Link, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
-import { bankInWords } from "./banks";
+import { bankInWords, nextCheck } from "./banks";
 import { Resolve } from "./doubt";
 import { Cancel } from "./waiting";
 
@@ -113,7 +113,7 @@ function useSentAgain(payment?: Settlement): Settlement | undefined {
 
 /** Has money moved, and what comes next? */
 function next(payment: Settlement, bank?: Connector): string {
-  if (payment.unknown) return `${t("next_doubt")} ${bank && !bank.hold ? bankInWords(bank) : ""}`;
+  if (payment.unknown) return `${t("next_doubt")} ${!bank ? "" : !bank.hold ? bankInWords(bank) : bank.next_check_at ? `${t("next_check")} ${nextCheck(bank)}.` : ""}`;
   if (payment.waiting) {
     const until = payment.waiting.release_at ?? (bank?.hold ? null : payment.waiting.until);
     return `${t("next_not_sent")} ${payment.waiting.detail}${until ? ` (${at(until)})` : ""}`;

@@ -1,13 +1,14 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
 import { useState } from "preact/hooks";
 import { type Account, type Action, type Incident, type Page, post, query, type TimelineEvent } from "../api";
-import { at, count, grouped, longDay, money } from "../format";
+import { at, count, grouped, listed, longDay, money, sums } from "../format";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
 import { Outage } from "./banks";
 import { recordId, recordTitle, useProposals } from "./proposal";
+import { amounts } from "./signatures";
 
 interface Part {
   count: number;
@@ -125,7 +126,16 @@ function told(event: TimelineEvent): string {
   return known(id, "") ? t(id as "log_incident_opened", values) : [kind, values.name, values.text, values.by].filter(Boolean).join(" · ");
 }
 
+function Line({ event, actions }: { event: TimelineEvent; actions: Action[] }) {
+  const action = actions.find(({ id }) => id === event.payload.action);
+  if (action) return <span><Link href={to("signatures", action.id)}>{told(event)}</Link> <b>{listed(amounts(action.shown))}</b></span>;
+  return event.kind === "record.proposed" ? <Link href={to("signatures", recordId(event))}>{told(event)}</Link> : <span>{told(event)}</span>;
+}
+
 function Told({ report }: { report: Report }) {
+  const actions = useAsked<Page<Action>>("/api/v1/actions?state=all&limit=200", 0, ["action."]).data?.data ?? [];
+  const approved = new Set(report.decisions.filter(({ kind }) => kind === "action.approved").map(({ payload }) => payload.action));
+  const givenBack = actions.filter(({ id, kind }) => kind === "compensate" && approved.has(id)).flatMap(({ shown }) => amounts(shown));
   const disputes = report.others.filter(({ kind, payload }) => kind === "break.opened" && String(payload.kind).startsWith("late_"));
   // "connector.changed" says once more what the outage says.
   const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...disputes]
@@ -158,6 +168,7 @@ function Told({ report }: { report: Report }) {
               </tbody>
             </table>
           </div>
+          {givenBack.length > 0 && <p>{t("shift_given_back", { sum: listed(sums(givenBack)) })}</p>}
         </Section>
       )}
       {report.open_breaks.length > 0 && (
@@ -178,7 +189,7 @@ function Told({ report }: { report: Report }) {
             {log.map((event) => (
               <li key={event.id}>
                 <time dateTime={event.at}>{at(event.at)}</time> <Mark tone={tones[event.kind] ?? "quiet"} />{" "}
-                {event.kind === "record.proposed" ? <Link href={to("signatures", recordId(event))}>{told(event)}</Link> : <span>{told(event)}</span>}
+                <Line event={event} actions={actions} />
               </li>
             ))}
           </ol>

@@ -76,7 +76,7 @@ const title = (action: Action): string =>
     : t(`action_${action.kind}${verdict(action) && "_" + verdict(action)}` as "action_compensate", { count: number(action) });
 
 /** The sums in the text that is approved: "58 425 175 XOF in 209 payments", or "150000 XOF from ABIDCIAB …". */
-const amounts = (shown: string) =>
+export const amounts = (shown: string) =>
   [...shown.matchAll(/^([\d\p{Zs}]*\d(?:\.\d+)?) ([A-Z]{3}) (?:in \d|from )/gmu)].map(([, amount = "", currency = ""]) => ({
     amount: amount.replace(/\s/g, ""), currency,
   }));

@@ -23,6 +23,8 @@ export function Waiting() {
   const waiting = { ...list, rows: unsent.map((lock) => (held.has(lock.connector) ? { ...lock, expires_at: null } : lock)) };
   const number = banks.value ? of.reduce((sum, bank) => sum + bank.waiting.count, 0) : waiting.rows.length;
   const first = Math.min(...of.filter((bank) => !bank.hold).map((bank) => left(bank.waiting.first_fails_at)), ...waiting.rows.map((lock) => left(lock.expires_at)));
+  const why = ({ connector: name, why }: FundLock) =>
+    held.has(name) ? t("held_nothing_fails") : of.some((bank) => bank.name === name && bank.state === "silent") ? t("bank_silent", { name }) : why;
   const chosen = [...selected.value.values()];
   return (
     <>
@@ -77,7 +79,7 @@ export function Waiting() {
           { head: t("fails_in"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.expires_at ? <span class={`clock${left(row.expires_at) < 600_000 ? " act" : ""}`}>{countdown(left(row.expires_at))}</span> : "–") },
           { head: t("amount"), width: "minmax(9rem, 12rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
-          { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <span title={row.why}>{row.why}</span> },
+          { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <span title={row.why}>{why(row)}</span> },
           { head: t("obligation"), width: "minmax(8rem, 1fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
         ]}
       />
