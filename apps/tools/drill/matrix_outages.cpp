@@ -128,7 +128,7 @@ std::string late_and_turned_away(const RowSettings& settings) {
                 "[breaker]\ntimeout_ms = 1000\n"));
   drill.open();
   const auto& site = drill.site();
-  for (const char* script : {R"({"kind":"late_effect","ms":1500,"count":10,"bank":"DAKRSNDA"})",
+  for (const char* script : {R"({"kind":"late_effect","ms":3500,"count":10,"bank":"DAKRSNDA"})",
                              R"({"kind":"error","status":429,"rate":1,"bank":"DAKRSNDA"})"})
     must(site.bank("POST", "/sandbox/faults", script).status == 201, script);
   drill.under_load(1, [&] { std::this_thread::sleep_for(settings.length(25s, 60s)); },
