@@ -370,6 +370,7 @@ export const all = {
   failed_answer: ["{count|1 payment|{count} payments} of the last {hours} hours {count|is|are} still unpaid", "{count} {count|paiement|paiements} des {hours} dernières heures {count|reste impayé|restent impayés}"],
   failed_in_outage: ["{count|1 payment|{count} payments} of this outage of {name} {count|is|are} still unpaid", "{count} {count|paiement|paiements} de cette panne de {name} {count|reste impayé|restent impayés}"],
   during_outage: ["During the outage", "Pendant la panne"],
+  must_order_again: ["Booked, but never paid: the payer must order again", "Comptabilisés, mais jamais payés : le payeur doit repasser son ordre"],
   whom_to_call: ["Whom to call", "Qui appeler"],
   payers_of_newest: ["Only the newest {count} payments are counted. Scroll down to count more.", "Seuls les {count} derniers paiements sont comptés. Faites défiler pour en compter plus."],
   failed_none: ["Every payment of the last {hours} hours was paid, or is under way", "Tous les paiements des {hours} dernières heures sont payés ou en route"],

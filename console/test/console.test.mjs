@@ -235,6 +235,9 @@ test("money that was given back does not show as paid, and its statement names t
   }
   await page.goto(`${night.url}/console/shift?since=2020-01-01T00:00:00Z`);
   await page.getByText(/Given back to payers.*1\s250\s041/).waitFor();
+  await page.getByRole("link", { name: "1 still unpaid" }).click();
+  await heading(page, "1 payment of the last 12 hours is still unpaid");
+  await page.getByRole("row", { name: /Banque Lagune.*1\s250\s041/ }).waitFor();
   const account = (await night.ask("GET", "/api/v1/accounts")).data.find(({ bank }) => bank === "ABIDCIAB");
   const { entries } = await night.ask("GET", `/api/v1/accounts/${account.id}/statement?date=${new Date().toISOString().slice(0, 10)}`);
   assert.equal(entries.find(({ kind }) => kind === "compensation").obligation_id, obligation_id);

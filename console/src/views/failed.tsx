@@ -1,14 +1,14 @@
 // Whom do we call? What can be sent again?
 import { useSignal } from "@preact/signals";
-import { useState } from "preact/hooks";
-import { type Break, type Incident, type Page, query, type Settlement } from "../api";
+import { useEffect, useState } from "preact/hooks";
+import { type Break, get, type Incident, type Page, query, type Settlement } from "../api";
 import { at, count, listed, sums } from "../format";
 import { Answer, Money, Parties, Section, StatusWord, Trouble, When, usePayerNames } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
-import { Retry } from "./payment";
+import { Retry, sameOrders, sentAgain } from "./payment";
 
 interface Summary {
   data: { status: string; currency: string; count: number; amount: string }[];
@@ -25,26 +25,31 @@ export function Failed() {
   const filters = query({ still_owed: true, failure_code: code, ...period });
   const summary = useAsked<Summary>(`/api/v1/settlements/summary${filters}`, 10);
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
-  const denied = (useAsked<Page<Break>>(`/api/v1/breaks${query({ state: "all", connector: outage?.connector, limit: "200" })}`, 0, ["break."]).data?.data ?? [])
-    .filter(({ kind, opened_at }) => kind === "late_refusal" && opened_at >= period.finalized_from);
+  const denied = useDenied(period.finalized_from, outage?.closed_at, outage?.connector).filter(() => !code);
   const selected = useSignal(new Map<string, Settlement>());
   const [sending, setSending] = useState(false);
-  const all = summary.data?.data ?? [];
+  const all = [...(summary.data?.data ?? []), ...sums(denied)];
   const number = all.reduce((sum, row) => sum + row.count, 0);
   const chosen = [...selected.value.values()];
   const codes = [...new Set(list.rows.map((row) => row.failure?.code ?? ""))].filter(Boolean);
   return (
     <>
       <Answer counted={summary} note={number ? t("failed_note", { sum: listed(sums(all)) }) : undefined}>
-        {!summary.data || (!number && denied.length) ? t("view_failed")
+        {!summary.data ? t("view_failed")
           : outage ? t("failed_in_outage", { count: number, name: outage.connector })
           : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
-      <Payers payments={list.rows} more={list.more} />
+      <Payers payments={[...denied, ...list.rows]} more={list.more} />
       {denied.length > 0 && (
-        <Section title={t("break_late_refusal")}>
-          <ul class="checks">{denied.map(({ id, settlement }) => <Denied key={id} id={settlement} />)}</ul>
+        <Section title={t("must_order_again")}>
+          <ul class="checks">
+            {denied.map((each) => (
+              <li key={each.id}>
+                <Link href={to("payments", each.id)}><Money {...each} /></Link> <Parties from={each.from_bank} to={each.to_bank} /> {each.obligation_id} <StatusWord {...each} />
+              </li>
+            ))}
+          </ul>
         </Section>
       )}
       <div class="actions">
@@ -95,16 +100,22 @@ export function Failed() {
   );
 }
 
-/** It is COMPLETED in our books, so the list does not have it. But its payer must be told, too. */
-function Denied({ id }: { id: string }) {
-  const payment = useAsked<Settlement>(`/api/v1/settlements/${id}`, 0, ["action."]).data;
-  if (!payment) return null;
-  return (
-    <li>
-      <Link href={to("payments", id)}><Money {...payment} /></Link> <Parties from={payment.from_bank} to={payment.to_bank} /> {payment.obligation_id}{" "}
-      {payment.compensated_by && <StatusWord {...payment} />}
-    </li>
-  );
+/** Payments that we booked, that the bank denied, and whose money went back. They stay COMPLETED, but are still owed. */
+export function useDenied(from: string, until?: string | null, connector?: string): Settlement[] {
+  const breaks = useAsked<Page<Break>>(`/api/v1/breaks${query({ state: "all", connector, limit: "200" })}`, 60, ["break.", "action."]);
+  const [found, setFound] = useState<Settlement[]>([]);
+  useEffect(() => {
+    const ids = new Set(breaks.data?.data.filter(({ kind, opened_at }) => kind === "late_refusal" && opened_at >= from).map((each) => each.settlement));
+    const ifOwed = async (id: string) => {
+      const payment = await get<Settlement>(`/api/v1/settlements/${id}`);
+      return payment.compensated_by && !sentAgain(payment, await get(sameOrders(payment))) ? [payment] : [];
+    };
+    let gone = false;
+    // After a failure, the next answer about the breaks tries again.
+    Promise.all([...ids].map(ifOwed)).then((all) => gone || setFound(all.flat()), () => {});
+    return () => void (gone = true);
+  }, [breaks.at, from]);
+  return found.filter((payment) => !until || payment.finalized_at! < until);
 }
 
 /** The banks that have sent these payments. Operators such as MTN-GH have only passed theirs on. */

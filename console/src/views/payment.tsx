@@ -21,12 +21,13 @@ export function Payment({ id }: { id: string }) {
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
-  const later = useSentAgain(payment);
+  const same = useAsked<Page<Settlement>>(payment?.failure && payment.obligation_id ? sameOrders(payment) : null, 10).data;
   const dispute = useAsked<Page<Break>>(`/api/v1/breaks?settlement=${id}`, 60, ["break."]).data?.data.find(({ kind }) => kind.startsWith("late_"));
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
+  const later = sentAgain(payment, same);
   const row = { settlement: payment.id, amount: payment.amount, currency: payment.currency };
-  const decision = actions.data?.data.find((action) => action.settlement === id || action.settlements?.includes(id));
+  const decision = actions.data?.data.find((action) => action.settlement === id || (!payment.finalized_at && action.settlements?.includes(id)));
   const bank = banks.value?.find((each) => each.name === payment.connector);
   const close = () => setOpen(null);
   const again = () => {
@@ -104,12 +105,10 @@ export function Payment({ id }: { id: string }) {
   );
 }
 
+export const sameOrders = ({ obligation_id, amount }: Settlement): string => `/api/v1/settlements${query({ obligation_id, amount })}`;
 /** The order that took the place of an unpaid one, by the rule of the API's filter `still_owed`. */
-function useSentAgain(payment?: Settlement): Settlement | undefined {
-  const { failure, obligation_id, from_bank, to_bank, amount, finalized_at } = payment ?? {};
-  const same = useAsked<Page<Settlement>>(failure && obligation_id ? `/api/v1/settlements${query({ obligation_id, amount })}` : null, 10);
-  return same.data?.data.find((other) => other.from_bank === from_bank && other.to_bank === to_bank && other.created_at > finalized_at!);
-}
+export const sentAgain = ({ from_bank, to_bank, finalized_at }: Settlement, same?: Page<Settlement>): Settlement | undefined =>
+  same?.data.find((other) => other.from_bank === from_bank && other.to_bank === to_bank && other.created_at > finalized_at!);
 
 /** Has money moved, and what comes next? */
 function next(payment: Settlement, bank?: Connector): string {

@@ -7,6 +7,7 @@ import { filter, Link, place, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
 import { Outage } from "./banks";
+import { useDenied } from "./failed";
 import { recordId, recordTitle, useProposals } from "./proposal";
 import { amounts } from "./signatures";
 
@@ -49,6 +50,7 @@ export function Shift() {
   const unsigned = useAsked<Page<Action>>("/api/v1/actions?limit=200", 30, ["action."]).data?.data.length ?? 0;
   const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=open", 60, ["incident."]);
   const owed = useAsked<Page<Part>>(`/api/v1/settlements/summary${query({ still_owed: true, finalized_from: since, finalized_to: until })}`, 30).data?.data;
+  const denied = useDenied(since, until);
   const found = report.data;
   const sum = (...of: (typeof parts)[number][]) =>
     found?.payments.reduce((all, row) => all + of.reduce((own, part) => own + row[part].count, 0), 0) ?? 0;
@@ -57,7 +59,7 @@ export function Shift() {
     ["doubt", sum("in_doubt")],
     ["waiting", sum("waiting")],
     ["signatures", unsigned + (until ? 0 : proposals.open.length)],
-    ["failed", owed?.reduce((all, row) => all + row.count, 0) ?? 0],
+    ["failed", owed?.reduce((all, row) => all + row.count, denied.length) ?? 0],
     ["breaks", found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0],
   ] as const;
   const open = numbers.filter(([, number]) => number > 0).map(([view, number], index) => (
@@ -136,12 +138,18 @@ function Told({ report }: { report: Report }) {
   const actions = useAsked<Page<Action>>("/api/v1/actions?state=all&limit=200", 0, ["action."]).data?.data ?? [];
   const approved = new Set(report.decisions.filter(({ kind }) => kind === "action.approved").map(({ payload }) => payload.action));
   const givenBack = actions.filter(({ id, kind }) => kind === "compensate" && approved.has(id)).flatMap(({ shown }) => amounts(shown));
+  const notes = report.notes.filter(({ kind }) => kind === "shift.noted");
   const disputes = report.others.filter(({ kind, payload }) => kind === "break.opened" && String(payload.kind).startsWith("late_"));
   // "connector.changed" says once more what the outage says.
   const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...disputes]
     .sort((a, b) => a.at.localeCompare(b.at) || a.id.localeCompare(b.id));
   return (
     <>
+      {notes.length > 0 && (
+        <Section title={t("note_for_next_shift")}>
+          <ol class="notes">{notes.map((note) => <li key={note.id}><small>{at(note.at)}</small>{told(note)}</li>)}</ol>
+        </Section>
+      )}
       {report.payments.length > 0 && (
         <Section title={t("by_bank")}>
           <div class="wide" tabIndex={0}>
