@@ -88,8 +88,9 @@ void gather(Self self, const TicketPtr& ticket) {
 void give_up_waiting(Self self) {
   auto& state = self->state;
   const auto limit = std::chrono::steady_clock::now() - state.limits.answer_max;
-  const auto too_long = [](GatheredOrders& orders) {
-    for (const auto& call : orders.calls) answer_unavailable(*call.ticket, true);
+  std::vector<TicketPtr> late;
+  const auto too_long = [&](GatheredOrders& orders) {
+    for (const auto& call : orders.calls) late.emplace_back(call.ticket)->place.reset();
     orders.calls.clear();  // their places are free; should an answer still come, nobody waits for it
   };
   while (!state.gathered.empty() && state.gathered.front().since < limit) {
@@ -101,6 +102,8 @@ void give_up_waiting(Self self) {
     state.asked.pop_front();
   }
   hand_gathered(self);
+  // Only now: a client that tries again at once must not find its own old order in the queue.
+  for (const auto& ticket : late) answer_unavailable(*ticket, true);
 }
 
 /// For the pictures of the console.
