@@ -417,7 +417,7 @@ export const all = {
   state_open: ["open", "ouverts"],
   state_closed: ["closed", "clos"],
   advice_late_refusal: ["We booked it as paid, but the bank says that it did not pay. Call the bank. If it is right, give the money back: the payer can then order again.", "Nous l'avons comptabilisé comme payé, mais la banque dit ne pas avoir payé. Appelez-la. Si elle a raison, rendez l'argent : le payeur peut alors repasser son ordre."],
-  advice_late_success: ["We gave it up, but the bank says that it paid. Nobody must send it again. Call the bank. If it is right, book it as paid.", "Nous l'avons abandonné, mais la banque dit avoir payé. Personne ne doit le renvoyer. Appelez-la. Si elle a raison, comptabilisez-le comme payé."],
+  advice_late_success: ["We gave it up, but the bank says that it paid. Do not send it again. Call the bank. If it is right, book it as paid.", "Nous l'avons abandonné, mais la banque dit avoir payé. Ne le renvoyez pas. Appelez-la. Si elle a raison, comptabilisez-le comme payé."],
   the_disagreement: ["Show the disagreement", "Voir le désaccord"],
   the_payment: ["Show the payment", "Voir le paiement"],
   advice_given_back: ["The payer has the money back. Tell the payer that it was not paid, then close this.", "Le payeur a récupéré l'argent. Dites-lui que rien n'a été payé, puis fermez ce désaccord."],
@@ -551,7 +551,7 @@ export const all = {
   cancel_payment_effect: ["If an operator already has it, nothing is cancelled, and you are told so.", "Si un opérateur l'a déjà, rien n'est annulé, et cela vous est dit."],
 
   // Shift.
-  shift_answer: ["Since {since}: {paid} paid, {failed} failed or cancelled", "Depuis {since} : {paid} payés, {failed} échoués ou annulés"],
+  shift_answer: ["Since {since}: {paid} paid, {failed} failed or cancelled", "Depuis {since} : {paid} {paid|payé|payés}, {failed} {failed|échoué ou annulé|échoués ou annulés}"],
   shift_open: ["Open for the next shift:", "Reste ouvert pour la relève :"],
   shift_banks: ["{count} {count|outage|outages}", "{count} {count|panne|pannes}"],
   shift_doubt: ["{count} in doubt", "{count} en doute"],
