@@ -164,6 +164,8 @@ export interface Break {
   opened_at: string;
   closed_at: string | null;
 }
+/** A break of this kind says that a bank contradicts how a payment ended here. */
+export const isDispute = (kind: string): boolean => kind.startsWith("late_");
 export interface HubParticipant {
   name: string;
   amount: string;

@@ -14,7 +14,7 @@ import { Breaks } from "./views/breaks";
 import { Doubt } from "./views/doubt";
 import { Failed } from "./views/failed";
 import { Files } from "./views/files";
-import { early, Find } from "./views/find";
+import { Find } from "./views/find";
 import { Hub } from "./views/hub";
 import { Payments } from "./views/payments";
 import { useProposals } from "./views/proposal";
@@ -225,20 +225,13 @@ function Console() {
       const writes = target instanceof HTMLElement && target.matches("input:not([type=checkbox]):not([type=radio]), textarea, select");
       if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
       if (key === "Escape" && !writes && place.value.id) return go(to(place.value.view));
-      if (early.text !== null && !writes && key.length === 1) {
-        early.text += key;
-        return event.preventDefault();
-      }
       if (writes || localStorage.getItem("keys") === "off") return;
       const number = letters.indexOf(key);
       if (number >= 0 && key.length === 1) go(to(names[number]!));
       else if (key === "/") {
         const field = document.getElementById("find");
         if (field) field.focus();
-        else {
-          early.text = "";
-          go(to("find"));
-        }
+        else go(to("find"));
       } else if (key === "?") setHelp(true);
       else return;
       event.preventDefault();

@@ -1,6 +1,6 @@
 // Who does not answer, since when? What have we paused? When do we ask again?
 import { useState } from "preact/hooks";
-import { answers, type Break, type Connector, type Incident, type Page, post } from "../api";
+import { answers, type Break, type Connector, type Incident, isDispute, type Page, post } from "../api";
 import { Night, Times } from "../charts";
 import { at, count, countdown, listed, milliseconds } from "../format";
 import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../parts";
@@ -43,7 +43,7 @@ const withoutTrouble = (bank: Connector): string =>
 
 function All({ all }: { all: Connector[] }) {
   const incidents = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]);
-  const disputes = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data.filter(({ kind }) => kind.startsWith("late_")).length ?? 0;
+  const disputes = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data.filter(({ kind }) => isDispute(kind)).length ?? 0;
   const doubt = all.reduce((sum, bank) => sum + bank.in_doubt.count, 0);
   const waiting = all.reduce((sum, bank) => sum + bank.waiting.count, 0);
   const order = { silent: 0, held: 1, recovering: 2, working: 3 };

@@ -17,19 +17,13 @@ interface Hit {
 }
 const views: Record<string, string> = { settlement: "payments", action: "signatures", break: "breaks", account: "books", incident: "banks" };
 
-/** What is typed after "/" before the field is there. */
-export const early: { text: string | null } = { text: null };
-
 export function Find() {
   const text = place.value.filters.get("text") ?? "";
   const [typed, setTyped] = useState(text);
   useLayoutEffect(() => setTyped(text), [text]);
   // Before the next key arrives: outside of the field, a digit changes the view.
   useLayoutEffect(() => {
-    if (text) return;
-    document.getElementById("find")!.focus();
-    setTyped(early.text ?? "");
-    early.text = null;
+    if (!text) document.getElementById("find")!.focus();
   }, []);
   useEffect(() => {
     if (typed === text) return;

@@ -1,7 +1,7 @@
 // One payment, told in sentences.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Action, type Break, type Connector, type Page, paymentsOf, post, query, type Settlement, type TimelineEvent } from "../api";
+import { type Action, type Break, type Connector, isDispute, type Page, paymentsOf, post, query, type Settlement, type TimelineEvent } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
 import { go, Link, to } from "../route";
@@ -22,7 +22,7 @@ export function Payment({ id }: { id: string }) {
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
   const same = useAsked<Page<Settlement>>(payment?.failure && payment.obligation_id ? sameOrders(payment) : null, 10).data;
-  const dispute = useAsked<Page<Break>>(`/api/v1/breaks?settlement=${id}`, 60, ["break."]).data?.data.find(({ kind }) => kind.startsWith("late_"));
+  const dispute = useAsked<Page<Break>>(`/api/v1/breaks?settlement=${id}`, 60, ["break."]).data?.data.find(({ kind }) => isDispute(kind));
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
   const later = sentAgain(payment, same);
@@ -110,9 +110,15 @@ export const sameOrders = ({ obligation_id, amount }: Settlement): string => `/a
 export const sentAgain = ({ from_bank, to_bank, finalized_at }: Settlement, same?: Page<Settlement>): Settlement | undefined =>
   same?.data.find((other) => other.from_bank === from_bank && other.to_bank === to_bank && other.created_at > finalized_at!);
 
+/** The words about a held bank say that nothing is sent. That is not true of a payment in doubt. */
+function whenWeAsk(bank: Connector): string {
+  if (!bank.hold) return bankInWords(bank);
+  return bank.next_check_at ? `${t("next_check")} ${nextCheck(bank)}.` : "";
+}
+
 /** Has money moved, and what comes next? */
 function next(payment: Settlement, bank?: Connector): string {
-  if (payment.unknown) return `${t("next_doubt")} ${!bank ? "" : !bank.hold ? bankInWords(bank) : bank.next_check_at ? `${t("next_check")} ${nextCheck(bank)}.` : ""}`;
+  if (payment.unknown) return `${t("next_doubt")} ${bank ? whenWeAsk(bank) : ""}`;
   if (payment.waiting) {
     const until = payment.waiting.release_at ?? (bank?.hold ? null : payment.waiting.until);
     return `${t("next_not_sent")} ${payment.waiting.detail}${until ? ` (${at(until)})` : ""}`;

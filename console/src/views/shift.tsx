@@ -1,6 +1,6 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
 import { useState } from "preact/hooks";
-import { type Account, type Action, type Incident, type Page, post, query, type TimelineEvent } from "../api";
+import { type Account, type Action, type Incident, isDispute, type Page, post, query, type TimelineEvent } from "../api";
 import { at, count, grouped, listed, longDay, money, sums } from "../format";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -139,7 +139,7 @@ function Told({ report }: { report: Report }) {
   const approved = new Set(report.decisions.filter(({ kind }) => kind === "action.approved").map(({ payload }) => payload.action));
   const givenBack = actions.filter(({ id, kind }) => kind === "compensate" && approved.has(id)).flatMap(({ shown }) => amounts(shown));
   const notes = report.notes.filter(({ kind }) => kind === "shift.noted");
-  const disputes = report.others.filter(({ kind, payload }) => kind === "break.opened" && String(payload.kind).startsWith("late_"));
+  const disputes = report.others.filter(({ kind, payload }) => kind === "break.opened" && isDispute(String(payload.kind)));
   // "connector.changed" says once more what the outage says.
   const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...disputes]
     .sort((a, b) => a.at.localeCompare(b.at) || a.id.localeCompare(b.id));
