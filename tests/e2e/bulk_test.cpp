@@ -115,9 +115,7 @@ std::string pain001(int rows) {
 
 /// A file of the server's process in /proc.
 std::string about_server(const std::string& name) {
-  std::ostringstream text;
-  text << std::ifstream("/proc/" + std::to_string(Running::it->pid()) + '/' + name).rdbuf();
-  return text.str();
+  return tools::content_of("/proc/" + std::to_string(Running::it->pid()) + '/' + name);
 }
 }  // namespace bulk_test
 

@@ -12,6 +12,7 @@
 #include <fstream>
 #include <netinet/in.h>
 #include <random>
+#include <sstream>
 #include <stdexcept>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -23,8 +24,10 @@ using namespace std::chrono_literals;
 using nlohmann::json;
 
 std::string content_of(const fs::path& file) {
-  std::ifstream in(file, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
+  // An iterator would throw if the file is in /proc and its process ends meanwhile.
+  std::ostringstream text;
+  text << std::ifstream(file, std::ios::binary).rdbuf();
+  return std::move(text).str();
 }
 
 int free_port() {
