@@ -7,6 +7,7 @@
 //              answered with not_sent, and its settlement waits in line with AwaitRail: the money is held,
 //              but there is no recorded intent. The most urgent goes first, then the oldest. The line goes
 //              before new payments.
+// Inquiries    have places of their own, so a bank that is full of payments can still be asked.
 // OPEN         A payment is answered with not_sent at once, an inquiry with unknown. From time to time the
 //              breaker asks the bank about one payment. If the bank answers, one payment may go.
 // Sends stop   in quarantine, while the ledger is wrong or not checked yet, and while people hold the

@@ -100,12 +100,11 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                                       .http = http_client,
                                       .on_call = [this](const CallRecord& call) { tell_call(call); },
                                       .callback_url = ours ? own_callback_url() : nullptr});
-  const ConnectorSettings limits{.inquiries_max = std::max<std::size_t>(1, c.in_flight_max / 4),
-                                 .clock = steady};
   const auto connector_actor = caf::actor_cast<ConnectorActor>(
-      supervised("connector:" + c.name, [rail, limits](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(connector, rail, limits));
+      supervised("connector:" + c.name, [rail, now = steady](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(connector, rail, now));
       }));
+  const auto inquiries_max = std::max<std::size_t>(1, c.in_flight_max / 4);
   const CircuitBreakerSettings breaker{
       .connector = c.name,
       .breaker = {.failure_threshold = config.breaker.failure_threshold,
@@ -119,8 +118,7 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
       .wall = clock,
       .answer_max = rail_answer_max(c),
       .inquiries_per_s = c.inquiries_per_s,
-      // Twice its places, so that the connector always has the next inquiry.
-      .inquiries_max = static_cast<std::int64_t>(2 * limits.inquiries_max),
+      .inquiries_max = static_cast<std::int64_t>(inquiries_max),
       .sends_stopped =
           [this, name = c.name] {
             auto why = books.sends_held();

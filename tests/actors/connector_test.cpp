@@ -23,8 +23,7 @@ struct Fixture {
   tests::VirtualActors world;
   std::shared_ptr<PatientBank> bank = std::make_shared<PatientBank>();
   ConnectorActor rail = caf::actor_cast<ConnectorActor>(
-      world.system().spawn(connector, std::static_pointer_cast<Connector>(bank),
-                           ConnectorSettings{.inquiries_max = 1, .clock = world.steady()}));
+      world.system().spawn(connector, std::static_pointer_cast<Connector>(bank), world.steady()));
   std::vector<RailAnswer> answers;
   int silences = 0;
 
@@ -64,14 +63,13 @@ BOOST_AUTO_TEST_CASE(a_send_that_began_is_answered_by_its_bank_only_however_long
   BOOST_TEST(answers[0].code == "timeout");
 }
 
-BOOST_AUTO_TEST_CASE(inquiries_have_places_of_their_own_and_wait_for_them) {
+BOOST_AUTO_TEST_CASE(an_inquiry_does_not_wait_for_a_payment) {
   call(payment(5s));
   call(InquirePayment{});
-  call(InquirePayment{});
-  BOOST_TEST(bank->inquiries.size() == 1U);
-  bank->inquiries[0]({.outcome = Outcome::not_found});
+  bank->inquiries.at(0)({.outcome = Outcome::not_found});
   world.settle();
-  BOOST_TEST(bank->inquiries.size() == 2U);
+  BOOST_REQUIRE(answers.size() == 1U);
+  BOOST_CHECK(answers[0].outcome == Outcome::not_found);
 }
 
 BOOST_AUTO_TEST_CASE(a_connector_that_dies_answers_nothing_and_its_caller_must_not_take_that_for_not_sent) {

@@ -103,11 +103,10 @@ RailActor SimProcess::lossy(RailActor next, bool watch) {
 }
 
 void SimProcess::start_rail() {
-  const ConnectorSettings limits{.inquiries_max = settings_.calls_under_way_max, .clock = world_.steady()};
   const auto bank = std::static_pointer_cast<Connector>(settings_.bank);
-  const auto connector_actor =
-      caf::actor_cast<RailActor>(supervised("connector", [bank, limits](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(connector, bank, limits));
+  const auto connector_actor = caf::actor_cast<RailActor>(
+      supervised("connector", [bank, now = world_.steady()](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(connector, bank, now));
       }));
   auto places = settings_.breaker;
   places.payments_max = static_cast<int>(settings_.calls_under_way_max);
@@ -115,7 +114,8 @@ void SimProcess::start_rail() {
       .connector = "bank",
       .breaker = places,
       .clock = world_.steady(),
-      .answer_max = settings_.settlement.send_begins_max + settings_.settlement.send_lasts_max + 2s};
+      .answer_max = settings_.settlement.send_begins_max + settings_.settlement.send_lasts_max + 2s,
+      .inquiries_max = places.payments_max};
   const auto behind = lossy(connector_actor, false);
   const auto breaker_actor =
       caf::actor_cast<RailActor>(supervised("breaker", [behind, breaker](caf::event_based_actor* self) {
