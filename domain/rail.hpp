@@ -62,6 +62,8 @@ struct Capability {
   std::chrono::milliseconds not_found_final_after{30'000};
   /// It finds a payment only by an id of its own. A restored backup may have lost that id.
   bool names_payments_itself = false;
+  /// It never says "paid" in its answer to a send. So each payment needs an inquiry.
+  bool answers_later = false;
 };
 
 }  // namespace settled

@@ -24,7 +24,7 @@ void System::Impl::start_rails() {
                          .connect_max = begins_quarter(),
                          .queue_max = begins_quarter(),
                          .unacknowledged_max = send_timeout_min,
-                         .connections_per_host = 1'024,  // each connector has its own limit
+                         .connections_per_host = 2'048,  // each connector has its own limit
                          .may_post = [this] { return proof.stands(); }});
   for (const ConnectorConfig& c : config.connectors) start_rail(c);
   std::vector<RegisteredConnector> registered;
@@ -104,7 +104,8 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
       supervised("connector:" + c.name, [rail, now = steady](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn(connector, rail, now));
       }));
-  const auto inquiries_max = std::max<std::size_t>(1, c.in_flight_max / 4);
+  const auto inquiries_max =
+      promised.answers_later ? c.in_flight_max : std::max<std::size_t>(1, c.in_flight_max / 4);
   const CircuitBreakerSettings breaker{
       .connector = c.name,
       .breaker = {.failure_threshold = config.breaker.failure_threshold,

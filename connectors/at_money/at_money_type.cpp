@@ -57,7 +57,7 @@ std::vector<std::string> AtMoneySettings::problems(const std::string& who, Envir
 
 ConnectorType at_money_type() {
   return {.schema = connector_schema<AtMoneySettings>("at_money", settings(), problems),
-          .capability = {.idempotent_by_reference = true, .status_by_reference = true},
+          .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
           .make = make};
 }

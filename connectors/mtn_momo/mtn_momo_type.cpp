@@ -64,7 +64,7 @@ std::vector<std::string> MtnMomoSettings::problems(const std::string& who, Envir
 
 ConnectorType mtn_momo_type() {
   return {.schema = connector_schema<MtnMomoSettings>("mtn_momo", settings(), problems),
-          .capability = {.idempotent_by_reference = true, .status_by_reference = true},
+          .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
           .make = make};
 }

@@ -68,7 +68,7 @@ std::vector<std::string> TelecelCashSettings::problems(const std::string& who,
 
 ConnectorType telecel_cash_type() {
   return {.schema = connector_schema<TelecelCashSettings>("telecel_cash", settings(), problems),
-          .capability = {.idempotent_by_reference = true, .status_by_reference = true},
+          .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
           .make = make};
 }
