@@ -68,7 +68,7 @@ void record(SettlementSelf self, AdvanceSettlement step) {
             // The pause before the first inquiry is short again. After a send that did not leave, the pause
             // goes on growing.
             if (recorded.settlement->status == Status::CONFIRMING &&
-                s.settlement->status == Status::EXECUTING)
+                s.settlement->status == Status::EXECUTING && !step.accepted)
               s.tries = 0;
             // Another request has recorded this state, so the payment may already have been sent. Ask the
             // bank first.
@@ -216,6 +216,16 @@ bool nothing_new(const SettlementState& state, const AdvanceSettlement& step) {
          state.settlement->last_outcome == to_string(step.attempt.answer.outcome);
 }
 
+/// An operator's "accepted" moves no money, and a restart asks again without it. So it needs no commit of its
+/// own if the first inquiry follows soon.
+bool waits_for_inquiry(const SettlementState& state, const Attempt& attempt) {
+  const SettlementContext& context = *state.context;
+  return attempt.kind == Attempt::Kind::send && attempt.answer.outcome == Outcome::accepted &&
+         state.settlement->status == Status::EXECUTING && context.capability.answers_later &&
+         !context.capability.names_payments_itself &&
+         context.settings.inquiry.initial <= std::chrono::seconds(1);
+}
+
 /// Calls the rail, and records the step that follows from the answer. No answer counts as `unknown`.
 template <class Call>
 void call_rail(SettlementSelf self, Attempt::Kind kind, std::chrono::milliseconds limit, Call call) {
@@ -226,6 +236,8 @@ void call_rail(SettlementSelf self, Attempt::Kind kind, std::chrono::millisecond
   const auto answered = [=](RailAnswer answer) {
     auto& s = self->state;
     s.busy = false;
+    auto accepted = std::exchange(s.accepted, nullptr);
+    if (answer.not_asked() && accepted) return record(self, {.path = {Event::accept}, .attempt = *accepted});
     if (answer.not_asked())
       return final_status(s.settlement->status) ? finish(self) : wait(self, s.context->settings.inquiry);
     hide_numbers(answer, s.settlement->order);
@@ -239,7 +251,13 @@ void call_rail(SettlementSelf self, Attempt::Kind kind, std::chrono::millisecond
       failpoint_of("inquiry_answer_before_record", s.settlement->order.obligation_id);
     }
     const Attempt attempt{kind, std::move(answer), started, s.context->clock()};
-    const auto step = step_for(s, attempt, asked_at);
+    if (waits_for_inquiry(s, attempt)) {
+      s.accepted = std::make_shared<const Attempt>(attempt);
+      s.tries = 0;
+      return wait(self, s.context->settings.inquiry);
+    }
+    auto step = step_for(s, attempt, asked_at);
+    step.accepted = std::move(accepted);
     const bool word = last_word(s, attempt, asked_at);
     if (s.settlement->status == Status::FUNDS_LOCKED && step.path.empty() && !word) {  // ask again
       self->send(s.intake, AskedOnce{s.settlement->id, false});
@@ -254,7 +272,7 @@ void call_rail(SettlementSelf self, Attempt::Kind kind, std::chrono::millisecond
     // meantime, it is written all the same, because the ledger compares the answer with that end.
     if (!final_status(s.settlement->status) && nothing_new(s, step))
       return wait(self, s.context->settings.inquiry);
-    record(self, step);
+    record(self, std::move(step));
   };
   self->request(state.context->rail, limit, std::move(call))
       .then([=](RailAnswer& answer) { answered(std::move(answer)); },
@@ -416,6 +434,7 @@ void next_step(SettlementSelf self) {
   if (state.busy || state.in_line) return;
   if (std::exchange(state.untold, false)) self->send(state.intake, AskedOnce{state.settlement->id});
   if (state.unrecorded) return record(self, *state.unrecorded);
+  if (state.accepted) return inquire(self);
   const Status status = state.settlement->status;
   if (status == Status::FUNDS_LOCKED && state.asked) return wait_for_bank(self);
   // For a payment that may have left before a restart, the bank is asked first (below).

@@ -3,6 +3,7 @@
 // Spawned by   actors/intake, when commit 1 (hold and intent) is durable. It is started again from its row
 //              after a restart of the process, of the ledger writer, of the intake or of this actor.
 // Remembers    nothing that its row does not have. Each step is recorded before the next one is taken.
+//              Only an operator's "accepted" waits for the first inquiry, and is recorded with its answer.
 // Waits for    the rail, at most `answer_max`. Then the outcome is unknown, and it asks the bank.
 // The rule     It sends only when the state machine allows it: once after the intent, and again only after
 //              `not_sent` (nothing was paid) or after a final 'not found' of the bank. It also needs a recent
@@ -100,6 +101,7 @@ struct SettlementState {
   std::uint32_t pauses = 0;  // only the end of the last one counts
   std::unique_ptr<RailAnswer> refusal;            // of the last send; it holds if no earlier send has paid
   std::unique_ptr<AdvanceSettlement> unrecorded;  // a step that could not be recorded; it goes first
+  std::shared_ptr<const Attempt> accepted;        // a send that is recorded with the next inquiry
   std::uint64_t next_waiter = 0;
   std::map<std::uint64_t, caf::typed_response_promise<SettlementFound>> waiters;
   static inline const char* name = "settlement";

@@ -248,6 +248,10 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
     steps += (steps.size() > 1 ? ",\"" : "\"") + std::string(to_string(s.status)) + '"';
   }
   steps += ']';
+  if (step.accepted) {
+    take_answer(s, *step.accepted);
+    batch.attempts.push_back({s.id, *step.accepted, {}});
+  }
   take_answer(s, step.attempt);
   if (final_status(s.status)) finish(s, step, now, batch);
   // In the good case (the first send was executed at once) the settlement's own row has all of the attempt.

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <libpq-fe.h>
+#include <utility>
 #include <vector>
 
 namespace settled {
@@ -183,10 +184,15 @@ void insert_attempts(PgStatements& sending, const LedgerBatch& batch, std::int64
   rows.time("ended_at", [](const AttemptRow& a) { return a.attempt.ended_at; });
   rows.text("proof", &AttemptRow::proof);
   rows.number("epoch", for_all(epoch));
+  const auto names = rows.names();
+  // A step with two attempts has them next to each other.
+  rows.number("place", [last = SettlementId{}](const AttemptRow& a) mutable {
+    return std::exchange(last, a.settlement) == a.settlement ? 2 : 1;
+  });
   sending.write("settlement_attempts", rows, [&](const std::string& t) {
-    return "insert into settlement_attempts(" + rows.names() +
-           ", n) select t.*, "
-           "1 + (select count(*) from settlement_attempts a where a.settlement_id = t.settlement_id) from " +
+    return "insert into settlement_attempts(" + names + ", n) select " + names +
+           ", place + (select count(*) from settlement_attempts a where a.settlement_id = t.settlement_id) "
+           "from " +
            t;
   });
 }

@@ -134,6 +134,52 @@ BOOST_AUTO_TEST_CASE(an_inquiry_beyond_the_limit_of_the_bank_puts_no_payment_in_
   BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
 }
 
+BOOST_AUTO_TEST_CASE(accepted_by_an_operator_is_recorded_with_whatever_the_first_inquiry_brings) {
+  capability.answers_later = true;
+  rail->on_send = [] { return Reply{RailAnswer{.outcome = Outcome::accepted, .bank_reference = "T1"}}; };
+  const std::pair<RailAnswer, Status> cases[] = {
+      {{.outcome = Outcome::completed}, Status::COMPLETED},
+      {{.outcome = Outcome::rejected}, Status::ROLLED_BACK},
+      {{.outcome = Outcome::accepted}, Status::CONFIRMING},
+      {{.outcome = Outcome::unknown}, Status::CONFIRMING},
+      {{.outcome = Outcome::not_found}, Status::CONFIRMING},
+      {{.reached = Reached::held_back, .pause_s = 1}, Status::CONFIRMING}};
+  for (int n = 0; const auto& [answer, status] : cases) {
+    rail->sends.clear();
+    rail->on_inquiry = [said = answer] { return Reply{said}; };
+    const auto s = row(++n);
+    const auto actor = start(s);
+    world.advance(settings.inquiry.initial / 2);
+    BOOST_TEST(recorded(s.id).status == Status::EXECUTING);
+    world.advance(settings.inquiry.initial);
+    BOOST_TEST(recorded(s.id).status == status);
+    BOOST_TEST(recorded(s.id).bank_reference == "T1");
+    BOOST_TEST(rail->sends.size() == 1U);
+    world.kill(actor);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_call_back_before_accepted_is_recorded_sends_nothing_again) {
+  capability.answers_later = true;
+  rail->on_send = rail->on_inquiry = [] { return reply(Outcome::accepted); };
+  const auto actor = start(row());
+  for (int i = 0; i < 100; ++i) {
+    world.advance(10ms);
+    caf::anon_send(actor, NextStep{});
+  }
+  BOOST_TEST(rail->sends.size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(accepted_is_recorded_at_once_if_the_first_inquiry_is_far_off) {
+  capability.answers_later = true;
+  settings.inquiry.initial = 20s;
+  rail->on_send = [] { return reply(Outcome::accepted); };
+  const auto s = row();
+  start(s);
+  world.advance(1s);
+  BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
+}
+
 BOOST_AUTO_TEST_CASE(an_ended_settlement_leaves_nothing_behind) {
   const auto address = start(row()).address();
   world.advance(1s);

@@ -109,10 +109,10 @@ Scenario::Scenario(std::uint64_t seed, Verdict& verdict)
                                .version = 1,
                                .value = R"({"bands":[{"flat":"3","percent":"1"}]})",
                                .valid_from = 1});
-  const Capability capability{
-      .idempotent_by_reference = chance.per_mille(400),
-      .status_by_reference = true,
-      .not_found_final_after = milliseconds(chance.one_of(200, 2'000, 2'000, 30'000))};
+  const Capability capability{.idempotent_by_reference = chance.per_mille(400),
+                              .status_by_reference = true,
+                              .not_found_final_after = milliseconds(chance.one_of(200, 2'000, 2'000, 30'000)),
+                              .answers_later = chance.per_mille(500)};
   bank_ = std::make_shared<SimBank>(world_, verdict_, SimBankSettings{.capability = capability});
   process_ = std::make_unique<SimProcess>(world_, verdict_, process_settings());
   clients_ = std::make_unique<SimClients>(

@@ -250,6 +250,23 @@ BOOST_AUTO_TEST_CASE(ids_are_those_of_the_interface) {
              "set_7zzzzzzzzzzzzzzzzzzzzzzzzz");
 }
 
+BOOST_AUTO_TEST_CASE(a_send_and_an_inquiry_in_one_commit_are_two_attempts) {
+  open("wallet", 100);
+  const Micros sent = now();
+  bank_saw("wallet", "SEND", true, "201 COMPLETED");
+  const auto accepted = std::make_shared<const Attempt>(tried(Attempt::Kind::send, Outcome::accepted, sent));
+  const Micros asked = now();
+  bank_saw("wallet", "INQUIRY", false, "200 COMPLETED");
+  advance("wallet", {.path = {Event::confirm, Event::confirm},
+                     .attempt = tried(Attempt::Kind::inquiry, Outcome::completed, asked),
+                     .accepted = accepted});
+  deliver();
+  BOOST_TEST(violated() == "");
+  for (const std::string table : {"chk.attempt", "settlement_attempts"})
+    BOOST_TEST(rows("select n, kind, outcome from " + table + " order by n") ==
+               "1 SEND accepted \n2 INQUIRY completed \n");
+}
+
 BOOST_AUTO_TEST_CASE(a_right_history_violates_nothing) {
   all_kinds_of_lives();
   BOOST_TEST(violated() == "");
