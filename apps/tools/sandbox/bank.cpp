@@ -1,12 +1,12 @@
 #include "apps/tools/sandbox/bank.hpp"
 
 #include "security/hmac.hpp"
+#include "text/json_text.hpp"
 
 #include <nlohmann/json.hpp>
 #include <simdjson.h>
 
 #include <array>
-#include <ctime>
 #include <stdexcept>
 
 namespace settled::sandbox {
@@ -18,17 +18,6 @@ std::int64_t now_us() {
   return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
 }
 std::int64_t now_ms() { return now_us() / 1000; }
-/// To the microsecond, because a checker compares it with the sender's own times.
-std::string iso_time(std::int64_t us) {
-  const std::time_t seconds = us / 1'000'000;
-  std::tm parts{};
-  ::gmtime_r(&seconds, &parts);
-  std::array<char, 40> text{};
-  std::array<char, 64> all{};
-  std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%S", &parts);
-  std::snprintf(all.data(), all.size(), "%s.%06dZ", text.data(), static_cast<int>(us % 1'000'000));
-  return all.data();
-}
 std::string said(int status, const Payment& payment) {
   std::string text = std::to_string(status) + ' ' + std::string(to_string(payment.standing));
   return payment.code.empty() ? text : text + ' ' + payment.code;
@@ -104,27 +93,27 @@ Bank::~Bank() {
 }
 
 void Bank::write(const Line& line) {
-  nlohmann::ordered_json out{{"n", log_.next_number()},
-                             {"ts", iso_time(now_us())},
-                             {"bank", settings_.name},
-                             {"op", line.op},
-                             {"e2e", line.reference}};
   const Payment* p = line.payment;
-  out["amount"] = p ? p->amount.minor : 0;
-  out["ccy"] = p ? p->amount.currency.code() : std::string_view{};
-  out["creditor"] = p ? std::string_view{p->creditor_bank} : std::string_view{};
-  out["biz_sha"] = p ? std::string_view{p->digest} : std::string_view{};
-  out["sig_ok"] = line.signature_ok;
-  out["effect"] = line.effect;
-  out["answer"] = line.answer;
+  JsonObject out;
+  out.number("n", static_cast<std::int64_t>(log_.next_number()))
+      .text("ts", rfc3339(now_us()))
+      .text("bank", settings_.name)
+      .text("op", line.op)
+      .text("e2e", line.reference)
+      .number("amount", p ? p->amount.minor : 0)
+      .text("ccy", p ? p->amount.currency.code() : "")
+      .text("creditor", p ? std::string_view{p->creditor_bank} : "")
+      .text("biz_sha", p ? std::string_view{p->digest} : "")
+      .raw("sig_ok", line.signature_ok ? "true" : "false")
+      .raw("effect", line.effect ? "true" : "false")
+      .text("answer", line.answer);
   if (p && line.changes) {
-    out["id"] = p->id;
-    out["status"] = to_string(p->standing);
-    if (!p->code.empty()) out["code"] = p->code, out["reason"] = p->reason;
-    if (p->due_ms != 0) out["due_ms"] = p->due_ms;
-    if (!p->wallet.empty()) out["wallet"] = p->wallet;
+    out.text("id", p->id).text("status", to_string(p->standing));
+    if (!p->code.empty()) out.text("code", p->code).text("reason", p->reason);
+    if (p->due_ms != 0) out.number("due_ms", p->due_ms);
+    if (!p->wallet.empty()) out.text("wallet", p->wallet);
   }
-  log_.append(out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  log_.append(out.done());
 }
 
 void Bank::restore(std::string_view line) {
