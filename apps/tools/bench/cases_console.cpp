@@ -7,8 +7,10 @@
 
 #include <algorithm>
 #include <atomic>
+#include <future>
 #include <list>
 #include <thread>
+#include <utility>
 
 namespace settled::bench {
 namespace {
@@ -65,60 +67,115 @@ bool ask(tools::Web& web, Poll& poll) {
   return answered;
 }
 
-class OpenConsole {
+/// A console's event stream, for as long as this object lives.
+class Stream {
  public:
-  OpenConsole(const Server& server, Polls& polls, std::atomic<int>& refused)
-      : stream_("127.0.0.1", server.port()),
-        listens_([this, &server] {
-          stream_.set_read_timeout(60);
-          stream_.Get("/api/v1/events?kind=account.,action.,break.,connector.,incident.,record.,rules.",
+  explicit Stream(const Server& server)
+      : client_("127.0.0.1", server.port()), listens_([this, &server] {
+          client_.Get("/api/v1/events?kind=account.,action.,break.,connector.,incident.,record.,rules.",
                       {{"X-API-Key", server.api_key()}}, [](const char*, std::size_t) { return true; });
-        }),
-        asks_([web = server.web(), &polls, &refused](const std::stop_token& stop) {
-          for (; !stop.stop_requested(); sleep_ms(100))
-            for (Poll& poll : polls) {
-              poll.due_in -= one_second / 10;
-              if (poll.due_in <= 0 && !ask(*web, poll)) ++refused;
-            }
         }) {}
-  ~OpenConsole() { stream_.stop(); }
-  OpenConsole(const OpenConsole&) = delete;
-  OpenConsole& operator=(const OpenConsole&) = delete;
+  ~Stream() { client_.stop(); }
+  Stream(const Stream&) = delete;
+  Stream& operator=(const Stream&) = delete;
 
  private:
-  httplib::Client stream_;
-  std::jthread listens_, asks_;
+  httplib::Client client_;
+  std::jthread listens_;
 };
+
+/// The speed of a shared machine changes by much more than 3 % within seconds. So the load never stops, and
+/// the consoles are open and closed by turns, for this long each time.
+constexpr Micros turn = one_second / 2;
+
+class Consoles {
+ public:
+  explicit Consoles(const Server& server) : server_(server), web_(server.web()) {}
+
+  /// The turn ends only when the last request is answered, so that all of its cost counts.
+  void open_for_a_turn() {
+    const Micros began = now_us();
+    std::list<Stream> streams;
+    while (streams.size() < views_.size()) streams.emplace_back(server_);
+    for (Polls& view : views_)
+      for (Poll& poll : view) {
+        poll.due_in -= last_turn_;
+        if (poll.due_in > 0) continue;
+        ++asked;
+        if (!ask(*web_, poll)) ++refused;
+      }
+    std::this_thread::sleep_for(std::chrono::microseconds(began + turn - now_us()));
+    last_turn_ = now_us() - began;
+  }
+  int asked = 0, refused = 0;
+
+ private:
+  const Server& server_;
+  std::unique_ptr<tools::Web> web_;
+  std::vector<Polls> views_ = ten_views();
+  Micros last_turn_ = 0;
+};
+
+struct Work {
+  double cpu_s = 0, orders = 0;
+  void add(const Work& before, const Work& after) {
+    cpu_s += after.cpu_s - before.cpu_s;
+    orders += after.orders - before.orders;
+  }
+  double us_each() const { return cpu_s * 1e6 / std::max(orders, 1.0); }
+};
+
+/// The consoles are open for a minute in all, in which each of their lists is read at least once.
+Round by_turns(Consoles& consoles, const std::function<Work()>& so_far) {
+  Work with, without, before = so_far();
+  Random chance(static_cast<std::uint64_t>(now_us()));
+  for (Micros open_for = 0; open_for < 60 * one_second; open_for += turn) {
+    // By chance, so that a regular job of the server does not always meet the same side.
+    const bool open_first = chance.below(2) == 0;
+    for (const bool open : {open_first, !open_first}) {
+      if (open)
+        consoles.open_for_a_turn();
+      else
+        std::this_thread::sleep_for(std::chrono::microseconds(turn));
+      const Work after = so_far();
+      (open ? with : without).add(std::exchange(before, after), after);
+    }
+  }
+  return {{"ours", with.us_each()}, {"reference", without.us_each()}};
+}
 }  // namespace
 
 std::vector<Result> consoles(Lab& lab) {
-  Stand stand(lab, "consoles");
-  const auto load = stand.load(stand.best_connections(), lab.options.seconds);
-  auto orders = stand.orders();
-  auto views = ten_views();
-  std::atomic<int> refused = 0;
-  bool open = false;
-  const auto measure = [&](Round& round) {
-    std::list<OpenConsole> all;
-    while (open && all.size() < views.size()) all.emplace_back(stand.server(), views[all.size()], refused);
-    round[open ? "ours" : "reference"] = stand.drive(load, orders).cpu_us;
-  };
-  // The side that was second in one round is first in the next, because the ledger grows.
-  const auto rounds = lab.rounds(
-      [&] {
-        Round round;
-        measure(round);
-        open = !open;
-        measure(round);
-        return round;
-      },
-      std::max(8, lab.options.rounds));
+  std::string broken;
+  int asked = 0, refused = 0;
+  const auto rounds = lab.rounds([&] {
+    lab.drop_databases();  // of the last round
+    Stand stand(lab, "consoles");
+    Consoles open(stand.server());
+    const auto load = stand.load(stand.best_connections(), 3'600);
+    auto orders = stand.orders();
+    RequestText text(stand.server().api_key(), 0);
+    std::atomic<double> taken = 0;
+    auto round = std::async(std::launch::async, [&] {
+      return by_turns(open, [&] { return Work{stand.server().cpu_s() + lab.cluster().cpu_s(), taken}; });
+    });
+    const auto traffic = drive(load, orders, text, [&](const Traffic& so_far) {
+      taken = static_cast<double>(so_far.acknowledged);
+      return round.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+    });
+    stand.acknowledged += traffic.acknowledged;
+    stand.lost += traffic.lost;
+    broken += stand.miscounted();
+    asked += open.asked;
+    refused += open.refused;
+    return round.get();
+  });
   auto result = compared("consoles", "us CPU each", rounds);
   result.less_is_better = true;
   result.goal = 1.03;
-  result.broken = stand.miscounted();
+  result.broken = broken;
   result.note = "http-single with ten open consoles on nine views; reference: without them; " +
-                std::to_string(refused) + " of their requests were refused";
+                std::to_string(refused) + " of their " + std::to_string(asked) + " requests were refused";
   return {result};
 }
 

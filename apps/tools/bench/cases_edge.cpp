@@ -152,7 +152,7 @@ std::vector<Result> soak(Lab& lab) {
     const pid_t pid = stand.server().pid();
     const auto kill_at = now_us() + 1'000'000;
     bool killed = false;
-    last = bench::drive(under_kill, orders, text, [&] {
+    last = bench::drive(under_kill, orders, text, [&](const Traffic&) {
       if (!killed && now_us() >= kill_at) killed = ::kill(pid, SIGKILL) == 0;
       return killed;
     });

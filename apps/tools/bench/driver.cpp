@@ -70,7 +70,7 @@ class Driver {
     ::close(poll_);
   }
 
-  Traffic run(const std::function<bool()>& stop) {
+  Traffic run(const std::function<bool(const Traffic&)>& stop) {
     const double cpu = thread_cpu_s();
     traffic_.begun_us = now_us();
     const auto begun = steady_us();
@@ -82,10 +82,9 @@ class Driver {
     } else {
       for (std::size_t i = 0; i < opened_; ++i) start(connections_[i], begun);
     }
-    std::uint64_t turns = 0;
     while (!over()) {
       turn();
-      if (stop && ++turns % 64 == 0 && stop()) end_us_ = std::min(end_us_, steady_us());
+      if (stop && stop(traffic_)) end_us_ = std::min(end_us_, steady_us());
     }
     traffic_.ended_us = traffic_.begun_us + (end_us_ - begun);
     traffic_.unsent = waiting_.size();
@@ -322,7 +321,8 @@ std::int64_t now_us() {
       .count();
 }
 
-Traffic drive(const Load& load, Orders& orders, RequestText& text, const std::function<bool()>& stop) {
+Traffic drive(const Load& load, Orders& orders, RequestText& text,
+              const std::function<bool(const Traffic&)>& stop) {
   return Driver(load, orders, text).run(stop);
 }
 

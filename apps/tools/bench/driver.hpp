@@ -44,7 +44,8 @@ struct Traffic {
 
 /// Runs the load on the calling thread. `orders` continue where the last load ended. The load ends early when
 /// `stop` returns true. Throws std::runtime_error if no server listens on the port.
-Traffic drive(const Load& load, Orders& orders, RequestText& text, const std::function<bool()>& stop = {});
+Traffic drive(const Load& load, Orders& orders, RequestText& text,
+              const std::function<bool(const Traffic&)>& stop = {});
 
 std::int64_t now_us();
 
