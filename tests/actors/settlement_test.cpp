@@ -147,7 +147,7 @@ BOOST_AUTO_TEST_CASE(accepted_by_an_operator_is_recorded_with_whatever_the_first
   for (int n = 0; const auto& [answer, status] : cases) {
     rail->sends.clear();
     rail->on_inquiry = [said = answer] { return Reply{said}; };
-    const auto s = row(++n);
+    const auto s = row("k" + std::to_string(++n));
     const auto actor = start(s);
     world.advance(settings.inquiry.initial / 2);
     BOOST_TEST(recorded(s.id).status == Status::EXECUTING);
