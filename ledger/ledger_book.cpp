@@ -268,11 +268,12 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
   const SettlementPtr row(std::move(s));
   batch.changed.push_back({row, from});
   incidents_.count_step(found->second, row, batch);
-  if (!final_status(row->status)) {
+  if (final_status(row->status))
+    drop_open(row->id);
+  else
     found->second = row;
-    return SettlementFound{true, row, true};
-  }
-  drop_open(row->id);
+  if (from == Status::CONFIRMING && row->status != from) end_lists_without_doubt(batch);
+  if (!final_status(row->status)) return SettlementFound{true, row, true};
   end_doubt(row, batch);
   if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere && may_go_elsewhere(row->order))
     if (auto other = try_elsewhere(row, batch); other->id)

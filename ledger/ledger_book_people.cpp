@@ -330,7 +330,6 @@ SettlementPtr LedgerBook::compare_late_answer(
 
 std::int64_t LedgerBook::escalate_unknowns(const EscalateUnknowns& request,
                                            const std::function<BreakId()>& next_id, LedgerBatch& batch) {
-  end_lists_without_doubt(batch);
   std::vector<SettlementPtr> late;
   // A payment in doubt counts from the first missing answer. One that the bank has accepted counts from its
   // send.

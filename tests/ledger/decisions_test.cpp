@@ -375,7 +375,6 @@ BOOST_FIXTURE_TEST_CASE(a_list_waits_for_no_signature_once_the_bank_has_answered
   ask<ActionAnswered>(request);
   const auto state_after = [&](const Settlement& paid) {
     heard(paid, Outcome::completed, {Event::confirm});
-    ask<Count>(EscalateUnknowns{});
     return query<std::string>("select state from operator_actions");
   };
   BOOST_TEST(state_after(first) == "pending");
