@@ -97,7 +97,9 @@ std::vector<Result> payments(Lab& lab) {
                    payment("+23320", R"("type":"transfer","payee_msisdn":"+23324##0####")"), 2, 0.4}};
   auto orders = stand.orders();
   stand.drive(stand.load(256, 1.5), orders);  // warm up
-  const auto load = stand.load(256, std::max(6.0, lab.options.seconds));
+  // What is still in flight at the end has cost its work and does not count. That is up to four seconds of
+  // payments over two operators, so a run must be much longer.
+  const auto load = stand.load(256, std::max(12.0, lab.options.seconds));
   const auto rounds = lab.rounds([&] {
     const auto reference = stand.drive(load, orders);
     Round round{{"reference", reference.completed_per_s}, {"reference_us", reference.cpu_us}};
