@@ -14,7 +14,7 @@ using BreakerSelf = BreakerActor::stateful_pointer<CircuitBreakerState>;
 /// the settlement was given up in the meantime.
 constexpr std::chrono::microseconds place_is_kept = 10s;
 /// For the answer times that people see.
-constexpr std::chrono::microseconds answers_count_for = 5min;
+constexpr std::chrono::microseconds answers_count_for = 5min, failures_count_for = 1min;
 constexpr std::size_t answers_max = 1'000;
 constexpr std::chrono::microseconds shortest_look = 10ms, stopped_look = 100ms, usual_look = 1s;
 
@@ -71,6 +71,8 @@ void note(CircuitBreakerState& state, const RailAnswer& answer, CallKind kind, M
   } else if (answer.reached != Reached::held_back) {
     state.status.failed_at = at;
     state.status.failure = answer.detail.empty() ? answer.code : answer.detail;
+    state.failures.push_back(at);
+    while (state.failures.front() < at - failures_count_for.count()) state.failures.pop_front();
   }
 }
 
@@ -85,6 +87,8 @@ RailStatus status_of(const CircuitBreakerState& state) {
     status.since = wall - ago(state.breaker.opened_at());
     status.next_check_at = std::max(wall, wall - ago(state.breaker.next_question()));
   }
+  status.failed_calls = std::count_if(state.failures.begin(), state.failures.end(),
+                                      [&](Micros at) { return at >= wall - failures_count_for.count(); });
   std::vector<Micros> took;
   for (const auto& one : state.answered)
     if (one.at >= wall - answers_count_for.count()) took.push_back(one.took);

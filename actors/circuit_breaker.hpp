@@ -86,6 +86,7 @@ struct CircuitBreakerState {
     Micros at = 0, took = 0;
   };
   std::deque<Answered> answered;  // the last payments that the bank answered
+  std::deque<Micros> failures;    // the calls of the last minute that it did not answer
   static inline const char* name = "circuit_breaker";
 };
 

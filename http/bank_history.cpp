@@ -3,6 +3,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/resources.hpp"
+#include "text/json_text.hpp"
 
 #include <algorithm>
 
@@ -28,9 +29,24 @@ void BankHistory::note(Micros now, const std::vector<ConnectorView>& connectors)
       moment.p50_ms = times->p50_ms;
       moment.p95_ms = times->p95_ms;
     }
+    moment.failed_calls = each.rail.failed_calls;
     moment.in_doubt = each.money.in_doubt.count();
+    moment.money_in_doubt = each.money.in_doubt.amounts;
     moment.waiting = each.money.waiting.count();
   }
+}
+
+void BankHistory::append_money_in_doubt(std::string& out, const std::deque<Moment>& moments) {
+  append_json_name(out, "money_in_doubt");
+  out += '[';
+  for (const Moment& moment : moments) {
+    if (out.back() != '[') out += ',';
+    JsonObject amounts;
+    for (const Sum& sum : moment.money_in_doubt)
+      amounts.text(sum.currency.code(), format_amount(sum.minor, sum.currency));
+    out += moment.in_doubt < 0 ? "null" : amounts.done();
+  }
+  out += ']';
 }
 
 void BankHistory::append(std::string& out) const {
@@ -53,7 +69,9 @@ void BankHistory::append(std::string& out) const {
     };
     append_all("p50_ms", &Moment::p50_ms);
     append_all("p95_ms", &Moment::p95_ms);
+    append_all("failed_calls", &Moment::failed_calls);
     append_all("in_doubt", &Moment::in_doubt);
+    append_money_in_doubt(out, moments);
     append_all("waiting", &Moment::waiting);
     out += '}';
   }
@@ -75,9 +93,11 @@ Resource bank_history_resource() {
 "ConnectorHistory": {"type": "object", "required": ["from", "every_seconds", "connectors"], "properties": {
   "from": {"$ref": "#/components/schemas/Time", "description": "The time of the first value. Null: there is none yet."},
   "every_seconds": {"type": "integer"},
-  "connectors": {"type": "array", "items": {"type": "object", "required": ["name", "p50_ms", "p95_ms", "in_doubt", "waiting"], "properties": {
+  "connectors": {"type": "array", "items": {"type": "object", "required": ["name", "p50_ms", "p95_ms", "failed_calls", "in_doubt", "money_in_doubt", "waiting"], "properties": {
     "name": {"type": "string"},
     "p50_ms": {"type": "array", "items": {"type": ["integer", "null"]}}, "p95_ms": {"type": "array", "items": {"type": ["integer", "null"]}},
+    "failed_calls": {"type": "array", "items": {"type": ["integer", "null"]}},
+    "money_in_doubt": {"type": "array", "items": {"type": ["object", "null"], "description": "The amount under each currency's code.", "additionalProperties": {"$ref": "#/components/schemas/AmountText"}}},
     "in_doubt": {"type": "array", "items": {"type": ["integer", "null"]}}, "waiting": {"type": "array", "items": {"type": ["integer", "null"]}}}}}}}
 })json",
       .routes = {{.method = "GET",

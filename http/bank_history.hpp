@@ -23,8 +23,11 @@ class BankHistory {
  private:
   static constexpr std::int64_t moments_max = 12 * 120;
   struct Moment {
-    std::int64_t p50_ms = -1, p95_ms = -1, in_doubt = -1, waiting = -1;  // -1: not known
+    std::int64_t p50_ms = -1, p95_ms = -1, failed_calls = -1, in_doubt = -1, waiting = -1;  // -1: not known
+    std::vector<Sum> money_in_doubt;
   };
+  static void append_money_in_doubt(std::string& out, const std::deque<Moment>& moments);
+
   std::int64_t last_ = 0;    // the newest moment, counted since 1970
   std::int64_t length_ = 0;  // of each connector's moments
   std::map<std::string, std::deque<Moment>, std::less<>> connectors_;

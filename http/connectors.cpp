@@ -46,6 +46,7 @@ void append_connector(std::string& out, const ConnectorView& c, Lang lang) {
     append_json_number(out, "p50", c.rail.answer_times->p50_ms);
     append_json_number(out, "p95", c.rail.answer_times->p95_ms);
   });
+  append_json_number(out, "failed_calls", c.rail.failed_calls);
   append_json_name(out, "in_doubt");
   append_sums(out, c.money.in_doubt);
   append_json_time(out, "oldest_at", c.money.oldest_at);
@@ -110,7 +111,7 @@ Task change_hold(Call& call) {
 
 Resource connector_resource() {
   return {.schemas = R"json({
-"Connector": {"type": "object", "required": ["name", "type", "banks", "state", "since", "text", "breaker", "in_progress", "room", "in_doubt", "waiting", "hold", "incident"], "properties": {
+"Connector": {"type": "object", "required": ["name", "type", "banks", "state", "since", "text", "breaker", "in_progress", "room", "failed_calls", "in_doubt", "waiting", "hold", "incident"], "properties": {
   "name": {"type": "string", "examples": ["DAKAR"]}, "type": {"type": "string"},
   "banks": {"type": "array", "items": {"$ref": "#/components/schemas/Bic"}, "description": "Who is paid over it. Empty: all others."},
   "state": {"enum": ["working", "silent", "recovering", "held"]}, "since": {"$ref": "#/components/schemas/Time", "description": "Null: since the start."},
@@ -121,6 +122,7 @@ Resource connector_resource() {
   "in_progress": {"type": "integer", "description": "Payments at the bank now."}, "room": {"type": "integer", "description": "How many may be there at once."},
   "answer_ms": {"type": ["object", "null"], "description": "Of the last minutes: half of the payments, and 95 of 100, were answered within this time.",
     "required": ["p50", "p95"], "properties": {"p50": {"type": "integer"}, "p95": {"type": "integer"}}},
+  "failed_calls": {"type": "integer", "description": "Payments and inquiries of the last minute that got no answer or an error."},
   "in_doubt": {"allOf": [{"$ref": "#/components/schemas/Sums"}], "properties": {"oldest_at": {"$ref": "#/components/schemas/Time"}}},
   "waiting": {"allOf": [{"$ref": "#/components/schemas/Sums"}], "description": "The money is held, and nothing is on its way.", "properties": {
     "first_fails_at": {"$ref": "#/components/schemas/Time", "description": "When the first of them expires if its bank does not take it."}}},

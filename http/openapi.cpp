@@ -80,7 +80,7 @@ Json parameters() {
       {"finalized_to",
        parameter("query", "finalized_to", text, "Ended before this time, or until the end of this day.")},
       {"still_owed", parameter("query", "still_owed", {{"type", "boolean"}},
-                               "Only orders that ended unpaid and were not sent again.")},
+                               "Only orders whose payee has no money, and that were not sent again.")},
       {"in_doubt",
        parameter("query", "in_doubt", {{"type", "boolean"}}, "Only payments that the bank may have made.")},
       {"text", parameter("query", "text", {{"type", "string"}, {"minLength", 1}, {"maxLength", 140}},

@@ -1,5 +1,6 @@
 #include "storage/pg_settlement_search.hpp"
 
+#include "storage/pg_period.hpp"
 #include "storage/pg_settlement_row.hpp"
 #include "storage/pg_sums.hpp"
 
@@ -18,11 +19,13 @@ class Conditions {
  public:
   explicit Conditions(const ListSettlements& q);
 
+  /// The rows to which the conditions are applied, under the name settlement_transactions.
+  const char* source() const { return source_; }
   /// An index has these in the order of the ids.
   const std::string& in_order() const { return in_order_; }
   const std::string& others() const { return others_; }
   std::string all() const { return in_order_ + " and " + others_; }
-  /// The index settlement_search has one of the columns.
+  /// The index settlement_search has one of the columns, and no smaller index has the rows.
   bool indexed() const { return indexed_; }
   /// About one obligation: an index of its own finds the few rows.
   bool about_one() const { return about_one_; }
@@ -47,12 +50,11 @@ class Conditions {
   void of_amount(const AmountRange& range, const std::string& currency);
   void of_bank(const std::string& bank);
 
+  const char* source_ = "settlement_transactions";
   std::vector<std::string> values_;
   std::string in_order_ = "true", others_ = "true";
   bool indexed_ = false, about_one_ = false;
 };
-
-std::string moment(Micros at) { return "timestamptz '" + rfc3339(at) + "'"; }
 
 std::string joined(const std::vector<OrderKind>& kinds) {
   std::string text;
@@ -60,14 +62,22 @@ std::string joined(const std::vector<OrderKind>& kinds) {
   return text;
 }
 
+/// Orders that ended unpaid. Also those that we booked, that the bank denied, and whose money went back: they
+/// stay COMPLETED. With `or`, the server would read all settlements.
+constexpr const char* unpaid_orders = R"((
+  select * from settlement_transactions where status in ('FAILED', 'ROLLED_BACK')
+  union all
+  select * from settlement_transactions where compensated_by is not null
+    and id = any(array(select settlement_id from breaks where kind = 'late_refusal'))) settlement_transactions)";
+
 /// `offset 0` makes the server look up each order in the index. As a join, it might read all settlements.
 constexpr const char* not_sent_again_or_paid_late = R"(
   (obligation_id = '' or not exists (
     select from settlement_transactions later
     where hashtextextended(later.obligation_id, 0) = hashtextextended(settlement_transactions.obligation_id, 0)
-      and (later.obligation_id, later.from_bank, later.to_bank, later.amount)
+      and (later.obligation_id, later.from_bank, later.to_bank, later.amount, later.currency)
         = (settlement_transactions.obligation_id, settlement_transactions.from_bank,
-           settlement_transactions.to_bank, settlement_transactions.amount)
+           settlement_transactions.to_bank, settlement_transactions.amount, settlement_transactions.currency)
       and later.created_at > settlement_transactions.finalized_at offset 0))
   and id not in (select settlement_id from breaks where state = 'open' and kind = 'late_success'))";
 
@@ -77,12 +87,12 @@ Conditions::Conditions(const ListSettlements& q) {
   // Each of these three has an index that holds few rows.
   if (!q.status.empty())
     in_order("status = any(" + parameter('{' + q.status + '}') + "::settlement_status[])");
-  if (!q.failure_code.empty() || q.still_owed) in_order("status in ('FAILED', 'ROLLED_BACK')");
+  if (!q.failure_code.empty()) in_order("status in ('FAILED', 'ROLLED_BACK')");
   if (q.in_doubt) in_order("status = 'CONFIRMING' and unknown_since is not null");
 
   about_one_ = !q.obligation_id.empty();
-  indexed_ = !q.from_bank.empty() || !q.to_bank.empty() || !q.bank.empty() || !q.only_bank.empty() ||
-             !q.currency.empty();
+  indexed_ = !q.still_owed && (!q.from_bank.empty() || !q.to_bank.empty() || !q.bank.empty() ||
+                               !q.only_bank.empty() || !q.currency.empty());
   if (about_one_) {
     const auto value = parameter(q.obligation_id);
     other("hashtextextended(obligation_id, 0) = hashtextextended(" + value +
@@ -107,7 +117,10 @@ Conditions::Conditions(const ListSettlements& q) {
   equal("reference", q.reference);
   equal("bank_reference", q.bank_reference);
   equal("trace_id", q.trace_id);
-  if (q.still_owed) other(not_sent_again_or_paid_late);
+  if (q.still_owed) {
+    source_ = unpaid_orders;
+    other(not_sent_again_or_paid_late);
+  }
   of_amount(q.amount, q.currency);
   within("finalized_at", q.finalized);
   const char* const leaving =
@@ -205,7 +218,7 @@ SettlementPage search_settlements(pqxx::transaction_base& tx, const ListSettleme
   choose_way(tx, wanted);
   SettlementPage page;
   const auto rows =
-      wanted.run(tx, "select " + settlement_columns + " from settlement_transactions where " + wanted.all() +
+      wanted.run(tx, "select " + settlement_columns + " from " + wanted.source() + " where " + wanted.all() +
                          " order by id desc limit " + std::to_string(q.limit + 1));
   for (const auto& row : rows) {
     if (page.settlements.size() == static_cast<std::size_t>(q.limit)) {
@@ -221,7 +234,6 @@ GroupSums sum_settlements(pqxx::transaction_base& tx, const ListSettlements& q) 
   const Conditions wanted(q);
   choose_way(tx, wanted);
   return sums_of(wanted.run(
-      tx,
-      sum_up("status::text", "''", "settlement_transactions where " + wanted.all() + " order by id desc")));
+      tx, sum_up("status::text", "''", wanted.source() + (" where " + wanted.all()) + " order by id desc")));
 }
 }  // namespace settled

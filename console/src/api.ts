@@ -26,6 +26,7 @@ export interface Connector {
   in_progress: number;
   room: number;
   answer_ms: { p50: number; p95: number } | null;
+  failed_calls: number;
   in_doubt: Sums & { oldest_at: string | null };
   waiting: Sums & { first_fails_at: string | null };
   hold: { by: string; reason: string; at: string } | null;

@@ -3,9 +3,9 @@ import { signal } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
 import type { Account, Incident, Sum } from "./api";
-import { add, at, axisTime, count, grouped, listed, milliseconds, money } from "./format";
+import { add, at, axisTime, compact, count, grouped, listed, milliseconds, money } from "./format";
 import { Link, to } from "./route";
-import { now, samples } from "./store";
+import { now, recentSamples, samples } from "./store";
 import { lang, t } from "./text";
 
 /** Changes when the colours do. */
@@ -31,12 +31,14 @@ interface TimesProps {
   times: number[];
   lines: Line[];
   show: (value: number) => string;
+  /** For the axis, if `show` is too long there. */
+  short?: (value: number) => string;
   height?: number;
   /** One value for each day. */
   days?: boolean;
 }
 
-export function Times({ label, times, lines, show, height = 150, days = false }: TimesProps) {
+export function Times({ label, times, lines, show, short = show, height = 150, days = false }: TimesProps) {
   const box = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot | undefined>(undefined);
   if (times.length === 1) [times, lines] = [[times[0]! - 5, ...times], lines.map((line) => ({ ...line, values: [null, ...line.values] }))];
@@ -56,7 +58,7 @@ export function Times({ label, times, lines, show, height = 150, days = false }:
         scales: { x: { range: (_, first, last) => [Math.min(first, last - 900), last] }, y: { range: (_, __, highest) => [0, Math.max(highest * 1.15, 1)] } },
         axes: [
           { ...axis, grid: { show: false }, size: 26, space: 70, ...(days ? dayAxis : timeAxis) },
-          { ...axis, size: 64, space: 34, values: (_, all) => all.map((value) => show(value)) },
+          { ...axis, size: 64, space: 34, values: (_, all) => all.map((value) => short(value)) },
         ],
         series: [
           {},
@@ -99,6 +101,30 @@ export function Times({ label, times, lines, show, height = 150, days = false }:
       </figcaption>
       <div ref={box} role="img" aria-label={`${label}. ${words.join(" ")}`} />
     </figure>
+  );
+}
+
+/** The money in doubt at one connector, or at all of them. Each currency has a chart of its own. */
+export function MoneyInDoubt({ connector }: { connector: string }) {
+  const recent = recentSamples.value;
+  const amounts = recent.map(({ of }) => (connector ? [of[connector]] : Object.values(of)).flatMap((each) => each?.doubt ?? []));
+  const currencies = [...new Set(amounts.flat().flatMap(Object.keys))].sort();
+  if (!currencies.length) return <p class="empty">{t("doubt_none")}</p>;
+  return (
+    <>
+      {currencies.map((currency) => {
+        const exact = amounts.map((all) => (all.length ? all.reduce((sum, each) => add(sum, each[currency] ?? "0"), "0") : null));
+        // A number only places the line. The words show the exact amount.
+        const values = exact.map((amount) => (amount === null ? null : Number(amount)));
+        return (
+          <Times
+            key={currency} label={t("money_in_doubt")} times={recent.map((sample) => sample.at / 1_000)} height={130}
+            show={(value) => money(exact[values.indexOf(value)] ?? "0", currency)} short={compact}
+            lines={[{ label: connector || t("all_banks"), colour: "doubt", fill: true, values }]}
+          />
+        );
+      })}
+    </>
   );
 }
 

@@ -9,15 +9,17 @@ const ask_every = 5_000;
 const silence_max = 20_000;
 const samples_max = 7_000; // twelve hours of the server's, and eight of ours
 
+/** The amount under each currency's code. */
+type Amounts = Record<string, string>;
 interface History {
   from: string;
   every_seconds: number;
-  connectors: { name: string; p50_ms: (number | null)[]; p95_ms: (number | null)[]; in_doubt: (number | null)[] }[];
+  connectors: ({ name: string; money_in_doubt: (Amounts | null)[] } & Record<"p50_ms" | "p95_ms" | "failed_calls", (number | null)[]>)[];
 }
-/** Of one moment: for each connector its answer times and the payments in doubt. */
+/** Of one moment: for each connector its answer times, its failed calls and the money in doubt. */
 export interface Sample {
   at: number;
-  of: Record<string, { p50: number | null; p95: number | null; doubt: number | null }>;
+  of: Record<string, { p50: number | null; p95: number | null; failed: number | null; doubt: Amounts | null }>;
 }
 export type News =
   | { about: "banks"; connectors: Connector[]; at: number; sample: Sample }
@@ -50,11 +52,14 @@ export class Feed {
       if (!answer.ok) return;
       const { from, every_seconds, connectors } = (await answer.json()) as History;
       const start = Date.parse(from);
-      const length = Math.max(0, ...connectors.map((each) => each.in_doubt.length));
+      const length = Math.max(0, ...connectors.map((each) => each.p50_ms.length));
       this.samples = Array.from({ length }, (_, index) => ({
         at: start + index * every_seconds * 1_000,
         of: Object.fromEntries(
-          connectors.map((each) => [each.name, { p50: each.p50_ms[index] ?? null, p95: each.p95_ms[index] ?? null, doubt: each.in_doubt[index] ?? null }]),
+          connectors.map((each) => [each.name, {
+            p50: each.p50_ms[index] ?? null, p95: each.p95_ms[index] ?? null,
+            failed: each.failed_calls[index] ?? null, doubt: each.money_in_doubt[index] ?? null,
+          }]),
         ),
       }));
       this.tell({ about: "history", samples: this.samples });
@@ -115,7 +120,8 @@ export class Feed {
       sample.of[each.name] = {
         p50: each.answer_ms?.p50 ?? null,
         p95: each.answer_ms?.p95 ?? null,
-        doubt: each.in_doubt.count,
+        failed: each.failed_calls,
+        doubt: Object.fromEntries(each.in_doubt.amounts.map(({ currency, amount }) => [currency, amount])),
       };
     this.samples.push(sample);
     if (this.samples.length > samples_max) this.samples.splice(0, samples_max / 10);

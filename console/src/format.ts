@@ -97,6 +97,8 @@ export function ungrouped(text: string): string {
   if (/^\d{1,3}(\.\d{3})+(\.\d{3}|,\d+)$/.test(text)) return text.replaceAll(".", "").replace(",", ".");
   return text;
 }
+/** 1.2M, for a chart's axis. */
+export const compact = (n: number): string => n.toLocaleString(lang.value, { notation: "compact", maximumSignificantDigits: 3 });
 export const milliseconds = (ms: number): string =>
   ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1).replace(".", lang.value === "fr" ? "," : ".")} s`;
 export const shortId = (id: string): string => (id.length > 14 ? `${id.slice(0, 4)}…${id.slice(-5)}` : id);

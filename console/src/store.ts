@@ -8,6 +8,8 @@ import { lang } from "./text";
 export const banks = signal<Connector[] | null>(null);
 export const banksOffered = signal(true);
 export const samples = signal<Sample[]>([]);
+/** What the charts show: the last two hours. */
+export const recentSamples = computed(() => samples.value.filter((sample) => sample.at > Date.now() - 2 * 3_600_000));
 export const live = signal<{ live: boolean; since: number; stream: boolean }>({ live: true, since: Date.now(), stream: false });
 export const now = signal(Date.now());
 setInterval(() => (now.value = Date.now()), 1_000);

@@ -149,6 +149,9 @@ export const all = {
   answer_time: ["Answer time", "Temps de réponse"],
   half_within: ["half of them within", "la moitié en"],
   most_within: ["95 of 100 within", "95 sur 100 en"],
+  failed_calls: ["Calls without an answer", "Appels sans réponse"],
+  in_one_minute: ["in one minute", "en une minute"],
+  money_in_doubt: ["Money in doubt", "Argent en doute"],
   payments_in_doubt: ["Payments in doubt", "Paiements en doute"],
   incident_since: ["Outage of {name} since {since}", "Panne de {name} depuis {since}"],
   most_in_doubt: ["Most in doubt at once", "Maximum en doute à la fois"],
@@ -393,6 +396,7 @@ export const all = {
   retry_cancelled: ["{count|1 was|{count} were} cancelled. Ask the payer first: it may have paid in another way.", "{count|1 a été annulé|{count} ont été annulés}. Demandez d'abord au payeur : il a peut-être payé autrement."],
   retry_refused: ["The bank has refused {count}. It will refuse again if its reason still holds.", "La banque en a refusé {count}. Elle refusera encore si son motif demeure."],
   retry_once: ["However often you or others press it, each is sent again once.", "Même si plusieurs personnes appuient, chacun est renvoyé une seule fois."],
+  retry_done: ["{count|1 new order was|{count} new orders were} made: {sum}. See them under Payments.", "{count|1 nouvel ordre a été créé|{count} nouveaux ordres ont été créés} : {sum}. Voir la vue Paiements."],
   retry_progress: ["{done} of {count} sent.", "{done} sur {count} envoyés."],
 
   // Disagreements.
@@ -564,7 +568,7 @@ export const all = {
   since: ["Since", "Depuis"],
   until: ["Until", "Jusqu'à"],
   part_completed: ["Paid", "Payés"],
-  part_failed: ["Refused", "Refusés"],
+  part_failed: ["Refused or failed", "Refusés ou échoués"],
   part_expired: ["Expired", "Expirés"],
   part_cancelled: ["Cancelled", "Annulés"],
   part_in_doubt: ["In doubt now", "En doute"],

@@ -58,6 +58,14 @@ test("the first view says within a second which bank is silent", async () => {
   await page.getByText(/Next check (now|in \d+\ss)\./).waitFor();
 });
 
+test("a bank's page draws its failed calls, and the money in doubt", async () => {
+  const own = await person();
+  await own.goto(`${night.url}/console/banks/DAKAR`);
+  await own.getByRole("img", { name: /Calls without an answer.*now [1-9]/ }).waitFor();
+  await own.getByRole("img", { name: /Money in doubt.*now [1-9][\d\s]+XOF/ }).waitFor();
+  await own.context().close();
+});
+
 test("by keyboard alone, the silent bank is held", async () => {
   await tabTo(page, "DAKAR");
   await page.keyboard.press("Enter");

@@ -264,6 +264,17 @@ BOOST_AUTO_TEST_CASE(it_knows_how_fast_the_bank_answers_and_how_many_payments_it
   BOOST_TEST(!status().answer_times.has_value());
 }
 
+BOOST_AUTO_TEST_CASE(a_call_without_an_answer_counts_as_failed_for_a_minute) {
+  send();
+  BOOST_TEST(status().failed_calls == 0);
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  send();
+  send();
+  BOOST_TEST(status().failed_calls == 2);
+  world.advance(61s);
+  BOOST_TEST(status().failed_calls == 0);
+}
+
 BOOST_AUTO_TEST_CASE(a_bank_that_always_answers_about_one_payment_with_another_amount_is_there) {
   rail->on_send = [] {
     return Reply{RailAnswer{.outcome = Outcome::unknown, .code = "wrong_amount", .reached = Reached::bank},

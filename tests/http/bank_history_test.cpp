@@ -14,7 +14,8 @@ constexpr Micros start = 1'795'168'800'000'000;
 ConnectorView connector(const std::string& name, std::int64_t in_doubt, std::int64_t p95_ms = 0) {
   ConnectorView view;
   view.name = name;
-  view.money.in_doubt.amounts = {{*currency_from("XOF"), 0, in_doubt}};
+  view.money.in_doubt.amounts = {{*currency_from("XOF"), 1'000 * in_doubt, in_doubt}};
+  view.rail.failed_calls = in_doubt / 2;
   if (p95_ms > 0) view.rail.answer_times = {.p50_ms = p95_ms / 2, .p95_ms = p95_ms};
   return view;
 }
@@ -36,6 +37,8 @@ BOOST_AUTO_TEST_CASE(each_connector_has_a_value_for_each_moment_and_null_where_n
   const auto& dakar = all.at("connectors").at(1);
   BOOST_TEST(dakar.at("name") == "DAKAR");
   BOOST_TEST(dakar.at("in_doubt") == Json::parse("[0,7,null,null]"));
+  BOOST_TEST(dakar.at("money_in_doubt") == Json::parse(R"([{"XOF":"0"},{"XOF":"7000"},null,null])"));
+  BOOST_TEST(dakar.at("failed_calls") == Json::parse("[0,3,null,null]"));
   BOOST_TEST(dakar.at("p95_ms") == Json::parse("[120,null,null,null]"));
   BOOST_TEST(accra.at("in_doubt") == Json::parse("[null,0,null,2]"));
 }

@@ -108,6 +108,29 @@ BOOST_AUTO_TEST_CASE(each_filter_finds_its_settlement) {
   BOOST_TEST(obligations({.status = {}, .bank = "NOBKCIAB"}).empty());
 }
 
+BOOST_AUTO_TEST_CASE(an_order_is_owed_until_it_is_sent_again_in_the_same_currency) {
+  run("truncate settlement_transactions");
+  run(a_morning);
+  const ListSettlements owed{.status = {}, .still_owed = true};
+  run("update settlement_transactions set obligation_id = 'OB-9', currency = 'GHS' where idem_key = 'm100'");
+  BOOST_TEST(obligations(owed) == std::vector<std::string>{"OB-9"}, boost::test_tools::per_element());
+  run("update settlement_transactions set currency = 'XOF' where idem_key = 'm100'");
+  BOOST_TEST(obligations(owed).empty());
+}
+
+BOOST_AUTO_TEST_CASE(money_that_was_given_back_is_owed_only_if_the_bank_has_denied_the_payment) {
+  run("truncate settlement_transactions");
+  run(a_morning);
+  run("update settlement_transactions set compensated_by = id where idem_key in ('m20', 'm21')");
+  run("insert into breaks(id, kind, settlement_id) select id, 'late_refusal', id from "
+      "settlement_transactions "
+      "where idem_key in ('m21', 'm22')");
+  const ListSettlements owed{.status = {}, .bank = "ABIDCIAB", .still_owed = true};
+  BOOST_TEST(obligations(owed) == (std::vector<std::string>{"OB-21", "OB-9"}),
+             boost::test_tools::per_element());
+  BOOST_TEST(ask<GroupSums>(SumSettlements{owed}).rows.size() == 2U);
+}
+
 BOOST_AUTO_TEST_CASE(sums_have_a_row_for_each_status_and_currency) {
   run("truncate settlement_transactions");
   run(a_morning);

@@ -1,11 +1,11 @@
 // Who does not answer, since when? What have we paused? When do we ask again?
 import { useState } from "preact/hooks";
 import { answers, type Break, type Connector, type Incident, isDispute, type Page, post } from "../api";
-import { Night, Times } from "../charts";
+import { MoneyInDoubt, Night, Times } from "../charts";
 import { at, count, countdown, listed, milliseconds } from "../format";
 import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../parts";
 import { go, Link, place, to } from "../route";
-import { banks, banksOffered, lookAgain, may, now, samples, useAsked } from "../store";
+import { banks, banksOffered, lookAgain, may, now, recentSamples, useAsked } from "../store";
 import { t } from "../text";
 
 export function Banks() {
@@ -122,7 +122,7 @@ function Bank({ bank }: { bank: Connector }) {
   const [open, setOpen] = useState<"hold" | "release" | null>(null);
   const [said, setSaid] = useState("");
   const incident = useAsked<Incident>(bank.incident && `/api/v1/incidents/${bank.incident}`, 15, ["incident."]);
-  const recent = samples.value.filter((sample) => sample.at > Date.now() - 2 * 3_600_000);
+  const recent = recentSamples.value;
   const times = recent.map((sample) => sample.at / 1_000);
   const of = (value: (each: NonNullable<(typeof recent)[0]["of"][string]>) => number | null) =>
     recent.map((sample) => (sample.of[bank.name] ? value(sample.of[bank.name]!) : null));
@@ -180,7 +180,9 @@ function Bank({ bank }: { bank: Connector }) {
           ]}
         />
       </div>
-      <div class="two">
+      <Trouble refusal={incident.refusal} />
+      {incident.data && <Outage incident={incident.data} again={incident.again} />}
+      <div class="two charts">
         <Section title={t("answer_time")}>
           <Times
             label={t("answer_time")} times={times} show={milliseconds}
@@ -190,12 +192,16 @@ function Bank({ bank }: { bank: Connector }) {
             ]}
           />
         </Section>
-        <Section title={t("payments_in_doubt")}>
-          <Times label={t("payments_in_doubt")} times={times} show={(n) => count(Math.round(n))} lines={[{ label: t("in_doubt"), colour: "doubt", values: of((each) => each.doubt), fill: true }]} />
+        <Section title={t("failed_calls")}>
+          <Times
+            label={t("failed_calls")} times={times} show={(n) => count(Math.round(n))}
+            lines={[{ label: t("in_one_minute"), colour: "act", values: of((each) => each.failed), fill: true }]}
+          />
+        </Section>
+        <Section title={t("money_in_doubt")}>
+          <MoneyInDoubt connector={bank.name} />
         </Section>
       </div>
-      <Trouble refusal={incident.refusal} />
-      {incident.data && <Outage incident={incident.data} again={incident.again} />}
       {open === "hold" && <Hold bank={bank} close={() => setOpen(null)} />}
       {open === "release" && <Release bank={bank} close={() => setOpen(null)} />}
     </>

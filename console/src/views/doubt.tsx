@@ -2,11 +2,11 @@
 import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { type Action, type Page, paymentsOf, post, query, Refusal, type Unknown } from "../api";
-import { Times } from "../charts";
+import { MoneyInDoubt } from "../charts";
 import { count, grouped, listed, sums } from "../format";
 import { Answer, Dialog, Field, Money, Parties, PaymentLink, Section, Since, Total, Trouble, usePayerNames } from "../parts";
 import { filter, go, Link, place, to } from "../route";
-import { banks, may, samples, useAsked, useList } from "../store";
+import { banks, may, recentSamples, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { t } from "../text";
 
@@ -20,14 +20,14 @@ export function Doubt() {
   const all = of.flatMap((bank) => bank.in_doubt.amounts);
   const total = sums(all);
   const number = banks.value ? of.reduce((sum, bank) => sum + bank.in_doubt.count, 0) : list.rows.length;
-  const recent = samples.value.filter((sample) => sample.at > Date.now() - 2 * 3_600_000);
+  const anyBefore = recentSamples.value.some((sample) => Object.values(sample.of).some((each) => Object.keys(each.doubt ?? {}).length));
   const chosen = [...selected.value.values()];
   return (
     <>
       <Answer tone={number ? "doubt" : undefined} note={number ? t("doubt_note", { count: number }) : t("doubt_none_note")}>
         {number ? t("doubt_answer", { sum: listed(total.length ? total : sums(list.rows)) }) : t("doubt_none")}
       </Answer>
-      {(of.length > 0 || recent.some((sample) => Object.values(sample.of).some((each) => each.doubt))) && (
+      {(of.length > 0 || anyBefore) && (
         <div class="two">
           <Section title={t("by_bank")}>
             <table class="plain">
@@ -57,14 +57,8 @@ export function Doubt() {
               </tbody>
             </table>
           </Section>
-          <Section title={t("payments_in_doubt")}>
-            <Times
-              label={t("payments_in_doubt")} times={recent.map((sample) => sample.at / 1_000)} show={(n) => count(Math.round(n))} height={130}
-              lines={[{
-                label: connector || t("all_banks"), colour: "doubt", fill: true,
-                values: recent.map((sample) => (connector ? [sample.of[connector]] : Object.values(sample.of)).reduce((sum, each) => sum + (each?.doubt ?? 0), 0)),
-              }]}
-            />
+          <Section title={t("money_in_doubt")}>
+            <MoneyInDoubt connector={connector} />
           </Section>
         </div>
       )}

@@ -1,14 +1,14 @@
 // Whom do we call? What can be sent again?
 import { useSignal } from "@preact/signals";
-import { useEffect, useState } from "preact/hooks";
-import { type Break, get, type Incident, type Page, query, type Settlement } from "../api";
+import { useState } from "preact/hooks";
+import { type Incident, type Page, query, type Settlement } from "../api";
 import { at, count, listed, sums } from "../format";
 import { Answer, Money, Parties, Section, StatusWord, Trouble, When, usePayerNames } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
-import { Retry, sameOrders, sentAgain } from "./payment";
+import { Retry } from "./payment";
 
 interface Summary {
   data: { status: string; currency: string; count: number; amount: string }[];
@@ -25,10 +25,18 @@ export function Failed() {
   const filters = query({ still_owed: true, failure_code: code, ...period });
   const summary = useAsked<Summary>(`/api/v1/settlements/summary${filters}`, 10);
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
-  const denied = useDenied(period.finalized_from, outage?.closed_at, outage?.connector).filter(() => !code);
+  // We booked these, the bank denied them, and their money went back. Only the payer can order them again.
+  const denied = list.rows.filter((row) => row.compensated_by);
   const selected = useSignal(new Map<string, Settlement>());
   const [sending, setSending] = useState(false);
-  const all = [...(summary.data?.data ?? []), ...sums(denied)];
+  const [said, setSaid] = useState("");
+  const sent = (payments: Settlement[]) => {
+    setSaid(t("retry_done", { count: payments.length, sum: listed(sums(payments)) }));
+    selected.value = new Map();
+    list.again();
+    summary.again();
+  };
+  const all = summary.data?.data ?? [];
   const number = all.reduce((sum, row) => sum + row.count, 0);
   const chosen = [...selected.value.values()];
   const codes = [...new Set(list.rows.map((row) => row.failure?.code ?? ""))].filter(Boolean);
@@ -40,7 +48,7 @@ export function Failed() {
           : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
-      <Payers payments={[...denied, ...list.rows]} more={list.more} />
+      <Payers payments={list.rows} more={list.more} />
       {denied.length > 0 && (
         <Section title={t("must_order_again")}>
           <ul class="checks">
@@ -82,11 +90,11 @@ export function Failed() {
         <button type="button" class="primary" disabled={!chosen.length || !may("settlements:write")} onClick={() => setSending(true)}>
           {t("retry_verb", { count: Math.max(1, chosen.length) })}…
         </button>
-        <span>{chosen.length ? listed(sums(chosen)) : t("select_hint")}</span>
+        <span role="status">{chosen.length ? listed(sums(chosen)) : said || t("select_hint")}</span>
       </div>
       <Trouble refusal={summary.refusal ? undefined : list.refusal} />
       <Table
-        label={t("view_failed")} list={list} id={(row) => row.id} href={(row) => to("payments", row.id)} selected={selected} empty={t("failed_empty")}
+        label={t("view_failed")} list={{ ...list, rows: list.rows.filter((row) => !row.compensated_by) }} id={(row) => row.id} href={(row) => to("payments", row.id)} selected={selected} empty={t("failed_empty")}
         columns={[
           { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
@@ -95,27 +103,9 @@ export function Failed() {
           { head: t("ended"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.finalized_at} /> },
         ]}
       />
-      {sending && <Retry payments={chosen} close={() => setSending(false)} done={() => { selected.value = new Map(); list.again(); summary.again(); }} />}
+      {sending && <Retry payments={chosen} close={() => setSending(false)} done={sent} />}
     </>
   );
-}
-
-/** Payments that we booked, that the bank denied, and whose money went back. They stay COMPLETED, but are still owed. */
-export function useDenied(from: string, until?: string | null, connector?: string): Settlement[] {
-  const breaks = useAsked<Page<Break>>(`/api/v1/breaks${query({ state: "all", connector, limit: "200" })}`, 60, ["break.", "action."]);
-  const [found, setFound] = useState<Settlement[]>([]);
-  useEffect(() => {
-    const ids = new Set(breaks.data?.data.filter(({ kind, opened_at }) => kind === "late_refusal" && opened_at >= from).map((each) => each.settlement));
-    const ifOwed = async (id: string) => {
-      const payment = await get<Settlement>(`/api/v1/settlements/${id}`);
-      return payment.compensated_by && !sentAgain(payment, await get(sameOrders(payment))) ? [payment] : [];
-    };
-    let gone = false;
-    // After a failure, the next answer about the breaks tries again.
-    Promise.all([...ids].map(ifOwed)).then((all) => gone || setFound(all.flat()), () => {});
-    return () => void (gone = true);
-  }, [breaks.at, from]);
-  return found.filter((payment) => !until || payment.finalized_at! < until);
 }
 
 /** The banks that have sent these payments. Operators such as MTN-GH have only passed theirs on. */

@@ -21,7 +21,7 @@ export function Payment({ id }: { id: string }) {
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
-  const same = useAsked<Page<Settlement>>(payment?.failure && payment.obligation_id ? sameOrders(payment) : null, 10).data;
+  const same = useAsked<Page<Settlement>>((payment?.failure || payment?.compensated_by) && payment.obligation_id ? sameOrders(payment) : null, 10).data;
   const dispute = useAsked<Page<Break>>(`/api/v1/breaks?settlement=${id}`, 60, ["break."]).data?.data.find(({ kind }) => isDispute(kind));
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
@@ -39,8 +39,8 @@ export function Payment({ id }: { id: string }) {
   const waits = !ended.includes(payment.status) && !payment.unknown && ["PENDING", "VALIDATING", "FUNDS_LOCKED"].includes(payment.status);
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
   const decided = past.data?.data.find((action) => action.state === "approved" && action.verdict === "executed" && paymentsOf(action).includes(id));
-  const note = payment.compensated_by ? t("next_compensated")
-    : dispute ? known(`advice_${dispute.kind}`, dispute.detail)
+  const note = payment.compensated_by && !later ? t("next_compensated")
+    : dispute && !payment.compensated_by ? known(`advice_${dispute.kind}`, dispute.detail)
     : later ? t("next_sent_again")
     : decided ? t("next_decided", { first: decided.requested_by, second: decided.approved_by ?? "", text: decided.reason })
     : next(payment, bank);
@@ -105,9 +105,9 @@ export function Payment({ id }: { id: string }) {
   );
 }
 
-export const sameOrders = ({ obligation_id, amount }: Settlement): string => `/api/v1/settlements${query({ obligation_id, amount })}`;
+const sameOrders = ({ obligation_id, amount, currency }: Settlement): string => `/api/v1/settlements${query({ obligation_id, amount, currency })}`;
 /** The order that took the place of an unpaid one, by the rule of the API's filter `still_owed`. */
-export const sentAgain = ({ from_bank, to_bank, finalized_at }: Settlement, same?: Page<Settlement>): Settlement | undefined =>
+const sentAgain = ({ from_bank, to_bank, finalized_at }: Settlement, same?: Page<Settlement>): Settlement | undefined =>
   same?.data.find((other) => other.from_bank === from_bank && other.to_bank === to_bank && other.created_at > finalized_at!);
 
 /** The words about a held bank say that nothing is sent. That is not true of a payment in doubt. */
@@ -215,7 +215,7 @@ function Ask({ payment, kind, close }: { payment: Settlement; kind: Asking; clos
   );
 }
 
-export function Retry({ payments, close, done }: { payments: Settlement[]; close: () => void; done: () => void }) {
+export function Retry({ payments, close, done }: { payments: Settlement[]; close: () => void; done: (sent: Settlement[]) => void }) {
   const [fixed] = useState(payments);
   const [made, setMade] = useState<string[]>([]);
   const warning = (code: string, id: "retry_cancelled" | "retry_refused") => {
@@ -236,7 +236,7 @@ export function Retry({ payments, close, done }: { payments: Settlement[]; close
           setMade((before) => [...before, order.id]);
           if (fixed.length === 1) go(to("payments", order.id));
         }
-        done();
+        done(fixed);
       }}
     >
       {fixed.length > 1 && <p class="hint">{made.length ? t("retry_progress", { done: made.length, count: fixed.length }) : fixed.slice(0, 3).map((each) => shortId(each.id)).join(", ") + (fixed.length > 3 ? " …" : "")}</p>}

@@ -7,7 +7,6 @@ import { filter, Link, place, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
 import { Outage } from "./banks";
-import { useDenied } from "./failed";
 import { recordId, recordTitle, useProposals } from "./proposal";
 import { amounts } from "./signatures";
 
@@ -50,7 +49,6 @@ export function Shift() {
   const unsigned = useAsked<Page<Action>>("/api/v1/actions?limit=200", 30, ["action."]).data?.data.length ?? 0;
   const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=open", 60, ["incident."]);
   const owed = useAsked<Page<Part>>(`/api/v1/settlements/summary${query({ still_owed: true, finalized_from: since, finalized_to: until })}`, 30).data?.data;
-  const denied = useDenied(since, until);
   const found = report.data;
   const sum = (...of: (typeof parts)[number][]) =>
     found?.payments.reduce((all, row) => all + of.reduce((own, part) => own + row[part].count, 0), 0) ?? 0;
@@ -59,7 +57,7 @@ export function Shift() {
     ["doubt", sum("in_doubt")],
     ["waiting", sum("waiting")],
     ["signatures", unsigned + (until ? 0 : proposals.open.length)],
-    ["failed", owed?.reduce((all, row) => all + row.count, denied.length) ?? 0],
+    ["failed", owed?.reduce((all, row) => all + row.count, 0) ?? 0],
     ["breaks", found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0],
   ] as const;
   const open = numbers.filter(([, number]) => number > 0).map(([view, number], index) => (
