@@ -35,17 +35,13 @@ std::vector<Polls> ten_views() {
       {{"fund-locks?limit=200", 5}},
       {{"settlements?limit=200", 10}, {sums, 10}, {sums + "&in_doubt=true", 10}},
       {{"actions?limit=200", 20}, {"actions?state=all&limit=50", 60}},
-      {{"settlements" + unpaid + "&limit=200", 10},
-       {"settlements/summary" + unpaid, 10},
-       outages,
-       {"breaks?state=all&limit=200", 60}},
+      {{"settlements" + unpaid + "&limit=200", 10}, {"settlements/summary" + unpaid, 10}, outages},
       {{"breaks?state=open&limit=200", 15}},
       {{"invariants", 15}, {"health/detailed", 5}, {"accounts?limit=200", 10}, {"jobs", 30}},
       {{"report?since=" + shift, 30},
        {"actions?limit=200", 30},
        {"incidents?state=open", 60},
-       {"settlements/summary" + unpaid, 30},
-       {"breaks?state=all&limit=200", 60}}};
+       {"settlements/summary" + unpaid, 30}}};
   for (Micros n = 0; Polls & view : views) {
     view.insert(view.end(), {{"connectors", 5},
                              {"actions?limit=200", 60},
@@ -148,6 +144,7 @@ Round by_turns(Consoles& consoles, const std::function<Work()>& so_far) {
 std::vector<Result> consoles(Lab& lab) {
   std::string broken;
   int asked = 0, refused = 0;
+  lab.by_turns = true;
   const auto rounds = lab.rounds([&] {
     lab.drop_databases();  // of the last round
     Stand stand(lab, "consoles");

@@ -19,6 +19,14 @@ constexpr std::uint64_t filled_with = 20'000;
 constexpr int repeats_max = 2;
 constexpr const char* in_flight =
     "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
+
+void stop_autovacuum(const Cluster& cluster, const std::string& database) {
+  pqxx::connection db(cluster.owner_url(database));
+  pqxx::nontransaction(db).exec(
+      "do $$ declare t regclass; begin for t in select oid from pg_class where relkind = 'r' and "
+      "relnamespace = 'public'::regnamespace loop execute format('alter table %s set "
+      "(autovacuum_enabled = off)', t); end loop; end $$");
+}
 }  // namespace
 
 std::vector<double> column(const std::vector<Round>& rounds, const std::string& name) {
@@ -68,9 +76,7 @@ std::string Lab::rail() {
 }
 
 std::string Lab::more_settings() const {
-  if (options.against.empty()) return {};
-  // A check of the ledger could run during one side's measurement and not during the other's.
-  return "[jobs]\ncheck_invariants_every_s = 86400\n";
+  return by_turns ? "[jobs]\ncheck_invariants_every_s = 86400\n" : "";
 }
 
 std::string Lab::book_of_other_build() {
@@ -116,12 +122,6 @@ void Lab::fill(const std::string& database, const std::filesystem::path& program
   pqxx::connection db(c.owner_url(database));
   pqxx::nontransaction session(db);
   session.exec("vacuum analyze");
-  // Autovacuum could work for one side while the other one is measured.
-  if (!options.against.empty())
-    session.exec(
-        "do $$ declare t regclass; begin for t in select oid from pg_class where relkind = 'r' and "
-        "relnamespace = 'public'::regnamespace loop execute format('alter table %s set "
-        "(autovacuum_enabled = off)', t); end loop; end $$");
   say("settled " + std::to_string(filled.acknowledged) + " orders beforehand");
 }
 
@@ -132,6 +132,7 @@ std::string Lab::fresh_database(const std::string& name, const std::string& copy
   c.drop(database);
   c.create(database, copy_of.empty() ? base : copy_of);
   databases_.push_back(database);
+  if (by_turns) stop_autovacuum(c, database);
   return database;
 }
 

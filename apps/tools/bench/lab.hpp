@@ -50,6 +50,9 @@ class Lab {
   /// needed.
   std::optional<int> best_connections;
   std::optional<double> single_per_s;
+  /// Two sides are measured by turns in this case. Autovacuum and the check of the books are then off,
+  /// because they would run during one side's turn and not during the other's.
+  bool by_turns = false;
 
  private:
   void fill(const std::string& database, const std::filesystem::path& programs);

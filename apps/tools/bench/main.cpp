@@ -84,6 +84,7 @@ int run(const Options& options) {
   for (const Case* c : chosen(options)) {
     const auto case_begun = std::chrono::steady_clock::now();
     lab.say(std::string(c->name) + ": " + c->what);
+    lab.by_turns = !options.against.empty();
     try {
       for (auto& r : c->run(lab)) results.push_back(std::move(r));
     } catch (const std::exception& e) {
