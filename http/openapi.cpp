@@ -81,6 +81,8 @@ Json parameters() {
        parameter("query", "finalized_to", text, "Ended before this time, or until the end of this day.")},
       {"still_owed", parameter("query", "still_owed", {{"type", "boolean"}},
                                "Only orders whose payee has no money, and that were not sent again.")},
+      {"is_retry", parameter("query", "is_retry", {{"type", "boolean"}},
+                             "Only orders that took the place of an unpaid one.")},
       {"in_doubt",
        parameter("query", "in_doubt", {{"type", "boolean"}}, "Only payments that the bank may have made.")},
       {"text", parameter("query", "text", {{"type", "string"}, {"minLength", 1}, {"maxLength", 140}},

@@ -16,7 +16,7 @@ const std::vector<std::string_view> filters{
     "status",         "connector",     "bank",         "from_bank",    "to_bank",
     "currency",       "amount",        "amount_min",   "amount_max",   "reference",
     "bank_reference", "obligation_id", "failure_code", "created_from", "created_to",
-    "finalized_from", "finalized_to",  "in_doubt",     "still_owed"};
+    "finalized_from", "finalized_to",  "in_doubt",     "still_owed",   "is_retry"};
 
 void check_statuses(Call& call, std::string_view all) {
   while (!all.empty()) {
@@ -72,6 +72,7 @@ ListSettlements read_filters(Call& call, const Query& query) {
                         time_filter(call, query, "finalized_to", true)};
   question.in_doubt = flag_filter(call, query, "in_doubt");
   question.still_owed = flag_filter(call, query, "still_owed");
+  question.is_retry = flag_filter(call, query, "is_retry");
   question.only_bank = call.only_bank();
   return question;
 }

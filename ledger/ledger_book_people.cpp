@@ -168,6 +168,8 @@ ActionAnswered LedgerBook::compensate(JournalId journal, OperatorAction a, const
                   .text("currency", row->order.amount.currency.code())
                   .text("reason", a.reason)
                   .done());
+  if (const BreakId* reported = breaks_.find(Breaks::late_refusal, row->id))
+    breaks_.close(*reported, approver, "the money was given back to the payer", a.approved_at, core_, batch);
   open_successor(row, batch);
   return {.action = std::move(a), .settlement = row};
 }

@@ -31,7 +31,8 @@ struct ListSettlements {  // answer: SettlementPage
   std::string reference = {}, bank_reference = {};  // ours at the bank, and the bank's own
   AmountRange amount = {};
   bool in_doubt = false;
-  bool still_owed = false;  // ended unpaid, and was not sent again
+  bool still_owed = false;  // its payee has no money, and it was not sent again
+  bool is_retry = false;    // took the place of an order that ended unpaid
   TimeRange created = {}, finalized = {};
 };
 /// How many settlements match, and how much money that is, by status and currency. `before` and `limit` mean

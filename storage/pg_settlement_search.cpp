@@ -70,6 +70,11 @@ constexpr const char* unpaid_orders = R"((
   select * from settlement_transactions where compensated_by is not null
     and id = any(array(select settlement_id from breaks where kind = 'late_refusal'))) settlement_transactions)";
 
+/// A retry has a key made of the unpaid order's id, so the index of keys finds these few rows.
+constexpr const char* retries =
+    "(select * from settlement_transactions where idem_key like 'retry-set\\_%' offset 0) "
+    "settlement_transactions";
+
 /// `offset 0` makes the server look up each order in the index. As a join, it might read all settlements.
 constexpr const char* not_sent_again_or_paid_late = R"(
   (obligation_id = '' or not exists (
@@ -91,8 +96,9 @@ Conditions::Conditions(const ListSettlements& q) {
   if (q.in_doubt) in_order("status = 'CONFIRMING' and unknown_since is not null");
 
   about_one_ = !q.obligation_id.empty();
-  indexed_ = !q.still_owed && (!q.from_bank.empty() || !q.to_bank.empty() || !q.bank.empty() ||
-                               !q.only_bank.empty() || !q.currency.empty());
+  indexed_ = !q.still_owed && !q.is_retry &&
+             (!q.from_bank.empty() || !q.to_bank.empty() || !q.bank.empty() || !q.only_bank.empty() ||
+              !q.currency.empty());
   if (about_one_) {
     const auto value = parameter(q.obligation_id);
     other("hashtextextended(obligation_id, 0) = hashtextextended(" + value +
@@ -117,7 +123,9 @@ Conditions::Conditions(const ListSettlements& q) {
   equal("reference", q.reference);
   equal("bank_reference", q.bank_reference);
   equal("trace_id", q.trace_id);
+  if (q.is_retry) source_ = retries;
   if (q.still_owed) {
+    if (q.is_retry) other("idem_key like 'retry-set\\_%'");
     source_ = unpaid_orders;
     other(not_sent_again_or_paid_late);
   }

@@ -164,6 +164,8 @@ export interface Break {
   note: string | null;
   opened_at: string;
   closed_at: string | null;
+  closed_by: string;
+  close_reason: string;
 }
 /** A break of this kind says that a bank contradicts how a payment ended here. */
 export const isDispute = (kind: string): boolean => kind.startsWith("late_");

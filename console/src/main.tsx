@@ -50,7 +50,7 @@ function Strip() {
       ))}
       {bad.length < all.length && (
         <Link href={to("banks")}>
-          <Mark tone="good" /> {t(bad.length ? "other_banks_answer" : "all_banks_answer", { count: all.length - bad.length })}
+          <Mark tone="good" /> {t(bad.length ? "no_other_silent" : "none_silent")}
         </Link>
       )}
     </div>

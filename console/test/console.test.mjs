@@ -192,7 +192,7 @@ test("by keyboard alone, the bank is released when it answers again", async () =
   await page.keyboard.press("Enter");
   await page.keyboard.type("They are back");
   await page.keyboard.press("Enter");
-  await page.locator(".strip", { hasText: /All \d+ banks answer/ }).waitFor();
+  await page.locator(".strip", { hasText: "No bank is silent" }).waitFor();
   assert.equal((await night.bank("DAKAR")).hold, null);
   await until("nothing is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 0);
 });
@@ -209,6 +209,13 @@ test("an order that was sent again leaves the unpaid ones, and leads to the new 
   await page.getByText("Nothing of this time is left to send again.").waitFor();
   await page.goto(`${night.url}/console/payments/${cancelled.id}`);
   await page.getByRole("link", { name: "Show the new order" }).waitFor();
+});
+
+test("the shift's log has what was cancelled and what was sent again", async () => {
+  await page.goto(`${night.url}/console/shift?since=2020-01-01T00:00:00Z`);
+  await page.locator(".log li", { hasText: /1 payment was cancelled.*another way.*61\s000/ }).waitFor();
+  await page.getByRole("link", { name: "1 payment was sent again." }).click();
+  await page.getByRole("row", { name: /61\s000/ }).waitFor();
 });
 
 test("a click leads into the search, and a second send is shown with the bank's proof", async () => {
@@ -229,6 +236,9 @@ test("a wrong decision of two people shows by itself when the bank is back", asy
   await page.goto(`${night.url}/console`);
   await page.getByRole("link", { name: "disagree about 1 payment" }).click();
   await page.getByText("The bank did not pay what we booked").click();
+  await page.getByRole("button", { name: "Close it" }).click();
+  await page.getByText(/The payer stays charged with 1\s250\s041\sXOF/).waitFor();
+  await page.keyboard.press("Escape");
   await page.getByRole("link", { name: "Show the payment" }).click();
   await heading(page, "041 XOF from ABIDCIAB");
   await page.getByText("the bank says that it did not pay").waitFor();
@@ -237,6 +247,7 @@ test("a wrong decision of two people shows by itself when the bank is back", asy
 test("money that was given back does not show as paid, and its statement names the payment", async () => {
   const [{ id, obligation_id }] = (await night.ask("GET", "/api/v1/settlements?amount=1250041")).data;
   await approve(await night.ask("POST", `/api/v1/settlements/${id}/compensate`, { reason: "The bank never got it" }));
+  assert.deepEqual((await night.ask("GET", `/api/v1/breaks?settlement=${id}`)).data, []);
   for (const view of ["find?text=1250041", "failed", "payments"]) {
     await page.goto(`${night.url}/console/${view}`);
     await page.getByText("given back", { exact: true }).waitFor();
@@ -256,6 +267,9 @@ test("what a bank paid after we gave it up is not owed, and two people book it",
   const { id } = await night.pay(555_001);
   await until("it is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 1);
   await approve(await night.ask("POST", `/api/v1/unknowns/${id}/resolve`, { verdict: "not_executed", reason: "By phone" }));
+  await page.goto(`${night.url}/console/payments/${id}`);
+  await page.getByRole("button", { name: "Send again" }).click();
+  await page.getByText("If they were wrong, the payee gets the money twice.").waitFor();
   await night.answer();
   await page.goto(`${night.url}/console/breaks`);
   await page.getByRole("button", { name: "Ask the banks now" }).click();

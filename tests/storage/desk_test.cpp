@@ -106,6 +106,10 @@ BOOST_AUTO_TEST_CASE(each_filter_finds_its_settlement) {
   BOOST_TEST(obligations({.status = {}, .finalized = created}) == (Names{"OB-596", "OB-595"}),
              boost::test_tools::per_element());
   BOOST_TEST(obligations({.status = {}, .bank = "NOBKCIAB"}).empty());
+  run("update settlement_transactions set idem_key = 'retry-set_1' where idem_key = 'm50'");
+  BOOST_TEST(obligations({.status = {}, .is_retry = true}) == Names{"OB-50"},
+             boost::test_tools::per_element());
+  BOOST_TEST(obligations({.status = {}, .still_owed = true, .is_retry = true}).empty());
 }
 
 BOOST_AUTO_TEST_CASE(an_order_is_owed_until_it_is_sent_again_in_the_same_currency) {

@@ -41,7 +41,9 @@ std::vector<Polls> ten_views() {
       {{"report?since=" + shift, 30},
        {"actions?limit=200", 30},
        {"incidents?state=open", 60},
-       {"settlements/summary" + unpaid, 30}}};
+       {"settlements/summary" + unpaid, 30},
+       {"settlements?failure_code=cancelled&finalized_from=" + shift + "&limit=200", 30},
+       {"settlements?is_retry=true&created_from=" + shift + "&limit=200", 30}}};
   for (Micros n = 0; Polls & view : views) {
     view.insert(view.end(), {{"connectors", 5},
                              {"actions?limit=200", 60},

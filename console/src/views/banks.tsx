@@ -27,7 +27,7 @@ function situation(all: Connector[]): string {
   if (held.length) return t("banks_held", { count: held.length, names: held.map((bank) => bank.name).join(", ") });
   const back = all.filter((bank) => bank.state === "recovering");
   if (back.length) return t("banks_recovering", { count: back.length, names: back.map((bank) => bank.name).join(", ") });
-  return t("all_banks_answer", { count: all.length });
+  return t("none_silent");
 }
 
 export function nextCheck({ next_check_at }: Connector): string {
@@ -59,7 +59,7 @@ function All({ all }: { all: Connector[] }) {
       {disputes > 0 && <p class="trouble"><Link href={to("breaks")}>{t("breaks_answer", { count: disputes })}</Link></p>}
       <ul class="banks">
         {sorted.map((bank) => (
-          <Row key={bank.name} bank={bank} />
+          <Row key={bank.name} bank={bank} outage={incidents.data?.data.find(({ id }) => id === bank.incident)} />
         ))}
       </ul>
       {incidents.data && (
@@ -71,7 +71,7 @@ function All({ all }: { all: Connector[] }) {
   );
 }
 
-function Row({ bank }: { bank: Connector }) {
+function Row({ bank, outage }: { bank: Connector; outage?: Incident }) {
   const address = to("banks", bank.name);
   const first = bank.waiting.first_fails_at;
   return (
@@ -108,7 +108,7 @@ function Row({ bank }: { bank: Connector }) {
       )}
       {bank.hold && (
         <div class="next">
-          <span>{t(answers(bank) ? "held_answers" : "held_silent")} {t("hold_until")}</span>
+          <span>{outage && t("outage_began", { at: at(outage.opened_at) })} {t(answers(bank) ? "held_answers" : "held_silent")} {t("hold_until")}</span>
           <Link class="button" href={address}>
             {t("release", { name: bank.name })}, {t("ask_or")}
           </Link>
@@ -275,7 +275,8 @@ export function Outage({ incident, again }: { incident: Incident; again: () => v
             rows={[
               (bank?.state === "working" || bank?.state === "recovering") && [t("state"), t("outage_ends_soon")],
               [t("most_in_doubt"), t("payments", { count: Math.max(incident.most_in_doubt, bank?.in_doubt.count ?? 0) })],
-              [t("failed_in_it"), incident.failed.count ? <Link href={to("failed", "", { outage: incident.id })}>{t("payments", { count: incident.failed.count })}</Link> : t("none")],
+              [t("failed_in_it"), incident.failed.count ? t("payments", { count: incident.failed.count }) : t("none")],
+              ["", <Link href={to("failed", "", { outage: incident.id })}>{t("unpaid_of_outage")}</Link>],
             ]}
           />
           <form

@@ -127,7 +127,7 @@ function Currency({ currency, all, wanted }: { currency: string; all: Account[];
           <tr>
             <th>{t("account")}</th>
             <th class="right">{t("available")}</th>
-            <th class="picture">{t("between_limits")}</th>
+            <th class="picture">{t("beside_largest")}</th>
             <th class="right">{t("held_money")}</th>
             <th class="right">{t("limit")}</th>
           </tr>

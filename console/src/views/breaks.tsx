@@ -1,7 +1,7 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
-import { answers, type Break, type Jobs, post, type Settlement } from "../api";
-import { lasting } from "../format";
+import { answers, type Break, type Jobs, type Page, post } from "../api";
+import { at, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { may, troubled, useAsked, useList } from "../store";
@@ -11,14 +11,16 @@ import { known, t } from "../text";
 export function Breaks() {
   const state = place.value.filters.get("state") ?? "open";
   const list = useList<Break>(`/api/v1/breaks?state=${state}`, 15, ["break."]);
-  const one = list.rows.find((row) => row.id === place.value.id);
+  const inList = list.rows.find((row) => row.id === place.value.id);
+  // An address stays valid when its break has been closed.
+  const newest = useAsked<Page<Break>>(place.value.id && list.loaded && !inList ? "/api/v1/breaks?state=all&limit=200" : null, 0, ["break."]);
+  const one = inList ?? newest.data?.data.find((row) => row.id === place.value.id);
   const [open, setOpen] = useState<"close" | "note" | null>(null);
   const urgent = list.rows.filter((row) => row.kind !== "unknown_outcome" && row.kind !== "failure_ahead").length;
   const passing = list.rows.length - urgent;
   const names = troubled.value.filter((bank) => !answers(bank)).map((bank) => bank.name).join(", ");
   const note = [urgent && t("breaks_note", { count: urgent }), passing && t("breaks_passing", { count: passing }), names && t("breaks_unheard", { names })];
-  const payment = useAsked<Settlement>(one?.settlement ? `/api/v1/settlements/${one.settlement}` : null, 0, ["action."]).data;
-  const advice = one && !one.closed_at && (payment?.compensated_by ? t("advice_given_back") : known(`advice_${one.kind}`, ""));
+  const advice = one && !one.closed_at && known(`advice_${one.kind}`, "");
   return (
     <>
       <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" ? note.filter(Boolean).join(" ") : undefined}>
@@ -30,12 +32,14 @@ export function Breaks() {
           <Facts
             rows={[
               [t("what_it_is"), one.detail],
+              one.amount && one.currency && [t("amount"), <Money amount={one.amount} currency={one.currency} />],
               !!advice && [t("what_to_do"), advice],
               !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />],
               one.reference && [t("your_reference"), one.reference],
               [t("opened"), <When when={one.opened_at} seconds />],
               [t("break_owner"), one.owner ?? t("break_no_owner")],
               one.note && [t("note"), one.note],
+              one.closed_at && [t("break_closed_by"), `${one.closed_by}, ${at(one.closed_at)}: ${one.close_reason}`],
             ]}
           />
           {!one.closed_at && (
@@ -65,7 +69,7 @@ export function Breaks() {
           { head: t("break_owner"), width: "9rem", phone: "c", cell: (row) => row.owner ?? t("break_no_owner") },
           { head: t("detail"), width: "minmax(8rem, 1fr)", cell: (row) => row.detail },
           { head: t("payment"), width: "8rem", cell: (row) => row.settlement && <PaymentLink id={row.settlement} /> },
-          { head: t("open_for"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.closed_at ? <When when={row.closed_at} /> : <Since when={row.opened_at} />) },
+          { head: t(state === "open" ? "open_for" : "ended"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.closed_at ? <When when={row.closed_at} /> : <Since when={row.opened_at} />) },
         ]}
       />
       {one && open && <Change row={one} kind={open} close={() => setOpen(null)} done={list.again} />}
@@ -88,10 +92,12 @@ function AskAgain() {
 
 function Change({ row, kind, close, done }: { row: Break; kind: "close" | "note"; close: () => void; done: () => void }) {
   const [text, setText] = useState("");
+  const dispute = (row.kind === "late_refusal" || row.kind === "late_success") && row.kind;
+  const warning = dispute ? [<span class="act">{t(`close_${dispute}`, { sum: money(row.amount ?? "", row.currency ?? "") })}</span>] : [];
   return (
     <Dialog
       title={t(kind === "close" ? "close_break_title" : "add_note")} verb={t(kind === "close" ? "close_break" : "add_note")} close={close}
-      effects={kind === "close" ? [t("close_break_effect"), t("close_break_money")] : [t("break_note_effect")]} missing={text.trim() ? undefined : t("reason_missing")}
+      effects={kind === "close" ? [...warning, t("close_break_effect"), t("close_break_money")] : [t("break_note_effect")]} missing={text.trim() ? undefined : t("reason_missing")}
       act={async () => {
         await post(`/api/v1/breaks/${row.id}/${kind === "close" ? "close" : "notes"}`, kind === "close" ? { reason: text.trim() } : { text: text.trim() });
         done();

@@ -21,6 +21,7 @@ export function Doubt() {
   const total = sums(all);
   const number = banks.value ? of.reduce((sum, bank) => sum + bank.in_doubt.count, 0) : list.rows.length;
   const anyBefore = recentSamples.value.some((sample) => Object.values(sample.of).some((each) => Object.keys(each.doubt ?? {}).length));
+  const unsigned = new Set(useAsked<Page<Action>>("/api/v1/actions?limit=200", 0, ["action."]).data?.data.flatMap(paymentsOf));
   const chosen = [...selected.value.values()];
   return (
     <>
@@ -82,6 +83,7 @@ export function Doubt() {
           { head: t("in_doubt_for"), width: "6.5rem", right: true, phone: "b", cell: (row) => <Since when={row.since} /> },
           { head: t("payer_payee"), width: "minmax(12rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
           { head: t("payer_name"), width: "minmax(6rem, 1.5fr)", cell: (row) => nameOf(row.from_bank) },
+          { head: t("view_signatures"), width: "minmax(6rem, 10rem)", cell: (row) => unsigned.has(row.settlement) && t("doubt_asked_for") },
           { head: t("bank"), width: "7rem", phone: "d", cell: (row) => row.owner },
           { head: t("obligation"), width: "minmax(8rem, 1fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
         ]}

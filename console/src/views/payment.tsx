@@ -1,7 +1,7 @@
 // One payment, told in sentences.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Action, type Break, type Connector, isDispute, type Page, paymentsOf, post, query, type Settlement, type TimelineEvent } from "../api";
+import { type Action, answers, type Break, type Connector, isDispute, type Page, paymentsOf, post, query, type Settlement, type TimelineEvent } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
 import { go, Link, to } from "../route";
@@ -22,7 +22,8 @@ export function Payment({ id }: { id: string }) {
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
   const same = useAsked<Page<Settlement>>((payment?.failure || payment?.compensated_by) && payment.obligation_id ? sameOrders(payment) : null, 10).data;
-  const dispute = useAsked<Page<Break>>(`/api/v1/breaks?settlement=${id}`, 60, ["break."]).data?.data.find(({ kind }) => isDispute(kind));
+  const disputes = useAsked<Page<Break>>(`/api/v1/breaks?state=all&settlement=${id}`, 60, ["break."]).data?.data.filter(({ kind }) => isDispute(kind));
+  const dispute = disputes?.find(({ closed_at }) => !closed_at);
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
   const later = sentAgain(payment, same);
@@ -39,8 +40,11 @@ export function Payment({ id }: { id: string }) {
   const waits = !ended.includes(payment.status) && !payment.unknown && ["PENDING", "VALIDATING", "FUNDS_LOCKED"].includes(payment.status);
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
   const decided = past.data?.data.find((action) => action.state === "approved" && action.verdict === "executed" && paymentsOf(action).includes(id));
+  // The books still say the opposite of the bank.
+  const dismissed = disputes?.find(({ kind }) => (kind === "late_success" ? unpaid : !unpaid && !payment.compensated_by));
   const note = payment.compensated_by && !later ? t("next_compensated")
-    : dispute && !payment.compensated_by ? known(`advice_${dispute.kind}`, dispute.detail)
+    : dispute ? known(`advice_${dispute.kind}`, dispute.detail)
+    : dismissed ? t("next_dispute_closed", { what: known(`break_${dismissed.kind}`, dismissed.detail), by: dismissed.closed_by, text: dismissed.close_reason })
     : later ? t("next_sent_again")
     : decided ? t("next_decided", { first: decided.requested_by, second: decided.approved_by ?? "", text: decided.reason })
     : next(payment, bank);
@@ -120,8 +124,11 @@ function whenWeAsk(bank: Connector): string {
 function next(payment: Settlement, bank?: Connector): string {
   if (payment.unknown) return `${t("next_doubt")} ${bank ? whenWeAsk(bank) : ""}`;
   if (payment.waiting) {
-    const until = payment.waiting.release_at ?? (bank?.hold ? null : payment.waiting.until);
-    return `${t("next_not_sent")} ${payment.waiting.detail}${until ? ` (${at(until)})` : ""}`;
+    const { for: cause, detail, release_at, until } = payment.waiting;
+    if (cause === "bank" && bank?.hold) return `${t("next_not_sent")} ${t("next_bank_held", { name: bank.name })}`;
+    const why = cause === "bank" && bank?.state === "silent" ? t("bank_silent", { name: bank.name }) : detail.charAt(0).toUpperCase() + detail.slice(1);
+    const when = release_at ? t("next_goes_at", { at: at(release_at) }) : until ? t("next_fails_at", { at: at(until) }) : "";
+    return `${t("next_not_sent")} ${why.replace(/\.$/, "")}. ${when}`;
   }
   if (payment.status === "COMPLETED") return t("next_paid", { at: at(payment.finalized_at, true) });
   if (payment.failure) return `${t("next_unpaid")} ${payment.failure.detail}`;
@@ -218,16 +225,21 @@ function Ask({ payment, kind, close }: { payment: Settlement; kind: Asking; clos
 export function Retry({ payments, close, done }: { payments: Settlement[]; close: () => void; done: (sent: Settlement[]) => void }) {
   const [fixed] = useState(payments);
   const [made, setMade] = useState<string[]>([]);
-  const warning = (code: string, id: "retry_cancelled" | "retry_refused") => {
+  const warning = (code: string, id: "retry_cancelled" | "retry_refused" | "retry_decided") => {
     const count = fixed.filter((payment) => payment.failure?.code === code).length;
     return count ? [<span class="act">{t(id, { count })}</span>] : [];
   };
+  const unheard = (banks.value ?? []).filter(
+    (bank) => !answers(bank) && fixed.some(({ connector, failure }) => connector === bank.name && failure?.code === "resolved_not_executed"),
+  );
   return (
     <Dialog
       title={t("retry_title", { count: fixed.length })} verb={t("retry_verb", { count: fixed.length })} close={close}
       effects={[
         t("retry_new", { count: fixed.length, sum: listed(sums(fixed)) }), ...warning("cancelled", "retry_cancelled"), ...warning("bank_refused", "retry_refused"),
-        t("retry_checked"), t("retry_once"),
+        ...warning("resolved_not_executed", "retry_decided"),
+        ...(unheard.length ? [<span class="act">{t("retry_unconfirmed", { names: unheard.map(({ name }) => name).join(", ") })}</span>] : []),
+        t("retry_once"),
       ]}
       act={async () => {
         for (const payment of fixed.slice(made.length)) {
@@ -239,7 +251,7 @@ export function Retry({ payments, close, done }: { payments: Settlement[]; close
         done(fixed);
       }}
     >
-      {fixed.length > 1 && <p class="hint">{made.length ? t("retry_progress", { done: made.length, count: fixed.length }) : fixed.slice(0, 3).map((each) => shortId(each.id)).join(", ") + (fixed.length > 3 ? " …" : "")}</p>}
+      {fixed.length > 1 && <p class="hint">{made.length ? t("retry_progress", { done: made.length, count: fixed.length }) : fixed.slice(0, 3).map((each) => each.obligation_id || shortId(each.id)).join(", ") + (fixed.length > 3 ? " …" : "")}</p>}
     </Dialog>
   );
 }

@@ -4,7 +4,7 @@ import { type Settlement, type Status, query } from "../api";
 import { Flow, type Stage } from "../charts";
 import { add, count, ungrouped } from "../format";
 import { Answer, Money, Parties, StatusWord, Trouble, When } from "../parts";
-import { filter, place, to } from "../route";
+import { filter, Link, place, to } from "../route";
 import { useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
@@ -64,6 +64,7 @@ function Day() {
       </Answer>
       <Trouble refusal={summary.refusal} />
       {total > 0 && <Flow stages={flow} label={t("flow")} />}
+      {of("unpaid") > 0 && <p class="hint">{t("day_counts_orders")} <Link href={to("failed")}>{t("what_is_owed")}</Link></p>}
       <Filters />
       <Trouble refusal={list.refusal} />
       <SettlementTable list={list} empty={set.size ? t("no_match") : t("payments_empty")} />

@@ -1,6 +1,7 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Account, type Action, type Incident, isDispute, type Page, post, query, type TimelineEvent } from "../api";
+import { type Account, type Action, type Break, type Incident, isDispute, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
 import { at, count, grouped, listed, longDay, money, sums } from "../format";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -85,7 +86,7 @@ export function Shift() {
         <button type="button" disabled={!may("operations:write")} onClick={() => setNoting(true)}>{t("add_note")}…</button>
       </div>
       <Trouble refusal={report.refusal} />
-      {found && <Told report={found} />}
+      {found && <Told report={found} since={since} until={until} />}
       {outages.data?.data.map((incident) => <Outage key={incident.id} incident={incident} again={outages.again} />)}
       <Day />
       {noting && <Note close={() => setNoting(false)} done={report.again} />}
@@ -122,17 +123,48 @@ function told(event: TimelineEvent): string {
     text: text("why", "text", "reason", "owner", "detail"), record: recordTitle(recordId(event)),
     what: known(decision, "") ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) }) : known(`break_${text("kind")}`, text("kind")),
   };
-  const id = `log_${kind.replace(".", "_")}`;
+  const id = kind === "incident.noted" && !text("text") ? "log_incident_owned" : `log_${kind.replace(".", "_")}`;
   return known(id, "") ? t(id as "log_incident_opened", values) : [kind, values.name, values.text, values.by].filter(Boolean).join(" · ");
 }
 
-function Line({ event, actions }: { event: TimelineEvent; actions: Action[] }) {
+function Line({ event, actions, breaks }: { event: TimelineEvent; actions: Action[]; breaks: Break[] }) {
+  const about = breaks.find(({ id }) => id === event.payload.break);
+  if (about) return <span><Link href={to("breaks", about.id)}>{told(event)}</Link> <b>{about.amount && money(about.amount, about.currency ?? "")}</b></span>;
   const action = actions.find(({ id }) => id === event.payload.action);
   if (action) return <span><Link href={to("signatures", action.id)}>{told(event)}</Link> <b>{listed(amounts(action.shown))}</b></span>;
   return event.kind === "record.proposed" ? <Link href={to("signatures", recordId(event))}>{told(event)}</Link> : <span>{told(event)}</span>;
 }
 
-function Told({ report }: { report: Report }) {
+interface Entry {
+  id: string;
+  at: string;
+  tone: Tone;
+  line: ComponentChildren;
+}
+/** What people did with many payments at once: one entry for each minute. `field` says when it was done. */
+function useDeeds(text: "log_cancelled" | "log_sent_again", filters: Record<string, string>, field: "created" | "finalized", since: string, until: string) {
+  const between = (from: string, end: string) => ({ ...filters, [`${field}_from`]: from, [`${field}_to`]: end });
+  const page = useAsked<Page<Settlement>>(`/api/v1/settlements${query({ ...between(since, until), limit: 200 })}`, 30).data;
+  const timeOf = (payment: Settlement) => payment[`${field}_at`] ?? "";
+  const minutes = new Set(page?.data.map((payment) => timeOf(payment).slice(0, 16)));
+  const entries = [...minutes].map((minute): Entry => {
+    const payments = page!.data.filter((payment) => timeOf(payment).startsWith(minute));
+    const address = to("payments", "", between(`${minute}:00Z`, `${minute}:59.999999Z`));
+    const reasons = new Set(field === "finalized" ? payments.map(({ failure }) => failure?.detail) : []);
+    return {
+      id: text + minute, at: timeOf(payments.at(-1)!), tone: "held",
+      line: <span><Link href={address}>{t(text, { count: payments.length })}</Link> {[...reasons].join(" ")} <b>{listed(sums(payments))}</b></span>,
+    };
+  });
+  return { entries, more: !!page?.next_cursor };
+}
+
+function Told({ report, since, until }: { report: Report; since: string; until: string }) {
+  const breaks = useAsked<Page<Break>>("/api/v1/breaks?state=all&limit=200", 0, ["break."]).data?.data ?? [];
+  const deeds = [
+    useDeeds("log_cancelled", { failure_code: "cancelled" }, "finalized", since, until),
+    useDeeds("log_sent_again", { is_retry: "true" }, "created", since, until),
+  ];
   const actions = useAsked<Page<Action>>("/api/v1/actions?state=all&limit=200", 0, ["action."]).data?.data ?? [];
   const approved = new Set(report.decisions.filter(({ kind }) => kind === "action.approved").map(({ payload }) => payload.action));
   const givenBack = actions.filter(({ id, kind }) => kind === "compensate" && approved.has(id)).flatMap(({ shown }) => amounts(shown));
@@ -140,6 +172,8 @@ function Told({ report }: { report: Report }) {
   const disputes = report.others.filter(({ kind, payload }) => kind === "break.opened" && isDispute(String(payload.kind)));
   // "connector.changed" says once more what the outage says.
   const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...disputes]
+    .map((event): Entry => ({ id: event.id, at: event.at, tone: tones[event.kind] ?? "quiet", line: <Line event={event} actions={actions} breaks={breaks} /> }))
+    .concat(deeds.flatMap(({ entries }) => entries))
     .sort((a, b) => a.at.localeCompare(b.at) || a.id.localeCompare(b.id));
   return (
     <>
@@ -192,17 +226,16 @@ function Told({ report }: { report: Report }) {
       <Section title={t("log")}>
         {log.length ? (
           <ol class="log">
-            {log.map((event) => (
-              <li key={event.id}>
-                <time dateTime={event.at}>{at(event.at)}</time> <Mark tone={tones[event.kind] ?? "quiet"} />{" "}
-                <Line event={event} actions={actions} />
+            {log.map((entry) => (
+              <li key={entry.id}>
+                <time dateTime={entry.at}>{at(entry.at)}</time> <Mark tone={entry.tone} /> {entry.line}
               </li>
             ))}
           </ol>
         ) : (
           <p class="empty">{t("log_empty")}</p>
         )}
-        {report.more && <p class="hint">{t("log_more")}</p>}
+        {(report.more || deeds.some(({ more }) => more)) && <p class="hint">{t("log_more")}</p>}
       </Section>
     </>
   );

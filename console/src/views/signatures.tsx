@@ -15,10 +15,10 @@ export function Signatures() {
   const proposals = useProposals();
   const past = recent.data?.data.filter((action) => action.state !== "pending") ?? [];
   const asked = pending.data?.data.filter((action) => !past.some(({ id }) => id === action.id)) ?? [];
-  const waiting = [...asked.map((action) => ({ id: action.id, title: title(action), by: action.requested_by, at: action.requested_at })), ...proposals.open];
+  const waiting = [...asked.map((action) => ({ id: action.id, title: titleWithSum(action), by: action.requested_by, at: action.requested_at })), ...proposals.open];
   const lines = [
     ...waiting.map((each) => ({ ...each, state: "pending", note: t("asked_by", { by: each.by, at: at(each.at) }) })),
-    ...past.map((action) => ({ id: action.id, title: title(action), state: "ended", note: ending(action) })),
+    ...past.map((action) => ({ id: action.id, title: titleWithSum(action), state: "ended", note: ending(action) })),
   ];
   const open = place.value.id || (waiting[0]?.id ?? "");
   // While only one of the two lists is new, the other one still has the action.
@@ -74,6 +74,7 @@ const title = (action: Action): string =>
   known(`action_${action.kind}${verdict(action) && "_" + verdict(action)}`, "") === ""
     ? `${action.kind} ${verdict(action)}`
     : t(`action_${action.kind}${verdict(action) && "_" + verdict(action)}` as "action_compensate", { count: number(action) });
+const titleWithSum = (action: Action): string => [title(action), listed(amounts(action.shown))].filter(Boolean).join(" · ");
 
 /** The sums in the text that is approved: "58 425 175 XOF in 209 payments", or "150000 XOF from ABIDCIAB …". */
 export const amounts = (shown: string) =>
@@ -92,6 +93,9 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
       <p class="sum">
         <b>{listed(total)}</b>
       </p>
+      {action.state === "pending" && action.kind === "resolve" && verdict(action) === "not_executed" && (
+        <p>{t("outcome_not_executed_effect", { count: number(action), sum: listed(total) })}</p>
+      )}
       <Facts
         rows={[
           [t("asked_for_by"), <>{action.requested_by}, <When when={action.requested_at} seconds /></>],

@@ -123,7 +123,7 @@ function Operators({ accounts, report }: { accounts: Account[]; report?: DailyRe
         <tr>
           <th>{t("operator")}</th>
           <th class="right">{t("available")}</th>
-          <th class="picture">{t("between_limits")}</th>
+          <th class="picture">{t("beside_largest")}</th>
           <th class="right">{t("came_went")}</th>
           <th class="right">{t("succeeded")}</th>
         </tr>
