@@ -53,15 +53,6 @@ void take_over(IntakeSelf self, const Submissions& answer) {
   }
 }
 
-/// The money of a settlement that has ended goes on with this one.
-void take_up_next(IntakeSelf self, const SettlementPtr& next) {
-  if (!next->id) return take_up(self);
-  if (note_waiting(self, next))
-    ++self->state.waiting;
-  else if (!self->state.in_flight.has_actor(next->id))
-    start(self, next, Start::fresh);
-}
-
 caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
   auto& state = self->state;
   if (!state.rules_known) return caf::make_error(caf::sec::runtime_error, "the house rules are being read");

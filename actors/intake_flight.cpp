@@ -134,6 +134,14 @@ void take_up(IntakeSelf self) {
           });
 }
 
+void take_up_next(IntakeSelf self, const SettlementPtr& next) {
+  if (!next->id) return take_up(self);
+  if (note_waiting(self, next))
+    ++self->state.waiting;
+  else if (!self->state.in_flight.has_actor(next->id))
+    start(self, next, Start::fresh);
+}
+
 void ended(IntakeSelf self, const caf::down_msg& down) {
   auto& state = self->state;
   const auto id = state.in_flight.actor_ended(down.source);

@@ -25,6 +25,9 @@ void asked(IntakeSelf self, const AskedOnce& one);
 /// after a restart of the ledger writer (its last answers may be lost), after a failure of a settlement's
 /// actor. There is one question at a time.
 void take_up(IntakeSelf self);
+/// The money of a settlement that has ended goes on with `next`, which nothing has sent yet. Without an id:
+/// it is not known whether there is one.
+void take_up_next(IntakeSelf self, const SettlementPtr& next);
 /// Tells readiness once.
 void now_ready(IntakeSelf self);
 /// Ends the recovery, if no settlement has to ask its bank any more.

@@ -17,7 +17,6 @@ void moved_by_people(IntakeSelf self, const SettlementPtr& row, bool waited) {
   } else {
     state.in_flight.unpark(s.id);
   }
-  if (final_status(s.status) && has_successors(s.order.kind)) take_up(self);
   note_waiting(self, s);  // released from compliance: it is in the queue again
   if (waited && final_status(s.status)) state.waiting -= std::min<std::int64_t>(state.waiting, 1);
 }
@@ -30,6 +29,7 @@ caf::result<ActionAnswered> ask_ledger(IntakeSelf self, const Request& request, 
       .then(
           [=](ActionAnswered& answer) mutable {
             if (answer.refusal.code == Errc::ok) tell(answer);
+            for (const SettlementPtr& next : answer.successors) take_up_next(self, next);
             promise.deliver(std::move(answer));
           },
           [=](caf::error& why) mutable { promise.deliver(std::move(why)); });
@@ -120,7 +120,8 @@ Count watch(IntakeSelf self, const WatchEnded& ended) {
               self->request(context->ledger, caf::infinite, late)
                   .then(
                       [=](const SettlementFound& found) {
-                        if (found.next->id) take_up(self);  // the money goes back to the customer
+                        if (found.next->id)
+                          take_up_next(self, found.next);  // the money goes back to the customer
                       },
                       [](const caf::error&) {});
             },

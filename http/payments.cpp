@@ -163,6 +163,7 @@ void answer_cancelled(Ticket& ticket, PaymentView payment, const ActionAnswered&
   const Settlement& now = answered.settlement;
   for (Settlement& leg : payment.legs)
     if (leg.id == now.id) leg = as_seen(ticket, answered.settlement);
+  for (const SettlementPtr& next : answered.successors) payment.legs.push_back(as_seen(ticket, next));
   const bool too_late = refusal.code == Errc::already_resolved || now.status == Status::EXECUTING ||
                         now.status == Status::CONFIRMING;
   if (refusal.code != Errc::ok && too_late) {

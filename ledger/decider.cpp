@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <set>
+#include <span>
 #include <utility>
 
 namespace settled {
@@ -30,6 +31,15 @@ Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_di
                           s.id.text(), format_for_people(s.order.amount.minor, s.order.amount.currency),
                           s.order.from_bank, s.order.to_bank, order_difference(s.order, order.order)),
                       say("same_order")}};
+}
+
+/// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
+ActionAnswered with_successors(const LedgerBatch& batch, auto decide) {
+  const auto before = batch.opened.size();
+  ActionAnswered answer = decide();
+  for (const OpenedRow& row : std::span(batch.opened).subspan(before))
+    if (!final_status(row.settlement->status)) answer.successors.push_back(row.settlement);
+  return answer;
 }
 
 /// Clients order these. Their obligation is paid once, unless they say otherwise.
@@ -221,7 +231,7 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
 
 std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
   if (!may_step(request.id)) return std::nullopt;
-  return book_.cancel(request, batch_.rows);
+  return with_successors(batch_.rows, [&] { return book_.cancel(request, batch_.rows); });
 }
 
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {
@@ -264,7 +274,8 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   }
   if (!action->settlements.empty()) {
     const auto rows = recorded(action->settlements);
-    return rows ? std::optional(book_.approve_list(request, *rows, batch_.rows)) : std::nullopt;
+    if (!rows) return std::nullopt;
+    return with_successors(batch_.rows, [&] { return book_.approve_list(request, *rows, batch_.rows); });
   }
   if (!may_step(action->settlement)) return std::nullopt;
   const auto s = recorded(action->settlement);
@@ -275,7 +286,7 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
     if (auto refusal = book_.cannot_repay_late(one, recorded(one.order.parent).value()))
       return ActionAnswered{.refusal = std::move(*refusal)};
   }
-  return book_.approve({new_id_()}, request, *s, batch_.rows);
+  return with_successors(batch_.rows, [&] { return book_.approve({new_id_()}, request, *s, batch_.rows); });
 }
 
 std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& request) {

@@ -56,6 +56,8 @@ struct ActionAnswered {
     Refusal refusal;
   };
   std::vector<Part> parts = {};
+  /// What the same commit has opened to move the money on, or back.
+  std::vector<SettlementPtr> successors = {};
 };
 
 /// Cancels an order that waits without a hold, or that holds money and of which nothing ever left. The API

@@ -148,9 +148,15 @@ BOOST_AUTO_TEST_CASE(money_that_is_approved_after_the_end_goes_back_by_itself) {
   const auto before = balance(Running::shop);
   const auto expired = collect("7", "too-late", "+233241299006");  // approves after six seconds
   BOOST_REQUIRE_MESSAGE(expired.text("status") == "EXPIRED", expired.body);
+  const auto id = expired.text("id");
+  BOOST_TEST(eventually([&] { return state_of(id) == "REFUNDED"; }));  // MTN calls back
+  BOOST_TEST(get("payments/" + id + "/timeline").body.find("not_found") == std::string::npos);
+
+  const auto unannounced = collect("7", "too-late-at-telecel", "+233201299006");
+  BOOST_REQUIRE_MESSAGE(unannounced.text("status") == "EXPIRED", unannounced.body);
   BOOST_TEST(eventually([&] {
     Running::it->http().post("/api/v1/jobs/retry/run", "");  // asks the operators again
-    return state_of(expired.text("id")) == "REFUNDED";
+    return state_of(unannounced.text("id")) == "REFUNDED";
   }));
   BOOST_TEST(balance(Running::shop) == before);
 }
@@ -166,6 +172,22 @@ BOOST_AUTO_TEST_CASE(a_number_that_is_unknown_at_the_first_operator_is_tried_at_
   const auto nobody = collect("11", "nobody", "+233241299400");  // no operator has this wallet
   BOOST_TEST(nobody.text("status") == "FAILED");
   BOOST_TEST(nobody.json().at("legs").size() == 3U);
+}
+
+BOOST_AUTO_TEST_CASE(money_that_goes_back_after_a_cancellation_is_sent_at_once_and_is_never_in_doubt) {
+  auto http = Running::it->http();
+  const std::string reason = R"({"reason":"a test"})";
+  BOOST_REQUIRE(http.post("/api/v1/connectors/telecel_cash/hold", reason).status == 200);
+  const auto id = pay({{"type", "transfer"}, {"amount", "9"}, {"payer_msisdn", ama}, {"payee_msisdn", kwame}},
+                      "called-back", "wait=0")
+                      .text("id");
+  BOOST_REQUIRE(eventually([&] { return get("payments/" + id).text("legs/1/status") == "PENDING"; }));
+  const auto cancelled = http.post("/api/v1/payments/" + id + "/cancel", reason);
+  BOOST_TEST(cancelled.text("legs/1/status") == "CANCELLED", cancelled.body);
+  BOOST_TEST(cancelled.text("legs/2/kind") == "reversal");
+  BOOST_TEST(eventually([&] { return state_of(id) == "REFUNDED"; }));
+  BOOST_TEST(get("payments/" + id + "/timeline").body.find("not_found") == std::string::npos);
+  BOOST_TEST(http.post("/api/v1/connectors/telecel_cash/release", reason).status == 200);
 }
 
 BOOST_AUTO_TEST_CASE(what_no_operator_can_take_is_refused_by_name) {
