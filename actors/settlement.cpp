@@ -16,6 +16,13 @@ void inquire(SettlementSelf self);
 
 void stand_in_line(SettlementSelf self, bool to_ask);
 
+/// The time that a customer has left to approve a collection; negative if it is over. After a restart, the
+/// customer has the whole time again.
+std::chrono::microseconds left_to_approve(const SettlementState& state) {
+  const Micros since = state.send_ended_at > 0 ? state.send_ended_at : state.began_at;
+  return state.context->settings.approval_max - std::chrono::microseconds(state.context->steady() - since);
+}
+
 /// Plans the next try after a back-off. If our own queues held the last call back, the settlement waits in
 /// line at the breaker instead.
 void wait(SettlementSelf self, const BackoffSettings& pause) {
@@ -23,7 +30,11 @@ void wait(SettlementSelf self, const BackoffSettings& pause) {
   if (std::exchange(state.held_back, false))
     return state.settlement->status == Status::FUNDS_LOCKED && state.asked ? next_step(self)
                                                                            : stand_in_line(self, true);
-  self->delayed_send(self, backoff(pause, ++state.tries, state.context->chance()), NextStep{++state.pauses});
+  std::chrono::microseconds time = backoff(pause, ++state.tries, state.context->chance());
+  // The operator is asked when the customer's time ends. Otherwise a later approval would still count.
+  if (needs_approval(state.settlement->order))
+    if (const auto left = left_to_approve(state); left.count() > 0) time = std::min(time, left);
+  self->delayed_send(self, time, NextStep{++state.pauses});
 }
 
 void finish(SettlementSelf self) {
@@ -146,12 +157,9 @@ void reject(AdvanceSettlement& step, const RailAnswer& refusal) {
   step.attempt.answer.try_elsewhere = refusal.try_elsewhere;
 }
 
-/// The operator still waits for its customer. After a restart, the customer has the whole time again.
+/// The operator still waits for its customer.
 bool approval_missed(const SettlementState& state) {
-  const Micros since = state.send_ended_at > 0 ? state.send_ended_at : state.began_at;
-  return needs_approval(state.settlement->order) &&
-         state.context->steady() - since >=
-             std::chrono::microseconds(state.context->settings.approval_max).count();
+  return needs_approval(state.settlement->order) && left_to_approve(state).count() <= 0;
 }
 std::int64_t minutes_of(std::chrono::milliseconds time) {
   return std::chrono::ceil<std::chrono::minutes>(time).count();
@@ -182,7 +190,8 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
       if (!executing && approval_missed(state)) {
         step.path = {Event::abandon};
         step.failure_code = to_string(Errc::expired);
-        step.failure_detail = say_payment("not_approved", minutes_of(state.context->settings.approval_max));
+        step.failure_detail = say_payment("not_approved_within",
+                                          state.context->settings.approval_max / std::chrono::seconds(1));
       }
       break;
     case Outcome::rejected:

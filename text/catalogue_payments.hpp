@@ -69,8 +69,8 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"payment_account_currency", "the account is in {currency}", "le compte est en {currency}"},
 
     // The life of a payment.
-    {"not_approved", "the customer did not approve the payment within {minutes} minutes",
-     "le client n'a pas approuvé le paiement en {minutes} minutes"},
+    {"not_approved_within", "the customer did not approve the payment within {seconds} s",
+     "le client n'a pas approuvé le paiement en {seconds} s"},
     {"no_repayment", "{id} is a {kind} that is {status}: there is nothing to give back",
      "{id} est de type {kind} et dans l'état {status} : il n'y a rien à rembourser"},
     {"collected_payment", "a payment that was collected to an account and is CONFIRMED",

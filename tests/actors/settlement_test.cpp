@@ -180,6 +180,32 @@ BOOST_AUTO_TEST_CASE(accepted_is_recorded_at_once_if_the_first_inquiry_is_far_of
   BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
 }
 
+BOOST_AUTO_TEST_CASE(the_operator_is_asked_when_the_time_for_an_approval_ends) {
+  settings.approval_max = 10s;
+  settings.inquiry.initial = settings.inquiry.max = 30s;
+  rail->on_send = rail->on_inquiry = [] { return reply(Outcome::accepted); };
+  auto s = row();
+  s.order.kind = OrderKind::collection;
+  s.order.payer_phone = PhoneNumber(233'241'234'567);
+  // In the ledger's place, because this fixture has no operators.
+  std::vector<Event> steps;
+  const auto ledger = world.system().spawn([&](caf::event_based_actor*) -> caf::behavior {
+    return {[&](const AdvanceSettlement& step) {
+      steps.push_back(step.path.back());
+      s.status = *next(s.status, step.path.back());
+      return SettlementFound{true, s, true};
+    }};
+  });
+  const auto real = std::exchange(writer, caf::actor_cast<LedgerActor>(ledger));
+  start(s);
+  writer = real;
+  world.advance(9s);
+  BOOST_TEST(rail->inquiries.empty());
+  world.advance(2s);
+  BOOST_CHECK((steps == std::vector{Event::accept, Event::abandon}));
+  world.kill(ledger);
+}
+
 BOOST_AUTO_TEST_CASE(an_ended_settlement_leaves_nothing_behind) {
   const auto address = start(row()).address();
   world.advance(1s);
