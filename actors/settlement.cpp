@@ -144,6 +144,24 @@ void expire(AdvanceSettlement& step, const Text& why) {
 }
 
 Text refusal_text(const RailAnswer& answer) {
+  switch (answer.decline) {
+    case Decline::no_funds:
+      return say_payment("declined_no_funds", answer.code);
+    case Decline::wrong_pin:
+      return say_payment("declined_wrong_pin", answer.code);
+    case Decline::limit:
+      return say_payment("declined_limit", answer.code);
+    case Decline::no_wallet:
+      return say_payment("declined_no_wallet", answer.code);
+    case Decline::refused_by_customer:
+      return say_payment("declined_by_customer", answer.code);
+    case Decline::not_approved_in_time:
+      return say_payment("declined_too_late", answer.code);
+    case Decline::operator_closed:
+      return say_payment("declined_closed", answer.code);
+    case Decline::none:
+      break;
+  }
   if (answer.detail.empty())
     return answer.code.empty() ? say("bank_refused") : say("bank_refused_with", answer.code);
   return answer.code.empty() ? say("bank_refused_because", answer.detail)
@@ -152,7 +170,9 @@ Text refusal_text(const RailAnswer& answer) {
 
 void reject(AdvanceSettlement& step, const RailAnswer& refusal) {
   step.path.push_back(Event::reject);
-  step.failure_code = to_string(Errc::bank_refused);
+  step.decline = refusal.decline;
+  step.failure_code =
+      to_string(step.decline == Decline::not_approved_in_time ? Errc::expired : Errc::bank_refused);
   step.failure_detail = refusal_text(refusal);
   step.attempt.answer.try_elsewhere = refusal.try_elsewhere;
 }
@@ -189,6 +209,7 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
       step.path = {Event::accept};
       if (!executing && approval_missed(state)) {
         step.path = {Event::abandon};
+        step.decline = Decline::not_approved_in_time;
         step.failure_code = to_string(Errc::expired);
         step.failure_detail = say_payment("not_approved_within",
                                           state.context->settings.approval_max / std::chrono::seconds(1));

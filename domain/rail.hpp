@@ -41,6 +41,7 @@ struct RailAnswer {
   /// With `rejected`: another connector may pay it, because the number has no wallet at this operator, or the
   /// operator is closed.
   bool try_elsewhere = false;
+  Decline decline = Decline::none;  // with `rejected`
   /// With `unknown`: the bank has refused this send, but an earlier one may have paid.
   bool resend_refused = false;
   /// No inquiry is wanted for this many seconds.

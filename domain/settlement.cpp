@@ -14,6 +14,14 @@ constexpr std::array<std::string_view, status_count> status_names{
     "PENDING", "VALIDATING", "FUNDS_LOCKED", "EXECUTING", "CONFIRMING", "COMPLETED", "FAILED", "ROLLED_BACK"};
 constexpr std::array<std::string_view, 3> wish_names{"", "queue", "refuse"};
 constexpr std::array<std::string_view, 5> waitings{"", "window", "liquidity", "compliance", "bank"};
+constexpr std::array<std::string_view, 8> declines{"",
+                                                   "no_funds",
+                                                   "wrong_pin",
+                                                   "limit",
+                                                   "no_wallet",
+                                                   "refused_by_customer",
+                                                   "not_approved_in_time",
+                                                   "operator_closed"};
 constexpr std::array<std::string_view, 5> checkpoints{"Validation", "Lock", "Transfer", "Confirm",
                                                       "Finalize"};
 
@@ -31,11 +39,13 @@ std::string_view to_string(OrderKind k) { return kind_names.at(static_cast<std::
 std::string_view to_string(Status s) { return status_names.at(static_cast<std::size_t>(s)); }
 std::string_view to_string(Otherwise w) { return wish_names.at(static_cast<std::size_t>(w)); }
 std::string_view to_string(Waiting w) { return waitings.at(static_cast<std::size_t>(w)); }
+std::string_view to_string(Decline d) { return declines.at(static_cast<std::size_t>(d)); }
 std::string_view to_string(Checkpoint c) { return checkpoints.at(static_cast<std::size_t>(c)); }
 std::optional<Priority> priority_from(std::string_view text) { return find<Priority>(priority_names, text); }
 std::optional<Method> method_from(std::string_view text) { return find<Method>(method_names, text); }
 std::optional<OrderKind> order_kind_from(std::string_view text) { return find<OrderKind>(kind_names, text); }
 std::optional<Waiting> waiting_from(std::string_view text) { return find<Waiting>(waitings, text); }
+std::optional<Decline> decline_from(std::string_view text) { return find<Decline>(declines, text); }
 std::optional<Otherwise> otherwise_from(std::string_view text) {
   if (text.empty()) return std::nullopt;
   return find<Otherwise>(wish_names, text);

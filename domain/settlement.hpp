@@ -175,6 +175,20 @@ enum class Waiting : std::uint8_t {
 std::string_view to_string(Waiting waiting);
 std::optional<Waiting> waiting_from(std::string_view text);
 
+/// Why an operator has refused a payment, in the same words for all operators.
+enum class Decline : std::uint8_t {
+  none,  // not refused, or with a code that has no word here
+  no_funds,
+  wrong_pin,
+  limit,
+  no_wallet,
+  refused_by_customer,
+  not_approved_in_time,
+  operator_closed,
+};
+std::string_view to_string(Decline decline);
+std::optional<Decline> decline_from(std::string_view text);
+
 /// The steps that a receipt lists, each with the time of its commit.
 enum class Checkpoint : std::uint8_t { Validation, Lock, Transfer, Confirm, Finalize };
 std::string_view to_string(Checkpoint checkpoint);
@@ -204,6 +218,7 @@ struct Settlement {
   /// them.
   std::string opened_note;
   Waiting waiting = Waiting::no;
+  Decline decline = Decline::none;
   std::string waiting_detail;
   /// What failure_detail or waiting_detail says, for readers of other languages: Text::stored(). A settlement
   /// that failed does not wait, so one member is enough. Empty: only the English words are known.

@@ -81,6 +81,7 @@ void append_links(std::string& out, const std::string& id) {
 void append_failure_object(std::string& out, const Settlement& view, Lang lang) {
   out += '{';
   append_json_member(out, "code", view.failure_code);
+  if (view.decline != Decline::none) append_json_member(out, "decline", to_string(view.decline));
   append_json_member(out, "detail", detail_in(lang, view, view.failure_detail));
   out += '}';
 }

@@ -178,7 +178,8 @@ Resource settlement_resource() {
     "finalized_at": {"$ref": "#/components/schemas/Time"}, "links": {"$ref": "#/components/schemas/Links"}}},
 "Checkpoint": {"type": "object", "required": ["name", "at"], "properties": {
   "name": {"enum": ["Validation", "Lock", "Transfer", "Confirm", "Finalize"]}, "at": {"$ref": "#/components/schemas/Time"}}},
-"Failure": {"type": ["object", "null"], "required": ["code", "detail"], "properties": {"code": {"type": "string"}, "detail": {"type": "string"}}},
+"Failure": {"type": ["object", "null"], "required": ["code", "detail"], "properties": {"code": {"type": "string"}, "detail": {"type": "string"},
+  "decline": {"enum": ["no_funds", "wrong_pin", "limit", "no_wallet", "refused_by_customer", "not_approved_in_time", "operator_closed"], "description": "Why a wallet operator did not pay, if it has said so."}}},
 "Waiting": {"type": ["object", "null"], "description": "What the order waits for. It holds funds only where it waits for its bank.", "required": ["for", "detail"], "properties": {
   "for": {"enum": ["window", "liquidity", "compliance", "bank"]}, "detail": {"type": "string"}, "release_at": {"$ref": "#/components/schemas/Time"},
   "until": {"$ref": "#/components/schemas/Time"}}},

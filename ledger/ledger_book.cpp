@@ -293,6 +293,7 @@ void LedgerBook::finish(Settlement& s, const AdvanceSettlement& step, Micros now
   s.unknown_since = 0;
   wait_no_more(s);
   s.failure_code = step.failure_code;
+  s.decline = step.decline;
   set_failure_detail(s, step.failure_detail);
   if (s.status == Status::COMPLETED) {
     core_.end_hold(s, HoldEnd::posted, batch);

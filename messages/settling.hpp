@@ -96,6 +96,7 @@ struct AdvanceSettlement {
   std::string proof;         // with `absent`: why a resend cannot pay twice
   std::string failure_code;  // with `reject` and `expire`
   Text failure_detail;
+  Decline decline = Decline::none;
   Micros next_cut_off = 0;  // with `postpone`: cut-off of the order's new session; 0: no change
   std::string value_date;   // value date of that session
   Text warning;             // with `postpone`: when and why the order will fail; opens a break

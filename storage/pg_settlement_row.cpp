@@ -35,6 +35,10 @@ struct Words<Waiting> {
   static constexpr auto type = "settlement_waiting";
 };
 template <>
+struct Words<Decline> {
+  static constexpr auto from = decline_from;
+};
+template <>
 struct Words<AccountKind> {
   static constexpr auto from = account_kind_from;
 };
@@ -86,6 +90,7 @@ const std::array settlements{
     column::of<S, &S::last_outcome>("last_outcome", always),
     column::of<S, &S::failure_code>("failure_code", always),
     column::of<S, &S::failure_detail>("failure_detail", always),
+    column::of<S, &S::decline>("decline", always),
     column::of<S, &S::trace_id>("trace_id"),
     column::of<S, &S::opened_as>("opened_as"),
     column::of<S, &S::opened_note>("opened_note"),

@@ -38,6 +38,25 @@ std::shared_ptr<const OperatorCodes> codes_of(const AtMoneySettings& settings) {
   return std::make_shared<const OperatorCodes>(std::move(codes));
 }
 
+const Declines& declines() {
+  using enum Decline;
+  static const Declines table{
+      {"DP00800001007", no_funds},
+      {"DP00900001007", no_funds},
+      {"DP00800001002", wrong_pin},
+      {"DP00800001003", limit},
+      {"DP00900001003", limit},
+      {"DP00900001009", no_wallet},
+      {"DP00900001012", no_wallet},
+      {"ROUTER001", no_wallet},
+      {"DP00800001008", refused_by_customer},
+      {"DP00800001005", not_approved_in_time},
+      {"DP00800001029", not_approved_in_time},
+      {"ROUTER005", operator_closed},
+  };
+  return table;
+}
+
 /// A 5xx proves nothing, whatever its body says.
 bool may_have_a_verdict(const HttpResponse& response) {
   return response.status >= 200 && response.status < 500;
@@ -109,8 +128,9 @@ RailAnswer AtMoney::read_send(const HttpResponse& response, const Settlement& se
   // The customer has not even seen it.
   if (meaning == CodeMeaning::completed) return operator_says(Outcome::accepted);
   if (meaning == CodeMeaning::not_found) return not_understood(response);
-  return answer_for(meaning, std::move(code), said.at("status.message"),
-                    said.at("data.transaction.airtel_money_id"));
+  return with_decline(answer_for(meaning, std::move(code), said.at("status.message"),
+                                 said.at("data.transaction.airtel_money_id")),
+                      declines());
 }
 
 RailAnswer AtMoney::read_inquiry(const HttpResponse& response, const Settlement& settlement,
@@ -131,8 +151,10 @@ RailAnswer AtMoney::read_inquiry(const HttpResponse& response, const Settlement&
   const bool refused = meaning == CodeMeaning::rejected;
   if (refused && by_code == CodeMeaning::elsewhere) meaning = by_code;
   if (refused && codes.contains(code) && by_code == CodeMeaning::unknown) meaning = by_code;
-  return answer_for(meaning, refused ? std::move(code) : std::string(), said.at("data.transaction.message"),
-                    said.at("data.transaction.airtel_money_id"));
+  return with_decline(
+      answer_for(meaning, refused ? std::move(code) : std::string(), said.at("data.transaction.message"),
+                 said.at("data.transaction.airtel_money_id")),
+      declines());
 }
 
 AtMoney::AtMoney(AtMoneySettings settings, std::shared_ptr<HttpClient> client)

@@ -38,6 +38,21 @@ const OperatorCodes& refusals() {
   return table;
 }
 
+const Declines& declines() {
+  using enum Decline;
+  static const Declines table{
+      {"NOT_ENOUGH_FUNDS", no_funds},
+      {"PAYER_LIMIT_REACHED", limit},
+      {"PAYEE_NOT_FOUND", no_wallet},
+      {"PAYER_NOT_FOUND", no_wallet},
+      {"APPROVAL_REJECTED", refused_by_customer},
+      {"PAYMENT_NOT_APPROVED", refused_by_customer},
+      {"EXPIRED", not_approved_in_time},
+      {"SERVICE_UNAVAILABLE", operator_closed},
+  };
+  return table;
+}
+
 std::optional<AccessToken> token_in(const std::string& body) {
   const OperatorAnswer said(body);
   const auto lasts = said.at("expires_in");
@@ -58,7 +73,8 @@ RailAnswer failed(const OperatorAnswer& said) {
   auto [code, message] = reason_in(said);
   const auto known = reasons().find(code);
   const auto meaning = known == reasons().end() ? CodeMeaning::rejected : known->second;
-  return answer_for(meaning, code.empty() ? "FAILED" : std::move(code), std::move(message));
+  return with_decline(answer_for(meaning, code.empty() ? "FAILED" : std::move(code), std::move(message)),
+                      declines());
 }
 }  // namespace
 
@@ -108,7 +124,7 @@ RailAnswer MtnMomo::read_send(const HttpResponse& response) {
       return turned_away(response);
     default:
       if (response.status != 500 || !refusals().contains(code)) return not_understood(response);
-      return answer_for(meaning_of(refusals(), code), code, said.at("message"));
+      return with_decline(answer_for(meaning_of(refusals(), code), code, said.at("message")), declines());
   }
 }
 

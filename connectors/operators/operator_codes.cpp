@@ -71,4 +71,10 @@ RailAnswer answer_for(CodeMeaning meaning, std::string code, std::string detail,
           .reached = Reached::bank,
           .try_elsewhere = meaning == CodeMeaning::elsewhere};
 }
+
+RailAnswer with_decline(RailAnswer answer, const Declines& declines) {
+  const auto known = declines.find(answer.code);
+  if (answer.outcome == Outcome::rejected && known != declines.end()) answer.decline = known->second;
+  return answer;
+}
 }  // namespace settled

@@ -37,4 +37,8 @@ std::vector<std::string> problems_of_codes(const std::vector<std::string>& chang
 RailAnswer answer_for(CodeMeaning meaning, std::string code, std::string detail,
                       std::string bank_reference = {});
 
+using Declines = std::map<std::string_view, Decline>;
+/// The same answer. A refusal also says why, if its code is in the table.
+RailAnswer with_decline(RailAnswer answer, const Declines& declines);
+
 }  // namespace settled

@@ -46,6 +46,28 @@ std::shared_ptr<const OperatorCodes> codes_of(const TelecelCashSettings& setting
   change_codes(codes, settings.codes);
   return std::make_shared<const OperatorCodes>(std::move(codes));
 }
+
+const Declines& declines() {
+  using enum Decline;
+  static const Declines table{
+      {"INS-2006", no_funds},
+      {"INS-990", limit},
+      {"INS-991", limit},
+      {"INS-992", limit},
+      {"INS-993", limit},
+      {"INS-994", limit},
+      {"INS-995", limit},
+      {"INS-996", limit},
+      {"INS-997", limit},
+      {"INS-998", limit},
+      {"INS-2002", no_wallet},
+      {"INS-2051", no_wallet},
+      {"INS-5", refused_by_customer},
+      {"Cancelled", refused_by_customer},
+      {"Expired", not_approved_in_time},
+  };
+  return table;
+}
 }  // namespace
 
 const OperatorCodes& TelecelCash::usual_codes() {
@@ -102,7 +124,7 @@ RailAnswer TelecelCash::read_send(const HttpResponse& response, const OperatorCo
   // No code of the first answer says more than this.
   if (meaning == CodeMeaning::accepted || meaning == CodeMeaning::completed)
     return operator_says(Outcome::accepted, "", "", said.at("output_TransactionID"));
-  return answer_for(meaning, std::move(code), said.at("output_ResponseDesc"));
+  return with_decline(answer_for(meaning, std::move(code), said.at("output_ResponseDesc")), declines());
 }
 
 RailAnswer TelecelCash::read_inquiry(const HttpResponse& response, const OperatorCodes& codes) {
@@ -112,7 +134,9 @@ RailAnswer TelecelCash::read_inquiry(const HttpResponse& response, const Operato
     return not_understood(response, "without the state of a payment");
   const auto meaning = meaning_of(codes, state);
   const bool good = meaning == CodeMeaning::completed || meaning == CodeMeaning::accepted;
-  return answer_for(meaning, good ? std::string() : std::move(state), "", said.at("output_TransactionID"));
+  return with_decline(
+      answer_for(meaning, good ? std::string() : std::move(state), "", said.at("output_TransactionID")),
+      declines());
 }
 
 TelecelCash::TelecelCash(TelecelCashSettings settings, std::shared_ptr<HttpClient> client)

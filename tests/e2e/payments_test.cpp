@@ -190,6 +190,19 @@ BOOST_AUTO_TEST_CASE(money_that_goes_back_after_a_cancellation_is_sent_at_once_a
   BOOST_TEST(http.post("/api/v1/connectors/telecel_cash/release", reason).status == 200);
 }
 
+BOOST_AUTO_TEST_CASE(each_operators_refusal_has_the_same_word) {
+  for (const std::string prefix : {"+23324", "+23327", "+23320"})
+    for (const auto& [ending, word] :
+         {std::pair("1299100", "no_funds"), {"1299300", "limit"}, {"1299600", "refused_by_customer"}}) {
+      const auto failed = collect("4", "declined" + prefix.substr(1) + ending, prefix + ending);
+      BOOST_TEST(failed.text("status") == "FAILED");
+      BOOST_TEST(failed.text("failure/decline") == word, failed.body);
+    }
+  const auto late = collect("4", "expired-at-mtn", "+233241299500");
+  BOOST_TEST(late.text("status") == "EXPIRED");
+  BOOST_TEST(late.text("failure/decline") == "not_approved_in_time");
+}
+
 BOOST_AUTO_TEST_CASE(what_no_operator_can_take_is_refused_by_name) {
   const auto refused = [](Json order, const char* code, const char* field) {
     order["type"] = "collect";
