@@ -180,6 +180,7 @@ std::optional<Funding> LedgerBook::funding_to_approve(const DecideRecord& reques
 
 RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch) {
   risk_.rules_may_change();
+  operators_.clear();  // the next payment reads them again
   const auto funding = funding_to_approve(request);
   if (!funding) {
     auto decided = records_.decide(request, settings_.clock(), core_, batch);
