@@ -42,6 +42,15 @@ constexpr auto countries = std::to_array<Country>({
     {"245", "Guinea-Bissau", 9},
 });
 
+/// French typography and phones put no-break spaces between the digits.
+std::string with_plain_spaces(std::string_view text) {
+  std::string plain(text);
+  for (const std::string_view space : {"\u00a0", "\u202f"})
+    for (std::size_t at = 0; (at = plain.find(space, at)) != std::string::npos;)
+      plain.replace(at, space.size(), " ");
+  return plain;
+}
+
 Refusal wrong(Text detail) { return {Errc::invalid_value, "", std::move(detail), say("phone_form")}; }
 }  // namespace
 
@@ -56,7 +65,7 @@ std::string PhoneNumber::masked() const {
 
 Result<PhoneNumber> phone_from(std::string_view text) {
   std::string digits;
-  for (const char c : text) {
+  for (const char c : with_plain_spaces(text)) {
     if (c >= '0' && c <= '9')
       digits += c;
     else if (!(c == '+' && digits.empty()) && std::string_view(" -.()/").find(c) == std::string_view::npos)
@@ -77,10 +86,14 @@ Result<PhoneNumber> phone_from(std::string_view text) {
 }
 
 Result<PhoneNumber> phone_from(std::string_view text, std::string_view currency) {
-  if (text.starts_with('0') && !text.starts_with("00") && !currency.empty())
-    for (const Country& country : countries)
-      if (country.currency == currency)
-        return phone_from('+' + std::string(country.code) + ' ' + std::string(text));
-  return phone_from(text);
+  auto international = phone_from(text);
+  const auto home = std::find_if(countries.begin(), countries.end(),
+                                 [&](const Country& c) { return c.currency == currency; });
+  if (international || currency.empty() || home == countries.end() || text.starts_with('+'))
+    return international;
+  auto national = phone_from('+' + std::string(home->code) + ' ' + std::string(text));
+  // The error is about the form that the client has meant.
+  const bool meant_national = text.starts_with('0') && !text.starts_with("00");
+  return national || meant_national ? national : international;
 }
 }  // namespace settled

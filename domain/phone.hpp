@@ -30,7 +30,7 @@ class PhoneNumber {
 /// the same digits are a number in several countries. Errors: invalid_value (not a number, a country that we
 /// do not serve, a wrong length).
 Result<PhoneNumber> phone_from(std::string_view text);
-/// Also reads "024 123 4567" if only one country has this currency.
+/// Also reads "024 123 4567" and "24 123 4567" if only one country has this currency.
 Result<PhoneNumber> phone_from(std::string_view text, std::string_view currency);
 
 }  // namespace settled

@@ -258,7 +258,7 @@ Task refund(Call& call) {
 PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) {
   const std::string text(query[name]);
   if (text.empty()) return {};
-  const auto phone = phone_from(text);
+  const auto phone = phone_from(text, query["currency"]);
   if (phone) return *phone;
   call.errors.push_back(not_allowed(name, text, phone.refusal().allowed));
   return {};

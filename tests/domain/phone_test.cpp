@@ -8,8 +8,8 @@ namespace settled {
 BOOST_AUTO_TEST_SUITE(phone_test)
 
 BOOST_AUTO_TEST_CASE(all_usual_forms_are_the_same_number) {
-  for (const char* text :
-       {"+221771234567", "+221 77 123 45 67", "00221771234567", "221-77-123-45-67", "(+221) 77.123.45.67"}) {
+  for (const char* text : {"+221771234567", "+221 77 123 45 67", "00221771234567", "221-77-123-45-67",
+                           "(+221) 77.123.45.67", "+221\u00a077\u202f123 45 67"}) {
     const auto phone = phone_from(text);
     BOOST_REQUIRE_MESSAGE(phone, text);
     BOOST_TEST(phone->text() == "+221771234567");
@@ -35,7 +35,9 @@ BOOST_AUTO_TEST_CASE(a_masked_number_shows_country_and_last_digits) {
 
 BOOST_AUTO_TEST_CASE(a_number_of_ghana_may_be_written_as_at_home) {
   BOOST_TEST(phone_from("+233 (0)24 123 4567")->text() == "+233241234567");
-  BOOST_TEST(phone_from("024 123 4567", "GHS")->text() == "+233241234567");
+  for (const char* text : {"024 123 4567", "(024) 123 4567", "241234567", "233241234567"})
+    BOOST_TEST(phone_from(text, "GHS")->text() == "+233241234567");
+  BOOST_TEST(!phone_from("+241234567", "GHS"));
   BOOST_TEST(!phone_from("07 01 02 03 04", "XOF"));
 }
 
