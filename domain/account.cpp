@@ -42,10 +42,10 @@ std::optional<Refusal> floor_above_zero(std::int64_t floor, Currency currency) {
 
 Refusal insufficient_funds(const Account& account, std::int64_t asked) {
   const auto show = [&](std::int64_t minor) { return format_for_people(minor, account.currency); };
-  return {
-      Errc::insufficient_funds, "/amount",
-      say("insufficient_funds",
-          std::string(to_string(account.kind)) + ' ' + (account.bank.empty() ? account.name : account.bank),
-          show(asked), show(available(account)), show(account.balance), show(account.held))};
+  auto holder = account.bank.empty() ? account.name : account.bank;
+  if (holder.empty() && account.phone) holder = account.phone.masked();
+  return {Errc::insufficient_funds, "/amount",
+          say("insufficient_funds", std::string(to_string(account.kind)) + ' ' + holder, show(asked),
+              show(available(account)), show(account.balance), show(account.held))};
 }
 }  // namespace settled

@@ -54,7 +54,8 @@ void append_failure(std::string& out, const PaymentView& payment, Lang lang) {
   const auto failed = std::find_if(payment.legs.rbegin(), payment.legs.rend(), [](const Settlement& leg) {
     return leg.order.kind != OrderKind::repayment && !leg.failure_code.empty();
   });
-  const bool paid = payment_state(payment.legs) == "CONFIRMED";
+  const Settlement& last = last_leg(payment);
+  const bool paid = last.status == Status::COMPLETED && last.order.kind != OrderKind::reversal;
   if (paid || !payment_ended(payment) || failed == payment.legs.rend())
     out += "null";
   else
@@ -115,9 +116,11 @@ void append_payment(std::string& out, const PaymentView& payment, Lang lang) {
   append_json_nullable(out, "payer_operator", in ? in->order.from_bank : "");
   append_json_nullable(out, "payee_operator", on ? on->order.to_bank : first.order.to_bank);
   append_json_nullable(out, "account", first.order.account ? first.order.account.text() : "");
-  append_amount(out, "fee", own, own.fee);
+  const bool unpaid = final_status(own.status) && own.status != Status::COMPLETED;
+  append_amount(out, "fee", own, unpaid ? 0 : own.fee);
   append_json_member(out, "fee_paid_by", own.payee_pays_fee ? "receiver" : "sender");
-  append_amount(out, "refunded", own, own.refunded);
+  append_amount(out, "refunded", own,
+                payment_state(payment.legs) == "REFUNDED" ? own.order.amount.minor : own.refunded);
   append_json_time(out, "created_at", first.created_at);
   append_json_time(out, "ended_at", payment_ended(payment) ? last_leg(payment).finalized_at : 0);
   append_json_name(out, "legs");

@@ -4,6 +4,7 @@
 #include "domain/order_fields.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_payments.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -24,13 +25,15 @@ Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_di
   const Settlement& s = first;
   if (first_digest == order.request_digest)
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
+  const auto date = rfc3339(s.created_at).substr(0, 10), time = clock_time(s.created_at);
+  const auto amount = format_for_people(s.order.amount.minor, s.order.amount.currency);
+  auto why = at_operators(order.order) && at_operators(s.order)
+                 ? say_payment("key_of_payment", date, time, amount, s.id.text())
+                 : say("key_of_order", date, time, s.id.text(), amount, s.order.from_bank, s.order.to_bank,
+                       order_difference(s.order, order.order));
   return {.kind = Submission::Kind::refused,
           .settlement = first,
-          .refusal = {Errc::idempotency_mismatch, "",
-                      say("key_of_order", rfc3339(s.created_at).substr(0, 10), clock_time(s.created_at),
-                          s.id.text(), format_for_people(s.order.amount.minor, s.order.amount.currency),
-                          s.order.from_bank, s.order.to_bank, order_difference(s.order, order.order)),
-                      say("same_order")}};
+          .refusal = {Errc::idempotency_mismatch, "", std::move(why), say("same_order")}};
 }
 
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.

@@ -11,15 +11,22 @@
 
 namespace settled {
 namespace {
+/// A bank, a customer's wallet with its operator, or the account of our client.
+std::string party(const SettlementOrder& order, PhoneNumber phone, const std::string& bank) {
+  if (phone) return phone.masked() + (bank.empty() ? "" : " at " + bank);
+  return bank.empty() ? order.account.text() : bank;
+}
+
 /// What the second person reads and approves by its digest: one fact per line. Only facts that cannot change
 /// while the settlement stays in its state.
 std::string shown_text(const OperatorAction& a, const Settlement& s) {
   std::string text = std::string(to_string(a.kind)) + ' ' + s.id.text();
   if (!a.verdict.empty()) text += " as " + a.verdict;
-  text += "\nobligation " + s.order.obligation_id;
+  if (!s.order.obligation_id.empty()) text += "\nobligation " + s.order.obligation_id;
   text += "\n" + format_amount(s.order.amount.minor, s.order.amount.currency) + ' ' +
-          std::string(s.order.amount.currency.code()) + " from " + s.order.from_bank + " to " +
-          s.order.to_bank;
+          std::string(s.order.amount.currency.code()) + " from " +
+          party(s.order, s.order.payer_phone, s.order.from_bank) + " to " +
+          party(s.order, s.order.payee_phone, s.order.to_bank);
   text += "\nstatus " + std::string(to_string(s.status)) + ", sent " + std::to_string(s.attempts) +
           (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
   if (!s.waiting_detail.empty()) text += "\n" + s.waiting_detail;

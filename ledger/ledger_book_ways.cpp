@@ -191,6 +191,9 @@ std::optional<Refusal> LedgerBook::find_own_account(const SettlementOrder& order
 std::optional<Refusal> LedgerBook::find_repayment(SettlementOrder& order,
                                                   const SettlementPtr& original) const {
   const Settlement& paid = original;
+  if (paid.order.payee_phone)
+    return Refusal{Errc::illegal_transition, "path:id",
+                   say_payment("only_collect_is_refunded", paid.id.text()), say_payment("collected_payment")};
   if (!needs_approval(paid.order) || !paid.order.account || paid.status != Status::COMPLETED)
     return Refusal{
         Errc::illegal_transition, "path:id",

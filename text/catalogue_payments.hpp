@@ -87,6 +87,20 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
      "l'opérateur n'accepte pas de paiement en ce moment (code de l'opérateur : {code})"},
     {"no_repayment", "{id} is a {kind} that is {status}: there is nothing to give back",
      "{id} est de type {kind} et dans l'état {status} : il n'y a rien à rembourser"},
+    {"only_collect_is_refunded",
+     "{id} is a payment to a wallet at an operator, and we cannot take money out of that wallet. To get it "
+     "back, "
+     "start a collect, which the wallet's owner approves.",
+     "{id} est un paiement vers un portefeuille chez un opérateur, et nous ne pouvons pas y reprendre "
+     "d'argent. Pour le "
+     "récupérer, lancez un encaissement (collect), que le titulaire approuve."},
+    {"key_of_payment",
+     "This key was used on {date} at {time} for another payment, of {amount}. For a new payment, use a new "
+     "key. To "
+     "read the first one: GET /api/v1/payments/{payment}",
+     "Cette clé a servi le {date} à {time} pour un autre paiement, de {amount}. Pour un nouveau paiement, "
+     "utilisez une "
+     "nouvelle clé. Pour lire le premier : GET /api/v1/payments/{payment}"},
     {"collected_payment", "a payment that was collected to an account and is CONFIRMED",
      "un paiement encaissé sur un compte et CONFIRMED"},
     {"refund_under_way", "the refund {id} of this payment is under way",

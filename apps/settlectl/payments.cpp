@@ -32,10 +32,11 @@ std::string shown_state(const json& payment) {
   return coloured(in_own(state_in_words(state)), colour);
 }
 
-/// 0: the money has arrived, or is back. 1: not paid. 2: still open.
+/// 0: the payee got the money. 1: not paid. 2: still open.
 int exit_code_of_payment(const json& payment) {
   const auto state = text(payment, "status");
-  if (state == "CONFIRMED" || state == "REFUNDED") return exit_ok;
+  if (state == "CONFIRMED") return exit_ok;
+  if (state == "REFUNDED") return payment.value("failure", json()).is_null() ? exit_ok : exit_failed;
   return state == "FAILED" || state == "EXPIRED" || state == "CANCELLED" ? exit_failed : exit_pending;
 }
 

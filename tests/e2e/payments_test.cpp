@@ -95,7 +95,9 @@ BOOST_AUTO_TEST_CASE(a_customer_pays_a_shop_and_the_shop_pays_another_one) {
   const auto again = collect("50", "in");
   BOOST_TEST(again.replayed());
   BOOST_TEST(again.text("id") == in.text("id"));
-  BOOST_TEST(collect("51", "in").status == 409);
+  const auto other = collect("51", "in");
+  BOOST_TEST(other.status == 409);
+  BOOST_TEST(other.text("detail").find("GET /api/v1/payments/" + in.text("id")) != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(money_goes_from_one_operator_to_the_other) {
@@ -203,6 +205,18 @@ BOOST_AUTO_TEST_CASE(each_operators_refusal_has_the_same_word) {
   BOOST_TEST(late.text("failure/decline") == "not_approved_in_time");
 }
 
+BOOST_AUTO_TEST_CASE(a_transfer_whose_money_came_back_is_no_success) {
+  const auto sent =
+      run_settlectl(*Running::it, "--json pay send 5 GHS " + std::string(ama) + " +233201299300 --wait");
+  BOOST_TEST(sent.code == 1, sent.out);
+  const auto payment = Json::parse(sent.out);
+  BOOST_TEST(payment.at("status") == "REFUNDED");
+  BOOST_TEST(payment.at("refunded") == "5.00");
+  const auto refund = Running::it->http().post(
+      "/api/v1/payments/" + payment.at("id").get<std::string>() + "/refund", "{}", "not-a-collect");
+  BOOST_TEST(refund.text("detail").find("start a collect") != std::string::npos, refund.body);
+}
+
 BOOST_AUTO_TEST_CASE(what_no_operator_can_take_is_refused_by_name) {
   const auto refused = [](Json order, const char* code, const char* field) {
     order["type"] = "collect";
@@ -218,6 +232,7 @@ BOOST_AUTO_TEST_CASE(what_no_operator_can_take_is_refused_by_name) {
       pay({{"type", "disburse"}, {"amount", "900000"}, {"payee_msisdn", kwame}, {"account", Running::shop}},
           "poor");
   BOOST_TEST(poor.text("code") == "insufficient_funds", poor.body);
+  BOOST_TEST(poor.text("detail").find("wallet +233*****2223") != std::string::npos, poor.body);
 }
 
 BOOST_AUTO_TEST_CASE(settlectl_pays_and_explains_in_the_readers_language) {
