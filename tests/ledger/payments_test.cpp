@@ -1,6 +1,7 @@
 // Payments from and to wallets at operators: the way that the ledger chooses, what it books, and what becomes
 // of money that comes too late. Each commit passes the rules of the database (MemoryBooks::check).
 #include "domain/kinds.hpp"
+#include "security/digest.hpp"
 #include "tests/ledger/ledger_by_hand.hpp"
 
 namespace settled {
@@ -127,6 +128,19 @@ BOOST_AUTO_TEST_CASE(after_an_operators_cut_off_another_way_to_the_wallet_comes_
     time = time_from(at).value();
     BOOST_TEST(collect(500)->connector == connector, at);
   }
+}
+
+BOOST_AUTO_TEST_CASE(an_approved_change_of_an_operator_holds_for_the_next_payment) {
+  BOOST_TEST(collect(500)->connector == "mtn");
+  const std::string value = R"({"title":"MTN","currency":"GHS","country":"233","prefixes":["24"],"max":"1"})";
+  const auto asked = book.change_record(
+      {.caller = "ada", .by_person = true, .kind = "operator", .name = "MTN-GH", .value = value}, batch);
+  BOOST_REQUIRE(asked.refusals.empty());
+  const auto digest =
+      sha256(shown_text(*asked.records.proposed("operator", "MTN-GH"), book.records().records()));
+  book.decide_record(
+      {.caller = "ben", .by_person = true, .kind = "operator", .name = "MTN-GH", .digest = digest}, batch);
+  BOOST_TEST(collect(500)->connector == "telecel");
 }
 
 BOOST_AUTO_TEST_CASE(a_customer_who_was_blocked_after_the_payment_gets_no_refund) {
