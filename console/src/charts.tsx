@@ -271,6 +271,8 @@ export function Flow({ stages, label }: { stages: Stage[]; label: string }) {
   );
 }
 
+export const isLow = ({ balance, low_threshold }: Account): boolean => low_threshold !== null && Number(balance) < Number(low_threshold);
+
 /** What an account has, between the lowest balance that it may have and the most that it had to hold. */
 export function Balance({ account, most }: { account: Account; most: number }) {
   const number = (text: string | null) => Number(text ?? 0);
@@ -280,12 +282,11 @@ export function Balance({ account, most }: { account: Account; most: number }) {
   const zero = x(0);
   const balance = x(number(account.balance));
   const free = x(number(account.balance) - number(account.held));
-  const low = account.low_threshold !== null && number(account.balance) < number(account.low_threshold);
   const words = t("balance_in_words", {
     available: money(account.available, account.currency), held: grouped(account.held), floor: grouped(account.floor),
   });
   return (
-    <div class={`balance${low ? " low" : ""}`} role="img" aria-label={words} title={words}>
+    <div class={`balance${isLow(account) ? " low" : ""}`} role="img" aria-label={words} title={words}>
       <span class="free" style={{ left: `${Math.min(zero, free)}%`, width: `${Math.abs(free - zero)}%` }} />
       <span class="held" style={{ left: `${free}%`, width: `${Math.max(0, balance - free)}%` }} />
       {floor < 0 && <span class="limit" style={{ left: `${zero}%` }} />}

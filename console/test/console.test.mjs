@@ -66,6 +66,15 @@ test("a bank's page draws its failed calls, and the money in doubt", async () =>
   await own.context().close();
 });
 
+test("the doubts are added up for each payer, and the books say whether the money is enough", async () => {
+  const own = await person();
+  await own.goto(`${night.url}/console/doubt`);
+  await own.locator("section", { hasText: "must not send again" }).getByRole("row", { name: /Banque Lagune.*payments/ }).waitFor();
+  await own.keyboard.press("9");
+  await own.getByText("No order waits for money").waitFor();
+  await own.context().close();
+});
+
 test("by keyboard alone, the silent bank is held", async () => {
   await tabTo(page, "DAKAR");
   await page.keyboard.press("Enter");
@@ -123,6 +132,7 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
   assert.deepEqual(paid.map((payment) => payment.status), ["COMPLETED"]);
   await second.goto(`${night.url}/console/payments/${paid[0].id}`);
   await second.getByText(/Two people recorded it as paid.*Fatou Ndiaye/).waitFor();
+  await second.locator(".story").getByText("Two people recorded it as paid. Booked.").waitFor();
   await second.context().close();
 });
 
@@ -242,6 +252,8 @@ test("a wrong decision of two people shows by itself when the bank is back", asy
   await page.getByRole("link", { name: "Show the payment" }).click();
   await heading(page, "041 XOF from ABIDCIAB");
   await page.getByText("the bank says that it did not pay").waitFor();
+  await page.goto(`${night.url}/console/find?text=1250041`);
+  await page.getByText("the bank disagrees").waitFor();
 });
 
 test("money that was given back does not show as paid, and its statement names the payment", async () => {
@@ -282,7 +294,7 @@ test("what a bank paid after we gave it up is not owed, and two people book it",
   await page.waitForURL("**/signatures/*");
   await approve((await night.ask("GET", "/api/v1/actions")).data[0]);
   await page.goto(`${night.url}/console/payments/${id}`);
-  await page.getByText("Two people recorded it as paid").waitFor();
+  await page.getByText(/Two people recorded it as paid.*their statement/).waitFor();
 });
 
 test("by keyboard alone, a payment over two operators shows its way and the reasons for it", async () => {

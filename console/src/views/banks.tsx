@@ -83,7 +83,7 @@ function Row({ bank, outage }: { bank: Connector; outage?: Incident }) {
       </div>
       <p>{bankInWords(bank) || withoutTrouble(bank)}</p>
       <div class="figure answers">
-        {bank.answer_ms && bank.state !== "silent" && (
+        {bank.answer_ms && bank.state !== "silent" && answers(bank) && (
           <>
             <b>{milliseconds(bank.answer_ms.p95)}</b>
             <small>{t("answer_time")}</small>

@@ -1,9 +1,9 @@
 // Do the books balance? May we send? Is there enough in each account until the cut-off?
-import { type Account, type Jobs, type Page } from "../api";
-import { Balance } from "../charts";
-import { countdown, grouped, lasting } from "../format";
+import { type Account, type Jobs, type Page, type Settlement } from "../api";
+import { Balance, isLow } from "../charts";
+import { countdown, grouped, lasting, listed, sums } from "../format";
 import { Answer, Loaded, Mark, Section, Since } from "../parts";
-import { place } from "../route";
+import { Link, place, to } from "../route";
 import { banks, now, useAsked } from "../store";
 import { known, t } from "../text";
 import { bankInWords } from "./banks";
@@ -38,6 +38,7 @@ export function Books() {
   const health = useAsked<Health>("/api/v1/health/detailed", 5);
   const accounts = useAsked<Page<Account>>("/api/v1/accounts?limit=200", 10, ["account."]);
   const jobs = useAsked<Jobs>("/api/v1/jobs", 30);
+  const pending = useAsked<Page<Settlement>>("/api/v1/settlements?status=PENDING&limit=200", 15).data;
   const check = books.data;
   const bad = health.data?.items.filter((item) => !item.ok) ?? [];
   return (
@@ -48,6 +49,7 @@ export function Books() {
       >
         {!check ? t("view_books") : check.ok === null ? t("books_unchecked") : check.ok ? t("books_right", { ago: lasting(now.value - Date.parse(check.checked_at ?? "")) }) : t("books_wrong")}
       </Answer>
+      {accounts.data && pending && <Enough accounts={accounts.data} pending={pending} />}
       <Loaded asked={accounts}>{(page) => <Accounts all={page.data} />}</Loaded>
       <div class="two">
         <Section title={t("service")}>
@@ -99,6 +101,23 @@ export function Books() {
           )}
         </Loaded>
       </Section>
+    </>
+  );
+}
+
+/** An account has too little if it is below its threshold, or if orders wait for its money. */
+function Enough({ accounts, pending }: { accounts: Page<Account>; pending: Page<Settlement> }) {
+  const low = accounts.data.filter(isLow);
+  const starved = pending.data.filter(({ waiting }) => waiting?.for === "liquidity");
+  return (
+    <>
+      {low.length > 0 && <p class="trouble">{t("accounts_low", { names: low.map(({ bank, name, currency }) => `${bank ?? name} ${currency}`).join(", ") })}</p>}
+      {starved.length > 0 && (
+        <p class="trouble">
+          <Link href={to("payments", "", { status: "PENDING" })}>{t("wait_for_money", { count: starved.length, sum: listed(sums(starved)) })}</Link>
+        </p>
+      )}
+      {low.length + starved.length === 0 && !pending.next_cursor && <p><Mark tone="good" /> {t("enough_money")}</p>}
     </>
   );
 }

@@ -9,6 +9,7 @@ import { filter, go, Link, place, to } from "../route";
 import { banks, may, recentSamples, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { t } from "../text";
+import { Payers } from "./payers";
 
 export function Doubt() {
   const nameOf = usePayerNames();
@@ -29,7 +30,7 @@ export function Doubt() {
         {number ? t("doubt_answer", { sum: listed(total.length ? total : sums(list.rows)) }) : t("doubt_none")}
       </Answer>
       {(of.length > 0 || anyBefore) && (
-        <div class="two">
+        <div class="two charts">
           <Section title={t("by_bank")}>
             <table class="plain">
               <thead>
@@ -58,6 +59,7 @@ export function Doubt() {
               </tbody>
             </table>
           </Section>
+          <Payers title={t("must_not_resend")} payments={list.rows} more={list.more} />
           <Section title={t("money_in_doubt")}>
             <MoneyInDoubt connector={connector} />
           </Section>

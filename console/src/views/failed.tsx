@@ -3,11 +3,12 @@ import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { type Incident, type Page, query, type Settlement } from "../api";
 import { at, count, listed, sums } from "../format";
-import { Answer, Money, Parties, Section, StatusWord, Trouble, When, usePayerNames } from "../parts";
+import { Answer, Money, Parties, Section, StatusWord, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
+import { Payers } from "./payers";
 import { Retry } from "./payment";
 
 interface Summary {
@@ -48,7 +49,7 @@ export function Failed() {
           : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
-      <Payers payments={list.rows} more={list.more} />
+      <Payers title={t("whom_to_call")} payments={list.rows} more={list.more} />
       {denied.length > 0 && (
         <Section title={t("must_order_again")}>
           <ul class="checks">
@@ -105,31 +106,5 @@ export function Failed() {
       />
       {sending && <Retry payments={chosen} close={() => setSending(false)} done={sent} />}
     </>
-  );
-}
-
-/** The banks that have sent these payments. Operators such as MTN-GH have only passed theirs on. */
-function Payers({ payments, more }: { payments: Settlement[]; more: boolean }) {
-  const nameOf = usePayerNames();
-  const payers = [...new Set(payments.map((payment) => payment.from_bank))].filter((payer) => /^[A-Z0-9]+$/.test(payer));
-  if (!payers.length) return null;
-  return (
-    <Section title={t("whom_to_call")}>
-      <table class="plain">
-        <tbody>
-          {payers.map((payer) => {
-            const own = payments.filter((payment) => payment.from_bank === payer);
-            return (
-              <tr key={payer}>
-                <td>{nameOf(payer) || payer} <small>{nameOf(payer) && payer}</small></td>
-                <td class="right money">{t("payments", { count: own.length })}</td>
-                <td class="right">{sums(own).map((sum) => <div key={sum.currency}><Money {...sum} /></div>)}</td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
-      {more && <p class="hint">{t("payers_of_newest", { count: payments.length })}</p>}
-    </Section>
   );
 }

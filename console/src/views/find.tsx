@@ -1,6 +1,6 @@
 // Where is the customer's 1 250 041 XOF? Which payment is this bank reference?
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { query, type Settlement } from "../api";
+import { type Break, isDispute, type Page, query, type Settlement } from "../api";
 import { ungrouped, withoutCurrency } from "../format";
 import { Answer, StatusWord, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -32,6 +32,8 @@ export function Find() {
   }, [typed]);
   const asked = useAsked<{ data: Hit[]; more?: boolean }>(text ? `/api/v1/find${query({ text: ungrouped(withoutCurrency(text)) })}` : null, 0);
   const hits = asked.data?.data;
+  const breaks = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data ?? [];
+  const disputed = (hit: Hit) => breaks.some(({ kind, settlement }) => settlement === hit.id && isDispute(kind));
   return (
     <>
       <Answer note={t("find_note")}>{!text ? t("find_answer") : hits ? t(hits.length ? "found" : "found_nothing", { count: hits.length, text }) : t("asking")}</Answer>
@@ -62,7 +64,7 @@ export function Find() {
               <Link href={to(views[hit.type] ?? "find", hit.type === "incident" ? "" : hit.id)}>
                 <small>{known(`type_${hit.type}`, hit.type)}</small>
                 <b>{hit.title}</b>
-                {hit.status ? <State id={hit.id} status={hit.status} /> : <span />}
+                {disputed(hit) ? <span class="act">{t("bank_disagrees")}</span> : hit.status ? <State id={hit.id} status={hit.status} /> : <span />}
                 <small>{known(`matched_${hit.matched}`, hit.matched)}</small>
                 <When when={hit.at} />
               </Link>

@@ -196,6 +196,9 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told): string {
     reference: text("bank_reference"), by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by"), text: text("why") || text("text") || text("reason"),
   };
   if (kind === "settlement.confirming" && text("sent") === "unknown") return t("event_no_answer", values);
+  const lastStepOnly = String(payload.steps) === "COMPLETED";
+  if (kind === "settlement.completed" && lastStepOnly && !text("asked") && !text("sent") && !text("words")) return t("event_decided_paid");
+  if (text("code") === "resolved_not_executed") return t("event_decided_unpaid", values);
   if (kind === "settlement.completed") return t(values.reference ? "event_paid_reference" : "event_paid", values);
   if (kind === "settlement.executing" && text("proof")) return t("event_sent_again");
   if (kind === "settlement.executing" && String(payload.steps) === "EXECUTING") return t("event_tried_again");

@@ -85,6 +85,9 @@ export const amounts = (shown: string) =>
 function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; done: () => void }) {
   const one = action.settlements ? null : action.settlement;
   const total = amounts(action.shown);
+  const effect = action.kind === "compensate" ? "given_back_effect"
+    : action.kind !== "resolve" ? null
+    : verdict(action) === "executed" ? "outcome_executed_effect" : "outcome_not_executed_effect";
   const [results, setResults] = useState<Outcome[]>([]);
   const left = results.filter((each) => each.detail);
   return (
@@ -93,9 +96,7 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
       <p class="sum">
         <b>{listed(total)}</b>
       </p>
-      {action.state === "pending" && action.kind === "resolve" && verdict(action) === "not_executed" && (
-        <p>{t("outcome_not_executed_effect", { count: number(action), sum: listed(total) })}</p>
-      )}
+      {action.state === "pending" && effect && <p>{t(effect, { count: number(action), sum: listed(total) })}</p>}
       <Facts
         rows={[
           [t("asked_for_by"), <>{action.requested_by}, <When when={action.requested_at} seconds /></>],
