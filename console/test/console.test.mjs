@@ -288,7 +288,8 @@ test("what a bank paid after we gave it up is not owed, and two people book it",
   await page.getByText("The banks are being asked.").waitFor();
   await page.goto(`${night.url}/console/payments/${id}`);
   await page.getByRole("button", { name: "Book it as paid" }).click();
-  assert.deepEqual((await night.ask("GET", "/api/v1/settlements?still_owed=true")).data, []);
+  const owed = (await night.ask("GET", "/api/v1/settlements?still_owed=true")).data;
+  assert.deepEqual(owed.map(({ amount }) => amount), ["1250041"]); // which was given back above
   await page.getByLabel("Reason").fill("It is on their statement");
   await page.keyboard.press("Enter");
   await page.waitForURL("**/signatures/*");
