@@ -1,8 +1,8 @@
 // Numbers and times as people read them. An amount stays text: no digit passes through a floating-point number.
 import { lang } from "./text";
 
-/** Narrow and unbreakable, in both languages: 58 425 175 cannot be misread as a decimal number. */
-const gap = " ";
+/** Unbreakable, in both languages: 58 425 175 cannot be misread as a decimal number, and stays on one line. */
+const gap = "\u00a0";
 
 export function grouped(digits: string): string {
   const [, sign = "", whole = "", rest = ""] = /^(-?)(\d+)(.*)$/.exec(digits) ?? [];
@@ -95,7 +95,7 @@ export const withoutCurrency = (text: string): string => text.replace(/^([\d\s.,
 export function ungrouped(text: string): string {
   if (/^\d{1,3}(,\d{3})+(,\d{3}|\.\d+)$/.test(text)) return text.replaceAll(",", "");
   if (/^\d{1,3}(\.\d{3})+(\.\d{3}|,\d+)$/.test(text)) return text.replaceAll(".", "").replace(",", ".");
-  return text;
+  return text.replaceAll(gap, " ");
 }
 /** 1.2M, for a chart's axis. */
 export const compact = (n: number): string => n.toLocaleString(lang.value, { notation: "compact", maximumSignificantDigits: 3 });

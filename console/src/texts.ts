@@ -280,6 +280,8 @@ export const all = {
   event_settlement_validating: ["Received, and held for a check.", "Reçu, et retenu pour vérification."],
   event_settlement_waiting: ["It waits for something else now.", "Il attend maintenant autre chose."],
   event_settlement_executing: ["{sum} of {from} reserved. The order is ready to go to the bank.", "{sum} de {from} réservés. L'ordre est prêt à partir à la banque."],
+  event_collecting: ["We ask for {sum} of {from}.", "Nous demandons {sum} à {from}."],
+  event_not_collected: ["Not collected. No money has moved.", "Non encaissé. Aucun argent n'a bougé."],
   event_tried_again: ["The order goes to the bank again.", "L'ordre repart vers la banque."],
   event_sent_again: ["The bank says for good that it never got the order. So it goes there again.", "La banque confirme qu'elle n'a jamais reçu l'ordre. Il repart donc."],
   event_settlement_funds_locked: ["Nothing was sent. It will be tried again.", "Rien n'a été envoyé. Nouvel essai plus tard."],

@@ -191,6 +191,8 @@ test("the shift says what is open, and takes a note about the outage", async () 
 test("an amount is found with commas between its thousands", async () => {
   await page.goto(`${night.url}/console/find?text=1,250,041`);
   await heading(page, "1 thing matches");
+  await page.goto(`${night.url}/console/find?text=1\u00a0250\u00a0041`); // as it is copied from a page
+  await heading(page, "1 thing matches");
 });
 
 test("by keyboard alone, the bank is released when it answers again", async () => {
@@ -311,6 +313,7 @@ test("by keyboard alone, a payment over two operators shows its way and the reas
   assert.ok(page.url().endsWith(id));
   assert.equal(await page.locator(".way li").count(), 2);
   await page.getByText("Why this operator").first().waitFor();
+  await page.getByText("We ask for 30.00 GHS of +233241234567.").waitFor();
   assert.ok((await page.locator(".terms .chosen").count()) > 0);
 });
 

@@ -148,8 +148,9 @@ type Told = Pick<Settlement, "amount" | "currency" | "from_bank" | "to_bank">;
 /** The events in sentences. Equal ones that follow each other are one line. */
 export function Story({ events, payment }: { events: TimelineEvent[]; payment: Told }) {
   const lines: Line[] = [];
+  const collects = events[0]?.payload.kind === "collection";
   for (const event of events) {
-    const text = sentence(event, payment);
+    const text = sentence(event, payment, collects);
     const last = lines.at(-1);
     if (last?.text === text) {
       last.times++;
@@ -189,7 +190,8 @@ export function Story({ events, payment }: { events: TimelineEvent[]; payment: T
 }
 const elapsed = (ms: number) => (ms < 1_000 ? `${ms} ms` : lasting(ms));
 
-function sentence({ kind, payload }: TimelineEvent, payment: Told): string {
+/** A collection reserves nothing: its money is still with the payer. */
+function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boolean): string {
   const text = (name: string) => (typeof payload[name] === "string" ? payload[name] : "");
   const values = {
     sum: money(payment.amount, payment.currency), bank: payment.to_bank, from: payment.from_bank, words: text("words"),
@@ -202,6 +204,8 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told): string {
   if (kind === "settlement.completed") return t(values.reference ? "event_paid_reference" : "event_paid", values);
   if (kind === "settlement.executing" && text("proof")) return t("event_sent_again");
   if (kind === "settlement.executing" && String(payload.steps) === "EXECUTING") return t("event_tried_again");
+  if (collects && kind === "settlement.executing") return t("event_collecting", values);
+  if (collects && kind === "settlement.rolled_back") return t("event_not_collected");
   const own = known(`event_${kind.replace(".", "_")}`, "");
   return own ? t(`event_${kind.replace(".", "_")}` as "event_paid", values) : kind;
 }

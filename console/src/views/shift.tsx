@@ -153,7 +153,7 @@ function useDeeds(text: "log_cancelled" | "log_sent_again", filters: Record<stri
     const reasons = new Set(field === "finalized" ? payments.map(({ failure }) => failure?.detail) : []);
     return {
       id: text + minute, at: timeOf(payments.at(-1)!), tone: "held",
-      line: <span><Link href={address}>{t(text, { count: payments.length })}</Link> {[...reasons].join(" ")} <b>{listed(sums(payments))}</b></span>,
+      line: <span><Link href={address}>{t(text, { count: payments.length })}</Link> <small>{[...reasons].join("; ")}</small> <b>{listed(sums(payments))}</b></span>,
     };
   });
   return { entries, more: !!page?.next_cursor };
