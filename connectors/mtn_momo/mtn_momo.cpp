@@ -46,7 +46,7 @@ const Declines& declines() {
       {"PAYEE_NOT_FOUND", no_wallet},
       {"PAYER_NOT_FOUND", no_wallet},
       {"APPROVAL_REJECTED", refused_by_customer},
-      {"PAYMENT_NOT_APPROVED", refused_by_customer},
+      {"COULD_NOT_PERFORM_TRANSACTION", not_approved_in_time},
       {"EXPIRED", not_approved_in_time},
       {"SERVICE_UNAVAILABLE", operator_closed},
   };
