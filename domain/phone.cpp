@@ -89,11 +89,11 @@ Result<PhoneNumber> phone_from(std::string_view text, std::string_view currency)
   auto international = phone_from(text);
   const auto home = std::find_if(countries.begin(), countries.end(),
                                  [&](const Country& c) { return c.currency == currency; });
-  if (international || currency.empty() || home == countries.end() || text.starts_with('+'))
-    return international;
+  if (international || currency.empty() || home == countries.end()) return international;
+  // With a few digits missing, an international number must not become another person's national one.
+  if (text.starts_with('+') || text.starts_with("00") || text.starts_with(home->code)) return international;
   auto national = phone_from('+' + std::string(home->code) + ' ' + std::string(text));
   // The error is about the form that the client has meant.
-  const bool meant_national = text.starts_with('0') && !text.starts_with("00");
-  return national || meant_national ? national : international;
+  return national || text.starts_with('0') ? national : international;
 }
 }  // namespace settled

@@ -37,7 +37,8 @@ BOOST_AUTO_TEST_CASE(a_number_of_ghana_may_be_written_as_at_home) {
   BOOST_TEST(phone_from("+233 (0)24 123 4567")->text() == "+233241234567");
   for (const char* text : {"024 123 4567", "(024) 123 4567", "241234567", "233241234567"})
     BOOST_TEST(phone_from(text, "GHS")->text() == "+233241234567");
-  BOOST_TEST(!phone_from("+241234567", "GHS"));
+  for (const char* text : {"+241234567", "233241234", "0024123456", "024123456"})
+    BOOST_TEST(!phone_from(text, "GHS"), text);
   BOOST_TEST(!phone_from("07 01 02 03 04", "XOF"));
 }
 
