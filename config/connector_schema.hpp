@@ -29,10 +29,10 @@ struct ConnectorSchema {
 
 /// Own is the struct of the type's own settings.
 template <class Own>
-ConnectorSchema connector_schema(std::string type, const std::vector<Setting<Own>>& settings,
+ConnectorSchema connector_schema(const std::string& type, const std::vector<Setting<Own>>& settings,
                                  std::vector<std::string> (*problems)(const Own&, const std::string& who,
                                                                       Environment)) {
-  ConnectorSchema schema{.type = std::move(type), .defaults = Own{}};
+  ConnectorSchema schema{.type = type, .defaults = Own{}};
   for (const auto& one : settings)
     schema.settings.push_back(setting::inside<std::any>(
         one, [](auto& any) -> auto& { return *std::any_cast<Own>(&any); }));

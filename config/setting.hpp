@@ -80,6 +80,9 @@ std::optional<std::string> read_number(const RawValue& raw, const Range& range, 
 std::optional<std::int64_t> whole_number(std::string_view text);
 std::string joined(const std::vector<std::string>& words, std::string_view between);
 
+// In a template, clang-tidy 14 does not see a move into a designated initialiser.
+// NOLINTBEGIN(performance-unnecessary-value-param)
+
 /// A whole number, or a duration in the unit of its type.
 template <class Target, class At>
 Setting<Target> number(std::string name, At at, std::int64_t min, std::int64_t max, std::string unit = "") {
@@ -161,6 +164,8 @@ Setting<Target> choice(std::string name, At at, const std::array<Enum, n>& value
           },
           .show = [at](const Target& target) { return std::string(to_string(std::invoke(at, target))); }};
 }
+
+// NOLINTEND(performance-unnecessary-value-param)
 
 /// The same setting, seen from the struct around its Target.
 template <class Outer, class Inner, class At>

@@ -256,7 +256,7 @@ Task refund(Call& call) {
 // ---- Many payments.
 
 PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) {
-  const std::string text(query[name]);
+  const auto& text = query[name];
   if (text.empty()) return {};
   const auto phone = phone_from(text, query["currency"]);
   if (phone) return *phone;

@@ -246,6 +246,7 @@ std::optional<std::vector<SettlementPtr>> Decider::recorded(const std::vector<Se
   for (const SettlementId id : list)
     if (!may_step(id)) return std::nullopt;
   std::vector<SettlementPtr> rows;
+  rows.reserve(list.size());
   for (const SettlementId id : list) rows.push_back(recorded(id).value_or(SettlementPtr()));
   return rows;
 }

@@ -1,5 +1,7 @@
 #include "connectors/operators/operator_codes.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -59,7 +61,8 @@ std::vector<std::string> problems_of_codes(const std::vector<std::string>& chang
   OperatorCodes none;
   std::vector<std::string> out;
   for (const auto& wrong : change_codes(none, changes))
-    out.push_back(who + ": codes has \"" + wrong + "\". Write CODE=MEANING; the meanings are " + known + '.');
+    out.push_back(
+        fmt::format(R"({}: codes has "{}". Write CODE=MEANING; the meanings are {}.)", who, wrong, known));
   return out;
 }
 

@@ -58,7 +58,7 @@ struct Fixture {
     world.settle();
   }
   caf::actor wait_for_bank(const Settlement& s, bool to_ask = false) {
-    const caf::actor waits = world.system().spawn([=, this](caf::event_based_actor* self) {
+    caf::actor waits = world.system().spawn([=, this](caf::event_based_actor* self) {
       self->request(breaker, 60min, AwaitRail{s, to_ask}).then([this, s](const RailAnswer&) {
         may_go.push_back(s.reference);
       });

@@ -1,6 +1,8 @@
 // What people decide, and what the books refuse them.
 #include "tests/storage/house_impl.hpp"
 
+#include <fmt/format.h>
+
 #include <utility>
 
 namespace settled {
@@ -45,7 +47,7 @@ struct Deciding : House {
   }
   /// Asked for by one, approved by two.
   ActionAnswered decided(ActionKind kind, const Settlement& s, const std::string& verdict = "") {
-    const auto asked = propose(kind, s, verdict);
+    auto asked = propose(kind, s, verdict);
     if (asked.refusal.code != Errc::ok) return asked;
     return ask<ActionAnswered>(
         ApproveAction{.caller = "two", .action = asked.action.id, .digest = asked.action.digest});
@@ -281,8 +283,9 @@ BOOST_AUTO_TEST_CASE(an_obligation_is_netted_once_under_whatever_key) {
     const auto refused = net("n2", {{"N-2", a, b, {1, xof}}, owed}).refusal;
     BOOST_TEST(to_string(refused.code) == "already_resolved");
     BOOST_TEST(refused.field == "/obligations/1/obligation_id");
-    BOOST_TEST(refused.detail.in(Lang::en) == "the obligation \"N-1\" of " + a + " to " + b +
-                                                  " was netted by " + first.journal.text() + ".");
+    BOOST_TEST(
+        refused.detail.in(Lang::en) ==
+        fmt::format(R"(the obligation "N-1" of {} to {} was netted by {}.)", a, b, first.journal.text()));
     BOOST_TEST(events() == before);
   }
   BOOST_TEST(balance(a) == 990);

@@ -103,8 +103,9 @@ struct Payments : tests::LedgerByHand {
   std::string_view state_of(const SettlementPtr& payment) const {
     std::vector<Settlement> legs;
     for (const auto& [id, row] : disk.settlements) {
-      const bool follows = std::any_of(
-          legs.begin(), legs.end(), [&](const auto& leg) { return leg.id == row.settlement->order.parent; });
+      const SettlementId parent = row.settlement->order.parent;
+      const bool follows =
+          std::any_of(legs.begin(), legs.end(), [&](const auto& leg) { return leg.id == parent; });
       if (follows || row.settlement->id == payment->id) legs.push_back(row.settlement);
     }
     return payment_state(legs);
