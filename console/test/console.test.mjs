@@ -297,7 +297,7 @@ test("what a bank paid after we gave it up is not owed, and two people book it",
   await page.waitForURL("**/signatures/*");
   await approve((await night.ask("GET", "/api/v1/actions")).data[0]);
   await page.goto(`${night.url}/console/payments/${id}`);
-  await page.getByText(/Two people recorded it as paid.*their statement/).waitFor();
+  await page.getByText("Two people recorded it as paid (default, approver): “It is on their statement”").waitFor();
 });
 
 test("by keyboard alone, a payment over two operators shows its way and the reasons for it", async () => {
