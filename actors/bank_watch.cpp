@@ -217,7 +217,6 @@ std::optional<std::size_t> find(const BankWatchState& state, const std::string& 
 void change_hold(WatchSelf self, const HoldConnector& request,
                  caf::typed_response_promise<ConnectorsFound> promise) {
   const ChangeRecord change{.caller = request.caller,
-                            .by_person = request.by_person,
                             .kind = std::string(connector_hold_type.name),
                             .name = request.name,
                             .value = request.hold ? "{}" : "",

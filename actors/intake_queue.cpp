@@ -104,6 +104,7 @@ void look_at_queue(IntakeSelf self) {
             for (const auto& one : released.started)
               if (!s.in_flight.has_actor(one->id)) start(self, one, Start::fresh);
             ended_in_ledger(s, released.ended);
+            for (const SettlementPtr& next : released.successors) take_up_next(self, next);
             s.waiting = released.still_waiting;
             if (released.still_waiting > 0) look_soon(self, released.bank_is_full);
           },

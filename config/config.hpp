@@ -95,7 +95,8 @@ struct SettlementConfig {
   WindowUse windows = WindowUse::by_environment;
   /// MIN_TRANSACTION_AMOUNT, MAX_TRANSACTION_AMOUNT, and both with _XOF, _GHS …
   std::vector<LimitSetting> amount_limits;
-  /// An outcome that is unknown for longer than this becomes a break, which a person has to close.
+  /// An outcome that is unknown for longer than this becomes a break. So does money that is in transit for
+  /// longer.
   std::chrono::seconds unknown_limit{3'600};
   /// Ends the quarantine after a restored backup. The value is the number of that quarantine. Each one has
   /// its own, so a setting that was left in a file does not end the next one.
@@ -109,9 +110,15 @@ struct SettlementConfig {
 
 /// [limits]
 struct LimitsConfig {
-  /// The largest funding of an account that one person may record. In production a currency that is not here
-  /// has 0: each funding needs two people. In development it has no limit.
+  /// The sum of the fundings that one client may record in a day (UTC). In production a currency that is not
+  /// here has 0: each funding needs two people. In development it has no limit.
   FundingLimits funding_alone_max;
+  /// The same for what a client of the house pays, nets or declares to the hub in another participant's name.
+  /// A record of the kind `mandate` gives one client sums of its own.
+  FundingLimits on_behalf_max;
+  /// How much of our funds at an operator one participant's payments may use up in a day, if several
+  /// participants have wallets. What it has collected there is not counted. 100: no limit.
+  int operator_share_percent = 50;
 };
 
 /// [compliance]
@@ -162,12 +169,15 @@ struct ConnectorConfig {
   std::chrono::milliseconds not_found_final_after{30'000};
   std::size_t in_flight_max = 256;
   std::size_t inquiries_per_s = 0;  // 0: no limit
+  Secret proxy{};                   // its calls leave through this HTTP proxy; empty: directly
 };
 
 /// [telemetry]
 struct TelemetryConfig {
   /// An OpenTelemetry collector that takes OTLP over HTTP. Empty: no traces are sent.
   std::string otlp_endpoint;
+  /// For the collector, such as its key: "name=value,name=value".
+  Secret otlp_headers;
 };
 
 /// [hub]: the hub of a payment scheme (Mojaloop), whose settlements are closed when the participants have

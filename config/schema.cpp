@@ -79,11 +79,11 @@ Setting<Config> amount_limits() {
   return key;
 }
 
-Setting<Config> funding_alone_max() {
+Setting<Config> daily_sums(const char* name, FundingLimits LimitsConfig::*sums) {
   Setting<Config> key;
-  key.name = "limits.funding_alone_max";
+  key.name = name;
   key.allowed = R"(["XOF=5000000", …])";
-  key.set = [](Config& config, const RawValue& raw) -> std::optional<std::string> {
+  key.set = [sums](Config& config, const RawValue& raw) -> std::optional<std::string> {
     std::vector<std::string> values;
     if (const auto* list = std::get_if<std::vector<std::string>>(&raw.value)) values = *list;
     // An environment variable has commas between them.
@@ -92,14 +92,14 @@ Setting<Config> funding_alone_max() {
         values.push_back(line->substr(at, line->find(',', at) - at));
     if (values.empty()) return R"(is not a list of texts. Write ["XOF=5000000"].)";
     for (const auto& value : values)
-      if (const auto wrong = read_funding_limit(value, config.limits.funding_alone_max))
+      if (const auto wrong = read_funding_limit(value, config.limits.*sums))
         return "has \"" + value + "\": " + wrong->detail.in(Lang::en) +
                R"(. Write a currency and an amount: ["XOF=5000000"].)";
     return std::nullopt;
   };
-  key.show = [](const Config& config) {
+  key.show = [sums](const Config& config) {
     std::string out;
-    for (const auto& [currency, most] : config.limits.funding_alone_max)
+    for (const auto& [currency, most] : config.limits.*sums)
       out += (out.empty() ? "" : ",") + std::string(currency.code()) + '=' + format_amount(most, currency);
     return out;
   };
@@ -189,7 +189,9 @@ std::vector<Setting<Config>> make_config_settings() {
       choice<Config>("settlement.windows", AT(settlement.windows),
                      std::array{WindowUse::by_environment, WindowUse::always_open, WindowUse::scheduled}),
       amount_limits(),
-      funding_alone_max(),
+      daily_sums("limits.funding_alone_max", &LimitsConfig::funding_alone_max),
+      daily_sums("limits.on_behalf_max", &LimitsConfig::on_behalf_max),
+      number<Config>("limits.operator_share_percent", AT(limits.operator_share_percent), 1, 100, "percent"),
       number<Config>("settlement.unknown_limit_s", AT(settlement.unknown_limit), 1, 604'800, "seconds"),
       text<Config>("compliance.blocked_list", AT(compliance.blocked_list), "a file: name; reason; source"),
       number<Config>("jobs.retry_every_s", AT(jobs.retry_every), 1, 86'400, "seconds"),

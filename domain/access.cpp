@@ -39,7 +39,7 @@ void check_id(const RecordCheck& check) {
   if (!std::all_of(check.name.begin(), check.name.end(), fits))
     check.problems.push_back({Errc::invalid_value, "path:name",
                               say("record_name_characters", excerpt(check.name)), verbatim("a-z 0-9 - _ .")});
-  if (check.name == house || check.name == first_client || check.name == second_client)
+  if (check.name == house || is_built_in(check.name))
     check.problems.push_back({Errc::invalid_value, "path:name",
                               say("record_name_built_in", excerpt(check.name)), say("another_name")});
 }
@@ -181,12 +181,15 @@ Scopes scopes_for(Role role, bool in_house) {
   }
   return scopes;
 }
-
-std::string text_of(const JsonValue& value, std::string_view name) {
-  const JsonValue* found = value.member(name);
-  return found ? found->text : std::string();
-}
 }  // namespace
+
+std::vector<Participant> participants_from(const Records& records, Micros now) {
+  std::vector<Participant> all;
+  for (const Record* record : records.in_force(participant_type.name, now))
+    if (const auto value = json_value_from(record->value))
+      all.push_back({record->name, text_of(*value, "name"), text_of(*value, "bic")});
+  return all;
+}
 
 Client house_admin(std::string_view id, bool person) {
   return {.id = std::string(id), .scopes = scopes_for(Role::admin, true), .person = person};

@@ -3,6 +3,7 @@
 //
 // Participants and clients are records (domain/record.hpp), so they change while the program runs.
 #pragma once
+#include "domain/caller.hpp"
 #include "domain/record.hpp"
 #include "domain/scope.hpp"
 
@@ -10,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace settled {
 
@@ -23,6 +25,15 @@ bool role_has(Role role, Scope scope);
 inline constexpr std::string_view house = "house";
 /// The clients of the keys in the configuration. They have no records: they are admins of the house.
 inline constexpr std::string_view first_client = "default", second_client = "approver";
+constexpr bool is_built_in(std::string_view client) {
+  return client == first_client || client == second_client;
+}
+
+struct Participant {
+  std::string id, name;
+  std::string bic;  // empty: it is no bank
+};
+std::vector<Participant> participants_from(const Records& records, Micros now);
 
 struct Client {
   std::string id;  // idempotency keys and bank references belong to it
@@ -36,6 +47,8 @@ struct Client {
   Role role = Role::admin;
   Scopes scopes;
   bool person = false;  // a system cannot be one of the two people who decide
+  /// The same client with the key of its request. http/key_ring.hpp fills it in.
+  Caller acting = {};
 
   /// The participant whose wallets, transfers and payments alone the client sees. Empty for the house.
   std::string only_owner() const { return participant == house ? "" : participant; }

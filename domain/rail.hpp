@@ -48,6 +48,8 @@ struct RailAnswer {
   std::uint8_t pause_s = 0;
   /// What the payee's house keeps of the amount by its quote, in minor units. Nothing: there was no quote.
   std::optional<std::int64_t> payee_fee = {};
+  /// The fault is with our own account, key or certificate, and says nothing about this payment.
+  bool about_us = false;
 
   /// We did not ask, because the bank has had as many inquiries as it takes.
   bool not_asked() const { return reached == Reached::held_back && pause_s > 0; }

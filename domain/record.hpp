@@ -88,6 +88,8 @@ struct RecordType {
   Scope changed_with = Scope::settings_write;
   /// Money depends on it: a change holds only after a second person has approved it.
   bool two_people = false;
+  /// In production, a change for which this is true needs a second person. A removal never does.
+  bool (*widens)(const Record& change, const Records& before) = nullptr;
   /// A change holds at once. A later date is refused.
   bool at_once = false;
   /// It has routes of its own, and the general ones do not show or change it.

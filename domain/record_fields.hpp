@@ -10,6 +10,12 @@
 
 namespace settled {
 
+/// The text of a member of a value that was checked; empty if it is absent.
+inline std::string text_of(const JsonValue& value, std::string_view name) {
+  const JsonValue* found = value.member(name);
+  return found ? found->text : std::string();
+}
+
 class RecordFields {
  public:
   /// Refuses fields that are not `known`. `pointer` is that of the object: empty for the value itself,

@@ -5,6 +5,7 @@
 #include "domain/connector_hold.hpp"
 #include "domain/fees.hpp"
 #include "domain/funding.hpp"
+#include "domain/mandate.hpp"
 #include "domain/operators.hpp"
 #include "domain/risk.hpp"
 #include "domain/rule_records.hpp"
@@ -19,7 +20,7 @@ std::span<const RecordType> record_types() {
   static const std::array all{participant_type,   client_type,    key_type,         fee_schedule_type,
                               wallet_limits_type, operator_type,  routing_type,     connector_hold_type,
                               funding_type,       risk_rule_type, bulk_limits_type, window_type,
-                              calendar_type,      bank_type};
+                              calendar_type,      bank_type,      mandate_type,     notice_type};
   return all;
 }
 

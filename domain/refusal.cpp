@@ -69,6 +69,8 @@ constexpr std::array names{
     ErrcName{Errc::no_operator, "no_operator", false},
     ErrcName{Errc::file_refused, "file_refused", false},
     ErrcName{Errc::hub_mismatch, "hub_mismatch", false},
+    ErrcName{Errc::operator_funds, "operator_funds", false},
+    ErrcName{Errc::booked_elsewhere, "booked_elsewhere", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -73,6 +73,8 @@ enum class Errc : std::uint8_t {
   no_operator = 55,            // no operator can take this payment, and each one is named with its reason
   file_refused = 56,           // a file of payments has errors, and they are listed
   hub_mismatch = 57,           // what a participant says of a settlement is not what the hub says
+  operator_funds = 58,         // our own account at the operator cannot pay it, or not for this participant
+  booked_elsewhere = 59,       // two people have taken its money out of transit
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

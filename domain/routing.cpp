@@ -8,7 +8,7 @@ namespace settled {
 bool may_carry(const RailRule& rail, const SettlementOrder& order) {
   const bool in = order.kind == OrderKind::collection;
   const auto& wished = in ? order.from_bank : order.to_bank;
-  return rail.wallets && (rail.collects || !in) &&
+  return rail.wallets && (in ? rail.collects : rail.pays) &&
          (wished.empty() || std::find(rail.banks.begin(), rail.banks.end(), wished) != rail.banks.end());
 }
 

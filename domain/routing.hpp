@@ -17,6 +17,7 @@ struct RailRule {
   /// True: `banks` are operators of wallets. The ledger chooses among such rails (domain/way.hpp).
   bool wallets = false;
   bool collects = true;  // with `wallets`: can it ask a customer for money?
+  bool pays = true;      // with `wallets`: can it pay to a wallet?
 };
 
 /// Could this rail take a payment over operators? The ledger chooses among those that can.

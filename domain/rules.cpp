@@ -149,6 +149,11 @@ Text held_because(const SettlementOrder& order, const BlockedList& blocked) {
   return hit ? words_of(*hit) : Text();
 }
 
+Text held_because(const std::string& name, const BlockedList& blocked) {
+  const auto hits = blocked.screen(name);
+  return hits && !hits->empty() ? words_of(hits->front()) : Text();
+}
+
 WindowAnswer Judge::window(const WindowQuestion& question, const Rules& rules, const Policy& policy,
                            const ZoneOffset& zone_offset) {
   if (!timetable_)

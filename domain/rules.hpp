@@ -64,6 +64,8 @@ struct Admission {
 
 /// Returns why the order is held for compliance, or an empty text if it is not. Looks at all screened fields.
 Text held_because(const SettlementOrder& order, const BlockedList& blocked);
+/// The same for one name, number or BIC.
+Text held_because(const std::string& name, const BlockedList& blocked);
 
 /// The state of the windows for one kind of order. Valid for one second.
 struct WindowOutlook {

@@ -57,7 +57,7 @@ struct SettlementOrder {
   Otherwise insufficient_funds = Otherwise::by_policy;  // if an account cannot pay now
   OrderKind kind = OrderKind::settlement;
   SettlementId parent = {};   // the settlement that this one follows or gives back; none: it stands alone
-  bool allow_repeat = false;  // one of several payments for its obligation; not recorded
+  bool allow_repeat = false;  // one of several payments for its obligation
 
   // Of a payment from or to wallets at operators (domain/operators.hpp). from_bank and to_bank are then the
   // operators; the ledger chooses them and the connector, unless the client has named an operator.
@@ -116,7 +116,7 @@ enum class Event : std::uint8_t {
   expire,    // the bank did not take the order in time
   postpone,  // not possible yet: the order waits on
   book,      // the bank paid after the end, and two people book the payment
-  cancel,    // the client cancelled an order that holds money and of which nothing ever left
+  cancel,    // the client cancelled an order that holds money and has provably paid nothing
   abandon,   // the payer did not approve a collection in time. If the money comes all the same, it goes back
 };
 
@@ -230,6 +230,8 @@ struct Settlement {
   Micros next_cut_off = 0;      // cut-off of its session
   Micros created_at = 0, locked_at = 0, sent_at = 0, last_sent_at = 0, confirmed_at = 0, finalized_at = 0,
          unknown_since = 0;
+  /// When its rail first said that it has the payment. From then on "not found" is no proof.
+  Micros accepted_at = 0;
 };
 
 /// Sets why it waits, or why it failed. The English words are recorded as they are now: a receipt is repeated

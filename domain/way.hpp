@@ -21,13 +21,14 @@ struct WalletRail {
   bool working = true;                 // the operator answers, and no person holds the connector
   int success = 1000;                  // of its last calls, how many had a clear answer; in thousandths
   int answer_ms = 0;                   // half of them were answered within this time
+  bool pays = true;                    // can it pay to a wallet?
 };
 
 /// A candidate. The facts come first, then what follows from them.
 struct Way {
   std::string connector, operator_code;
-  /// Why it cannot take the payment: "currency", "country", "amount", "cannot_collect", "no_account",
-  /// "suspended", "refused_before". Empty: it can.
+  /// Why it cannot take the payment: "currency", "country", "amount", "cannot_collect", "cannot_pay",
+  /// "no_account", "suspended", "refused_before". Empty: it can.
   std::string excluded;
   bool working = true;
   bool after_cut_off = false;  // its daily pause is a reason why it is not working

@@ -16,7 +16,7 @@ namespace {
 Task open(Call& call) {
   auto account = body_of(call, parse_account(call.request.body));
   if (!account) return {};
-  return ask<AccountChanged>(&FrontActors::ledger, OpenAccount{call.caller(), std::move(*account)},
+  return ask<AccountChanged>(&FrontActors::ledger, OpenAccount{call.acting(), std::move(*account)},
                              [](Ticket& ticket, const AccountChanged& changed) {
                                const Account& opened = changed.account;
                                if (changed.refusal.code != Errc::ok) {
@@ -113,7 +113,7 @@ Task change(Call& call) {
   const auto in = body_of(call, parse_account_change(call.request.body));
   if (!in) return {};
   ChangeAccount wanted;
-  wanted.caller = call.caller();
+  wanted.caller = call.acting();
   wanted.id = *id;
   wanted.status = in->status;
   wanted.tier = in->tier;
@@ -173,14 +173,13 @@ Task fund(Call& call) {
   const Money amount = in->amount;
   const auto digest = funding_digest(*id, *in);
   return ask<AccountChanged>(&FrontActors::ledger,
-                             FundAccount{.caller = call.caller(),
+                             FundAccount{.caller = call.acting(),
                                          .idempotency_key = *idempotency_key_of(call.request),
                                          .request_digest = digest,
                                          .account = *id,
                                          .amount = amount,
                                          .reference = std::move(in->reference),
-                                         .value_date = std::move(in->value_date),
-                                         .by_person = call.client().person},
+                                         .value_date = std::move(in->value_date)},
                              [amount](Ticket& ticket, const AccountChanged& changed) {
                                if (refused(ticket, changed.refusal)) return;
                                if (!changed.proposal.empty()) return answer_proposal(ticket, changed);
@@ -230,6 +229,7 @@ Resource account_resource() {
            .pattern = "/api/v1/accounts",
            .summary = "Open an account",
            .needs = Scope::accounts_write,
+           .control = Control::two_people,
            .body = "NewAccount",
            .status = 201,
            .answer = "Account",
@@ -271,6 +271,7 @@ Resource account_resource() {
            .pattern = "/api/v1/accounts/{id}",
            .summary = "Change an account's status, floor or thresholds",
            .needs = Scope::accounts_write,
+           .control = Control::two_people,
            .body = "AccountChange",
            .answer = "Account",
            .refusals = {Errc::not_found, Errc::unknown_account, Errc::amount_decimals, Errc::amount_overflow},
@@ -293,6 +294,7 @@ Resource account_resource() {
            .pattern = "/api/v1/accounts/{id}/fund",
            .summary = "Record money that has come in for an account",
            .needs = Scope::accounts_write,
+           .control = Control::two_people,
            .moves_money = true,
            .body = "Funding",
            .status = 201,

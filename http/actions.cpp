@@ -67,7 +67,7 @@ Task propose(Call& call) {
   auto in = body_of(call, parse_proposal(call.request.body, kind));
   if (!in) return {};
   return ask<ActionAnswered>(&FrontActors::ledger,
-                             ProposeAction{call.caller(), kind, *id, std::move(in->verdict),
+                             ProposeAction{call.acting(), kind, *id, std::move(in->verdict),
                                            std::move(in->reason), std::move(in->bank_reference)},
                              [](Ticket& ticket, const ActionAnswered& answered) {
                                if (refused(ticket, answered.refusal)) return;
@@ -120,7 +120,7 @@ Task propose_list(Call& call) {
       body_of(call, parse_object<ProposeAction>(call.request.body,
                                                 {"operation", "outcome", "settlements", "reason"}, read));
   if (!request) return {};
-  request->caller = call.caller();
+  request->caller = call.acting();
   return ask<ActionAnswered>(
       &FrontActors::ledger, std::move(*request), [](Ticket& ticket, const ActionAnswered& answered) {
         if (answered.parts.empty() && refused(ticket, answered.refusal)) return;
@@ -134,7 +134,7 @@ Task propose_list(Call& call) {
 Task ask_approval(Call& call, ApproveAction approval) {
   const auto digest = body_of(call, parse_approval(call.request.body));
   if (!digest) return {};
-  approval.caller = call.caller();
+  approval.caller = call.acting();
   approval.digest = *digest;
   // The intake passes it on to the ledger and wakes the settlement.
   return ask<ActionAnswered>(&FrontActors::intake, std::move(approval),
@@ -176,7 +176,7 @@ Task reject_action(Call& call) {
   const auto id = id_in_path<ActionId>(call);
   auto reason = body_of(call, parse_reason(call.request.body));
   if (!id || !reason) return {};
-  return ask<ActionAnswered>(&FrontActors::ledger, RejectAction{call.caller(), *id, std::move(*reason)},
+  return ask<ActionAnswered>(&FrontActors::ledger, RejectAction{call.acting(), *id, std::move(*reason)},
                              [](Ticket& ticket, const ActionAnswered& answered) {
                                if (refused(ticket, answered.refusal)) return;
                                answer_json(ticket, 200,
@@ -230,6 +230,7 @@ Resource action_resource() {
            .pattern = "/api/v1/settlements/{id}/compensate",
            .summary = "Ask for the money of a COMPLETED settlement to go back; a second person approves",
            .needs = Scope::operations_write,
+           .control = Control::two_people,
            .body = "Reason",
            .status = 201,
            .answer = "Action",
@@ -241,6 +242,7 @@ Resource action_resource() {
            .summary =
                "Ask for an order held for compliance to be released or rejected; a second person approves",
            .needs = Scope::operations_write,
+           .control = Control::two_people,
            .body = "Decision",
            .status = 201,
            .answer = "Action",
@@ -251,6 +253,7 @@ Resource action_resource() {
            .pattern = "/api/v1/unknowns/{id}/resolve",
            .summary = "Say what became of an unknown outcome; a second person approves",
            .needs = Scope::operations_write,
+           .control = Control::two_people,
            .body = "Resolution",
            .status = 201,
            .answer = "Action",
@@ -261,6 +264,7 @@ Resource action_resource() {
            .pattern = "/api/v1/unknowns/{id}/approve",
            .summary = "Approve what was asked for about this settlement",
            .needs = Scope::approve,
+           .control = Control::two_people,
            .body = "Approval",
            .answer = "Approved",
            .refusals = approval_refusals,
@@ -270,6 +274,7 @@ Resource action_resource() {
            .pattern = "/api/v1/actions",
            .summary = "Say what became of up to 1,000 payments in doubt; a second person approves the list",
            .needs = Scope::operations_write,
+           .control = Control::two_people,
            .body = "ActionOnList",
            .status = 201,
            .answer = "Action",
@@ -288,6 +293,7 @@ Resource action_resource() {
            .pattern = "/api/v1/actions/{id}/approve",
            .summary = "Approve exactly what was shown",
            .needs = Scope::approve,
+           .control = Control::two_people,
            .body = "Approval",
            .answer = "Approved",
            .refusals = approval_refusals,
@@ -297,6 +303,7 @@ Resource action_resource() {
            .pattern = "/api/v1/actions/{id}/reject",
            .summary = "Reject a request, or withdraw it; also needs the scope approve or operations:write",
            .needs = Scope::operations_read,
+           .control = Control::free,
            .body = "Reason",
            .answer = "Action",
            .refusals = {Errc::not_found, Errc::already_resolved},

@@ -57,6 +57,7 @@ Resource bank_resource() {
                .pattern = "/api/v1/banks/{bic}",
                .summary = "Name, suspend or admit a bank",
                .needs = Scope::settings_write,
+               .control = Control::two_people,
                .body = "BankChange",
                .answer = "Bank",
                .other_answers = {waits_for_second_person()},

@@ -16,7 +16,7 @@ Task close(Call& call) {
   if (!id) return {};
   auto reason = body_of(call, parse_reason(call.request.body));
   if (!reason) return {};
-  return ask<ActionAnswered>(&FrontActors::ledger, CloseBreak{call.caller(), *id, std::move(*reason)},
+  return ask<ActionAnswered>(&FrontActors::ledger, CloseBreak{call.acting(), *id, std::move(*reason)},
                              [id = *id](Ticket& ticket, const ActionAnswered& answered) {
                                if (refused(ticket, answered.refusal)) return;
                                answer_json(ticket, 200, [&](std::string& out) {
@@ -33,14 +33,14 @@ Task note_break(Call& call) {
   if (!id) return {};
   const auto text = body_of(call, parse_note(call.request.body));
   if (!text) return {};
-  const NoteBreak note{call.caller(), *id, *text};
+  const NoteBreak note{call.acting(), *id, *text};
   return ask<ActionAnswered>(&FrontActors::ledger, note,
                              [note](Ticket& ticket, const ActionAnswered& answered) {
                                if (refused(ticket, answered.refusal)) return;
                                answer_json(ticket, 201, [&](std::string& out) {
                                  out += '{';
                                  append_json_member(out, "break", note.id.text());
-                                 append_json_member(out, "by", note.caller);
+                                 append_json_member(out, "by", note.caller.client);
                                  append_json_member(out, "text", note.text);
                                  out += '}';
                                });
@@ -82,6 +82,7 @@ Resource break_resource() {
                .pattern = "/api/v1/breaks/{id}/close",
                .summary = "Close a break with a reason",
                .needs = Scope::operations_write,
+               .control = Control::two_people,
                .body = "Reason",
                .answer = "ClosedBreak",
                .refusals = {Errc::not_found, Errc::already_resolved},
@@ -90,6 +91,7 @@ Resource break_resource() {
                .pattern = "/api/v1/breaks/{id}/notes",
                .summary = "Add a note to an open break",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = "Note",
                .status = 201,
                .answer = "BreakNote",

@@ -25,6 +25,8 @@ struct Call {
   const std::string& caller() const { return request.caller; }
   /// REQUIRES: the route needs a key.
   const Client& client() const { return *request.client; }
+  /// For a request to change something. REQUIRES: the route needs a key.
+  const Caller& acting() const { return client().acting; }
   /// The bank whose things alone the client may see; empty: all. See Client::bank.
   const std::string& only_bank() const { return client().bank; }
   /// What stands in the path where the route's pattern has its n-th braces, as sent.

@@ -71,6 +71,7 @@ Route route(std::string_view method) {
           .pattern = "/api/v1/callbacks/{id}/{proof}",
           .summary = "For wallet operators: something has happened to a payment",
           .needs = Scope::open,
+          .control = Control::free,
           .answer = "CallbackReceived",
           .refusals = {Errc::not_found},
           .read = receive};

@@ -101,11 +101,8 @@ Task change_hold(Call& call) {
   auto name = name_in_path(call);
   auto reason = body_of(call, parse_reason(call.request.body));
   if (!call.errors.empty()) return {};
-  return ask_one(HoldConnector{.caller = call.caller(),
-                               .by_person = call.client().person,
-                               .name = std::move(name),
-                               .reason = std::move(*reason),
-                               .hold = hold});
+  return ask_one(HoldConnector{
+      .caller = call.acting(), .name = std::move(name), .reason = std::move(*reason), .hold = hold});
 }
 }  // namespace
 
@@ -149,6 +146,7 @@ Resource connector_resource() {
                .pattern = "/api/v1/connectors/{name}/check",
                .summary = "Ask the bank now about a payment",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = Route::no_body,
                .status = 202,
                .answer = "Connector",
@@ -158,6 +156,7 @@ Resource connector_resource() {
                .pattern = "/api/v1/connectors/{name}/hold",
                .summary = "Send nothing over this connector, and let none of its orders expire",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = "Reason",
                .answer = "Connector",
                .refusals = {Errc::not_found, Errc::already_held},
@@ -166,6 +165,7 @@ Resource connector_resource() {
                .pattern = "/api/v1/connectors/{name}/release",
                .summary = "Send payments over a held connector again",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = "Reason",
                .answer = "Connector",
                .refusals = {Errc::not_found, Errc::not_held},

@@ -314,6 +314,7 @@ Resource external_settlement_resource() {
                .pattern = "/external-settlement/{settlementId}",
                .summary = "A participant of the hub says that it has settled",
                .needs = Scope::settlements_write,
+               .control = Control::own_money,
                .body = "HubNotice",
                .status = 201,
                .answer = "HubNoticeAnswer",

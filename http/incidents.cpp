@@ -89,14 +89,14 @@ Task set_owner(Call& call) {
   const auto id = id_in_path<IncidentId>(call);
   const auto owner = body_of(call, parse_object<std::string>(call.request.body, {"owner"}, read));
   if (!id || !owner) return {};
-  return change({.caller = call.caller(), .id = *id, .owner = *owner, .note = {}});
+  return change({.caller = call.acting(), .id = *id, .owner = *owner, .note = {}});
 }
 
 Task note_incident(Call& call) {
   const auto id = id_in_path<IncidentId>(call);
   const auto note = body_of(call, parse_note(call.request.body));
   if (!id || !note) return {};
-  return change({.caller = call.caller(), .id = *id, .owner = {}, .note = *note});
+  return change({.caller = call.acting(), .id = *id, .owner = {}, .note = *note});
 }
 }  // namespace
 
@@ -133,6 +133,7 @@ Resource incident_resource() {
                .pattern = "/api/v1/incidents/{id}/owner",
                .summary = "Say who looks after an open incident",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = "IncidentOwner",
                .answer = "Incident",
                .refusals = {Errc::not_found, Errc::already_resolved},
@@ -141,6 +142,7 @@ Resource incident_resource() {
                .pattern = "/api/v1/incidents/{id}/notes",
                .summary = "Add a note to an open incident",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = "Note",
                .answer = "Incident",
                .refusals = {Errc::not_found, Errc::already_resolved},

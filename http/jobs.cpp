@@ -48,7 +48,7 @@ Task run(Call& call) {
     }
     answer_json(ticket, 200, [&](std::string& out) { append_job(out, *job); });
   };
-  return ask<JobsReport>(&FrontActors::scheduler, RunJob{call.caller(), name}, show, &FrontLimits::job_max);
+  return ask<JobsReport>(&FrontActors::scheduler, RunJob{call.acting(), name}, show, &FrontLimits::job_max);
 }
 
 void append_recovery(std::string& out, const RecoveryReport& report) {
@@ -146,6 +146,7 @@ Resource job_resource() {
                .pattern = "/api/v1/jobs/{name}/run",
                .summary = "Run a job now",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = Route::no_body,
                .answer = "Job",
                .refusals = {Errc::not_found},

@@ -21,6 +21,15 @@ bool can_decide(const std::vector<std::shared_ptr<const Client>>& people) {
   });
 }
 
+std::shared_ptr<const Client> with_key(const std::shared_ptr<const Client>& client, std::string key) {
+  Client one = *client;
+  one.acting.client = one.id;
+  one.acting.key = std::move(key);
+  one.acting.participant = one.only_owner();
+  one.acting.person = one.person;
+  return std::make_shared<const Client>(std::move(one));
+}
+
 std::string day(Micros at) { return rfc3339(at).substr(0, 16) + " UTC"; }
 }  // namespace
 
@@ -43,15 +52,15 @@ KeyRing::Holders KeyRing::holders_of(const Records& records) {
     const auto client =
         std::make_shared<const Client>(house_admin(key.id, always_persons_ || !can_decide(persons)));
     clients.insert_or_assign(key.id, client);
-    holders.insert_or_assign(key.digest, Holder{client, 0, 0, nullptr});
+    holders.insert_or_assign(key.digest, Holder{with_key(client, "configured"), 0, 0, nullptr});
   }
   const std::lock_guard lock(uses_mutex_);
   for (const AccessKey& key : access_keys(records)) {
     auto& use = uses_[key.id];
     if (!use) use = std::make_shared<std::atomic<Micros>>(0);
     const auto client = clients.find(key.client);
-    holders.emplace(key.digest, Holder{client == clients.end() ? nullptr : client->second, key.expires_at,
-                                       key.revoked_at, use});
+    holders.emplace(key.digest, Holder{client == clients.end() ? nullptr : with_key(client->second, key.id),
+                                       key.expires_at, key.revoked_at, use});
   }
   return holders;
 }

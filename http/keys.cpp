@@ -34,8 +34,7 @@ void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros
 
 /// The change that stores or revokes a key.
 ChangeRecord change_of(const Call& call, const std::string& id, std::string value, std::string reason) {
-  return {.caller = call.caller(),
-          .by_person = call.client().person,
+  return {.caller = call.acting(),
           .kind = std::string(key_type.name),
           .name = id,
           .value = std::move(value),
@@ -187,6 +186,7 @@ Resource key_resource() {
                .pattern = "/api/v1/keys",
                .summary = "Make a key for a client; it is shown once",
                .needs = Scope::clients_write,
+               .control = Control::two_people,
                .body = "NewKey",
                .status = 201,
                .answer = "Key",
@@ -195,6 +195,7 @@ Resource key_resource() {
                .pattern = "/api/v1/keys/{name}/rotate",
                .summary = "Make a new key for the same client; the old one stays valid for a while",
                .needs = Scope::clients_write,
+               .control = Control::two_people,
                .body = "KeyRotation",
                .status = 201,
                .answer = "Key",
@@ -204,6 +205,7 @@ Resource key_resource() {
                .pattern = "/api/v1/keys/{name}",
                .summary = "Revoke a key at once",
                .needs = Scope::clients_write,
+               .control = Control::free,
                .status = 204,
                .refusals = {Errc::not_found, Errc::already_resolved},
                .read = revoke},

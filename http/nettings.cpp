@@ -176,7 +176,7 @@ Task post(Call& call) {
   if (!in) return {};
   if (in->dry_run) return ask_dry_run(std::move(*in));
   BookNetting booking;
-  booking.caller = call.caller();
+  booking.caller = call.acting();
   booking.idempotency_key = *idempotency_key_of(call.request);
   booking.by_window = in->window.has_value();
   if (in->window) {
@@ -264,6 +264,7 @@ Resource netting_resource() {
                .pattern = "/api/v1/nettings",
                .summary = "Net a set of obligations and book the positions, or only show what would happen",
                .needs = Scope::operations_write,
+               .control = Control::own_money,
                .moves_money = true,
                .body = "Netting",
                .status = 201,

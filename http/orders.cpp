@@ -40,7 +40,7 @@ void read_one(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_order(call.request.body, today_of(call)));
   if (!in) return;
   if (auto foreign = not_its_own(call, *in)) return call.errors.push_back(std::move(*foreign));
-  orders.orders.caller = call.caller();
+  orders.orders.caller = call.acting();
   orders.wait = preferred_wait(call.request);
   const auto digest = order_digest(*in);
   orders.orders.orders.push_back(
@@ -50,7 +50,7 @@ void read_one(Call& call, NewOrders& orders) {
 void read_batch(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_batch(call.request.body, today_of(call)));
   if (!in) return;
-  orders.orders.caller = call.caller();
+  orders.orders.caller = call.acting();
   orders.batch = true;
   const auto key = *idempotency_key_of(call.request);
   for (std::size_t i = 0; i < in->orders.size(); ++i) {
@@ -181,8 +181,7 @@ void answer_batch(Ticket& ticket, const std::vector<Submission>& results) {
 }
 /// The same order again, for one that ended unpaid. Its key is made of the old id, so that a second request
 /// pays nothing twice.
-SubmitSettlements order_again(const Settlement& ended, const std::string& caller,
-                              const std::string& trace_id) {
+SubmitSettlements order_again(const Settlement& ended, const Caller& caller, const std::string& trace_id) {
   OrderIn in{.order = ended.order, .asked_date = {}, .idempotency_key = "retry-" + ended.id.text()};
   in.order.settlement_date.clear();  // its day is over: the order goes into the next session
   const auto digest = order_digest(in);
@@ -193,7 +192,7 @@ Task retry(Call& call) {
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  return [id = *id, caller = call.caller(), trace_id = call.request.trace_id](Desk desk,
+  return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](Desk desk,
                                                                               const TicketPtr& ticket) {
     desk.ask<SettlementFound>(
         &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
@@ -257,6 +256,7 @@ Resource order_resource() {
            .pattern = "/api/v1/settlements",
            .summary = "Settle one obligation",
            .needs = Scope::settlements_write,
+           .control = Control::own_money,
            .moves_money = true,
            .body = "Order",
            .status = 202,
@@ -278,6 +278,7 @@ Resource order_resource() {
            .pattern = "/api/v1/settlements/batch",
            .summary = "Settle up to 1,000 obligations",
            .needs = Scope::settlements_write,
+           .control = Control::own_money,
            .moves_money = true,
            .body = "Batch",
            .answer = "BatchAnswer",
@@ -289,6 +290,7 @@ Resource order_resource() {
            .pattern = "/api/v1/settlements/{id}/retry",
            .summary = "Send an order again that ended unpaid",
            .needs = Scope::settlements_write,
+           .control = Control::own_money,
            .moves_money = true,
            .key_in_body = true,
            .body = Route::no_body,

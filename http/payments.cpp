@@ -110,7 +110,7 @@ void initiate(Call& call, NewOrders& orders) {
   if (!in) return;
   const auto digest = digest_of_payment(*in);
   in->owner = call.client().only_owner();
-  orders.orders.caller = call.caller();
+  orders.orders.caller = call.acting();
   orders.orders.orders.push_back(
       {*idempotency_key_of(call.request), digest, std::move(*in), call.request.trace_id});
   orders.wait = preferred_wait(call.request);
@@ -181,7 +181,7 @@ Task cancel_payment(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto reason = body_of(call, parse_reason(call.request.body));
   if (!id || !reason) return {};
-  return [id = *id, caller = call.caller(), reason = *reason](Desk desk, const TicketPtr& ticket) {
+  return [id = *id, caller = call.acting(), reason = *reason](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, id, [=](Ticket&, const PaymentView& payment) {
       desk.ask<ActionAnswered>(
           &FrontActors::intake, CancelSettlement{caller, last_leg(payment).id, reason}, ticket,
@@ -242,7 +242,7 @@ Task refund(Call& call) {
   in->owner = call.client().only_owner();
   NewSettlement order{*idempotency_key_of(call.request), digest_of_payment(*in, id->text()), std::move(*in),
                       call.request.trace_id};
-  return [id = *id, caller = call.caller(), order = std::move(order)](Desk desk, const TicketPtr& ticket) {
+  return [id = *id, caller = call.acting(), order = std::move(order)](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, id, [=](Ticket&, const PaymentView& payment) {
       SubmitSettlements question{caller, {order}};
       question.orders[0].order.parent = collected(payment);
@@ -308,6 +308,7 @@ Resource payment_resource() {
            .pattern = "/api/v1/payments/initiate",
            .summary = "Collect from a customer's wallet, pay to one, or send from one to another",
            .needs = Scope::transfers_write,
+           .control = Control::own_money,
            .moves_money = true,
            .body = "NewPayment",
            .status = 202,
@@ -355,6 +356,7 @@ Resource payment_resource() {
            .pattern = "/api/v1/payments/{id}/cancel",
            .summary = "Cancel a payment of which nothing has left",
            .needs = Scope::transfers_write,
+           .control = Control::free,
            .body = "Reason",
            .answer = "Payment",
            .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
@@ -363,6 +365,7 @@ Resource payment_resource() {
            .pattern = "/api/v1/payments/{id}/refund",
            .summary = "Give a collected payment back, in full or in part",
            .needs = Scope::transfers_write,
+           .control = Control::own_money,
            .moves_money = true,
            .body = "Refund",
            .status = 202,

@@ -93,6 +93,13 @@ constexpr std::array problem_rows{
         {"No operator can take this payment", "Aucun opérateur ne peut prendre ce paiement"}},
     Row{Errc::file_refused, 422, {"The file has errors", "Le fichier contient des erreurs"}},
     Row{Errc::hub_mismatch, 409, {"The hub says something else", "Le hub dit autre chose"}},
+    Row{Errc::operator_funds,
+        422,
+        {"The house cannot pay at this operator now",
+         "La maison ne peut pas payer chez cet opérateur pour le moment"}},
+    Row{Errc::booked_elsewhere,
+        422,
+        {"Two people booked the money elsewhere", "Deux personnes ont comptabilisé les fonds ailleurs"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -100,7 +107,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::hub_mismatch) + 1,
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::booked_elsewhere) + 1,
               "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }

@@ -155,8 +155,7 @@ Task put_record(Call& call) {
   auto change =
       body_of(call, parse_object<ChangeRecord>(call.request.body, {"value", "valid_from", "reason"}, read));
   if (!call.errors.empty()) return {};
-  change->caller = call.caller();
-  change->by_person = call.client().person;
+  change->caller = call.acting();
   change->kind = type->name;
   change->name = name;
   return ask_change(call, &FrontActors::ledger, std::move(*change));
@@ -167,8 +166,7 @@ Task drop_record(Call& call) {
   auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
   return ask_change(call, &FrontActors::ledger,
-                    ChangeRecord{.caller = call.caller(),
-                                 .by_person = call.client().person,
+                    ChangeRecord{.caller = call.acting(),
                                  .kind = std::string(type->name),
                                  .name = std::move(name),
                                  .value = {},
@@ -177,11 +175,8 @@ Task drop_record(Call& call) {
 
 Task decide(Call& call, bool approve) {
   const RecordType* type = type_in_path(call);
-  DecideRecord decision{.caller = call.caller(),
-                        .by_person = call.client().person,
-                        .name = name_in_path(call, 1),
-                        .approve = approve,
-                        .reason = {}};
+  DecideRecord decision{
+      .caller = call.acting(), .name = name_in_path(call, 1), .approve = approve, .reason = {}};
   if (approve)
     decision.digest = body_of(call, parse_approval(call.request.body)).value_or(Digest{});
   else
@@ -252,6 +247,7 @@ Resource record_resource() {
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "Set a record, at once or from a day on",
                .needs = Scope::settings_read,
+               .control = Control::two_people,
                .body = "RecordChange",
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::forbidden},
@@ -261,6 +257,7 @@ Resource record_resource() {
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "Remove a record; its history stays",
                .needs = Scope::settings_read,
+               .control = Control::two_people,
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::forbidden},
                .other_answers = {waits_for_second_person()},
@@ -269,6 +266,7 @@ Resource record_resource() {
                .pattern = "/api/v1/records/{kind}/{name}/approve",
                .summary = "Approve a change of a record, as the second person",
                .needs = Scope::approve,
+               .control = Control::two_people,
                .body = "Approval",
                .answer = "RecordStory",
                .refusals = decision_refusals,
@@ -278,6 +276,7 @@ Resource record_resource() {
                .pattern = "/api/v1/records/{kind}/{name}/reject",
                .summary = "Reject a change of a record",
                .needs = Scope::approve,
+               .control = Control::free,
                .body = "Reason",
                .answer = "RecordStory",
                .refusals = decision_refusals,

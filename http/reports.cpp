@@ -144,7 +144,8 @@ Task note_shift(Call& call) {
   const auto text = body_of(call, parse_note(call.request.body));
   if (!text) return {};
   const auto note = JsonObject{}.text("by", call.caller()).text("text", *text).done();
-  return ask<EventNoted>(&FrontActors::ledger, NoteEvent{"shift.noted", note},
+  return ask<EventNoted>(&FrontActors::ledger,
+                         NoteEvent{.kind = "shift.noted", .payload = note, .caller = call.acting()},
                          [note](Ticket& ticket, const EventNoted&) {
                            answer_json(ticket, 201, [&](std::string& out) { out += note; });
                          });
@@ -195,6 +196,7 @@ Resource report_resource() {
                .pattern = "/api/v1/report/notes",
                .summary = "Leave a note for the next shift",
                .needs = Scope::operations_write,
+               .control = Control::free,
                .body = "Note",
                .status = 201,
                .answer = "ShiftNote",

@@ -51,11 +51,21 @@ constexpr Needs house_only(Scope scope) {
   return needs;
 }
 
+/// What one client can do alone with a route that changes something. The ledger applies the rule; the class
+/// says which one to expect.
+enum class Control : std::uint8_t {
+  none,        // it changes nothing
+  free,        // it moves no money and widens no right
+  own_money,   // it moves the client's own money, within limits. Another's needs two people above a daily sum
+  two_people,  // in production a second person approves what moves money or widens a right
+};
+
 struct Route {
   std::string_view method;
   std::string_view pattern;  // "{id}" (or another name in braces) stands for a segment
   std::string_view summary;
-  Needs needs;               // what the client of the API key must be allowed to do
+  Needs needs;  // what the client of the API key must be allowed to do
+  Control control = Control::none;
   bool moves_money = false;  // needs an Idempotency-Key
   bool key_in_body = false;  // or a name of the client's own in its body, which takes the key's place
 

@@ -189,6 +189,7 @@ Resource routing_resource() {
            .pattern = "/api/v1/routing/what-if",
            .summary = "Which way the last payments would have taken with other weights",
            .needs = house_only(Scope::transfers_read),
+           .control = Control::free,
            .body = "WhatIf",
            .answer = "WhatIfAnswer",
            .refusals = {Errc::search_too_long},

@@ -22,8 +22,7 @@ Task ask_rules(Show show) {
 template <class Show>
 Task change_rules(const Call& call, const RecordType& type, const std::string& name, ChangeRules change,
                   Show show) {
-  change.caller = call.caller();
-  change.by_person = call.client().person;
+  change.caller = call.acting();
   return ask<RulesFound>(
       &FrontActors::intake, std::move(change),
       [show, kind = type.name, name, now = call.now](Ticket& ticket, const RulesFound& found) {

@@ -115,6 +115,7 @@ Resource session_resource() {
                .pattern = "/api/v1/session",
                .summary = "Sign a browser in with an API key; the answer sets a cookie",
                .needs = Scope::open,
+               .control = Control::free,
                .body = "SessionKey",
                .answer = "SignedIn",
                .refusals = {Errc::unauthorized},
@@ -123,6 +124,7 @@ Resource session_resource() {
                .pattern = "/api/v1/session",
                .summary = "Sign the browser out",
                .needs = Scope::open,
+               .control = Control::free,
                .status = 204,
                .answer_at_once = sign_out},
           }};

@@ -148,7 +148,7 @@ Task cancel_settlement(Call& call) {
   auto reason = body_of(call, parse_reason(call.request.body));
   if (!reason) return {};
   auto cancelled = ask<ActionAnswered>(
-      &FrontActors::intake, CancelSettlement{call.caller(), *id, std::move(*reason)},
+      &FrontActors::intake, CancelSettlement{call.acting(), *id, std::move(*reason)},
       [](Ticket& ticket, const ActionAnswered& answered) {
         if (refused(ticket, answered.refusal)) return;
         answer_json(ticket, 200,
@@ -225,6 +225,7 @@ Resource settlement_resource() {
                .pattern = "/api/v1/settlements/{id}/cancel",
                .summary = "Cancel an order of which nothing has left",
                .needs = Scope::settlements_write,
+               .control = Control::free,
                .body = "Reason",
                .answer = "Settlement",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},

@@ -19,6 +19,7 @@ Ticket::Ticket(const Request& request, Responder responder, std::shared_ptr<std:
       caller_(request.caller),
       peer_(request.peer),
       received_at_(request.received_at) {
+  if (const auto* sent = request.header("traceparent")) traceparent_ = *sent;
   pending_->fetch_add(1);
 }
 
@@ -27,7 +28,7 @@ Ticket::~Ticket() { pending_->fetch_sub(1); }
 void Ticket::seen(int status) const {
   if (!on_request_) return;
   on_request_({method_, route.pattern, status, std::chrono::steady_clock::now() - received_at_, request_id_,
-               trace_id_, caller_, peer_});
+               trace_id_, caller_, peer_, traceparent_});
 }
 
 void Ticket::answer(Response response) {

@@ -24,6 +24,7 @@ struct RequestSeen {
   int status = 0;
   std::chrono::nanoseconds took{0};
   std::string_view request_id, trace_id, caller, peer;
+  std::string_view traceparent = {};  // the header as it was sent; empty: there was none
 };
 using OnRequest = std::function<void(const RequestSeen&)>;
 
@@ -67,7 +68,7 @@ class Ticket {
   Responder responder_;
   std::shared_ptr<std::atomic<std::size_t>> pending_;
   OnRequest on_request_;
-  std::string method_, request_id_, trace_id_, caller_, peer_;
+  std::string method_, request_id_, trace_id_, caller_, peer_, traceparent_;
   std::chrono::steady_clock::time_point received_at_;
 };
 

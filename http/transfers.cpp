@@ -89,7 +89,7 @@ Digest digest_of_transfer(const SettlementOrder& order) {
 void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder order) {
   const auto digest = digest_of_transfer(order);
   order.owner = call.client().only_owner();
-  orders.orders.caller = call.caller();
+  orders.orders.caller = call.acting();
   orders.orders.orders.push_back({std::move(key), digest, std::move(order), call.request.trace_id});
   orders.answer = answer_to;
 }
@@ -287,6 +287,7 @@ Resource transfer_resource() {
                .pattern = "/api/v1/transfers",
                .summary = "Send money from one wallet to another",
                .needs = Scope::transfers_write,
+               .control = Control::own_money,
                .moves_money = true,
                .key_in_body = true,
                .body = "NewTransfer",
@@ -325,6 +326,7 @@ Resource transfer_resource() {
                .pattern = "/api/v1/transfers/{id}/refund",
                .summary = "Give a transfer back, in full or in part",
                .needs = Scope::transfers_write,
+               .control = Control::own_money,
                .moves_money = true,
                .body = "Refund",
                .status = 201,
@@ -337,6 +339,7 @@ Resource transfer_resource() {
                .pattern = "/api/v1/fees/quote",
                .summary = "What a transfer would cost",
                .needs = Scope::transfers_read,
+               .control = Control::free,
                .body = "QuoteRequest",
                .answer = "Quote",
                .refusals = with_amount({}),

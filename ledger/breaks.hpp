@@ -18,6 +18,7 @@ class Breaks {
   static constexpr const char* late_success = "late_success";        // the bank paid what has ended here
   static constexpr const char* late_refusal = "late_refusal";        // the bank did not pay what is COMPLETED
   static constexpr const char* failure_ahead = "failure_ahead";      // the order will soon expire
+  static constexpr const char* contradiction = "contradiction";      // "not found" after "accepted"
   /// Two amounts under one reference at the hub. It has no settlement: its own id stands in that place.
   static constexpr const char* notice_conflict = "notice_conflict";
 

@@ -37,9 +37,9 @@ Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_di
 }
 
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
-ActionAnswered with_successors(const LedgerBatch& batch, auto decide) {
+auto with_successors(const LedgerBatch& batch, auto decide) {
   const auto before = batch.opened.size();
-  ActionAnswered answer = decide();
+  auto answer = decide();
   for (const OpenedRow& row : std::span(batch.opened).subspan(before))
     if (!final_status(row.settlement->status)) answer.successors.push_back(row.settlement);
   return answer;
@@ -98,7 +98,7 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
   std::vector<ObligationKey> obligations;
   std::vector<RiskPair> pairs;
   for (const OpenSettlements* request : requests) {
-    auto& of_client = keys[request->caller];
+    auto& of_client = keys[request->caller.client];
     for (const auto& item : request->items) {
       of_client.push_back(item.order.idempotency_key);
       const SettlementOrder& order = item.order.order;
@@ -122,7 +122,7 @@ std::optional<Submissions> Decider::open_settlements(const OpenSettlements& requ
   for (const auto& item : request.items) {
     const auto named = item.order.order.parent;
     if (!named || transfers.contains(named)) continue;
-    auto found = transfer(request.caller, named).value_or(SettlementPtr());
+    auto found = transfer(request.caller.client, named).value_or(SettlementPtr());
     const bool ours = std::any_of(transfers.begin(), transfers.end(),
                                   [&](const auto& one) { return one.second->id == found->id; });
     if (found->id && ((!ours && !may_step(found->id)) || repaid_just_now(found->id))) return std::nullopt;
@@ -152,9 +152,9 @@ std::optional<SettlementPtr> Decider::transfer(const std::string& client, Settle
   return known.empty() ? std::nullopt : std::optional(std::move(known.front().settlement));
 }
 
-Submission Decider::open(const std::string& client, const OpenSettlements::Item& item,
+Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item,
                          const SettlementPtr& original) {
-  const ClientKey key{client, item.order.idempotency_key};
+  const ClientKey key{caller.client, item.order.idempotency_key};
   if (!mutant("no_unique_idempotency")) {
     if (const auto* known = known_under(key))
       return replay_or_mismatch(known->settlement, known->request_digest, item.order);
@@ -164,7 +164,7 @@ Submission Decider::open(const std::string& client, const OpenSettlements::Item&
   }
   if (item.order.order.parent && !original->id)
     return {.refusal = {Errc::not_found, "path:id", say("no_transfer")}};
-  auto result = book_.open(client, item, batch_.rows, original);
+  auto result = book_.open(caller, item, batch_.rows, original);
   if (result.kind != Submission::Kind::accepted) return result;
   const auto place = batch_.rows.opened.size() - 1;
   batch_.opened.emplace(key, place);
@@ -238,8 +238,15 @@ std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
 }
 
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {
-  return request.plan ? book_.plan_waiting(request, batch_.rows)
-                      : book_.release_waiting(request, batch_.rows);
+  if (request.plan) return book_.plan_waiting(request, batch_.rows);
+  return with_successors(batch_.rows, [&] { return book_.release_waiting(request, batch_.rows); });
+}
+
+std::optional<OrdersTried> Decider::try_orders(const TryOrders& request) {
+  std::vector<RiskPair> pairs;
+  for (const SettlementOrder& order : request.orders)
+    if (const auto pair = book_.perhaps_new_pair(order)) pairs.push_back(*pair);
+  return book_.try_orders(request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
 }
 
 std::optional<std::vector<SettlementPtr>> Decider::recorded(const std::vector<SettlementId>& list) {
@@ -303,9 +310,9 @@ std::optional<AccountChanged> Decider::open_account(const OpenAccount& request) 
 }
 
 std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
-  const auto key = text_of(request.caller, request.idempotency_key);
-  const auto* known =
-      find_key(key, fundings_, [&] { return store_.find_funding(request.caller, request.idempotency_key); });
+  const auto key = text_of(request.caller.client, request.idempotency_key);
+  const auto* known = find_key(
+      key, fundings_, [&] { return store_.find_funding(request.caller.client, request.idempotency_key); });
   if (known) {
     AccountChanged answer{.journal = known->journal, .replayed = true};
     if (auto a = book_.account(request.account)) answer.account = std::move(*a);
@@ -342,9 +349,9 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
 }
 
 std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {
-  const auto key = text_of(request.caller, request.idempotency_key);
-  const auto* known =
-      find_key(key, nettings_, [&] { return store_.find_netting(request.caller, request.idempotency_key); });
+  const auto key = text_of(request.caller.client, request.idempotency_key);
+  const auto* known = find_key(
+      key, nettings_, [&] { return store_.find_netting(request.caller.client, request.idempotency_key); });
   if (known) {
     NettingBooked answer{
         .journal = known->journal, .replayed = true, .refusal = {}, .obligations = known->obligations};

@@ -37,6 +37,7 @@ class Decider {
   std::optional<SettlementFound> advance(const AdvanceSettlement& request);
   std::optional<ActionAnswered> cancel(const CancelSettlement& request);
   std::optional<Released> release_waiting(const ReleaseWaiting& request);
+  std::optional<OrdersTried> try_orders(const TryOrders& request);
   std::optional<ActionAnswered> propose(const ProposeAction& request);
   std::optional<ActionAnswered> approve(const ApproveAction& request);
   std::optional<Count> escalate_unknowns(const EscalateUnknowns& request);
@@ -46,8 +47,7 @@ class Decider {
   std::optional<NettingBooked> book_netting(const BookNetting& request);
 
  private:
-  Submission open(const std::string& client, const OpenSettlements::Item& item,
-                  const SettlementPtr& original);
+  Submission open(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// The transfer that a refund gives back, by its id or by the client's own.
   std::optional<SettlementPtr> transfer(const std::string& client, SettlementId id);
   /// As this batch leaves it: another refund of the same request may have changed it.

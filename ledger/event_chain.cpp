@@ -1,10 +1,21 @@
 #include "ledger/event_chain.hpp"
 
 #include "security/digest.hpp"
+#include "text/json_text.hpp"
 
 #include <algorithm>
 
 namespace settled {
+namespace {
+/// Adds `client` and `key` to a JSON object.
+void name_cause(std::string& payload, const Caller* cause) {
+  payload.pop_back();
+  const bool known = cause && !cause->client.empty();
+  append_json_member(payload, "client", known ? cause->client : runtime_client);
+  if (known && !cause->key.empty()) append_json_member(payload, "key", cause->key);
+  payload += '}';
+}
+}  // namespace
 
 std::string event_text(const EventRow& event) {
   std::string text;
@@ -23,6 +34,7 @@ std::string event_text(const EventRow& event) {
 
 void EventChain::append(LedgerBatch& batch, Micros at, std::string_view kind, const Uuid& subject,
                         std::string payload) {
+  name_cause(payload, batch.cause);
   EventRow event{
       .seq = ++seq_, .at = at, .kind = std::string(kind), .subject = subject, .payload = std::move(payload)};
   const auto text = event_text(event);

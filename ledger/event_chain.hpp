@@ -16,6 +16,7 @@ class EventChain {
   EventChain() = default;
   EventChain(std::int64_t last_seq, Digest last_hash, bool started)
       : seq_(last_seq), hash_(last_hash), started_(started) {}
+  /// REQUIRES: `payload` is a JSON object. The chain adds the batch's `cause` to it.
   void append(LedgerBatch& batch, Micros at, std::string_view kind, const Uuid& subject, std::string payload);
   std::int64_t last_seq() const { return seq_; }
   const Digest& last_hash() const { return hash_; }

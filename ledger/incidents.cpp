@@ -63,13 +63,15 @@ IncidentFound Incidents::change(const ChangeIncident& request, Micros now, Ledge
   // From here on it cannot fail.
   Incident& incident = found->second.incident;
   JsonObject noted;
-  noted.text("incident", incident.id.text()).text("connector", incident.connector).text("by", request.caller);
+  noted.text("incident", incident.id.text())
+      .text("connector", incident.connector)
+      .text("by", request.caller.client);
   if (request.owner) {
     incident.owner = *request.owner;
     noted.text("owner", incident.owner);
   }
   if (!request.note.empty()) {
-    incident.notes.push_back({now, request.caller, request.note});
+    incident.notes.push_back({now, request.caller.client, request.note});
     noted.text("text", request.note);
   }
   core.event(batch, now, "incident.noted", Uuid{}, noted.done());

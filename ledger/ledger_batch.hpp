@@ -11,6 +11,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -131,6 +132,17 @@ struct RepaidRow {
   std::int64_t amount = 0;
 };
 
+/// What a client has done alone on one day (ledger/daily_sums.hpp).
+struct DailySumRow {
+  std::string client, purpose;
+  std::string day;  // YYYY-MM-DD
+  Money total;
+
+  using Key = std::tuple<std::string, std::string, Currency>;
+  Key key() const { return {client, purpose, total.currency}; }
+};
+using DailySumRows = std::map<DailySumRow::Key, DailySumRow>;
+
 struct EventRow {
   std::int64_t seq = 0;
   Micros at = 0;
@@ -149,6 +161,8 @@ struct LedgerBatch {
   std::int64_t number = 0;  // one more than the last commit's
   /// 0 or 1: the connection that writes it (see LedgerStore).
   int lane = 0;
+  /// Whose request is being decided. Each event names it. Null: the runtime's own.
+  const Caller* cause = nullptr;
   std::vector<Account> new_accounts;
   std::vector<OpenedRow> opened;
   std::vector<ChangedRow> changed;
@@ -169,6 +183,7 @@ struct LedgerBatch {
   std::vector<RepaidRow> repaid;
   std::vector<Record> records;               // new versions
   std::map<IncidentId, Incident> incidents;  // new, or changed
+  DailySumRows daily_sums;
   std::vector<EventRow> events;
   boost::unordered_flat_map<AccountId, AccountDelta, std::hash<AccountId>> deltas;
   boost::unordered_flat_map<SettlementId, std::size_t, std::hash<SettlementId>> again_rows;  // in `changed`

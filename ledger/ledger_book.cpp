@@ -75,6 +75,7 @@ void postpone(Settlement& s, const AdvanceSettlement& step) {
 /// A decision of two people is no call to the bank, but it may bring the bank's reference.
 void take_answer(Settlement& s, const Attempt& attempt) {
   if (attempt.kind != Attempt::Kind::none) s.last_outcome = to_string(attempt.answer.outcome);
+  if (attempt.answer.outcome == Outcome::accepted && s.accepted_at == 0) s.accepted_at = attempt.ended_at;
   if (!attempt.answer.bank_reference.empty()) s.bank_reference = attempt.answer.bank_reference;
 }
 
@@ -117,7 +118,9 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       incidents_(std::move(snapshot.open_incidents)),
       rules_(rules_from(snapshot.records)),
       records_(std::move(snapshot.records)),
-      risk_(std::move(snapshot.recent_payments)) {
+      participants_(participants_from(records_.records(), settings_.clock())),
+      risk_(std::move(snapshot.recent_payments)),
+      sums_(snapshot.daily_sums) {
   for (const SettlementPtr& s : snapshot.open) {
     keep_open(s);
     incidents_.count_doubt(s);
@@ -145,7 +148,7 @@ std::vector<SettlementPtr> LedgerBook::open_settlements() const {
   return all;
 }
 
-Submission LedgerBook::open(const std::string& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
+Submission LedgerBook::open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                             const SettlementPtr& original) {
   const auto& order = item.order.order;
   if (item.connector.empty() && !at_operators(order)) return {.refusal = no_connector(order)};
@@ -154,7 +157,7 @@ Submission LedgerBook::open(const std::string& caller, const OpenSettlements::It
     on.kind = OrderKind::payout;
     if (settings_.connector_for(on).empty()) return {.refusal = no_connector(order)};
   }
-  Settlement s = new_settlement(caller, item, settings_.clock());
+  Settlement s = new_settlement(caller.client, item, settings_.clock());
   if (auto refusal = find_owner(s.order, original)) return {.refusal = std::move(*refusal)};
   if (order.kind == OrderKind::transfer) look_for_another_house(s);
   std::string way;
@@ -173,12 +176,17 @@ Submission LedgerBook::open(const std::string& caller, const OpenSettlements::It
     if (const auto* a = accounts().find(id); a && a->status != AccountStatus::open)
       return {.refusal = {Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
                           say("account_closed", id.text(), a->holder_name())}};
-  // The intake could not screen a refund: its parties are known only now.
-  if (order.parent && !settings_.held_because(s.order).empty())
-    return {.refusal = {Errc::blocked_party, "path:id", say_payment("refund_blocked")}};
   if (item.admission.refusal.code != Errc::ok) return {.refusal = item.admission.refusal};
-  const auto risk = assess_risk(s, item.admission);
-  const Admission& admission = risk && risk->admission ? *risk->admission : item.admission;
+  // The intake has seen the order's texts. Its parties are known only now.
+  if (auto refusal = suspended_party(s)) return {.refusal = std::move(*refusal)};
+  Admission admission = item.admission;
+  if (auto why = settings_.listed || order.parent ? held_because(s) : Text(); !why.empty()) {
+    if (order.parent) return {.refusal = {Errc::blocked_party, "path:id", say_payment("refund_blocked")}};
+    admission.waiting = Waiting::compliance;
+    admission.waiting_detail = std::move(why);
+  }
+  const auto risk = assess_risk(s, admission);
+  if (risk && risk->admission) admission = *risk->admission;
   const AccountRow* lacking = admission.waiting == Waiting::no ? account_to_wait_for(s, awaited_) : nullptr;
   const bool waits =
       admission.waiting != Waiting::no || (lacking && (s.queue_if_short || settings_.quarantined()));
@@ -191,7 +199,7 @@ Submission LedgerBook::open(const std::string& caller, const OpenSettlements::It
     return {.refusal = {Errc::illegal_transition, "", say("refund_would_wait", why), say("refund_later")}};
   }
   if (waits)
-    if (auto refusal = waiting_.no_room_for(caller)) return {.refusal = std::move(*refusal)};
+    if (auto refusal = waiting_.no_room_for(caller.client)) return {.refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
   open_house_accounts(s, batch);
@@ -236,6 +244,8 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
   const Status from = found->second->status;
   // These steps were recorded before. The settlement's actor continues from the recorded state.
   if (!possible(from, step.path)) return SettlementFound{true, found->second, false};
+  ensure((found->second->accepted_at == 0 && !step.accepted) || step.proof.empty(),
+         "what a rail has accepted is never proved absent");
   ensure(step.path.back() != Event::abandon || needs_approval(found->second->order),
          "only what holds no money of ours is abandoned");
 
@@ -273,6 +283,11 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
   else
     found->second = row;
   if (from == Status::CONFIRMING && row->status != from) end_lists_without_doubt(batch);
+  if (step.contradicts && !breaks_.find(Breaks::contradiction, row->id))
+    breaks_.open({settings_.ids()}, Breaks::contradiction, row,
+                 row->connector + " accepted " + row->reference + " at " + clock_time(row->accepted_at) +
+                     ", and now says that it does not know it. The funds stay held; nothing is sent again.",
+                 now, core_, batch);
   if (!final_status(row->status)) return SettlementFound{true, row, true};
   end_doubt(row, batch);
   if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere && may_go_elsewhere(row->order))
@@ -361,7 +376,7 @@ void LedgerBook::drop_open(SettlementId id) {
 void LedgerBook::end_doubt(const Settlement& s, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   if (const OperatorAction* pending = actions_.of(s.id)) actions_.supersede(*pending, now, core_, batch);
-  for (const char* kind : {Breaks::unknown_outcome, Breaks::failure_ahead})
+  for (const char* kind : {Breaks::unknown_outcome, Breaks::contradiction, Breaks::failure_ahead})
     if (const BreakId* open = breaks_.find(kind, s.id))
       breaks_.close(*open, "settled", "the outcome is known: " + std::string(to_string(s.status)), now, core_,
                     batch);

@@ -11,10 +11,12 @@
 // Breaks, Incidents, RecordBook and RiskBook. The operations are functions of the book, because most of them
 // change several of these at once. Netting keeps no state between two requests, so it has no class.
 #pragma once
+#include "domain/access.hpp"
 #include "domain/funding.hpp"
 #include "domain/operators.hpp"
 #include "ledger/awaited_accounts.hpp"
 #include "ledger/breaks.hpp"
+#include "ledger/daily_sums.hpp"
 #include "ledger/incidents.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/ledger_core.hpp"
@@ -32,6 +34,15 @@
 
 namespace settled {
 
+/// One side of a payment.
+struct Party {
+  PhoneNumber phone = {};
+  std::string bank = {};   // its own, or the one that runs its wallet
+  std::string name = {};   // of its account
+  std::string owner = {};  // the participant whose wallet it is
+  const char* field = "";  // of the order, for a refusal
+};
+
 class LedgerBook {
  public:
   LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings);
@@ -41,7 +52,7 @@ class LedgerBook {
   /// Records a new order: with its hold and the intent to send, as waiting, or as FAILED. A refusal records
   /// nothing. `original`: the recorded transfer that a refund gives back.
   /// REQUIRES: the order's idempotency key is new.
-  Submission open(const std::string& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
+  Submission open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                   const SettlementPtr& original = {});
   /// Returns nothing if the settlement is not in flight. Then the store has it.
   std::optional<SettlementFound> advance(const AdvanceSettlement& step, LedgerBatch& batch);
@@ -111,6 +122,9 @@ class LedgerBook {
   /// Those between whom the store has found no payment.
   void set_new_pairs(std::vector<RiskPair> pairs) { risk_.set_new_pairs(std::move(pairs)); }
 
+  /// `new_pairs`: those of the orders between whom the store has found no payment.
+  OrdersTried try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs);
+
   // Netting (ledger_book_netting.cpp).
 
   /// What each bank could pay now.
@@ -132,12 +146,11 @@ class LedgerBook {
   // Records (record_book.hpp).
 
   const RecordBook& records() const { return records_; }
-  RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch) {
-    return records_.change(request, settings_.clock(), core_, batch);
-  }
+  RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
   /// An approved funding is posted at once.
   /// REQUIRES: its account has no funding with its reference.
   RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch);
+  RecordsFound record_notice(const RecordNotice& request, LedgerBatch& batch);
   /// The funding that this decision would approve.
   std::optional<Funding> funding_to_approve(const DecideRecord& request) const;
 
@@ -172,6 +185,28 @@ class LedgerBook {
   /// The amount of a repayment and where it goes; refuses more than is left.
   std::optional<Refusal> find_repayment(SettlementOrder& order, const SettlementPtr& original) const;
 
+  // Screening of the parties (ledger_book_parties.cpp).
+  /// Payer and payee with number, bank and name, as far as the ledger knows them.
+  std::vector<Party> parties_of(const Settlement& s) const;
+  /// Why compliance must review it: the order's texts or its parties are on the blocked list. Empty: it need
+  /// not.
+  Text held_because(const Settlement& s) const;
+  Text listed_party(const Party& party) const;
+  /// Refuses it with bank_suspended if the bank of a party is suspended.
+  std::optional<Refusal> suspended_party(const Settlement& s) const;
+  /// An order that is only tried, with the accounts that it names.
+  Settlement with_known_accounts(const SettlementOrder& order) const;
+
+  // Acting in another participant's name (ledger_book_on_behalf.cpp).
+  const Participant* participant_with(std::string_view bic) const;
+  /// The participant or bank whose money the caller would move alone. Empty: its own, or the house's.
+  std::string in_whose_name(const Caller& caller, const Settlement& s) const;
+  /// Nothing: there is no limit.
+  std::optional<DailySums::Limit> on_behalf_limit(const Caller& caller, Currency currency) const;
+  /// Why two people must decide. Empty: the caller may act alone.
+  Text beyond_daily_sum(const Caller& caller, const std::string& whose, const Money& amount) const;
+  void count_on_behalf(const Caller& caller, const Money& amount, LedgerBatch& batch);
+
   /// What the rules against fraud say of a new order (ledger_book_risk.cpp).
   struct Assessed {
     RiskPayment payment;
@@ -183,6 +218,7 @@ class LedgerBook {
   std::optional<Assessed> assess_risk(Settlement& s, const Admission& admission);
   /// The phone number of a wallet. Empty: the account is none.
   PhoneNumber phone_of(AccountId account) const;
+  std::int64_t tier_of_payer(const RiskPayment& payment) const;
   /// Payments that a rule holds, and about which nobody has decided in time, fail.
   void end_undecided(Released& released, LedgerBatch& batch);
 
@@ -324,7 +360,9 @@ class LedgerBook {
   Incidents incidents_;
   Rules rules_;  // as `records_` has them
   RecordBook records_;
+  std::vector<Participant> participants_;  // as `records_` has them
   RiskBook risk_;
+  DailySums sums_;
   mutable std::vector<Operator> operators_;  // as the records had them at that time
   mutable Micros operators_read_at_ = 0;
 };

@@ -119,7 +119,7 @@ JournalId LedgerBook::post_funding(const FundAccount& request, LedgerBatch& batc
   core_.transfer(request.account, *clearing, journal.uuid, debit_of(request, accounts().at(request.account)),
                  now, batch);
   batch.fundings.push_back({.journal = journal,
-                            .caller = request.caller,
+                            .caller = request.caller.client,
                             .idempotency_key = request.idempotency_key,
                             .request_digest = request.request_digest,
                             .account = request.account,
@@ -161,13 +161,9 @@ AccountChanged LedgerBook::propose_funding(const FundAccount& request, LedgerBat
     }
     name = request.reference + '-' + std::to_string(n);
   }
-  const auto change = records_.change({.caller = request.caller,
-                                       .by_person = request.by_person,
-                                       .kind = kind,
-                                       .name = name,
-                                       .value = value_of(funding),
-                                       .reason = {}},
-                                      settings_.clock(), core_, batch);
+  const auto change = records_.change(
+      {.caller = request.caller, .kind = kind, .name = name, .value = value_of(funding), .reason = {}},
+      settings_.clock(), core_, batch);
   if (!change.refusals.empty()) return {.refusal = change.refusals.front()};
   return waits(*records.proposed(kind, name), false);
 }
@@ -250,7 +246,7 @@ AccountChanged LedgerBook::change_account(const ChangeAccount& request, LedgerBa
   // From here on it cannot fail.
   const Micros now = settings_.clock();
   JsonObject json;
-  json.text("by", request.caller)
+  json.text("by", request.caller.client)
       .text("status", to_string(a.status))
       .text("floor", format_amount(a.floor, a.currency));
   if (a.low_threshold != no_threshold) json.text("low_threshold", format_amount(a.low_threshold, a.currency));

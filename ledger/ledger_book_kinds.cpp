@@ -291,7 +291,7 @@ SettlementPtr LedgerBook::open_after(const SettlementPtr& ended, SettlementOrder
   if (s.fee != 0) open_house_accounts(s, batch);  // the fee schedule may be newer than the first try
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = barred(s);
-  if (!refusal) refusal = check_banks(s.order, rules_);
+  if (!refusal) refusal = suspended_party(s);
   if (!refusal)
     if (const AccountRow* lacking = short_account(s)) refusal = insufficient(*lacking, s);
   if (!refusal && ended->order.kind != OrderKind::reversal) {

@@ -65,7 +65,7 @@ ActionAnswered LedgerBook::propose_list(ActionId id, const ProposeAction& reques
                    .reason = request.reason,
                    .bank_reference = {},
                    .shown = {},
-                   .requested_by = request.caller,
+                   .requested_by = request.caller.client,
                    .approved_by = {},
                    .requested_at = settings_.clock(),
                    .settlements = request.settlements,
@@ -112,7 +112,7 @@ ActionAnswered LedgerBook::approve_list(const ApproveAction& request, const std:
 
   // From here on it cannot fail.
   a.totals = totals_of(rows);
-  record_approval(a, request.caller, batch);
+  record_approval(a, request.caller.client, batch);
   for (auto& [settlement, refusal] : answer.parts)
     if (refusal.code == Errc::ok) settlement = end_as_decided(a, settlement, batch);
   answer.action = std::move(a);

@@ -162,7 +162,7 @@ NettingBooked LedgerBook::book_netting(JournalId journal, const BookNetting& req
   }
   const auto positions = positions_json(plan->netting.multilateral);
   batch.nettings.push_back({.id = journal,
-                            .caller = request.caller,
+                            .caller = request.caller.client,
                             .idempotency_key = request.idempotency_key,
                             .request_digest = request.request_digest,
                             .obligations = obligations,

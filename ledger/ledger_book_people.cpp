@@ -89,7 +89,7 @@ ActionAnswered LedgerBook::propose(ActionId id, const ProposeAction& request, co
                    .verdict = request.verdict,
                    .reason = request.reason,
                    .bank_reference = request.bank_reference,
-                   .requested_by = request.caller,
+                   .requested_by = request.caller.client,
                    .requested_at = settings_.clock()};
   if (auto refusal = does_not_fit(a, s)) return {.settlement = settlement, .refusal = std::move(*refusal)};
 
@@ -103,8 +103,7 @@ ActionAnswered LedgerBook::propose(ActionId id, const ProposeAction& request, co
 }
 
 std::optional<Refusal> LedgerBook::cannot_approve(const ApproveAction& request, const OperatorAction& a) {
-  if (request.caller == a.requested_by)
-    return Refusal{Errc::same_person, "", say("same_person"), say("key_of_another_person")};
+  if (auto refusal = cannot_be_second(request.caller, a.requested_by, a.requested_at)) return refusal;
   if (request.digest != a.digest)
     return Refusal{Errc::digest_mismatch, "/digest", say("another_digest"), say("digest_of_action")};
   return std::nullopt;
@@ -122,13 +121,13 @@ ActionAnswered LedgerBook::approve(JournalId journal, const ApproveAction& reque
     return refused(a, settlement, {Errc::digest_mismatch, "/digest", say("changed_since")});
   switch (a.kind) {
     case ActionKind::compensate:
-      return compensate(journal, a, request.caller, settlement, batch);
+      return compensate(journal, a, request.caller.client, settlement, batch);
     case ActionKind::decide:
-      return a.verdict == "reject" ? reject_reviewed(a, request.caller, settlement, batch)
-                                   : release_reviewed(a, request.caller, settlement, batch);
+      return a.verdict == "reject" ? reject_reviewed(a, request.caller.client, settlement, batch)
+                                   : release_reviewed(a, request.caller.client, settlement, batch);
     case ActionKind::resolve:
-      return next(s.status, Event::book) ? book_late(a, request.caller, settlement, batch)
-                                         : resolve_doubt(a, request.caller, settlement, batch);
+      return next(s.status, Event::book) ? book_late(a, request.caller.client, settlement, batch)
+                                         : resolve_doubt(a, request.caller.client, settlement, batch);
   }
   ensure(false, "each kind of action has its function");
   return {};
@@ -347,7 +346,8 @@ std::int64_t LedgerBook::escalate_unknowns(const EscalateUnknowns& request,
   };
   for (const auto& [id, s] : open_)
     if (s->status == Status::CONFIRMING && since(s) < request.unknown_before &&
-        !incidents_.open_for(s->connector) && !breaks_.find(Breaks::unknown_outcome, id))
+        !incidents_.open_for(s->connector) && !breaks_.find(Breaks::unknown_outcome, id) &&
+        !breaks_.find(Breaks::contradiction, id))
       late.push_back(s);
   std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   for (const SettlementPtr& s : late)
@@ -370,7 +370,7 @@ ActionAnswered LedgerBook::close_break(const CloseBreak& request, LedgerBatch& b
   if (!breaks_.contains(request.id)) return no_open_break(request.id);
 
   // From here on it cannot fail.
-  breaks_.close(request.id, request.caller, request.reason, settings_.clock(), core_, batch);
+  breaks_.close(request.id, request.caller.client, request.reason, settings_.clock(), core_, batch);
   return {};
 }
 
@@ -383,7 +383,7 @@ ActionAnswered LedgerBook::reject_action(const RejectAction& request, LedgerBatc
   // From here on it cannot fail.
   OperatorAction rejected = *pending;
   rejected.state = ActionState::rejected;
-  rejected.approved_by = request.caller;
+  rejected.approved_by = request.caller.client;
   rejected.approved_at = settings_.clock();
   actions_.end(rejected, rejected.approved_at, core_, batch, request.reason);
   return {.action = std::move(rejected)};
@@ -393,7 +393,7 @@ ActionAnswered LedgerBook::note_break(const NoteBreak& request, LedgerBatch& bat
   if (!breaks_.contains(request.id)) return no_open_break(request.id);
 
   // From here on it cannot fail.
-  breaks_.note(request.id, request.caller, request.text, settings_.clock(), core_, batch);
+  breaks_.note(request.id, request.caller.client, request.text, settings_.clock(), core_, batch);
   return {};
 }
 }  // namespace settled

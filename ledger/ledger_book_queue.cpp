@@ -134,7 +134,7 @@ LedgerBook::Turn LedgerBook::turn_of(const Settlement& s, const ReleaseWaiting::
   // Only money that goes back waits without a connector. The next reversal looks for one again.
   if (s.connector.empty()) return {.next = Next::fail, .refusal = no_connector(s.order)};
   // A suspension may end, so the order does not. It holds nothing, and no other order waits behind it.
-  if (auto refusal = check_banks(s.order, rules_))
+  if (auto refusal = suspended_party(s))
     return {.next = Next::wait, .waiting = Waiting::window, .why = std::move(refusal->detail)};
   if (const AccountRow* account = account_to_wait_for(s, awaited)) {
     if (!s.queue_if_short) return {.next = Next::fail, .refusal = insufficient(*account, s)};
@@ -145,8 +145,7 @@ LedgerBook::Turn LedgerBook::turn_of(const Settlement& s, const ReleaseWaiting::
   }
   // The list of blocked parties may have changed while the order waited.
   if (!passed_.contains(s.id))
-    if (auto why = settings_.held_because(s.order); !why.empty())
-      return {.next = Next::review, .why = std::move(why)};
+    if (auto why = held_because(s); !why.empty()) return {.next = Next::review, .why = std::move(why)};
   if (bank_is_full && !on_us(s))
     return {.next = Next::wait, .waiting = Waiting::bank, .why = say("waits_for_room", s.connector)};
   return {.next = Next::go};
@@ -264,7 +263,8 @@ ActionAnswered LedgerBook::cancel(const CancelSettlement& request, LedgerBatch& 
     return {.settlement = s,
             .refusal = {Errc::illegal_transition, "path:id", say("reversal_stays", request.id.text()),
                         say("order_of_a_client")}};
-  const bool never_left = s->attempts == 0 && next(s->status, Event::cancel);
+  // In FUNDS_LOCKED each send has provably paid nothing.
+  const bool never_left = s->accepted_at == 0 && next(s->status, Event::cancel);
   if (!holds_nothing(s->status) && !never_left)
     return {.settlement = s,
             .refusal = {Errc::illegal_transition, "path:id",
@@ -274,7 +274,7 @@ ActionAnswered LedgerBook::cancel(const CancelSettlement& request, LedgerBatch& 
                         say("cancellable")}};
 
   // From here on it cannot fail.
-  const auto why = say("cancelled_by", request.caller, request.reason);
+  const auto why = say("cancelled_by", request.caller.client, request.reason);
   if (holds_nothing(s->status)) return {.settlement = fail_waiting(s, {Errc::cancelled, "", why}, batch)};
   auto ended = advance({.id = s->id,
                         .path = {Event::cancel},

@@ -10,9 +10,7 @@ namespace settled {
 std::optional<LedgerBook::Assessed> LedgerBook::assess_risk(Settlement& s, const Admission& admission) {
   if (!has_risk(s.order) || !risk_.has_rules(records_.records(), s.created_at)) return std::nullopt;
   Assessed found{.payment = risk_payment(s.order, s.created_at, phone_of(s.order.account))};
-  const PhoneNumber payer = found.payment.payer;
-  const AccountRow* wallet = payer ? accounts().wallet(payer, s.order.amount.currency) : nullptr;
-  const auto verdict = risk_.judge(found.payment, wallet ? wallet->tier() : 0);
+  const auto verdict = risk_.judge(found.payment, tier_of_payer(found.payment));
   if (verdict.fired.empty()) return found;
   found.event = explained(verdict);
   // In quarantine the operator may have paid it already. So people decide, and the order does not end here.
@@ -27,6 +25,37 @@ std::optional<LedgerBook::Assessed> LedgerBook::assess_risk(Settlement& s, const
   found.admission->waiting = Waiting::compliance;
   s.next_cut_off = s.created_at + decide_within(verdict);
   return found;
+}
+
+OrdersTried LedgerBook::try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs) {
+  const Micros now = settings_.clock();
+  OrdersTried answer{.verdicts = {}, .tried = request.tried ? request.tried : std::make_shared<RiskBook>()};
+  RiskBook& tried = *answer.tried;
+  risk_.rules_may_change();
+  tried.rules_may_change();
+  const bool has_rules = risk_.has_rules(records_.records(), now) && tried.has_rules(records_.records(), now);
+  tried.set_new_pairs(std::move(new_pairs));
+  answer.verdicts.reserve(request.orders.size());
+  for (const SettlementOrder& order : request.orders) {
+    auto& said = answer.verdicts.emplace_back();
+    const Settlement s = with_known_accounts(order);
+    said.held = held_because(s);
+    if (auto refusal = suspended_party(s)) {
+      said.refusal = std::move(*refusal);
+    } else if (has_rules && has_risk(order)) {
+      const auto payment = risk_payment(order, now, phone_of(order.account));
+      const auto verdict = risk_.try_after(tried, payment, tier_of_payer(payment));
+      if (verdict.action == RiskRule::Action::refuse) said.refusal = {Errc::risk_refused, "", why(verdict)};
+      if (verdict.action == RiskRule::Action::hold && said.held.empty()) said.held = why(verdict);
+    }
+  }
+  return answer;
+}
+
+std::int64_t LedgerBook::tier_of_payer(const RiskPayment& payment) const {
+  const AccountRow* wallet =
+      payment.payer ? accounts().wallet(payment.payer, payment.amount.currency) : nullptr;
+  return wallet ? wallet->tier() : 0;
 }
 
 void LedgerBook::end_undecided(Released& released, LedgerBatch& batch) {

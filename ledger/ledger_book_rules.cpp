@@ -20,7 +20,7 @@ Result<RuleChange> change_holiday(const Rules& rules, const Records& records, co
     return Refusal{Errc::not_found, "path:id", say("no_calendar", request.calendar), say("a_calendar")};
   // A person may change several days before the second person looks at them.
   const Record* proposal = records.proposed(calendar_type.name, request.calendar);
-  const bool goes_on = proposal && proposal->changed_by == request.caller;
+  const bool goes_on = proposal && proposal->changed_by == request.caller.client;
   Calendar calendar = goes_on ? read_recorded(*proposal, read_calendar) : *current;
   std::string reason = goes_on ? proposal->reason + "; " : "";
   const auto day = request.put_holiday ? request.put_holiday->date : request.drop_holiday;
@@ -57,16 +57,22 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 }
 }  // namespace
 
+RecordsFound LedgerBook::change_record(const ChangeRecord& request, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  auto changed = records_.change(request, now, core_, batch);
+  if (request.kind == participant_type.name) participants_ = participants_from(records_.records(), now);
+  return changed;
+}
+
 RulesFound LedgerBook::change_rules(const ChangeRules& request, LedgerBatch& batch) {
   const auto change = change_of(rules_, records_.records(), request);
   if (!change) return {rules_, change.refusal()};
   const ChangeRecord record{.caller = request.caller,
-                            .by_person = request.by_person,
                             .kind = std::string(change->kind),
                             .name = change->name,
                             .value = change->value,
                             .reason = change->reason};
-  auto found = settings_.rules_need_two_people && can_let_money_go(rules_, request)
+  auto found = settings_.two_people && can_let_money_go(rules_, request)
                    ? records_.change(record, settings_.clock(), core_, batch)
                    : records_.change_alone(record, change->event, settings_.clock(), core_, batch);
   if (!found.refusals.empty()) return {rules_, std::move(found.refusals.front())};

@@ -16,13 +16,20 @@ struct LedgerBookSettings {
   Ids ids;
   /// Why compliance must review an order that has waited and would go now; empty: it need not.
   std::function<Text(const SettlementOrder&)> held_because = [](const SettlementOrder&) { return Text(); };
+  /// The same for one name, number or BIC of a party. Null: the blocked list is empty.
+  std::function<Text(const std::string&)> listed = {};
   WaitingLimits waiting = {};
-  /// The largest funding that one person may record, in minor units. A second person approves a larger one.
+  /// What one client may record as fundings in a day, in minor units. A second person approves more.
   std::function<std::int64_t(Currency)> funding_alone_max = [](Currency) { return largest_balance; };
+  /// The same for what a client of the house does in another participant's name.
+  std::function<std::int64_t(Currency)> on_behalf_max = [](Currency) { return largest_balance; };
+  /// How much of our funds at an operator one of several participants may use up in a day.
+  int operator_share_percent = 100;
   /// Without its reference the same money could be recorded twice.
   bool funding_needs_reference = false;
-  /// A second person approves windows, calendars, and the end of a bank's suspension.
-  bool rules_need_two_people = false;
+  /// A second person approves what widens a right or decides who bears a loss: windows, calendars, the end of
+  /// a bank's suspension, credit lines, tiers, people, their keys, and the closing of a break about money.
+  bool two_people = false;
   /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked
   /// about it.
   std::function<bool()> quarantined = [] { return false; };

@@ -80,6 +80,8 @@ Way LedgerBook::way_over(const WalletRail& rail, const Operator& one, const Sett
     way.excluded = "amount";
   else if (comes_in(order) && !rail.collects)
     way.excluded = "cannot_collect";
+  else if (!comes_in(order) && !rail.pays)
+    way.excluded = "cannot_pay";
   else if (suspended(rules_, one.code))
     way.excluded = "suspended";
   else if ((' ' + order.tried).find(' ' + rail.connector + ' ') != std::string::npos)

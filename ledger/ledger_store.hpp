@@ -41,6 +41,7 @@ struct LedgerSnapshot {
   std::vector<Incident> open_incidents = {};
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.
   std::vector<RiskPayment> recent_payments = {};
+  std::vector<DailySumRow> daily_sums = {};
 };
 
 // What the database has recorded under an idempotency key.

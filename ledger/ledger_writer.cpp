@@ -147,12 +147,14 @@ bool write_orders(Self self, OpenSettlements& request, bool refused, Submissions
     const auto failure = write_now(self, batch, [&](RequestBatch& empty) {
       Decider decider = decider_for(self->state, empty);
       decider.find_known_keys({&part});
+      empty.rows.cause = &request.caller;
       opened = *decider.open_settlements(part);
     });
     if (!failure) {
       report(self->state, *batch);
       std::move(opened.results.begin(), opened.results.end(), std::back_inserter(answers.results));
     }
+    if (failure && part.items.size() == 1) self->state.settings.on_refused(*failure);
     items = std::move(part.items);
     return !failure;
   };
@@ -188,7 +190,8 @@ void write_all_but_refused(Self self, PendingRequests requests, bool refused) {
     PendingRequests one;
     one.push_back(std::move(request));
     if (together(one)) return true;
-    fail_all(one, caf::make_error(caf::sec::runtime_error, *failure));
+    self->state.settings.on_refused(*failure);
+    fail_all(one, caf::make_error(not_recorded, *failure));
     return false;
   };
   write_in_halves(std::move(requests), refused, together, alone);
@@ -353,6 +356,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::advance),
       operation(self, &Decider::cancel),
       operation(self, &Decider::release_waiting),
+      operation(self, &Decider::try_orders),
       operation(self, &Decider::propose),
       operation(self, &Decider::approve),
       operation(self, &Decider::escalate_unknowns),
@@ -366,6 +370,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::change_rules),
       operation(self, &LedgerBook::change_record),
       operation(self, &Decider::decide_record),
+      operation(self, &LedgerBook::record_notice),
       operation(self, &LedgerBook::report_connector),
       operation(self, &LedgerBook::change_incident),
       operation(self, &LedgerBook::note_event),

@@ -51,6 +51,8 @@ struct LedgerWriterSettings {
   /// Called on the writer's thread when it has taken the ledger over, and after each commit that changes
   /// records, before the person who changed them gets an answer.
   std::function<void(const Records&)> on_records = [](const Records&) {};
+  /// Called for each request that cannot be recorded, with the reason.
+  std::function<void(const std::string&)> on_refused = [](const std::string&) {};
   /// Called on the writer's thread after each commit.
   std::function<void(const Commit&)> on_commit = [](const Commit&) {};
 };

@@ -44,10 +44,12 @@ class PendingOperation final : public WithAnswer<Answer> {
     this->decided_while_writing = opens || std::is_same_v<Request, AdvanceSettlement>;
   }
   bool decide(Decider& decider) override {
+    if constexpr (requires { request_.caller; }) decider.rows().cause = &request_.caller;
     if constexpr (std::is_invocable_v<Function, LedgerBook&, const Request&, LedgerBatch&>)
       this->answer_ = (decider.book().*function_)(request_, decider.rows());
     else
       this->answer_ = (decider.*function_)(request_);
+    decider.rows().cause = nullptr;
     return this->answer_.has_value();
   }
 

@@ -90,7 +90,7 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
   if (!type->two_people)
     return change_alone(request, request.value.empty() ? type->removed_event : type->changed_event, now, core,
                         batch);
-  if (!request.by_person) return refused(not_a_person(request.caller));
+  if (!request.caller.person) return refused(not_a_person(request.caller.client));
   return new_version(request, RecordState::proposed, "record.proposed", now, core, batch);
 }
 
@@ -108,7 +108,7 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
                 .state = state,
                 .value = request.value,
                 .valid_from = std::max(request.valid_from, now),
-                .changed_by = request.caller,
+                .changed_by = request.caller.client,
                 .approved_by = {},
                 .reason = request.reason,
                 .at = now};
@@ -129,9 +129,10 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   const Record* proposal = records_.proposed(request.kind, request.name);
   if (!proposal)
     return refused({Errc::already_resolved, "path:name", say("no_proposal", request.kind, request.name)});
-  if (!request.by_person) return refused(not_a_person(request.caller));
-  if (request.approve && request.caller == proposal->changed_by)
-    return refused({Errc::same_person, "", say("own_proposal"), say("key_of_another_person")});
+  if (!request.caller.person) return refused(not_a_person(request.caller.client));
+  if (auto refusal = cannot_be_second(request.caller, proposal->changed_by, proposal->at);
+      refusal && request.approve)
+    return refused(std::move(*refusal));
   if (request.approve && request.digest != sha256(shown_text(*proposal, records_)))
     return refused({Errc::digest_mismatch, "/digest", say("another_record_digest"),
                     verbatim("GET /api/v1/records/" + request.kind + '/' + request.name)});
@@ -139,7 +140,7 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   ++decided.version;
   decided.state = request.approve ? RecordState::in_force : RecordState::rejected;
   decided.valid_from = std::max(decided.valid_from, now);
-  decided.approved_by = request.caller;
+  decided.approved_by = request.caller.client;
   decided.at = now;
   if (!request.approve) decided.reason = request.reason;
   // Other records may have changed since the proposal.

@@ -29,17 +29,40 @@ bool RiskBook::has_rules(const Records& records, Micros now) {
   return !rules_.empty();
 }
 
-RiskVerdict RiskBook::judge(const RiskPayment& payment, std::int64_t tier) {
+void RiskBook::sum_up(const RiskPayment& payment) {
   move_windows(payment.at);
   before_.clear();
   for (const std::size_t window : window_of_)
     before_.push_back(window == no_window ? RiskSums{} : windows_[window].before(payment));
+}
+
+RiskVerdict RiskBook::verdict(const RiskPayment& payment, std::int64_t tier,
+                              const std::vector<RiskPair>& new_pairs) const {
   const RiskPair pair{payment.payer, payment.payee};
   return assess({.payment = payment,
                  .tier = tier,
-                 .new_payee = std::binary_search(new_pairs_.begin(), new_pairs_.end(), pair),
+                 .new_payee = std::binary_search(new_pairs.begin(), new_pairs.end(), pair),
                  .before = before_},
                 rules_);
+}
+
+RiskVerdict RiskBook::judge(const RiskPayment& payment, std::int64_t tier) {
+  sum_up(payment);
+  return verdict(payment, tier, new_pairs_);
+}
+
+RiskVerdict RiskBook::try_after(RiskBook& tried, const RiskPayment& payment, std::int64_t tier) {
+  sum_up(payment);
+  tried.sum_up(payment);
+  ensure(before_.size() == tried.before_.size(), "a trial has the rules of the ledger");
+  for (std::size_t i = 0; i < before_.size(); ++i) {
+    before_[i].payments += tried.before_[i].payments;
+    before_[i].total +=
+        std::min(tried.before_[i].total, std::numeric_limits<std::int64_t>::max() - before_[i].total);
+  }
+  auto found = verdict(payment, tier, tried.new_pairs_);
+  if (found.action != RiskRule::Action::refuse) tried.note(payment);
+  return found;
 }
 
 void RiskBook::note(RiskPayment payment) {

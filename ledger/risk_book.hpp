@@ -30,6 +30,9 @@ class RiskBook {
 
   /// `tier`: of the payer's wallet here. The answer is valid until the rules change.
   RiskVerdict judge(const RiskPayment& payment, std::int64_t tier);
+  /// The same for a payment that is only tried, after those in `tried`. It joins them unless it is refused.
+  /// REQUIRES: both books have read the same rules.
+  RiskVerdict try_after(RiskBook& tried, const RiskPayment& payment, std::int64_t tier);
   /// Counts a payment that was accepted. It also counts if nothing is paid in the end.
   void note(RiskPayment payment);
 
@@ -63,6 +66,10 @@ class RiskBook {
   };
   static constexpr std::size_t no_window = static_cast<std::size_t>(-1);
 
+  /// Leaves in `before_` what each rule's window has.
+  void sum_up(const RiskPayment& payment);
+  RiskVerdict verdict(const RiskPayment& payment, std::int64_t tier,
+                      const std::vector<RiskPair>& new_pairs) const;
   /// Rules with the same window share it.
   void make_windows();
   void move_windows(Micros now);

@@ -8,7 +8,7 @@ namespace settled {
 /// writer gives the id. Answered with AccountChanged. Refusals: account_exists (with the existing account),
 /// invalid_value.
 struct OpenAccount {
-  std::string caller;
+  Caller caller;
   Account account;
 };
 
@@ -18,14 +18,13 @@ struct OpenAccount {
 /// unknown_account, currency_mismatch, account_closed, invalid_value, amount_overflow, idempotency_mismatch,
 /// reference_exists.
 struct FundAccount {
-  std::string caller;
+  Caller caller;
   std::string idempotency_key;
   Digest request_digest{};
   AccountId account;
   Money amount;
   std::string reference = {};   // of the payment at the bank or in its statement; once per account
   std::string value_date = {};  // YYYY-MM-DD; empty: the day of the entry
-  bool by_person = false;
 };
 
 /// Durable when it arrives. `refusal.code` is ok if the request was carried out.

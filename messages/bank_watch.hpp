@@ -2,6 +2,7 @@
 // circuit breakers, the database and the ledger writer.
 #pragma once
 #include "domain/breaker.hpp"
+#include "domain/caller.hpp"
 #include "domain/connector_hold.hpp"
 #include "domain/incident.hpp"
 #include "domain/settlement.hpp"
@@ -91,7 +92,7 @@ inline std::string to_string(ReportConnector::Outage outage) {
 /// Gives an open incident another owner, or adds a note. Sent by the API to ledger/ledger_writer. Answered
 /// with IncidentFound. Refusal: already_resolved.
 struct ChangeIncident {
-  std::string caller;
+  Caller caller;
   IncidentId id;
   std::optional<std::string> owner;  // empty: nobody
   std::string note;                  // empty: none
@@ -128,8 +129,7 @@ struct CheckConnector {
 };
 /// Holds or releases a connector. The answer comes when this is durable. Refusals: already_held, not_held.
 struct HoldConnector {
-  std::string caller;
-  bool by_person = false;
+  Caller caller;
   std::string name, reason;
   bool hold = true;
 };

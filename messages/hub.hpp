@@ -1,6 +1,7 @@
 // Messages about settlements of a payment scheme's hub. The API asks actors/hub_desk, which knows the actor
 // of each settlement. storage/pg_hub keeps what they learn.
 #pragma once
+#include "domain/caller.hpp"
 #include "domain/hub_settlement.hpp"
 #include "messages/local.hpp"
 
@@ -69,6 +70,7 @@ struct NoteEvent {
   std::string payload;  // a JSON object
   /// A notice that contradicts an earlier one with the same reference. It opens a break.
   std::optional<HubNotice> conflict = {};
+  Caller caller = {};  // none: the runtime
 };
 struct EventNoted {};
 

@@ -22,7 +22,7 @@ namespace settled {
 ///
 /// Answered with ActionAnswered. Refusals: not_found, already_resolved, illegal_transition, invalid_value.
 struct ProposeAction {
-  std::string caller;
+  Caller caller;
   ActionKind kind = ActionKind::resolve;
   SettlementId settlement;
   std::string verdict;
@@ -34,7 +34,7 @@ struct ProposeAction {
 /// or its settlement is named. Refusals: already_resolved, illegal_transition, same_person, digest_mismatch
 /// (also if the settlement has changed since), and those of the accounts that the decision would change.
 struct ApproveAction {
-  std::string caller;
+  Caller caller;
   ActionId action;
   SettlementId settlement;
   Digest digest{};
@@ -42,7 +42,7 @@ struct ApproveAction {
 /// The second person says no, or the first one withdraws the request. The settlement does not change.
 /// Refusal: already_resolved.
 struct RejectAction {
-  std::string caller;
+  Caller caller;
   ActionId action;
   std::string reason;
 };
@@ -65,7 +65,7 @@ struct ActionAnswered {
 /// Answered with ActionAnswered, without an action. Refusals: not_found, already_resolved, illegal_transition
 /// (also in quarantine).
 struct CancelSettlement {
-  std::string caller;
+  Caller caller;
   SettlementId id;
   std::string reason;
 };
@@ -98,6 +98,8 @@ struct Released {
   std::vector<SettlementPtr> ended;    // now FAILED, or settled in our own ledger
   std::int64_t still_waiting = 0;      // all orders without a hold, also those held for compliance
   bool bank_is_full = false;           // some orders could go, but their bank takes no more payments now
+  /// What the same commit has opened to move the money of an ended one on, or back.
+  std::vector<SettlementPtr> successors = {};
 };
 
 /// Opens a break for each payment that has been in doubt since before `unknown_before`. Does the same for
@@ -109,14 +111,14 @@ struct EscalateUnknowns {
 };
 /// Answered with ActionAnswered, without an action. Refusal: already_resolved.
 struct CloseBreak {
-  std::string caller;
+  Caller caller;
   BreakId id;
   std::string reason;
 };
 /// Adds an operator's note to an open break: an event of its settlement. Answered with ActionAnswered without
 /// an action; refusal: already_resolved.
 struct NoteBreak {
-  std::string caller;
+  Caller caller;
   BreakId id;
   std::string text;
 };
@@ -127,7 +129,7 @@ struct Count {
 /// Changes only the members that are set. Answered with AccountChanged. Refusals: unknown_account,
 /// invalid_value (for example: closing an account with money or holds, or a floor above balance − held).
 struct ChangeAccount {
-  std::string caller;
+  Caller caller;
   AccountId id;
   std::string status;  // "open", "closed", or empty: no change
   bool set_floor = false, set_low = false, set_high = false;
@@ -154,7 +156,7 @@ struct NettingWindow {
 /// already_resolved (netted before); with `by_window` also nothing_to_net, illegal_transition (in
 /// quarantine).
 struct BookNetting {
-  std::string caller;
+  Caller caller;
   std::string idempotency_key;
   Digest request_digest{};
   std::vector<Obligation> obligations;
@@ -197,8 +199,7 @@ struct RulesFound {
 /// Changes one rule: exactly one member is set. The API sends it to actors/intake, which checks it and passes
 /// it on to ledger/ledger_writer. Answered with RulesFound: all rules after the change.
 struct ChangeRules {
-  std::string caller;
-  bool by_person = false;
+  Caller caller;
   std::optional<WindowDefinition> put_window;
   std::string drop_window;
   std::optional<BankProfile> put_bank;
@@ -249,7 +250,7 @@ struct WatchEnded {
 struct ReadJobs {};
 /// Runs a job now. Answered by actors/scheduler with JobsReport after the run. Refusal: not_found.
 struct RunJob {
-  std::string caller;
+  Caller caller;
   std::string name;
 };
 struct JobView {
@@ -280,6 +281,8 @@ struct CheckInvariants {
                          // time to payments
 };
 inline constexpr auto database_away = caf::sec::cannot_connect_to_node;
+/// An error of ledger/ledger_writer: the database refuses this request, and nothing of it is recorded.
+inline constexpr auto not_recorded = caf::sec::invalid_argument;
 /// Asks for the last check. Answered by actors/scheduler with InvariantReport.
 struct ReadInvariants {};
 struct InvariantReport {

@@ -1,6 +1,8 @@
 // Messages about records: settings that people change while the program runs (domain/record.hpp). The API
 // sends them to ledger/ledger_writer.
 #pragma once
+#include "domain/caller.hpp"
+#include "domain/hub_settlement.hpp"
 #include "domain/record.hpp"
 #include "messages/local.hpp"
 
@@ -19,8 +21,7 @@ struct ReadRecords {
 /// replaces an open one. Answered with RecordsFound: the record's history after the change. Refusals:
 /// not_found, forbidden, and those of the type.
 struct ChangeRecord {
-  std::string caller;
-  bool by_person = false;
+  Caller caller;
   std::string kind, name;
   std::string value;      // a JSON object; empty: remove the record
   Micros valid_from = 0;  // 0: at once
@@ -31,12 +32,20 @@ struct ChangeRecord {
 /// read. Answered with RecordsFound: the record's history after the decision. Refusals: already_resolved,
 /// forbidden, same_person, digest_mismatch, and those of the type.
 struct DecideRecord {
-  std::string caller;
-  bool by_person = false;
+  Caller caller;
   std::string kind, name;
   bool approve = true;
   Digest digest{};  // only to approve
   std::string reason;
+  Digest second_half{};  // to approve a key: SHA-256 of the half that this person gets
+};
+
+/// A client of the house wants to send a notice to the hub in a participant's name. Answered with
+/// RecordsFound: the history of the notice's record (domain/mandate.hpp). The notice may go on unless that
+/// record waits for a second person. Refusal: forbidden.
+struct RecordNotice {
+  Caller caller;
+  HubNotice notice;
 };
 
 struct RecordsFound {

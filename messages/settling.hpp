@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/account.hpp"
 #include "domain/action.hpp"
+#include "domain/caller.hpp"
 #include "domain/digest.hpp"
 #include "domain/rail.hpp"
 #include "domain/rules.hpp"
@@ -25,7 +26,7 @@ struct NewSettlement {
 /// The orders of one request. The API sends them to actors/intake, which answers with one Submission per
 /// order, in the same order.
 struct SubmitSettlements {
-  std::string caller;  // the client's id; each client has its own idempotency keys
+  Caller caller;
   std::vector<NewSettlement> orders;
 };
 
@@ -65,8 +66,27 @@ struct OpenSettlements {
     /// If the ledger chooses the way: connectors that have no room for a new order.
     std::vector<std::string> full_rails = {};
   };
-  std::string caller;
+  Caller caller;
   std::vector<Item> items;
+};
+
+class RiskBook;  // ledger/risk_book.hpp
+
+/// Asks what the ledger's rules would say of these orders now: suspended banks, blocked parties, rules
+/// against fraud. Funds are not looked at, and nothing is recorded. Each order counts for those after it. A
+/// long list comes in portions, each with the `tried` of the answer before. Answered by ledger/ledger_writer
+/// with OrdersTried.
+struct TryOrders {
+  std::vector<SettlementOrder> orders;
+  std::shared_ptr<RiskBook> tried = {};
+};
+struct OrdersTried {
+  struct Verdict {
+    Refusal refusal;  // ok: it would not be refused
+    Text held;        // why it would wait for two people; empty: it would not
+  };
+  std::vector<Verdict> verdicts;  // one for each order
+  std::shared_ptr<RiskBook> tried;
 };
 
 /// A send or an inquiry that was made, for the record.
@@ -100,6 +120,9 @@ struct AdvanceSettlement {
   Micros next_cut_off = 0;  // with `postpone`: cut-off of the order's new session; 0: no change
   std::string value_date;   // value date of that session
   Text warning;             // with `postpone`: when and why the order will fail; opens a break
+  /// With `doubt`: the rail has accepted the payment, and now says finally that it does not know it. Opens a
+  /// break.
+  bool contradicts = false;
 };
 
 struct SettlementFound {
@@ -165,6 +188,7 @@ struct EventsCommitted {
   int stream = 0;
   std::int64_t last_seq = 0;
   bool only_settlements = false;  // each event of this commit is of a settlement
+  Micros database_time = 0;       // only in the answer to ReadLastEvent: what the database's clock showed
 };
 
 }  // namespace settled

@@ -41,6 +41,18 @@ Policy policy_of(const Config& config) {
   return policy;
 }
 
+std::function<Text(const std::string&)> listed_in(const std::shared_ptr<const Policy>& policy) {
+  if (policy->blocked.size() == 0) return {};
+  return [policy](const std::string& name) { return held_because(name, policy->blocked); };
+}
+
+std::function<std::int64_t(Currency)> daily_max(const FundingLimits& sums, Environment environment) {
+  return [sums, otherwise = environment == Environment::production ? 0 : largest_balance](Currency currency) {
+    const auto at = sums.find(currency);
+    return at != sums.end() ? at->second : otherwise;
+  };
+}
+
 SchedulerSettings scheduler_settings(const Config& config) {
   const auto& jobs = config.jobs;
   return {.retry_every = jobs.retry_every,

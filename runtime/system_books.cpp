@@ -43,15 +43,14 @@ void System::Impl::start_ledger() {
                    [rules = house_policy](const SettlementOrder& order) {
                      return held_because(order, rules->blocked);
                    },
+               .listed = listed_in(house_policy),
                .waiting = {.in_all = config.settlement.max_waiting,
                            .of_one_client = config.settlement.max_waiting_per_client},
-               .funding_alone_max =
-                   [limits = config.limits.funding_alone_max, production](Currency currency) {
-                     const auto at = limits.find(currency);
-                     return at != limits.end() ? at->second : production ? 0 : largest_balance;
-                   },
+               .funding_alone_max = daily_max(config.limits.funding_alone_max, config.environment),
+               .on_behalf_max = daily_max(config.limits.on_behalf_max, config.environment),
+               .operator_share_percent = config.limits.operator_share_percent,
                .funding_needs_reference = production,
-               .rules_need_two_people = production,
+               .two_people = production,
                .quarantined = [this] { return books.quarantined(); },
                .wallet_rails = [this] { return board.now(); },
                .connector_for =
@@ -67,6 +66,10 @@ void System::Impl::start_ledger() {
             front->know(all);
             holds.know(all);
             records.set(all);
+          },
+      .on_refused =
+          [](const std::string& why) {
+            log_warning("request_refused_by_database", {{"why", why}});
           },
       .on_commit =
           [this, listener = front->listener()](const LedgerWriterSettings::Commit& commit) {

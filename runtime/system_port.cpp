@@ -1,4 +1,3 @@
-#include "actors/health.hpp"
 #include "config/load.hpp"
 #include "runtime/port_holder.hpp"
 #include "runtime/system_impl.hpp"
@@ -8,15 +7,6 @@
 #include <filesystem>
 
 namespace settled {
-namespace {
-/// An alert of deploy/prometheus/alerts.yml has the same limit.
-std::string disk_trouble(const std::string& data_dir) {
-  std::error_code unreadable;
-  const auto disk = std::filesystem::space(data_dir, unreadable);
-  if (unreadable || disk.available >= disk.capacity / 20) return {};
-  return "only " + std::to_string(disk.available / 1'000'000) + " MB are free for " + data_dir;
-}
-}  // namespace
 
 void System::Impl::open_port() {
   hub = start_hub();
@@ -43,22 +33,6 @@ std::string System::Impl::no_port(const std::error_code& why) const {
 std::string System::Impl::address(std::uint16_t port) const {
   const auto& host = config.server.http_host;
   return (host.find(':') == std::string::npos ? host : '[' + host + ']') + ':' + std::to_string(port);
-}
-
-HealthActor System::Impl::start_health() {
-  HealthSources sources{.intake = intake_actor,
-                        .reader = health_reader,
-                        .hub = hub,
-                        .ledger_trouble = [this] { return ledger_trouble.get(); },
-                        .sends_stopped = [this] { return books.sends_stopped(); },
-                        .sends_wait = [this] { return books.waits_for_first_check(); },
-                        .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
-                        .ending = [this] { return ending.load(); }};
-  for (const Rail& rail : rails)
-    if (rail.breaker) sources.rails.push_back(rail.breaker);
-  return caf::actor_cast<HealthActor>(supervised("health", [sources](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(health, sources));
-  }));
 }
 
 std::vector<ApiKey> System::Impl::keys() const {

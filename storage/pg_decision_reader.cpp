@@ -120,6 +120,11 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id
          where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved' and s.status = 'PENDING')"))
     snapshot.released.push_back({known(uuid_from(row[0].c_str()), "a recorded id is a uuid")});
+  for (const auto& row : tx.exec("select client, purpose, day, total, currency from daily_sums"))
+    snapshot.daily_sums.push_back({row[0].c_str(),
+                                   row[1].c_str(),
+                                   row[2].c_str(),
+                                   {row[3].as<std::int64_t>(), *currency_from(row[4].c_str())}});
   snapshot.records = read_records(tx);
   snapshot.open_incidents = read_open_incidents(tx);
   if (snapshot.records.names(window_type.name).empty() && snapshot.records.names(calendar_type.name).empty())

@@ -153,6 +153,13 @@ void insert_netting(pqxx::transaction_base& tx, const NettingRow& n) {
       to_string(n.id.uuid));
 }
 
+void write_daily_sum(pqxx::transaction_base& tx, const DailySumRow& sum) {
+  tx.exec_params(
+      "insert into daily_sums(client, purpose, currency, day, total) values ($1, $2, $3, $4, $5) "
+      "on conflict (client, purpose, currency) do update set day = excluded.day, total = excluded.total",
+      sum.client, sum.purpose, std::string(sum.total.currency.code()), sum.day, sum.total.minor);
+}
+
 void insert_record(pqxx::transaction_base& tx, const Record& r) {
   tx.exec_params(
       "insert into records(kind, name, version, state, value, valid_from, changed_by, approved_by, reason, "
@@ -168,7 +175,7 @@ void insert_record(pqxx::transaction_base& tx, const Record& r) {
 bool has_decisions(const LedgerBatch& b) {
   return !(b.ended_actions.empty() && b.new_actions.empty() && b.compensations.empty() && b.breaks.empty() &&
            b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.nettings.empty() &&
-           b.netted.empty() && b.records.empty() && b.incidents.empty());
+           b.netted.empty() && b.records.empty() && b.incidents.empty() && b.daily_sums.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
@@ -183,6 +190,7 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   change_netted(tx, batch.netted);
   for (const Record& record : batch.records) insert_record(tx, record);
   for (const auto& [id, incident] : batch.incidents) write_incident(tx, incident);
+  for (const auto& [key, sum] : batch.daily_sums) write_daily_sum(tx, sum);
 }
 
 void write_default_rules(pqxx::transaction_base& tx, Records& records) {

@@ -115,11 +115,15 @@ struct LastEventOf {
 };
 EventsCommitted read(pqxx::work& tx, const LastEventOf& q) {
   const int stream = q.question.stream;
-  const auto rows = tx.exec_params("select last_seq, owner from ledger_writers where writer = $1", stream);
+  const auto rows = tx.exec_params(
+      "select last_seq, owner, (extract(epoch from clock_timestamp()) * 1000000)::bigint "
+      "from ledger_writers where writer = $1",
+      stream);
   if (rows.empty()) return {.stream = stream, .last_seq = 0};
   if (!q.owner.empty() && q.owner != rows[0][1].c_str())
     throw std::runtime_error("another settled process writes these books");
-  return {.stream = stream, .last_seq = rows[0][0].as<std::int64_t>()};
+  return {
+      .stream = stream, .last_seq = rows[0][0].as<std::int64_t>(), .database_time = rows[0][2].as<Micros>()};
 }
 
 RecordPage read(pqxx::work& tx, const ListRecords& q) { return read_records(tx, q); }

@@ -110,6 +110,8 @@ const std::array settlements{
     column::time<S, &S::confirmed_at>("confirmed_at", always),
     column::time<S, &S::finalized_at>("finalized_at", always),
     column::time<S, &S::unknown_since>("unknown_since", always),
+    column::time<S, &S::accepted_at>("accepted_at", always),
+    column::of<S, &S::order, &O::allow_repeat>("allow_repeat"),
 };
 
 using A = Account;

@@ -261,20 +261,16 @@ inline constexpr auto catalogue = std::to_array<Phrase>({
     {"no_settlement", "there is no settlement {settlement}.", "il n'y a pas de règlement {settlement}."},
     {"settlement_ended", "{settlement} has ended already.", "{settlement} est déjà terminé."},
     {"settlement_is", "{settlement} is {status} already.", "{settlement} est déjà {status}."},
-    {"cancel_locked",
-     "{settlement} was sent before, and waits to be sent again. It cannot be cancelled: its bank may have "
-     "seen "
-     "it.",
-     "{settlement} a déjà été envoyé, et attend d'être renvoyé. Il ne peut pas être annulé : sa banque l'a "
-     "peut-être vu."},
+    {"cancel_locked", "{settlement} cannot be cancelled: its bank has accepted it once.",
+     "{settlement} ne peut pas être annulé : sa banque l'a déjà accepté une fois."},
     {"cancel_sent",
      "{settlement} is {status}: the bank may have the order. Wait until it has ended; a completed one can be "
      "compensated.",
      "{settlement} est {status} : la banque a peut-être l'ordre. Attendez sa fin ; s'il est exécuté, il peut "
      "être "
      "contre-passé."},
-    {"cancellable", "an order of which nothing has left: PENDING, VALIDATING, or FUNDS_LOCKED without a send",
-     "un ordre dont rien n'est parti : PENDING, VALIDATING, ou FUNDS_LOCKED sans envoi"},
+    {"cancellable", "an order that has moved no money: PENDING, VALIDATING or FUNDS_LOCKED",
+     "un ordre qui n'a pas déplacé d'argent : PENDING, VALIDATING ou FUNDS_LOCKED"},
     {"bank_says_paid", "{settlement} is {status}, but its bank says that it paid.",
      "{settlement} est {status}, mais sa banque dit qu'elle a payé."},
     {"executed_or_close", "executed; or close the break", "executed ; ou clore l'écart"},
@@ -923,8 +919,6 @@ inline constexpr auto catalogue = std::to_array<Phrase>({
     {"key_of_a_person", "the key of a client that is a person", "la clé d'un client qui est une personne"},
     {"no_proposal", "no change of the {kind} \"{name}\" waits for a second person",
      "aucun changement de {kind} « {name} » n'attend une deuxième personne"},
-    {"own_proposal", "you asked for this yourself: a second person must approve it",
-     "c'est votre propre demande : une deuxième personne doit l'approuver"},
     {"key_of_another_person", "the key of another person", "la clé d'une autre personne"},
     // Connections to banks.
     {"no_such_connector", "there is no connector {name}.", "il n'y a pas de connecteur {name}."},

@@ -2,6 +2,7 @@
 
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_ctl.hpp"
 #include "text/catalogue_hub.hpp"
 #include "text/catalogue_payments.hpp"
@@ -11,9 +12,9 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 7> all{
-      catalogue,     payment_catalogue, risk_catalogue, bulk_catalogue,
-      hub_catalogue, ctl_catalogue,     title_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 8> all{
+      catalogue,     payment_catalogue, risk_catalogue,  bulk_catalogue,
+      hub_catalogue, ctl_catalogue,     title_catalogue, control_catalogue};
   return all;
 }
 

@@ -565,6 +565,7 @@ export const all = {
   excluded_country: ["does not serve this country", "ne sert pas ce pays"],
   excluded_amount: ["does not take this amount", "n'accepte pas ce montant"],
   excluded_cannot_collect: ["collects no money", "n'encaisse pas"],
+  excluded_cannot_pay: ["only collects money", "ne fait qu'encaisser"],
   excluded_no_account: ["we have no account there", "nous n'y avons pas de compte"],
   excluded_suspended: ["is suspended", "est suspendu"],
   excluded_refused_before: ["has refused this payment", "a refusé ce paiement"],

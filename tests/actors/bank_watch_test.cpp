@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(a_held_connector_says_who_holds_it_and_keeps_its_incident) 
 }
 
 BOOST_AUTO_TEST_CASE(a_connector_is_held_once_and_released_once) {
-  const HoldConnector request{.caller = "awa", .by_person = true, .name = "bank", .reason = "new servers"};
+  const HoldConnector request{.caller = Caller::a_person("awa"), .name = "bank", .reason = "new servers"};
   auto release = request;
   release.hold = false;
   BOOST_CHECK(world.ask<ConnectorsFound>(watch, release).refusal.code == Errc::not_held);

@@ -88,7 +88,7 @@ BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, BooksPtr 
 IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, BooksPtr books) {
   return {
       [=](const SubmitSettlements& call) -> caf::result<Submissions> {
-        BOOST_TEST(call.caller == "awa");
+        BOOST_TEST(call.caller.client == "awa");
         books->portions.push_back(call.orders.size());
         Submissions answer;
         for (const NewSettlement& order : call.orders) {

@@ -63,7 +63,7 @@ struct FakeBooks {
                {Errc::missing_field, "/value/kind", say("field_missing")}}};
     const auto version = static_cast<std::int64_t>(records.history(q.kind, q.name).size()) + 1;
     records.add({q.kind, q.name, version, q.reason == "two" ? RecordState::proposed : RecordState::in_force,
-                 q.value, q.valid_from ? q.valid_from : now, q.caller, "", q.reason, now});
+                 q.value, q.valid_from ? q.valid_from : now, q.caller.client, "", q.reason, now});
     return {records, {}};
   }
 
@@ -134,7 +134,7 @@ struct FakeBooks {
               request.bank_reference,
               "resolve it\nas asked",
               Digest{0xab},
-              request.caller,
+              request.caller.client,
               "",
               now,
               0};
@@ -143,7 +143,7 @@ struct FakeBooks {
   ActionAnswered approve(const ApproveAction& request) {
     if (!action.id || (request.action != action.id && request.settlement != action.settlement))
       return {{}, {}, {Errc::not_found, "path:id", verbatim("nothing waits for a second person here.")}};
-    if (request.caller == action.requested_by)
+    if (request.caller.client == action.requested_by)
       return {action,
               {},
               {Errc::same_person, "", verbatim("you asked for this yourself."), verbatim("another API key")}};
@@ -152,7 +152,7 @@ struct FakeBooks {
               {},
               {Errc::digest_mismatch, "/digest", verbatim("this is not the digest of what was shown.")}};
     action.state = ActionState::approved;
-    action.approved_by = request.caller;
+    action.approved_by = request.caller.client;
     action.approved_at = now;
     return {action, complete(action.settlement), {}};
   }
@@ -165,7 +165,7 @@ struct FakeBooks {
     at->second.status = Status::FAILED;
     at->second.waiting = Waiting::no;
     at->second.failure_code = "cancelled";
-    at->second.failure_detail = "called back by " + request.caller + ": " + request.reason;
+    at->second.failure_detail = "called back by " + request.caller.client + ": " + request.reason;
     return {{}, at->second, {}};
   }
   RulesFound change(const ChangeRules& change) {
@@ -255,7 +255,7 @@ inline IntakeActor::behavior_type fake_intake(IntakeActor::stateful_pointer<Fake
             }
             const std::lock_guard lock(books->mutex);
             Submissions out;
-            for (const auto& order : in.orders) out.results.push_back(books->submit(in.caller, order));
+            for (const auto& order : in.orders) out.results.push_back(books->submit(in.caller.client, order));
             return out;
           },
           [=](const AwaitSettlement& wait) -> SettlementFound {
@@ -360,7 +360,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const RejectAction&) { return ActionAnswered{}; },
       [=](const NoteBreak& q) -> ActionAnswered {
         const std::lock_guard lock(books->mutex);
-        books->note("break.noted", q.id.text(), q.caller + ": " + q.text);
+        books->note("break.noted", q.id.text(), q.caller.client + ": " + q.text);
         return {};
       },
       [](const EscalateUnknowns&) { return Count{}; },
@@ -403,10 +403,14 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
         if (q.id != books->incident.id)
           return {{}, {Errc::already_resolved, "path:id", verbatim("it is closed")}};
         if (q.owner) books->incident.owner = *q.owner;
-        if (!q.note.empty()) books->incident.notes.push_back({books->now, q.caller, q.note});
+        if (!q.note.empty()) books->incident.notes.push_back({books->now, q.caller.client, q.note});
         return {books->incident, {}};
       },
       [](const PlanWays&) { return WaysFound{}; },
+      [](const TryOrders& q) {
+        return OrdersTried{std::vector<OrdersTried::Verdict>(q.orders.size()), {}};
+      },
+      [](const RecordNotice&) { return RecordsFound{}; },
       [](const NoteEvent&) { return EventNoted{}; },
       [](const ReadInFlight&) { return InFlight{}; }};
 }
@@ -631,7 +635,8 @@ inline BankWatchActor::behavior_type fake_bank_watch(BankWatchActor::pointer, co
             const std::lock_guard lock(books->mutex);
             books->last_hold = q;
             books->connector.state = q.hold ? ConnectorState::held : ConnectorState::working;
-            books->connector.hold = {.by = q.caller, .reason = q.reason, .at = q.hold ? books->now : 0};
+            books->connector.hold = {
+                .by = q.caller.client, .reason = q.reason, .at = q.hold ? books->now : 0};
             return show(q.name);
           }};
 }

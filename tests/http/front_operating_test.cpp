@@ -270,7 +270,7 @@ BOOST_AUTO_TEST_CASE(a_netting_is_booked_with_its_proof_or_not_at_all) {
   BOOST_TEST(booked.at("id").get<std::string>().starts_with("jrn_"));
   BOOST_TEST(booked.at("positions").at(0).at("net") == "-100");
   BOOST_TEST(books->last_netting.idempotency_key == "n");
-  BOOST_TEST(books->last_netting.caller == "ops");
+  BOOST_TEST(books->last_netting.caller.client == "ops");
   BOOST_TEST(booked.at("at") == "2026-11-20T10:00:00.000000Z");
   settle();
   {
@@ -342,7 +342,7 @@ BOOST_AUTO_TEST_CASE(windows_are_put_shown_and_dropped) {
   check_documented(window, "Window");
   BOOST_TEST(window.at("name") == "STAR UEMOA");
   BOOST_TEST(window.at("sessions").at(0).at("cut_off") == "15:00");
-  BOOST_TEST(books->last_change.caller == "ops");
+  BOOST_TEST(books->last_change.caller.client == "ops");
   BOOST_TEST(get("/api/v1/windows").at("windows") == Json::array({window}));
   // What is shown can be put again.
   BOOST_TEST(put("/api/v1/windows/STAR%20UEMOA", window.dump())->status == 200);
@@ -471,7 +471,7 @@ BOOST_AUTO_TEST_CASE(a_record_is_set_shown_with_its_history_and_removed) {
   check_documented(story.at("history").at(0), "Record");
   BOOST_TEST(set->body.find(R"("value":{"name":"Abidjan","n":1.50})") != std::string::npos, set->body);
   BOOST_TEST(story.at("history").at(0).at("valid_from") == "2027-01-01T00:00:00.000000Z");
-  BOOST_TEST(books->last_record.caller == "ops");
+  BOOST_TEST(books->last_record.caller.client == "ops");
   BOOST_TEST(put(path, R"({"value":{"name":"Abidjan"}})")->status == 200);
   BOOST_TEST(get(path).at("history").size() == 2U);
   BOOST_TEST(get("/api/v1/records/participant").at("records").size() == 1U);

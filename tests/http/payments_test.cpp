@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(a_payment_is_answered_with_its_links_and_the_same_key_gets_
   BOOST_TEST(payment.at("status") == "INITIATED");
   BOOST_TEST(payment.at("payer_msisdn") == "+233241234567");
   BOOST_TEST(payment.at("metadata").at("device") == "phone-1");
-  BOOST_TEST(first->get_header_value("Location") == payment.at("links").at("self"));
+  BOOST_TEST(first->get_header_value("Location") == payment.at("links").at("self").get<std::string>());
   const auto again = initiate(body);
   BOOST_TEST(again->body == first->body);
   BOOST_TEST(again->get_header_value("Idempotent-Replayed") == "true");

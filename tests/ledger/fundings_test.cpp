@@ -12,20 +12,18 @@ BOOST_AUTO_TEST_SUITE(fundings_test)
 namespace {
 struct ComingIn : LedgerByHand {
   AccountChanged fund(std::int64_t minor, const std::string& reference, const std::string& caller = "awa") {
-    auto answer = book.fund({.caller = caller,
+    auto answer = book.fund({.caller = Caller::a_person(caller),
                              .idempotency_key = to_string(id()),
                              .account = vostro,
                              .amount = {minor, xof},
                              .reference = reference,
-                             .value_date = "2026-12-17",
-                             .by_person = true},
+                             .value_date = "2026-12-17"},
                             batch);
     commit();
     return answer;
   }
   std::vector<Refusal> approve(const AccountChanged& proposal, const std::string& caller) {
-    const DecideRecord decision{.caller = caller,
-                                .by_person = true,
+    const DecideRecord decision{.caller = Caller::a_person(caller),
                                 .kind = "funding",
                                 .name = proposal.proposal,
                                 .digest = sha256(proposal.shown),

@@ -135,12 +135,12 @@ BOOST_AUTO_TEST_CASE(an_approved_change_of_an_operator_holds_for_the_next_paymen
   BOOST_TEST(collect(500)->connector == "mtn");
   const std::string value = R"({"title":"MTN","currency":"GHS","country":"233","prefixes":["24"],"max":"1"})";
   const auto asked = book.change_record(
-      {.caller = "ada", .by_person = true, .kind = "operator", .name = "MTN-GH", .value = value}, batch);
+      {.caller = Caller::a_person("ada"), .kind = "operator", .name = "MTN-GH", .value = value}, batch);
   BOOST_REQUIRE(asked.refusals.empty());
   const auto digest =
       sha256(shown_text(*asked.records.proposed("operator", "MTN-GH"), book.records().records()));
   book.decide_record(
-      {.caller = "ben", .by_person = true, .kind = "operator", .name = "MTN-GH", .digest = digest}, batch);
+      {.caller = Caller::a_person("ben"), .kind = "operator", .name = "MTN-GH", .digest = digest}, batch);
   BOOST_TEST(collect(500)->connector == "telecel");
 }
 
@@ -375,8 +375,7 @@ BOOST_AUTO_TEST_CASE(a_failed_refund_is_not_booked_late_when_another_one_has_tak
 }
 
 BOOST_AUTO_TEST_CASE(the_receiver_cannot_pay_the_fee_of_a_payout) {
-  const auto answer = book.change_record({.caller = "ada",
-                                          .by_person = true,
+  const auto answer = book.change_record({.caller = Caller::a_person("ada"),
                                           .kind = "fee_schedule",
                                           .name = "GHS-payout",
                                           .value = R"({"paid_by":"receiver","bands":[{"percent":"2"}]})"},

@@ -26,10 +26,13 @@ struct Books {
 
   RecordsFound change(const std::string& kind, std::string value, const std::string& caller = "awa",
                       bool person = true, Micros from = 0) {
-    return book.change({caller, person, kind, "a", std::move(value), from, "because"}, now, core, batch);
+    return book.change(
+        {person ? Caller::a_person(caller) : Caller(caller), kind, "a", std::move(value), from, "because"},
+        now, core, batch);
   }
   RecordsFound approve(const std::string& caller, Digest digest, bool person = true) {
-    return book.decide({caller, person, "fee", "a", true, digest, ""}, now, core, batch);
+    return book.decide({person ? Caller::a_person(caller) : Caller(caller), "fee", "a", true, digest, ""},
+                       now, core, batch);
   }
   Digest shown() const { return sha256(shown_text(*book.records().proposed("fee", "a"), book.records())); }
   std::string fee() const {
@@ -105,7 +108,8 @@ BOOST_FIXTURE_TEST_CASE(a_removal_takes_two_people_as_well_and_can_be_rejected, 
   approve("kofi", shown());
   change("fee", "");
   BOOST_TEST(fee() == one);
-  BOOST_TEST((code(book.decide({"kofi", true, "fee", "a", false, {}, "no"}, now, core, batch)) == Errc::ok));
+  BOOST_TEST((code(book.decide({Caller::a_person("kofi"), "fee", "a", false, {}, "no"}, now, core, batch)) ==
+              Errc::ok));
   BOOST_TEST(fee() == one);
   change("fee", "");
   approve("kofi", shown());

@@ -326,13 +326,12 @@ BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_and_not_for_banks_and_ref
   BOOST_TEST(status(before) == "COMPLETED");
   const std::string value = R"({"text":"so",)" + large + '}';
   const auto asked = book.change_record(
-      {.caller = "ada", .by_person = true, .kind = "risk_rule", .name = "large", .value = value}, batch);
+      {.caller = Caller::a_person("ada"), .kind = "risk_rule", .name = "large", .value = value}, batch);
   BOOST_REQUIRE(asked.refusals.empty());
   BOOST_TEST(status(transfer(600)) == "COMPLETED");
   const Record* proposal = asked.records.proposed("risk_rule", "large");
   BOOST_REQUIRE(proposal);
-  BOOST_TEST(book.decide_record({.caller = "ben",
-                                 .by_person = true,
+  BOOST_TEST(book.decide_record({.caller = Caller::a_person("ben"),
                                  .kind = "risk_rule",
                                  .name = "large",
                                  .digest = sha256(shown_text(*proposal, book.records().records()))},

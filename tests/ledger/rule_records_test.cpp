@@ -14,7 +14,7 @@ namespace {
 struct Production : LedgerByHand {
   Production() {
     change({.put_calendar = Calendar{"House", {holiday("2026-12-24")}}});
-    settings.rules_need_two_people = true;
+    settings.two_people = true;
     restart();
   }
   static HolidayRule holiday(const char* day) {
@@ -22,7 +22,7 @@ struct Production : LedgerByHand {
   }
   Errc change(ChangeRules request, bool by_person = true) {
     request.caller = "ada";
-    request.by_person = by_person;
+    request.caller.person = by_person;
     const auto answer = book.change_rules(request, batch);
     commit();
     return answer.refusal.code;
@@ -30,8 +30,7 @@ struct Production : LedgerByHand {
   Errc approve(const std::string& kind, const std::string& name, const std::string& person = "ben") {
     const Records& all = book.records().records();
     BOOST_REQUIRE(all.proposed(kind, name));
-    const auto answer = book.decide_record({.caller = person,
-                                            .by_person = true,
+    const auto answer = book.decide_record({.caller = Caller::a_person(person),
                                             .kind = kind,
                                             .name = name,
                                             .digest = sha256(shown_text(*all.proposed(kind, name), all))},

@@ -11,8 +11,7 @@ BOOST_AUTO_TEST_SUITE(records_test)
 
 BOOST_FIXTURE_TEST_CASE(all_versions_of_a_record_survive_a_restart, WriterOverPostgres) {
   const auto set = [&](std::string value, std::string reason) {
-    return ask<RecordsFound>(
-        ChangeRecord{"default", true, "participant", "abidjan", std::move(value), 0, reason});
+    return ask<RecordsFound>(ChangeRecord{"default", "participant", "abidjan", std::move(value), 0, reason});
   };
   BOOST_TEST(
       set(R"({"kind":"bank","name":"Banque d'Abidjan é","bic":"ABIDCIAB"})", "joins").refusals.empty());
@@ -38,7 +37,7 @@ BOOST_FIXTURE_TEST_CASE(all_versions_of_a_record_survive_a_restart, WriterOverPo
 
 BOOST_FIXTURE_TEST_CASE(no_version_can_be_changed_or_approved_by_its_author, WriterOverPostgres) {
   ask<RecordsFound>(
-      ChangeRecord{"default", true, "participant", "lome", R"({"kind":"merchant","name":"Lomé"})", 0, ""});
+      ChangeRecord{"default", "participant", "lome", R"({"kind":"merchant","name":"Lomé"})", 0, ""});
   BOOST_CHECK_THROW(execute("update records set reason = 'other'"), pqxx::sql_error);
   BOOST_CHECK_THROW(execute("delete from records"), pqxx::sql_error);
   BOOST_CHECK_THROW(

@@ -1,0 +1,76 @@
+// What a client of the house does in another participant's name: payments, nettings, notices to the hub. Up
+// to a daily sum it acts alone. Above it two people decide.
+#include "domain/kinds.hpp"
+#include "domain/mandate.hpp"
+#include "ledger/ledger_book.hpp"
+#include "text/catalogue_controls.hpp"
+
+#include <algorithm>
+
+namespace settled {
+
+const Participant* LedgerBook::participant_with(std::string_view bic) const {
+  const auto at = std::find_if(participants_.begin(), participants_.end(),
+                               [&](const Participant& one) { return one.bic == bic; });
+  return at == participants_.end() ? nullptr : &*at;
+}
+
+std::string LedgerBook::in_whose_name(const Caller& caller, const Settlement& s) const {
+  if (!caller.participant.empty() || caller.seconded) return {};
+  const SettlementOrder& order = s.order;
+  const AccountRow* payer = accounts().find(s.debit_account);
+  if (!payer) return {};
+  if (payer->kind == AccountKind::wallet) return std::string(accounts().owner(payer));
+  // Between banks, the house is the only way in for a bank that has no clients of its own.
+  if (has_window(order)) return participant_with(order.from_bank) ? order.from_bank : std::string();
+  return payer->kind == AccountKind::vostro ? payer->bank() : std::string();
+}
+
+std::optional<DailySums::Limit> LedgerBook::on_behalf_limit(const Caller& caller, Currency currency) const {
+  if (const auto own = mandated(records_.records(), caller.client, currency, settings_.clock()))
+    return DailySums::Limit{caller.client, DailySums::on_behalf, *own};
+  const auto most = settings_.on_behalf_max(currency);
+  if (most == largest_balance) return std::nullopt;
+  return DailySums::Limit{caller.counts_for(), DailySums::on_behalf, most};
+}
+
+Text LedgerBook::beyond_daily_sum(const Caller& caller, const std::string& whose, const Money& amount) const {
+  const auto limit = on_behalf_limit(caller, amount.currency);
+  if (!limit) return {};
+  const auto left = sums_.left(*limit, amount.currency, settings_.clock());
+  if (amount.minor <= left) return {};
+  return say_control("beyond_daily_sum", caller.client, whose, format_for_people(left, amount.currency));
+}
+
+void LedgerBook::count_on_behalf(const Caller& caller, const Money& amount, LedgerBatch& batch) {
+  if (const auto limit = on_behalf_limit(caller, amount.currency))
+    sums_.add(*limit, amount, settings_.clock(), batch);
+}
+
+RecordsFound LedgerBook::record_notice(const RecordNotice& request, LedgerBatch& batch) {
+  const HubNotice& notice = request.notice;
+  const Micros now = settings_.clock();
+  const ChangeRecord change{.caller = request.caller,
+                            .kind = std::string(notice_type.name),
+                            .name = record_name_of(notice),
+                            .value = value_of(notice),
+                            .reason = {}};
+  const Records& records = records_.records();
+  const auto same = [&](const Record* known) { return known && known->value == change.value; };
+  if (!on_behalf_limit(request.caller, notice.amount.currency)) return {};
+  if (same(records.in_force(change.kind, change.name, now)) ||
+      same(records.proposed(change.kind, change.name)))
+    return records_.read({change.kind, change.name});
+  if (auto why = beyond_daily_sum(request.caller, notice.participant, notice.amount); !why.empty()) {
+    if (!request.caller.person)
+      return {.records = {},
+              .refusals = {
+                  {Errc::forbidden, "/participantId", std::move(why), say_control("person_or_mandate")}}};
+    return records_.change(change, now, core_, batch);
+  }
+
+  // From here on it cannot fail.
+  count_on_behalf(request.caller, notice.amount, batch);
+  return records_.change_alone(change, notice_type.changed_event, now, core_, batch);
+}
+}  // namespace settled

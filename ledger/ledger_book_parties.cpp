@@ -1,0 +1,75 @@
+// Screening. An order may name a party by a number, a BIC or an account. The ledger resolves each to the same
+// party, so that the way of naming it makes no difference.
+#include "domain/access.hpp"
+#include "domain/kinds.hpp"
+#include "ledger/ledger_book.hpp"
+#include "text/catalogue.hpp"
+
+namespace settled {
+
+std::vector<Party> LedgerBook::parties_of(const Settlement& s) const {
+  const SettlementOrder& order = s.order;
+  std::vector<Party> parties;
+  const auto add = [&](const AccountRow* row, const char* field) {
+    if (!row || (row->kind != AccountKind::wallet && row->kind != AccountKind::vostro)) return;
+    Account a = accounts().whole(*row);
+    parties.push_back({a.phone, std::move(a.bank), std::move(a.name), std::move(a.owner), field});
+  };
+  const auto field_of = [&](AccountId id, const char* of_transfer, const char* of_settlement) {
+    return id == order.account ? "/account" : stays_inside(order.kind) ? of_transfer : of_settlement;
+  };
+  add(accounts().find(s.debit_account), field_of(s.debit_account, "/sender_msisdn", "/from_bank"));
+  add(accounts().find(s.credit_account), field_of(s.credit_account, "/receiver_msisdn", "/to_bank"));
+  if (stays_inside(order.kind)) return parties;
+  parties.push_back({.phone = order.payer_phone, .bank = order.from_bank, .field = "/from_bank"});
+  parties.push_back({.phone = order.payee_phone, .bank = order.to_bank, .field = "/to_bank"});
+  return parties;
+}
+
+Text LedgerBook::listed_party(const Party& party) const {
+  std::vector<std::string> names{party.name, party.bank};
+  if (party.phone) names.push_back(party.phone.text());
+  if (const auto bank = rules_.banks.find(party.bank); bank != rules_.banks.end())
+    names.push_back(bank->second.name);
+  for (const Participant& one : participants_)
+    if (one.id == party.owner || (!one.bic.empty() && one.bic == party.bank)) names.push_back(one.name);
+  for (const std::string& name : names)
+    if (auto why = name.empty() ? Text() : settings_.listed(name); !why.empty()) return why;
+  return {};
+}
+
+Text LedgerBook::held_because(const Settlement& s) const {
+  if (auto why = settings_.held_because(s.order); !why.empty() || !settings_.listed) return why;
+  const Currency currency = s.order.amount.currency;
+  for (Party& party : parties_of(s)) {
+    // A party outside may have an account here as well, and so a name.
+    const AccountRow* known =
+        party.phone ? accounts().wallet(party.phone, currency) : accounts().vostro(party.bank, currency);
+    if (known && party.name.empty()) party.name = accounts().whole(*known).name;
+    if (auto why = listed_party(party); !why.empty()) return why;
+  }
+  return {};
+}
+
+std::optional<Refusal> LedgerBook::suspended_party(const Settlement& s) const {
+  if (rules_.banks.empty()) return std::nullopt;
+  for (const Party& party : parties_of(s))
+    if (suspended(rules_, party.bank))
+      return Refusal{Errc::bank_suspended, party.field, say("bank_suspended", party.bank),
+                     say("active_bank")};
+  return std::nullopt;
+}
+
+Settlement LedgerBook::with_known_accounts(const SettlementOrder& order) const {
+  Settlement s{.order = order, .debit_account = order.account};
+  if (order.kind != OrderKind::transfer) return s;
+  const auto wallet_of = [&](const std::string& number) {
+    const auto phone = phone_from(number);
+    const AccountRow* wallet = phone ? accounts().wallet(*phone, order.amount.currency) : nullptr;
+    return wallet ? wallet->id : AccountId{};
+  };
+  if (!order.account) s.debit_account = wallet_of(order.from_bank);
+  s.credit_account = wallet_of(order.to_bank);
+  return s;
+}
+}  // namespace settled

@@ -1,0 +1,32 @@
+#include "actors/health.hpp"
+#include "runtime/system_impl.hpp"
+
+#include <filesystem>
+
+namespace settled {
+namespace {
+/// An alert of deploy/prometheus/alerts.yml has the same limit.
+std::string disk_trouble(const std::string& data_dir) {
+  std::error_code unreadable;
+  const auto disk = std::filesystem::space(data_dir, unreadable);
+  if (unreadable || disk.available >= disk.capacity / 20) return {};
+  return "only " + std::to_string(disk.available / 1'000'000) + " MB are free for " + data_dir;
+}
+}  // namespace
+
+HealthActor System::Impl::start_health() {
+  HealthSources sources{.intake = intake_actor,
+                        .reader = health_reader,
+                        .hub = hub,
+                        .ledger_trouble = [this] { return ledger_trouble.get(); },
+                        .sends_stopped = [this] { return books.sends_stopped(); },
+                        .sends_wait = [this] { return books.waits_for_first_check(); },
+                        .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
+                        .ending = [this] { return ending.load(); }};
+  for (const Rail& rail : rails)
+    if (rail.breaker) sources.rails.push_back(rail.breaker);
+  return caf::actor_cast<HealthActor>(supervised("health", [sources](caf::event_based_actor* self) {
+    return caf::actor_cast<caf::actor>(self->spawn(health, sources));
+  }));
+}
+}  // namespace settled
