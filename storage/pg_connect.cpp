@@ -35,12 +35,23 @@ pid_t parent_of(pid_t process) {
 
 using ConnectionOptions = std::unique_ptr<PQconninfoOption, decltype(&PQconninfoFree)>;
 
+/// asyncpg writes "?ssl=require". libpq knows `ssl` only with the value `true`.
+void read_ssl_as_sslmode(std::string& url) {
+  const auto query = url.find('?');
+  if (url.find("://") == std::string::npos || query == std::string::npos) return;
+  for (const std::string mode : {"disable", "allow", "prefer", "require", "verify-ca", "verify-full"})
+    for (const char* before : {"?", "&"})
+      if (const auto at = (url + '&').find(before + ("ssl=" + mode) + '&', query); at != std::string::npos)
+        url.insert(at + std::string_view("?ssl").size(), "mode");
+}
+
 ConnectionOptions options_of(std::string url) {
   const auto scheme = url.find("://");
   if (const auto plus = url.find('+'); scheme != std::string::npos && plus < scheme)
     url.erase(plus, scheme - plus);
   if (const auto misread = misread_in(url); !misread.empty())
     throw WrongDatabaseUrl("The database URL " + misread);
+  read_ssl_as_sslmode(url);
   char* error = nullptr;
   ConnectionOptions options(PQconninfoParse(url.c_str(), &error), PQconninfoFree);
   if (options) return options;
@@ -73,13 +84,14 @@ std::string words_of(const PQconninfoOption* options, bool with_passwords) {
 }
 }  // namespace
 
-std::string connection_string(const std::string& database_url) {
+std::string connection_string(const std::string& database_url, PgServer server) {
   // Without these limits, libpq waits up to 15 minutes when the network is cut.
   return "tcp_user_timeout=4000 connect_timeout=3 keepalives_idle=2 keepalives_interval=1 "
          "keepalives_count=3 " +
          words_of(options_of(database_url).get(), true) +
-         // Last, so that the URL cannot change it: the text that we hash must be the text that is stored.
-         " client_encoding=UTF8";
+         // Last, so that the URL cannot change them. The text that we hash must be the text that is stored.
+         " client_encoding=UTF8 target_session_attrs=" +
+         (server == PgServer::writable ? "read-write" : "primary");
 }
 
 std::string without_password(const std::string& database_url) {
@@ -94,14 +106,32 @@ PgConnection::PgConnection(const std::string& options) : connection_base(policy_
 }
 PgConnection::~PgConnection() noexcept { close(); }
 
-std::unique_ptr<PgConnection> pg_connect(const std::string& database_url) {
-  auto db = std::make_unique<PgConnection>(connection_string(database_url));
+std::unique_ptr<PgConnection> pg_connect_plainly(const std::string& database_url, PgServer server) {
+  std::unique_ptr<PgConnection> db;
+  try {
+    db = std::make_unique<PgConnection>(connection_string(database_url, server));
+  } catch (const pqxx::broken_connection& e) {
+    // libpq has no code for this refusal.
+    const std::string why = e.what();
+    if (why.find("session is read-only") == std::string::npos &&
+        why.find("server is in hot standby mode") == std::string::npos)
+      throw;
+    throw pqxx::broken_connection(
+        "the database's address leads to a standby, or to a server that only reads. Point the address at the "
+        "primary, or promote the standby. PostgreSQL says: " +
+        why);
+  }
   // libpqxx must not reconnect by itself. After a lost session, we first find out whether its COMMIT
   // happened. (The function is deprecated because later versions of libpqxx never reconnect by themselves.)
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wdeprecated-declarations"
   db->inhibit_reactivation(true);
 #pragma GCC diagnostic pop
+  return db;
+}
+
+std::unique_ptr<PgConnection> pg_connect(const std::string& database_url, PgServer server) {
+  auto db = pg_connect_plainly(database_url, server);
   pqxx::nontransaction session(*db);
   session.exec(
       "set statement_timeout = '30s'; set lock_timeout = '5s'; set idle_in_transaction_session_timeout = "

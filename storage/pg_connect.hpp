@@ -2,6 +2,7 @@
 #pragma once
 #include <pqxx/connection>
 
+#include <cstdint>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -18,9 +19,15 @@ struct WrongDatabaseUrl : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// The server that a session insists on, whatever the URL says. It is never a standby, whose answers are old.
+enum class PgServer : std::uint8_t {
+  writable,
+  primary,  // also for a role that may only read
+};
+
 /// `database_url` as libpq's keywords, with time-outs where it has none. A URL with a driver suffix
-/// (postgresql+asyncpg://) is accepted, too. Throws WrongDatabaseUrl.
-std::string connection_string(const std::string& database_url);
+/// (postgresql+asyncpg://) is accepted, too, and its `ssl` is read as `sslmode`. Throws WrongDatabaseUrl.
+std::string connection_string(const std::string& database_url, PgServer server = PgServer::writable);
 /// The same database without its password, for a program that gets the password elsewhere (PGPASSWORD,
 /// ~/.pgpass). A URL without a password stays as it is. Throws WrongDatabaseUrl.
 std::string without_password(const std::string& database_url);
@@ -50,8 +57,13 @@ class PgConnection final : public pqxx::connection_base {
   Policy policy_;
 };
 
-/// Opens a session with time limits for statements and locks. Throws what libpqxx throws.
-std::unique_ptr<PgConnection> pg_connect(const std::string& database_url);
+/// Opens a session with the server's own settings. Throws what libpqxx throws. If the address leads to a
+/// standby, the pqxx::broken_connection says so.
+std::unique_ptr<PgConnection> pg_connect_plainly(const std::string& database_url,
+                                                 PgServer server = PgServer::writable);
+/// The same, with time limits for statements and locks. REQUIRES: PostgreSQL 14 or later.
+std::unique_ptr<PgConnection> pg_connect(const std::string& database_url,
+                                         PgServer server = PgServer::writable);
 
 /// From now on, the server runs this session only when no other process needs the processor. For work that
 /// reads whole tables while payments are made. Returns false and does nothing if the server is on another

@@ -4,6 +4,7 @@
 #include "storage/pg_batch_writer.hpp"
 #include "storage/pg_copy.hpp"
 #include "storage/pg_decision_reader.hpp"
+#include "storage/pg_lease.hpp"
 #include "storage/pg_risk.hpp"
 #include "storage/pg_session.hpp"
 #include "storage/pg_settlement_row.hpp"
@@ -21,7 +22,6 @@
 namespace settled {
 namespace {
 
-constexpr int lease_lock_class = 0x5E77;  // advisory locks (class, writer): one live session per writer
 /// The pause after the server had no session for the second lane.
 constexpr auto second_lane_pause = std::chrono::seconds(10);
 
@@ -61,12 +61,13 @@ void read_books(pqxx::transaction_base& tx, const PgConnection& session, LedgerS
 /// take rows of the next batch, and the keys of the batch after that can be looked up. The second lane is
 /// opened when it is needed.
 ///
-/// The lease is an advisory lock, which ends with its session. The session for look-ups holds it. This
-/// session never has an open transaction, so the server never ends it for being idle. Each commit proves the
-/// epoch, with or without the lease. But without the lease, another process may take over the ledger.
+/// The session for look-ups holds the lease (storage/pg_lease.hpp). This session never has an open
+/// transaction, so the server never ends it for being idle. Each commit proves the epoch, also after the
+/// lease has ended. But without the lease, another process may take over the ledger.
 class PgLedgerStore final : public LedgerStore {
  public:
-  explicit PgLedgerStore(PgLedgerSettings settings) : settings_(std::move(settings)) {}
+  explicit PgLedgerStore(PgLedgerSettings settings)
+      : settings_(std::move(settings)), lease_(settings_.writer) {}
 
   LedgerSnapshot take_over() override {
     for (PgSession& lane : lanes_) {
@@ -75,8 +76,7 @@ class PgLedgerStore final : public LedgerStore {
     }
     forget_troubles();
     return persistently(lanes_[0], [&] {
-      hold_lease();
-      if (!lanes_[0].db) open_first_lane();
+      hold_lease_beside_the_first_lane();
       const auto since = settings_.steady();
       pqxx::work tx(*lanes_[0].db);
       if (mutant("no_unique_idempotency")) tx.exec("drop index if exists settlement_idempotency");
@@ -101,6 +101,7 @@ class PgLedgerStore final : public LedgerStore {
         });
       tx.commit();
       epoch_ = snapshot.epoch;
+      lease_.committed(snapshot.batch, lanes_[0]);
       settings_.on_proved(since);
       return snapshot;
     });
@@ -206,8 +207,7 @@ class PgLedgerStore final : public LedgerStore {
 
   bool end_with(std::int64_t batch) override {
     return persistently(lanes_[0], [&] {
-      hold_lease();
-      if (!lanes_[0].db) open_first_lane();
+      hold_lease_beside_the_first_lane();
       const auto since = settings_.steady();
       const auto recorded = recorded_batch();
       settings_.on_proved(since);
@@ -280,8 +280,6 @@ class PgLedgerStore final : public LedgerStore {
     }
   }
 
-  void open_first_lane() { lanes_[0].begin(connect_before_the_second_lane()); }
-
   /// Runs on a thread of its own, because the server may be slow or full. REQUIRES: the caller holds the
   /// lane's mutex, and the lane has no session.
   void open_second_lane() {
@@ -309,6 +307,7 @@ class PgLedgerStore final : public LedgerStore {
     return persistently(lookups_, [&] {
       const std::lock_guard mine(lookups_.busy);
       if (!lookups_.db) open_lookups();
+      lease_.expect_all_commits(*lookups_.db);
       pqxx::nontransaction tx(*lookups_.db);
       return read(tx);
     });
@@ -362,13 +361,27 @@ class PgLedgerStore final : public LedgerStore {
     if (!lookups_.db) open_lookups();
   }
 
+  void hold_lease_beside_the_first_lane() {
+    hold_lease();
+    if (!lanes_[0].db) lanes_[0].begin(connect_before_the_second_lane());
+    prove_lease(lanes_[0]);
+  }
+
+  /// Throws unless the lease is held on this lane's server. We cannot tell which of the two sessions is on
+  /// the wrong server, so the next try opens both again.
+  void prove_lease(PgSession& lane) {
+    if (lease_.prove(lane) || mutant("no_epoch_check")) return;
+    const std::lock_guard theirs(lookups_.busy);
+    lease_.forget_holder();
+    lookups_.lose();
+    throw pqxx::broken_connection(
+        "the lease is not held on the server that commits: its session has ended, or the database's address "
+        "leads to more than one server");
+  }
+
   void take_lease(PgConnection& db) {
     const auto give_up = std::chrono::steady_clock::now() + settings_.lease_patience;
-    for (;;) {
-      pqxx::nontransaction session(db);
-      const auto lock = "select pg_try_advisory_lock(" + std::to_string(lease_lock_class) + ", " +
-                        std::to_string(settings_.writer) + ")";
-      if (session.exec1(lock)[0].as<bool>() || mutant("no_epoch_check")) break;
+    while (!lease_.take(db) && !mutant("no_epoch_check")) {
       if (std::chrono::steady_clock::now() > give_up || !settings_.keep_waiting())
         throw Fenced("another settled process writes to this database (ledger writer " +
                      std::to_string(settings_.writer) + "): stop it first");
@@ -385,8 +398,10 @@ class PgLedgerStore final : public LedgerStore {
   }
 
   bool write_in(PgSession& lane, const LedgerBatch& batch) {
+    prove_lease(lane);
     const auto since = settings_.steady();
     write_batch(*lane.db, batch, settings_.writer, epoch_, std::exchange(lane.ahead, 0) == batch.number);
+    lease_.committed(batch.number, lane);
     settings_.on_proved(since);
     lane.plan_again_as_tables_grow(batch.opened.size());
     return true;
@@ -419,10 +434,7 @@ class PgLedgerStore final : public LedgerStore {
   /// the caller holds the first lane's mutex.
   bool write_by_the_first_lane(const LedgerBatch& batch) {
     PgSession& first = lanes_[0];
-    if (!first.db) {
-      hold_lease();
-      open_first_lane();
-    }
+    if (!first.db) hold_lease_beside_the_first_lane();
     first.forget_ahead();
     const auto since = settings_.steady();
     // `for update` waits until a session that is ending has committed or rolled back.
@@ -434,6 +446,7 @@ class PgLedgerStore final : public LedgerStore {
         if (recorded_batch() != batch.number) throw;
       }
     }
+    lease_.committed(batch.number, first);
     settings_.on_proved(since);
     return true;
   }
@@ -532,6 +545,7 @@ class PgLedgerStore final : public LedgerStore {
   }
 
   PgLedgerSettings settings_;
+  PgLease lease_;
   std::array<PgSession, 2> lanes_;
   PgSession lookups_;
   std::int64_t epoch_ = 0;

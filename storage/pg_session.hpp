@@ -21,6 +21,7 @@ struct PgSession {
   std::string trouble;          // why its last work failed; empty: it succeeded
   std::atomic<int> process{0};  // process id at the server
   std::int64_t ahead = 0;       // number of the batch whose first rows are in its open transaction
+  std::string lease_holder;     // as this session has last seen it on its server (storage/pg_lease.hpp)
   std::mutex busy;              // held during use: the first lane may have to do the second one's work
 
   void begin(std::unique_ptr<PgConnection> fresh) {
@@ -28,6 +29,7 @@ struct PgSession {
     process = db->backendpid();
     rows = 0;
     ahead = 0;
+    lease_holder.clear();
     plan_again_at = 64;
   }
   /// The server rolls back its open transaction.
