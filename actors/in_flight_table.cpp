@@ -18,10 +18,21 @@ void InFlightTable::free_places(const std::vector<std::size_t>& per_rail) {
   for (std::size_t rail = 0; rail < per_rail.size(); ++rail) load_[rail] -= per_rail[rail];
 }
 
-void InFlightTable::add(SettlementId id, std::size_t rail) {
+std::size_t InFlightTable::places_of(const std::string& participant) const {
+  const auto at = places_.find(participant);
+  return at == places_.end() ? 0 : static_cast<std::size_t>(at->second);
+}
+
+void InFlightTable::count_places(const std::string& participant, std::ptrdiff_t change) {
+  if (!participant.empty()) places_[participant] += change;
+}
+
+void InFlightTable::add(SettlementId id, std::size_t rail, const std::string& participant) {
   const auto [at, is_new] = entries_.try_emplace(id);
   if (!is_new) return;
   at->second.rail = rail;
+  at->second.participant = participant;
+  count_places(participant, 1);
   ++load_[rail];
   ++counts_[static_cast<std::size_t>(at->second.phase)];
 }
@@ -71,6 +82,7 @@ void InFlightTable::remove(SettlementId id) {
   const auto at = entries_.find(id);
   if (at == entries_.end()) return;
   --load_[at->second.rail];
+  count_places(at->second.participant, -1);
   --counts_[static_cast<std::size_t>(at->second.phase)];
   entries_.erase(at);
 }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
+#include <string>
 #include <unordered_map>
 #include <vector>
 
@@ -27,7 +28,8 @@ class InFlightTable {
     SettlementActor actor;  // null in the phases to_start and parked
     std::size_t rail = 0;
     Phase phase = Phase::to_start;
-    int failures = 0;  // of its actors
+    int failures = 0;              // of its actors
+    std::string participant = {};  // whose share of the places it uses; empty: nobody's
   };
 
   InFlightTable() = default;
@@ -45,8 +47,12 @@ class InFlightTable {
   void take_place(std::size_t rail) { ++load_[rail]; }
   void free_places(const std::vector<std::size_t>& per_rail);
 
+  /// The places of a participant on all rails: a merchant by its name, a bank by its BIC.
+  std::size_t places_of(const std::string& participant) const;
+  void count_places(const std::string& participant, std::ptrdiff_t change);
+
   /// Without effect if it is in the table already.
-  void add(SettlementId id, std::size_t rail);
+  void add(SettlementId id, std::size_t rail, const std::string& participant = {});
   /// REQUIRES: it is in the table. The phase is `working`, or `queued` if the actor must ask its bank first.
   void set_actor(SettlementId id, SettlementActor actor, Phase phase);
   /// The settlement that has been queued longest begins to ask its bank. Nothing if none is queued.
@@ -73,6 +79,7 @@ class InFlightTable {
   std::deque<SettlementId> queue_;  // in the order in which they were queued; some have left that phase
   std::array<std::size_t, 5> counts_{};
   std::vector<std::size_t> load_;
+  std::unordered_map<std::string, std::ptrdiff_t> places_;
 };
 
 }  // namespace settled

@@ -1,6 +1,7 @@
 #include "actors/intake_parts.hpp"
 #include "domain/kinds.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 
 #include <caf/send.hpp>
 
@@ -25,12 +26,12 @@ std::size_t rail_for(const IntakeState& state, const SettlementOrder& order) {
   return best;
 }
 
-/// Connectors to operators that have no room for a new order.
-std::vector<std::string> full_wallet_rails(const IntakeState& state) {
+/// Connectors to operators that have no room for a new order of a participant with so many places.
+std::vector<std::string> full_wallet_rails(const IntakeState& state, std::size_t own_places) {
   std::vector<std::string> full;
   const auto& rules = state.settings.rules;
   for (std::size_t i = 0; i < rules.size(); ++i)
-    if (rules[i].wallets && room_on(state, i) == 0) full.push_back(rules[i].connector);
+    if (rules[i].wallets && room_on(state, i) <= own_places) full.push_back(rules[i].connector);
   return full;
 }
 
@@ -62,7 +63,8 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
   open.items.reserve(call.orders.size());
   std::vector<std::pair<std::size_t, Submission>> full;           // place in the call
   std::vector<std::size_t> taken(state.in_flight.load().size());  // places, per rail
-  const auto full_rails = full_wallet_rails(state);
+  const auto full_rails = full_wallet_rails(state, state.in_flight.places_of(call.caller.participant));
+  std::vector<std::string> sharers;  // one for each place that an order of a participant has taken
   for (std::size_t i = 0; i < call.orders.size(); ++i) {
     NewSettlement& order = call.orders[i];
     const bool inside = stays_inside(order.order.kind);
@@ -74,6 +76,17 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
       if (room_on(state, rail) == 0) {
         full.emplace_back(i, Submission{.refusal = bank_is_full(state, rail)});
         continue;
+      }
+      // A participant takes no more places than it leaves free, so the others always find some.
+      if (!call.caller.participant.empty() && !inside && rail < rules.size()) {
+        const auto& sharer = sharer_of(order.order);
+        if (const auto own = state.in_flight.places_of(sharer); own >= room_on(state, rail)) {
+          full.emplace_back(i, Submission{.refusal = {Errc::overloaded, "",
+                                                      say_control("share_of_places", call.caller.participant,
+                                                                  own, rules[rail].connector)}});
+          continue;
+        }
+        state.in_flight.count_places(sharers.emplace_back(sharer), 1);
       }
       ++taken[rail];
       state.in_flight.take_place(rail);
@@ -99,10 +112,11 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
     return answer;
   }
   ++state.being_recorded;
-  const auto written = [self, taken = std::move(taken)] {
+  const auto written = [self, taken = std::move(taken), sharers = std::move(sharers)] {
     auto& s = self->state;
     --s.being_recorded;
     s.in_flight.free_places(taken);
+    for (const std::string& sharer : sharers) s.in_flight.count_places(sharer, -1);
   };
   auto promise = self->make_response_promise<Submissions>();
   // Without a time limit: a recorded settlement must get its actor, however late the answer comes. If the

@@ -1,4 +1,5 @@
 #include "actors/intake_parts.hpp"
+#include "domain/kinds.hpp"
 #include "telemetry/failpoint.hpp"
 
 #include <algorithm>
@@ -15,6 +16,10 @@ std::size_t rail_of(const IntakeState& state, const Settlement& s) {
 std::shared_ptr<const SettlementContext> context_of(const IntakeState& state, const Settlement& s) {
   const auto rail = rail_of(state, s);
   return rail < state.settings.rails.size() ? state.settings.rails[rail] : nullptr;
+}
+
+const std::string& sharer_of(const SettlementOrder& order) {
+  return has_window(order) ? order.from_bank : order.owner;
 }
 
 std::size_t room_on(const IntakeState& state, std::size_t rail) {
@@ -37,7 +42,7 @@ void park(IntakeSelf self, SettlementId id, const std::string& why) {
 
 void start(IntakeSelf self, const SettlementPtr& s, Start how) {
   auto& state = self->state;
-  state.in_flight.add(s->id, rail_of(state, s));
+  state.in_flight.add(s->id, rail_of(state, s), sharer_of(s->order));
   const auto context = context_of(state, s);
   if (!context) return park(self, s->id, "its connector " + s->connector + " is not configured any more");
   const auto actor = self->spawn(settlement, context, caf::actor_cast<IntakeActor>(self), s, how);

@@ -14,6 +14,8 @@ std::size_t rail_of(const IntakeState& state, const Settlement& s);
 std::shared_ptr<const SettlementContext> context_of(const IntakeState& state, const Settlement& s);
 /// How many more settlements may be in flight over this rail.
 std::size_t room_on(const IntakeState& state, std::size_t rail);
+/// Whose share of the places the order uses: its bank's, or its wallet's owner's.
+const std::string& sharer_of(const SettlementOrder& order);
 /// Gives the settlement an actor, or parks it if its connector is not configured any more. A recovered one is
 /// queued. REQUIRES: it has no actor.
 void start(IntakeSelf self, const SettlementPtr& s, Start how);

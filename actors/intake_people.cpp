@@ -100,23 +100,27 @@ Count watch(IntakeSelf self, const WatchEnded& ended) {
     if (!context) continue;
     ++asked.value;
     const Micros started = context->clock();
+    const bool needs_verdict = ended.need_verdict.contains(s.id) || abandoned(s);
     self->request(context->rail, context->settings.answer_max, InquirePayment{s})
         .then(
             [=](RailAnswer& answer) {
               if (answer.not_asked()) {  // spread over a minute
                 const std::chrono::seconds pause(answer.pause_s + context->chance() % 60);
-                return self->delayed_send(self, pause, WatchAgain{{{s}}});
+                return self->delayed_send(
+                    self, pause,
+                    WatchAgain{{{s}, needs_verdict ? std::set{s.id} : std::set<SettlementId>()}});
               }
               hide_numbers(answer, s.order);
               const bool paid = s.status == Status::COMPLETED;
               const bool denied = answer.outcome == Outcome::rejected || answer.outcome == Outcome::not_found;
               if (answer.outcome != Outcome::completed && !denied) return;
-              if (paid != denied && !abandoned(s)) return;  // the bank agrees
+              if (paid != denied && !needs_verdict) return;  // the bank agrees
               // The ledger writer compares the answer with the end of the settlement.
               const AdvanceSettlement late{
                   .id = s.id,
                   .path = {Event::confirm},
-                  .attempt = {Attempt::Kind::inquiry, answer, started, context->clock()}};
+                  .attempt = {Attempt::Kind::inquiry, answer, started, context->clock()},
+                  .ends_watch = needs_verdict};
               self->request(context->ledger, caf::infinite, late)
                   .then(
                       [=](const SettlementFound& found) {

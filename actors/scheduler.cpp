@@ -1,6 +1,7 @@
 #include "actors/scheduler.hpp"
 
 #include "text/catalogue.hpp"
+#include "text/json_text.hpp"
 
 #include <algorithm>
 #include <type_traits>
@@ -61,6 +62,11 @@ void retry(SchedulerSelf self) {
             self->request(s.keeper, s.keeper_max, ReadEnded{s.clock() - micros(s.watch_ended)})
                 .then(
                     [=](WatchEnded& over) {
+                      // If this is lost, the next run finds them again.
+                      if (!over.overdue.empty())
+                        self->request(self->state.settings.ledger, caf::infinite,
+                                      EscalateUnknowns{.without_verdict = std::move(over.overdue)})
+                            .then([](const Count&) {}, [](const caf::error&) {});
                       ask<Count>(self, "retry", self->state.settings.intake, std::move(over),
                                  [parked = parked.value](const Count& asked) {
                                    return std::to_string(parked) + " parked settlements taken up, " +
@@ -182,7 +188,8 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
                [](const Count& moved) { return std::to_string(moved.value) + " locks archived"; });
   });
   add(self, "escalate_unknowns",
-      "open a break for every doubt, and every order in process at a bank, that is older than the limit",
+      "open a break for every doubt, every order in process at a bank and all money in transit that is older "
+      "than the limit",
       s.escalate_every, [=] {
         const auto& at = self->state.settings;
         ask<Count>(self, "escalate_unknowns", at.ledger,
@@ -217,6 +224,12 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
         }
         auto promise = self->make_response_promise<JobsReport>();
         job->second.waiting.push_back(promise);
+        if (!wish.caller.key.empty())  // by hand
+          self->request(self->state.settings.ledger, caf::infinite,
+                        NoteEvent{.kind = "job.run",
+                                  .payload = JsonObject{}.text("job", wish.name).done(),
+                                  .caller = wish.caller})
+              .then([](const EventNoted&) {}, [](const caf::error&) {});
         // If a check is spread over time, tell the keeper to finish it now.
         if (job->second.view.running && wish.name == check_invariants)
           self->request(self->state.settings.keeper, self->state.settings.keeper_max, CheckInvariants{true})

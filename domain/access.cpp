@@ -112,6 +112,7 @@ void check_client(const RecordCheck& check) {
   for (const Record& before : check.records.history(client_type.name, check.name)) {
     const auto value = json_value_from(before.value);
     const JsonValue* first = value ? value->member("participant") : nullptr;
+    if (before.state != RecordState::in_force) continue;
     if (!first || participant.empty() || first->text == participant) continue;
     fields.refuse("participant", Errc::invalid_value, say("client_stays", first->text),
                   say("another_client"));
@@ -124,17 +125,63 @@ void check_client(const RecordCheck& check) {
   else if (!word.empty())
     fields.refuse_word("role", word, verbatim(std::string(all_roles)));
 }
+
+/// All scopes of the role that a client of this participant can have.
+Scopes scopes_for(Role role, bool in_house) {
+  Scopes scopes;
+  for (std::size_t i = 1; i < scope_names.size(); ++i) {
+    const auto scope = static_cast<Scope>(i);
+    if (role_has(role, scope) && (in_house || for_participants(scope))) scopes.add(scope);
+  }
+  return scopes;
+}
+
+/// Of a client's record; none if it has no role.
+Scopes scopes_in(const JsonValue& value) {
+  const auto role = role_from(text_of(value, "role"));
+  if (!role) return {};
+  const auto of_role = scopes_for(*role, text_of(value, "participant") == house);
+  const JsonValue* list = value.member("scopes");
+  if (!list) return of_role;
+  Scopes scopes;
+  for (const JsonValue& word : list->below)
+    if (const auto scope = scope_from(word.text); scope && of_role.has(*scope)) scopes.add(*scope);
+  return scopes;
+}
+
+JsonValue value_in(const Record* record) {
+  return record ? json_value_from(record->value).value_or(JsonValue{}) : JsonValue{};
+}
+
+/// A new person, a new admin of the house, or more scopes for a client that is there.
+bool widens_client(const Record& change, const Records& records) {
+  const Record* before = records.in_force(change.kind, change.name, change.at);
+  if (is_person(change) && !(before && is_person(*before))) return true;
+  const auto scopes = scopes_in(value_in(&change));
+  return before ? !scopes.within(scopes_in(value_in(before))) : scopes.has(Scope::clients_write);
+}
+
+/// Its clients would speak for another bank, or for another name at the hub.
+bool widens_participant(const Record& change, const Records& records) {
+  const Record* known = records.in_force(change.kind, change.name, change.at);
+  const auto before = value_in(known), after = value_in(&change);
+  const auto bic = text_of(after, "bic");
+  return known && ((!bic.empty() && bic != text_of(before, "bic")) ||
+                   dfsp_of(after, change.name) != dfsp_of(before, change.name));
+}
 }  // namespace
 
 const RecordType participant_type{.name = "participant",
                                   .purpose = "a bank, wallet operator or merchant whose clients use the API",
                                   .check = check_participant,
                                   .changed_with = Scope::clients_write,
+                                  .widens = widens_participant,
                                   .at_once = true};
 const RecordType client_type{.name = "client",
                              .purpose = "a system or a person of a participant, with its role",
                              .check = check_client,
                              .changed_with = Scope::clients_write,
+                             .widens = widens_client,
                              .at_once = true};
 
 std::string_view to_string(Scope scope) { return scope_names.at(static_cast<std::size_t>(scope)); }
@@ -171,24 +218,17 @@ bool role_has(Role role, Scope scope) {
   return false;
 }
 
-namespace {
-/// All scopes of the role that a client of this participant can have.
-Scopes scopes_for(Role role, bool in_house) {
-  Scopes scopes;
-  for (std::size_t i = 1; i < scope_names.size(); ++i) {
-    const auto scope = static_cast<Scope>(i);
-    if (role_has(role, scope) && (in_house || for_participants(scope))) scopes.add(scope);
-  }
-  return scopes;
-}
-}  // namespace
-
-std::vector<Participant> participants_from(const Records& records, Micros now) {
+std::vector<Participant> participants_from(const Records& records) {
   std::vector<Participant> all;
-  for (const Record* record : records.in_force(participant_type.name, now))
-    if (const auto value = json_value_from(record->value))
-      all.push_back({record->name, text_of(*value, "name"), text_of(*value, "bic")});
+  for (const auto name : records.names(participant_type.name))
+    for (const Record& version : records.history(participant_type.name, name))
+      if (const auto value = json_value_from(version.value); value && version.state == RecordState::in_force)
+        all.push_back({version.name, text_of(*value, "name"), text_of(*value, "bic")});
   return all;
+}
+
+bool is_person(const Record& client) {
+  return text_of(json_value_from(client.value).value_or(JsonValue{}), "person") == "true";
 }
 
 Client house_admin(std::string_view id, bool person) {
@@ -210,13 +250,8 @@ std::optional<Client> client_from(const Records& records, std::string_view id, M
     if (client.bank.empty()) client.bank = no_bank;
     client.dfsp = dfsp_of(*whose, client.participant);
   }
-  client.person = text_of(*value, "person") == "true";
-  const auto of_role = scopes_for(*role, in_house);
-  const JsonValue* list = value->member("scopes");
-  if (!list) client.scopes = of_role;
-  if (list)
-    for (const JsonValue& word : list->below)
-      if (const auto scope = scope_from(word.text); scope && of_role.has(*scope)) client.scopes.add(*scope);
+  client.person = is_person(*record);
+  client.scopes = scopes_in(*value);
   return client;
 }
 }  // namespace settled

@@ -33,7 +33,10 @@ struct Participant {
   std::string id, name;
   std::string bic;  // empty: it is no bank
 };
-std::vector<Participant> participants_from(const Records& records, Micros now);
+/// Every name and BIC that a participant has ever had. Its money stays another's after it is removed.
+std::vector<Participant> participants_from(const Records& records);
+/// REQUIRES: the record is a client's.
+bool is_person(const Record& client);
 
 struct Client {
   std::string id;  // idempotency keys and bank references belong to it

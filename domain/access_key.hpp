@@ -4,6 +4,7 @@
 #include "domain/digest.hpp"
 #include "domain/record.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,6 +21,15 @@ struct AccessKey {
   std::string created_by;
   Micros created_at = 0;
   Micros revoked_at = 0;  // 0: it is not revoked
+  /// It waits for its second half, and proves nothing yet. `digest` is that of the first half.
+  bool proposed = false;
+  /// Another client that has seen the whole key, or the key that has made it. Empty: none has.
+  std::string made_alone_by = {};
+  /// Of a rotation: the key before, and how long that one stays valid beside this one.
+  std::string replaces = {};
+  Micros overlap = 0;
+
+  void end_by(Micros at) { expires_at = expires_at == 0 ? at : std::min(expires_at, at); }
 };
 inline constexpr std::string_view key_start = "sk_live_";
 

@@ -33,6 +33,8 @@ struct Caller {
 
   // In production only.
 
+  /// A key of the configuration, while no two people can do this: it may ask for new people and their keys.
+  bool enrols = false;
   /// The client that made this key alone, and so has seen it. Empty: no other client has.
   std::string key_made_by;
   /// Other clients for which the same human can speak, because one of the two has seen a key of the other.

@@ -35,7 +35,30 @@ Funding read(const JsonValue& value, std::vector<Refusal>& problems) {
                   say("day_form"));
   return funding;
 }
+
+/// In small letters, also those of Latin-1, and without blanks and no-break spaces around it.
+std::string plain_reference(std::string_view reference) {
+  for (bool shorter = true; shorter;) {
+    const auto size = reference.size();
+    for (const std::string_view blank : {" ", "\t", "\u00A0", "\u202F"}) {
+      if (reference.starts_with(blank)) reference.remove_prefix(blank.size());
+      if (reference.ends_with(blank)) reference.remove_suffix(blank.size());
+    }
+    shorter = reference.size() < size;
+  }
+  std::string plain(reference);
+  for (std::size_t i = 0; i < plain.size(); ++i) {
+    const auto c = static_cast<unsigned char>(plain[i]);
+    const bool accented_capital = i > 0 && plain[i - 1] == '\xC3' && c >= 0x80 && c <= 0x9E && c != 0x97;
+    if ((c >= 'A' && c <= 'Z') || accented_capital) plain[i] = static_cast<char>(c + 0x20);
+  }
+  return plain;
+}
 }  // namespace
+
+bool same_reference(std::string_view a, std::string_view b) {
+  return plain_reference(a) == plain_reference(b);
+}
 
 const RecordType funding_type{.name = "funding",
                               .purpose = "money that came in, above the limit of one person",

@@ -27,10 +27,13 @@ std::string value_of(const Funding& funding);
 /// REQUIRES: the record is of the kind `funding`, and is not removed.
 Funding funding_from(const Record& record);
 
-/// The largest amount that one person may record, in minor units.
+/// A sum for each currency, in minor units.
 using FundingLimits = std::map<Currency, std::int64_t>;
 /// Reads "XOF=5000000" into the limits. Returns what is wrong.
 std::optional<Refusal> read_funding_limit(std::string_view setting, FundingLimits& limits);
+
+/// True if two references differ only in case and in blanks around them.
+bool same_reference(std::string_view a, std::string_view b);
 
 inline constexpr std::size_t funding_reference_max = 35;  // as in ISO 20022
 

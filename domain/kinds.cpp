@@ -79,6 +79,10 @@ std::string_view public_state(Status status) {
 }
 
 std::string_view public_state(const Settlement& s) {
+  // A collection is compensated only if its customer never paid.
+  if (s.compensated_by)
+    return s.order.kind == OrderKind::collection || s.order.kind == OrderKind::repayment ? "FAILED"
+                                                                                         : "REFUNDED";
   if (s.refunded != 0 && s.refunded == s.order.amount.minor) return "REFUNDED";
   if (s.failure_code == to_string(Errc::expired)) return "EXPIRED";
   if (s.failure_code == to_string(Errc::cancelled)) return "CANCELLED";
@@ -90,6 +94,7 @@ std::string_view payment_state(std::span<const Settlement> legs) {
   for (const Settlement& leg : legs)
     if (leg.order.kind != OrderKind::repayment) last = &leg;
   if (!last) return "";
+  if (last->failure_code == to_string(Errc::booked_elsewhere)) return "FAILED";
   if (last->order.kind == OrderKind::reversal)
     return last->status == Status::COMPLETED ? "REFUNDED" : "PROCESSING";
   // The customer has paid, and the payee does not have the money yet.

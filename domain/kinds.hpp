@@ -37,6 +37,10 @@ inline bool has_window(const SettlementOrder& order) {
 inline bool to_another_house(const SettlementOrder& order) {
   return order.kind == OrderKind::payout && order.account && order.payer_phone;
 }
+/// True for what a client has sent as a transfer. Its obligation_id is its transfer_id, or empty.
+inline bool is_transfer(const SettlementOrder& order) {
+  return !order.job && !order.parent && (order.kind == OrderKind::transfer || to_another_house(order));
+}
 /// True if another connector may take it after a refusal. Clients know a refund or a transfer as one
 /// settlement, so these end with their first refusal.
 inline bool may_go_elsewhere(const SettlementOrder& order) {

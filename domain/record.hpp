@@ -92,7 +92,7 @@ struct RecordType {
   bool (*widens)(const Record& change, const Records& before) = nullptr;
   /// A change holds at once. A later date is refused.
   bool at_once = false;
-  /// It has routes of its own, and the general ones do not show or change it.
+  /// It has routes of its own. The general ones only show a proposal, and decide it.
   bool own_routes = false;
   /// Only this route changes it. The general routes show and approve it.
   std::string_view changed_at = {};

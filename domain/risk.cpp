@@ -130,12 +130,21 @@ std::string json_of(const RiskVerdict::Fired& fired) {
 }
 }  // namespace
 
+std::uint64_t asker_of(std::string_view owner) { return std::hash<std::string_view>{}(owner) | 1U; }
+
+RiskPayment as_counted(RiskPayment payment, const Settlement& s) {
+  payment.id = s.id;
+  if (needs_approval(s.order) ? s.status == Status::COMPLETED : s.locked_at != 0) payment.asker = 0;
+  return payment;
+}
+
 RiskPayment risk_payment(const SettlementOrder& order, Micros at, PhoneNumber owner) {
   RiskPayment payment{.at = at,
                       .payer = order.payer_phone,
                       .payee = order.payee_phone,
                       .device = device_in(order.metadata),
-                      .amount = order.amount};
+                      .amount = order.amount,
+                      .asker = asker_of(order.owner)};
   if (order.kind == OrderKind::transfer) {
     payment.payer = order.account ? owner : number_in(order.from_bank);
     payment.payee = number_in(order.to_bank);
@@ -165,6 +174,7 @@ std::optional<RiskParty> party_in(const RiskWindow& window, const RiskPayment& p
       party.first = payment.device;
       break;
   }
+  party.asker = payment.asker;
   return party.first == 0 ? std::nullopt : std::optional(party);
 }
 

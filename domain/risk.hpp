@@ -27,7 +27,16 @@ struct RiskPayment {
   PhoneNumber payer, payee;
   std::uint64_t device = 0;  // a hash of {"device":"…"} in the order's metadata; 0: it names none
   Money amount;
+  /// Not 0 while its payer has not agreed, or its money is not reserved: a hash of the participant that asks
+  /// for it. It then counts only for that participant's own payments, so that nobody can use up another's
+  /// limits.
+  std::uint64_t asker = 0;
+  SettlementId id = {};
 };
+/// A hash of the participant, or of the house; never 0.
+std::uint64_t asker_of(std::string_view owner);
+/// The payment as this state of its settlement lets it count.
+RiskPayment as_counted(RiskPayment payment, const Settlement& s);
 /// True if the rules apply to this order and count it. Money that goes on or back was assessed before.
 inline bool has_risk(const SettlementOrder& order) {
   return !order.parent && (order.kind == OrderKind::transfer || at_operators(order));
@@ -53,6 +62,7 @@ inline constexpr Micros risk_window_max = 86'400'000'000;  // 24 hours
 /// A number, a pair of numbers or a device.
 struct RiskParty {
   std::uint64_t first = 0, second = 0;
+  std::uint64_t asker = 0;  // as in RiskPayment
   friend bool operator==(const RiskParty&, const RiskParty&) = default;
 };
 /// With which other payments the window counts this one. Nothing: it does not count it.

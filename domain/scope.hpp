@@ -36,6 +36,7 @@ class Scopes {
  public:
   constexpr void add(Scope scope) { bits_ |= 1U << static_cast<unsigned>(scope); }
   constexpr bool has(Scope scope) const { return (bits_ >> static_cast<unsigned>(scope) & 1U) != 0; }
+  constexpr bool within(Scopes other) const { return (bits_ & ~other.bits_) == 0; }
 
  private:
   std::uint32_t bits_ = 1;  // `open`

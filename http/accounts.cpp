@@ -1,4 +1,6 @@
 // Accounts: open, list, change and fund them; their entries.
+#include "domain/decisions.hpp"
+#include "domain/funding.hpp"
 #include "http/account_fields.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
@@ -13,6 +15,22 @@
 
 namespace settled {
 namespace {
+/// A change that waits for a second person, who approves it as a record of this type.
+void answer_proposal(Ticket& ticket, const AccountChanged& changed, const RecordType& type) {
+  answer_json(ticket, 202, [&](std::string& out) {
+    const auto path = "/api/v1/records/" + std::string(type.name) + '/' + percent_encoded(changed.proposal);
+    out += '{';
+    append_json_member(out, "waits_for", "approval");
+    append_json_member(out, "record", changed.proposal);
+    append_json_member(out, "shown", changed.shown);
+    append_json_member(out, "digest", hex_of(sha256(changed.shown)));
+    append_json_member(out, "approve", path + "/approve");
+    append_json_name(out, "account");
+    append_account(out, changed.account);
+    out += '}';
+  });
+}
+
 Task open(Call& call) {
   auto account = body_of(call, parse_account(call.request.body));
   if (!account) return {};
@@ -24,6 +42,8 @@ Task open(Call& call) {
                                  if (opened.id) problem.existing_id = opened.id.text();
                                  return ticket.refuse(problem);
                                }
+                               if (!changed.proposal.empty())
+                                 return answer_proposal(ticket, changed, account_terms_type);
                                auto response = json_response(201);
                                response.headers.emplace_back("Location",
                                                              "/api/v1/accounts/" + opened.id.text());
@@ -129,6 +149,7 @@ Task change(Call& call) {
     return ask<AccountChanged>(
         &FrontActors::ledger, std::move(question), [](Ticket& t, const AccountChanged& changed) {
           if (refused(t, changed.refusal)) return;
+          if (!changed.proposal.empty()) return answer_proposal(t, changed, account_terms_type);
           answer_json(t, 200, [&](std::string& out) { append_account(out, changed.account); });
         });
   });
@@ -151,20 +172,6 @@ Task list_entries(Call& call) {
   });
 }
 
-/// A funding that waits for a second person, who approves it as a record.
-void answer_proposal(Ticket& ticket, const AccountChanged& changed) {
-  answer_json(ticket, 202, [&](std::string& out) {
-    const auto path = "/api/v1/records/funding/" + percent_encoded(changed.proposal);
-    out += '{';
-    append_json_member(out, "waits_for", "approval");
-    append_json_member(out, "record", changed.proposal);
-    append_json_member(out, "shown", changed.shown);
-    append_json_member(out, "digest", hex_of(sha256(changed.shown)));
-    append_json_member(out, "approve", path + "/approve");
-    out += '}';
-  });
-}
-
 Task fund(Call& call) {
   const auto id = id_in_path<AccountId>(call);
   if (!id) return {};
@@ -182,7 +189,8 @@ Task fund(Call& call) {
                                          .value_date = std::move(in->value_date)},
                              [amount](Ticket& ticket, const AccountChanged& changed) {
                                if (refused(ticket, changed.refusal)) return;
-                               if (!changed.proposal.empty()) return answer_proposal(ticket, changed);
+                               if (!changed.proposal.empty())
+                                 return answer_proposal(ticket, changed, funding_type);
                                auto response = json_response(201);
                                if (changed.replayed) mark_replayed(response);
                                std::string& out = response.body;
@@ -215,7 +223,8 @@ Resource account_resource() {
   "value_date": {"type": "string", "format": "date"}}},
 "FundingProposal": {"type": "object", "required": ["waits_for", "record", "shown", "digest", "approve"], "properties": {
   "waits_for": {"const": "approval"}, "record": {"type": "string"}, "shown": {"type": "string", "description": "What the second person approves."},
-  "digest": {"type": "string"}, "approve": {"type": "string", "description": "Where to send the digest."}}},
+  "digest": {"type": "string"}, "approve": {"type": "string", "description": "Where to send the digest."},
+  "account": {"$ref": "#/components/schemas/Account", "description": "As it is until the approval."}}},
 "Funded": {"type": "object", "required": ["account", "journal", "amount", "currency"], "properties": {
   "account": {"$ref": "#/components/schemas/Account"}, "journal": {"type": "string"},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"}}},
@@ -235,6 +244,8 @@ Resource account_resource() {
            .answer = "Account",
            .refusals = {Errc::amount_decimals, Errc::amount_overflow, Errc::unknown_currency,
                         Errc::account_exists},
+           .other_answers = {{202, "Opened. Its credit line or its tier waits for a second person",
+                              "FundingProposal"}},
            .read = open},
           {.method = "GET",
            .pattern = "/api/v1/accounts",
@@ -275,6 +286,8 @@ Resource account_resource() {
            .body = "AccountChange",
            .answer = "Account",
            .refusals = {Errc::not_found, Errc::unknown_account, Errc::amount_decimals, Errc::amount_overflow},
+           .other_answers = {{202, "The credit line or the tier waits for a second person",
+                              "FundingProposal"}},
            .read = change},
           {.method = "GET",
            .pattern = "/api/v1/accounts/{id}/entries",
@@ -302,7 +315,7 @@ Resource account_resource() {
            .refusals =
                with_amount(with_key({Errc::currency_mismatch, Errc::account_closed, Errc::reference_exists,
                                      Errc::not_found, Errc::unknown_account, Errc::forbidden})),
-           .other_answers = {{202, "Above the limit of one person: a second person approves it",
+           .other_answers = {{202, "Above the daily sum of one client: a second person approves it",
                               "FundingProposal"}},
            .read = fund},
       }};

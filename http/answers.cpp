@@ -1,6 +1,8 @@
 #include "http/answers.hpp"
 
+#include "messages/operating.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 
 namespace settled {
 namespace {
@@ -54,6 +56,11 @@ void answer_unavailable(Ticket& ticket, bool timed_out) {
   problem.money = doubt_of(ticket.route);
   problem.errors.push_back({problem.code, "", timed_out ? say("database_silent") : say("part_away")});
   ticket.refuse(problem);
+}
+
+void answer_failed(Ticket& ticket, const caf::error& why) {
+  if (why != not_recorded) return answer_unavailable(ticket, why == caf::sec::request_timeout);
+  ticket.refuse(problem_of({Errc::internal, "", say_control("not_recorded")}, MoneyState::untouched));
 }
 
 void answer_search_too_long(Ticket& ticket, Text narrower) {

@@ -9,6 +9,10 @@
 #include <string_view>
 #include <utility>
 
+namespace caf {
+class error;
+}
+
 namespace settled {
 
 Response json_response(int status);
@@ -54,6 +58,8 @@ MoneyState money_after(const Refusal& refusal);
 
 /// The actor that knows the answer did not give it.
 void answer_unavailable(Ticket& ticket, bool timed_out);
+/// An actor has answered with an error, or not in time.
+void answer_failed(Ticket& ticket, const caf::error& why);
 /// The list would have to read too much.
 void answer_search_too_long(Ticket& ticket, Text narrower);
 /// Making the answer threw something: a fault of ours.

@@ -25,7 +25,7 @@ class Desk {
     if (!actor) return answer_unavailable(*ticket, false);
     self->request(actor, self->state.limits.*most, std::move(question))
         .then([ticket, show](Answer& answer) { guarded(ticket, [&] { show(*ticket, answer); }); },
-              [ticket](caf::error& why) { answer_unavailable(*ticket, why == caf::sec::request_timeout); });
+              [ticket](caf::error& why) { answer_failed(*ticket, why); });
   }
 
   /// A list from the database. One list is read at a time. `narrower` is what a client can add if the list

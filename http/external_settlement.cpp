@@ -1,9 +1,11 @@
 // Settlements of a payment scheme's hub: participants say that they have settled, and people see who is
 // missing. The names in the first two routes are those of the document "external settlement notification"
 // (docs/api.md).
+#include "domain/mandate.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_values.hpp"
+#include "http/records.hpp"
 #include "http/resources.hpp"
 #include "text/catalogue_hub.hpp"
 
@@ -95,7 +97,19 @@ Task notify(Call& call) {
   }
   notice->settlement = *id;
   notice->caller = call.caller();
-  return ask_hub<HubNoticeAnswered>(SubmitHubNotice{std::move(*notice)}, answer_notice);
+  auto submit = ask_hub<HubNoticeAnswered>(SubmitHubNotice{*notice}, answer_notice);
+  if (!own.empty()) return submit;
+  // The house speaks in a participant's name: the ledger says whether one client may do that alone.
+  return [submit, asked = RecordNotice{call.acting(), std::move(*notice)}, now = call.now](
+             Desk desk, const TicketPtr& ticket) {
+    if (!desk.self->state.actors.hub) return submit(desk, ticket);
+    desk.ask<RecordsFound>(&FrontActors::ledger, asked, ticket, [=](Ticket& t, const RecordsFound& found) {
+      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+      const auto name = record_name_of(asked.notice);
+      if (!found.records.proposed(notice_type.name, name)) return submit(desk, ticket);
+      answer_changed_record(t, found.records, notice_type.name, name, now);
+    });
+  };
 }
 
 /// A list of an answer: `append(out, item)` writes each item that `wanted` lets pass.
@@ -277,7 +291,8 @@ Task show_hub_case(Call& call) {
 }  // namespace
 
 Resource external_settlement_resource() {
-  return {.schemas = R"json({
+  return {
+      .schemas = R"json({
 "HubNotice": {"type": "object", "additionalProperties": false, "required": ["participantId", "amount", "currency", "reference"], "properties": {
   "participantId": {"type": "string", "examples": ["mtn-ci"], "description": "The participant's name at the hub."},
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
@@ -309,40 +324,41 @@ Resource external_settlement_resource() {
   "steps": {"type": "array", "description": "Calls that changed something at the hub.", "items": {"type": "object", "properties": {
     "to": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}, "answered_at": {"$ref": "#/components/schemas/Time"}, "answer": {"type": ["string", "null"]}}}}}}
 })json",
-          .routes = {
-              {.method = "POST",
-               .pattern = "/external-settlement/{settlementId}",
-               .summary = "A participant of the hub says that it has settled",
-               .needs = Scope::settlements_write,
-               .control = Control::own_money,
-               .body = "HubNotice",
-               .status = 201,
-               .answer = "HubNoticeAnswer",
-               .refusals = with_amount({Errc::not_found, Errc::hub_mismatch, Errc::idempotency_mismatch}),
-               .other_answers = {{202, "Kept. The hub did not answer", "HubNoticeAnswer"}},
-               .read = notify},
-              {.method = "GET",
-               .pattern = "/external-settlement/{settlement_id}/status",
-               .summary = "Who has settled, and who is missing",
-               .needs = Scope::settlements_read,
-               .answer = "ExternalSettlementStatus",
-               .refusals = {Errc::not_found},
-               .read = status},
-              {.method = "GET",
-               .pattern = "/api/v1/hub-settlements",
-               .summary = "Settlements of the hub, newest first",
-               .needs = Scope::operations_read,
-               .answer = "[HubSettlement]",
-               .parameters = {"hub_state"},
-               .refusals = {Errc::not_found},
-               .read = list_hub_cases},
-              {.method = "GET",
-               .pattern = "/api/v1/hub-settlements/{id}",
-               .summary = "One settlement of the hub, with its steps",
-               .needs = Scope::operations_read,
-               .answer = "HubSettlement",
-               .refusals = {Errc::not_found},
-               .read = show_hub_case},
-          }};
+      .routes = {
+          {.method = "POST",
+           .pattern = "/external-settlement/{settlementId}",
+           .summary = "A participant of the hub says that it has settled",
+           .needs = Scope::settlements_write,
+           .control = Control::own_money,
+           .body = "HubNotice",
+           .status = 201,
+           .answer = "HubNoticeAnswer",
+           .refusals = with_amount({Errc::not_found, Errc::hub_mismatch, Errc::idempotency_mismatch}),
+           .other_answers = {{202, "Kept, because the hub did not answer. Or it waits for a second person",
+                              "HubNoticeAnswer|RecordStory"}},
+           .read = notify},
+          {.method = "GET",
+           .pattern = "/external-settlement/{settlement_id}/status",
+           .summary = "Who has settled, and who is missing",
+           .needs = Scope::settlements_read,
+           .answer = "ExternalSettlementStatus",
+           .refusals = {Errc::not_found},
+           .read = status},
+          {.method = "GET",
+           .pattern = "/api/v1/hub-settlements",
+           .summary = "Settlements of the hub, newest first",
+           .needs = Scope::operations_read,
+           .answer = "[HubSettlement]",
+           .parameters = {"hub_state"},
+           .refusals = {Errc::not_found},
+           .read = list_hub_cases},
+          {.method = "GET",
+           .pattern = "/api/v1/hub-settlements/{id}",
+           .summary = "One settlement of the hub, with its steps",
+           .needs = Scope::operations_read,
+           .answer = "HubSettlement",
+           .refusals = {Errc::not_found},
+           .read = show_hub_case},
+      }};
 }
 }  // namespace settled

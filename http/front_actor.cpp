@@ -52,10 +52,10 @@ void hand_gathered(Self self) {
               hand_gathered(self);
               distribute(self, *asked, answer);
             },
-            [=](caf::error&) {
+            [=](caf::error& why) {
               std::erase(self->state.asked, asked);
               hand_gathered(self);
-              for (const auto& call : asked->calls) answer_unavailable(*call.ticket, false);
+              for (const auto& call : asked->calls) answer_failed(*call.ticket, why);
             });
   }
   tell_turn(state);

@@ -3,6 +3,7 @@
 #include "http/digest.hpp"
 #include "http/query.hpp"
 #include "port/trace.hpp"
+#include "security/access_key.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/utf8.hpp"
@@ -85,7 +86,7 @@ std::string session_cookie(const Request& request) {
 std::optional<Digest> key_of(const Request& request) {
   auto presented = presented_key(request);
   if (!presented) presented = presented_session(request);
-  return presented ? std::optional(sha256(*presented)) : std::nullopt;
+  return presented ? std::optional(digest_of_key(*presented)) : std::nullopt;
 }
 
 namespace {

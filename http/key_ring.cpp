@@ -11,23 +11,34 @@ constexpr Micros minute = 60'000'000;
 /// Clients and keys change at once, so the newest version holds.
 constexpr Micros newest = std::numeric_limits<Micros>::max();
 
-/// True if one of these people can ask for a decision, and another one can approve it.
-bool can_decide(const std::vector<std::shared_ptr<const Client>>& people) {
-  return std::any_of(people.begin(), people.end(), [&](const auto& asks) {
-    return asks->scopes.has(Scope::operations_write) &&
-           std::any_of(people.begin(), people.end(), [&](const auto& approves) {
-             return approves != asks && approves->scopes.has(Scope::approve);
-           });
-  });
+/// The client as it acts with this key. `all` are the keys of all clients; none where one key may do
+/// everything.
+Client with_key(Client client, const AccessKey& key, const std::vector<AccessKey>& all) {
+  Caller& acting = client.acting;
+  acting.client = client.id;
+  acting.key = key.id;
+  acting.participant = client.only_owner();
+  acting.person = client.person;
+  if (all.empty()) return client;
+  acting.key_made_by = key.made_alone_by;
+  if (!client.person) return client;
+  if (!key.made_alone_by.empty()) acting.same_hands.push_back({key.made_alone_by, newest});
+  for (const AccessKey& other : all)
+    if (other.made_alone_by == client.id)
+      acting.same_hands.push_back({other.client, other.revoked_at != 0   ? other.revoked_at
+                                                 : other.expires_at != 0 ? other.expires_at
+                                                                         : newest});
+  return client;
 }
 
-std::shared_ptr<const Client> with_key(const std::shared_ptr<const Client>& client, std::string key) {
-  Client one = *client;
-  one.acting.client = one.id;
-  one.acting.key = std::move(key);
-  one.acting.participant = one.only_owner();
-  one.acting.person = one.person;
-  return std::make_shared<const Client>(std::move(one));
+/// True if one of these people can ask with this scope, and another one can approve it.
+bool can_decide(const std::vector<Client>& people, Scope to_ask) {
+  return std::any_of(people.begin(), people.end(), [&](const Client& asks) {
+    return asks.scopes.has(to_ask) && std::any_of(people.begin(), people.end(), [&](const Client& approves) {
+             return approves.scopes.has(Scope::approve) &&
+                    !cannot_be_second(approves.acting, asks.id, newest);
+           });
+  });
 }
 
 std::string day(Micros at) { return rfc3339(at).substr(0, 16) + " UTC"; }
@@ -39,27 +50,35 @@ KeyRing::KeyRing(std::vector<ApiKey> configured, bool always_persons)
 void KeyRing::know(const Records& records) { holders_.set(holders_of(records)); }
 
 KeyRing::Holders KeyRing::holders_of(const Records& records) {
-  std::map<std::string, std::shared_ptr<const Client>, std::less<>> clients;
-  std::vector<std::shared_ptr<const Client>> persons;
+  auto keys = access_keys(records);
+  std::erase_if(keys, [](const AccessKey& key) { return key.proposed; });
+  const auto& to_compare = always_persons_ ? std::vector<AccessKey>() : keys;
+  std::map<std::string, Client, std::less<>> clients;
   for (const Record* record : records.in_force(client_type.name, newest))
-    if (auto client = client_from(records, record->name, newest)) {
-      const auto& known =
-          clients.emplace(record->name, std::make_shared<const Client>(std::move(*client))).first->second;
-      if (known->person && known->participant == house) persons.push_back(known);
-    }
+    if (auto client = client_from(records, record->name, newest))
+      clients.emplace(record->name, std::move(*client));
+  std::vector<Client> people;  // of the house, once for each key that is not revoked
+  for (const AccessKey& key : keys)
+    if (const auto at = clients.find(key.client);
+        at != clients.end() && at->second.person && at->second.participant == house && key.revoked_at == 0)
+      people.push_back(with_key(at->second, key, to_compare));
   Holders holders;
   for (const ApiKey& key : configured_) {
-    const auto client =
-        std::make_shared<const Client>(house_admin(key.id, always_persons_ || !can_decide(persons)));
-    clients.insert_or_assign(key.id, client);
-    holders.insert_or_assign(key.digest, Holder{with_key(client, "configured"), 0, 0, nullptr});
+    auto client = house_admin(key.id, always_persons_ || !can_decide(people, Scope::operations_write));
+    client.acting.enrols = !can_decide(people, Scope::clients_write);
+    holders.insert_or_assign(
+        key.digest, Holder{std::make_shared<const Client>(with_key(client, {.id = "configured"}, to_compare)),
+                           0, 0, nullptr});
+    clients.insert_or_assign(key.id, std::move(client));
   }
   const std::lock_guard lock(uses_mutex_);
-  for (const AccessKey& key : access_keys(records)) {
+  for (const AccessKey& key : keys) {
     auto& use = uses_[key.id];
     if (!use) use = std::make_shared<std::atomic<Micros>>(0);
     const auto client = clients.find(key.client);
-    holders.emplace(key.digest, Holder{client == clients.end() ? nullptr : with_key(client->second, key.id),
+    holders.emplace(key.digest, Holder{client == clients.end() ? nullptr
+                                                               : std::make_shared<const Client>(with_key(
+                                                                     client->second, key, to_compare)),
                                        key.expires_at, key.revoked_at, use});
   }
   return holders;

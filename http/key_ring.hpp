@@ -26,7 +26,7 @@ struct ApiKey {
 class KeyRing {
  public:
   /// `always_persons`: the clients of the configuration always count as persons. Otherwise they do only until
-  /// one other person can ask for a decision, and another one can approve it.
+  /// one other person with a key can ask for a decision, and another one can approve it.
   KeyRing(std::vector<ApiKey> configured, bool always_persons);
 
   /// Takes over all clients and keys. From one thread at a time.

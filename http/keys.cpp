@@ -8,6 +8,7 @@
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/utf8.hpp"
 
 namespace settled {
@@ -19,11 +20,15 @@ void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros
                 const std::string& itself = {}) {
   const bool expired = key.expires_at != 0 && key.expires_at <= now;
   out += '{';
-  if (!itself.empty()) append_json_member(out, "key", itself);
+  if (!itself.empty()) append_json_member(out, key.proposed ? "first_half" : "key", itself);
   append_json_member(out, "id", key.id);
   append_json_member(out, "client", key.client);
   append_json_member(out, "begins_with", std::string(key_start) + key.id);
-  append_json_member(out, "state", key.revoked_at != 0 ? "revoked" : expired ? "expired" : "valid");
+  append_json_member(out, "state",
+                     key.revoked_at != 0 ? "revoked"
+                     : key.proposed      ? "proposed"
+                     : expired           ? "expired"
+                                         : "valid");
   append_json_member(out, "created_by", key.created_by);
   append_json_time(out, "created_at", key.created_at);
   append_json_time(out, "expires_at", key.expires_at);
@@ -50,11 +55,21 @@ bool refused(Ticket& ticket, const RecordsFound& found) {
   return true;
 }
 
-/// The only answer that has the key itself.
+/// Whoever has seen the caller's own key could make this request, too.
+AccessKey new_key(const NewKey& made, const std::string& client, const Caller& maker) {
+  return {.id = made.id,
+          .client = client,
+          .digest = sha256(made.text),
+          .created_by = {},
+          .made_alone_by = client == maker.client ? maker.key_made_by : maker.client};
+}
+
+/// The only answer that has the key itself, or its first half.
 void show_new(Ticket& ticket, const RecordsFound& found, const NewKey& made, Micros now) {
-  auto response = json_response(201);
+  const auto key = access_key_from(found.records, made.id).value();
+  auto response = json_response(key.proposed ? 202 : 201);
   response.headers.emplace_back("Cache-Control", "no-store");
-  append_key(response.body, access_key_from(found.records, made.id).value(), 0, now, made.text);
+  append_key(response.body, key, 0, now, made.text);
   ticket.answer(std::move(response));
 }
 
@@ -88,7 +103,7 @@ Task create(Call& call) {
       body_of(call, parse_object<NewKeyIn>(call.request.body, {"client", "expires_in_days"}, read));
   if (!in) return {};
   const auto made = make_access_key();
-  AccessKey key{.id = made.id, .client = in->client, .digest = sha256(made.text), .created_by = {}};
+  auto key = new_key(made, in->client, call.acting());
   if (in->days > 0) key.expires_at = call.now + in->days * one_day;
   return ask<RecordsFound>(&FrontActors::ledger, change_of(call, made.id, value_of(key), ""),
                            [made, now = call.now](Ticket& ticket, const RecordsFound& found) {
@@ -108,6 +123,9 @@ Task with_key(const std::string& id, Next next) {
             return t.refuse(
                 problem_of({Errc::not_found, "path:name", say("no_key", excerpt(id)), say("id_of_a_key")},
                            MoneyState::untouched));
+          if (key->proposed)
+            return t.refuse(problem_of({Errc::illegal_transition, "path:name", say_control("key_waits", id)},
+                                       MoneyState::untouched));
           if (key->revoked_at != 0)
             return t.refuse(problem_of({Errc::already_resolved, "path:name", say("key_was_revoked", id)},
                                        MoneyState::untouched));
@@ -127,18 +145,22 @@ Task rotate(Call& call) {
   const auto made = make_access_key();
   const auto store = change_of(call, made.id, "", "replaces " + id),
              end = change_of(call, id, "", "replaced by " + made.id);
-  return with_key(id, [=, until = call.now + *overlap * hour, now = call.now](AccessKey old) {
-    AccessKey fresh{.id = made.id, .client = old.client, .digest = sha256(made.text), .created_by = {}};
+  return with_key(id, [=, overlap = *overlap * hour, now = call.now](AccessKey old) {
+    auto fresh = new_key(made, old.client, store.caller);
+    fresh.replaces = old.id;
+    fresh.overlap = overlap;
     auto stored = store;
     // A key for 90 days is followed by one for 90 days.
     if (old.made_until != 0) fresh.expires_at = now + (old.made_until - old.created_at);
     stored.value = value_of(fresh);
-    if (old.expires_at == 0 || old.expires_at > until) old.expires_at = until;
+    old.end_by(now + overlap);
     auto ended = end;
     ended.value = value_of(old);
     return Task([=](Desk desk, const TicketPtr& ticket) {
       desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
         if (refused(t, kept)) return;
+        // The approval ends the old key.
+        if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
         desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
                                [=, records = kept](Ticket& last, const RecordsFound& found) {
                                  if (!refused(last, found)) show_new(last, records, made, now);
@@ -157,6 +179,9 @@ Task revoke(Call& call) {
     });
   });
 }
+
+constexpr Route::OtherAnswer waits_for_second_half{202, "The key of another person waits for a second person",
+                                                   "Key"};
 }  // namespace
 
 Resource key_resource() {
@@ -168,8 +193,9 @@ Resource key_resource() {
   "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 2160, "description": "How long the old key stays valid. Left out: 24 hours."}}},
 "Key": {"type": "object", "required": ["id", "client", "begins_with", "state", "created_by", "created_at", "expires_at", "revoked_at", "last_used_at"], "properties": {
   "key": {"type": "string", "description": "The key itself. Only the answer to its creation has it."},
+  "first_half": {"type": "string", "description": "In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve gives that person the second half."},
   "id": {"type": "string"}, "client": {"type": "string"}, "begins_with": {"type": "string", "examples": ["sk_live_a1b2c3d4"]},
-  "state": {"enum": ["valid", "expired", "revoked"]}, "created_by": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
+  "state": {"enum": ["valid", "expired", "revoked", "proposed"]}, "created_by": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
   "expires_at": {"$ref": "#/components/schemas/Time"}, "revoked_at": {"$ref": "#/components/schemas/Time"},
   "last_used_at": {"$ref": "#/components/schemas/Time", "description": "To the minute. Null: not since the last start."}}},
 "Keys": {"type": "object", "required": ["keys"], "properties": {"keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}}}}
@@ -190,6 +216,7 @@ Resource key_resource() {
                .body = "NewKey",
                .status = 201,
                .answer = "Key",
+               .other_answers = {waits_for_second_half},
                .read = create},
               {.method = "POST",
                .pattern = "/api/v1/keys/{name}/rotate",
@@ -199,7 +226,8 @@ Resource key_resource() {
                .body = "KeyRotation",
                .status = 201,
                .answer = "Key",
-               .refusals = {Errc::not_found, Errc::already_resolved},
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
+               .other_answers = {waits_for_second_half},
                .read = rotate},
               {.method = "DELETE",
                .pattern = "/api/v1/keys/{name}",
@@ -207,7 +235,7 @@ Resource key_resource() {
                .needs = Scope::clients_write,
                .control = Control::free,
                .status = 204,
-               .refusals = {Errc::not_found, Errc::already_resolved},
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
                .read = revoke},
           }};
 }

@@ -15,7 +15,8 @@ bool names_the_house(std::string_view waiting_for) {
 }
 bool names_the_house(const Settlement& s) {
   constexpr std::array codes{Errc::insufficient_funds, Errc::blocked_party, Errc::resolved_not_executed,
-                             Errc::cancelled, Errc::risk_refused};
+                             Errc::cancelled,          Errc::risk_refused,  Errc::operator_funds,
+                             Errc::booked_elsewhere};
   return names_the_house(to_string(s.waiting)) || s.phrase.find("\"released_by\"") != std::string::npos ||
          std::any_of(codes.begin(), codes.end(),
                      [&](Errc code) { return s.failure_code == to_string(code); });

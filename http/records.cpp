@@ -1,12 +1,15 @@
 // Records: settings that people change while the program runs (domain/record.hpp).
 #include "http/records.hpp"
 
+#include "domain/access_key.hpp"
+#include "domain/mandate.hpp"
 #include "domain/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_in_operating.hpp"
 #include "http/json_values.hpp"
 #include "http/resources.hpp"
+#include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue.hpp"
 #include "text/utf8.hpp"
@@ -60,10 +63,10 @@ void append_story(std::string& out, const Records& records, std::string_view kin
 }
 
 /// The type that the path names, if the client may see it.
-const RecordType* type_in_path(Call& call) {
+const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
   const auto name = call.slot();
   const RecordType* type = record_type(name);
-  if (type && !type->own_routes) return type;
+  if (type && (!type->own_routes || for_a_decision)) return type;
   std::string known;
   for (const RecordType& one : record_types())
     if (!one.own_routes) known.append(known.empty() ? "" : ", ").append(one.name);
@@ -97,13 +100,15 @@ Task list_records(Call& call) {
 
 Task show_record(Call& call) {
   query_of(call);
-  const RecordType* type = type_in_path(call);
+  const RecordType* type = type_in_path(call, true);
   const auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
   return ask<RecordsFound>(
       &FrontActors::ledger, ReadRecords{std::string(type->name), name},
-      [kind = type->name, name, now = call.now](Ticket& ticket, const RecordsFound& found) {
-        if (found.records.history(kind, name).empty())
+      [kind = type->name, only_proposal = type->own_routes, name, now = call.now](Ticket& ticket,
+                                                                                  const RecordsFound& found) {
+        if (found.records.history(kind, name).empty() ||
+            (only_proposal && !found.records.proposed(kind, name)))
           return ticket.refuse(problem_of(
               {Errc::not_found, "path:name", say("no_such_record", kind, name), say("name_of_record", kind)},
               MoneyState::none));
@@ -173,8 +178,43 @@ Task drop_record(Call& call) {
                                  .reason = {}});
 }
 
+/// The second person gets the second half of the key. Only its digest leaves this function.
+Task approve_key(const Call& call, DecideRecord decision) {
+  const auto half = make_second_half();
+  decision.second_half = sha256(half);
+  return ask<RecordsFound>(
+      &FrontActors::ledger, decision, [=, now = call.now](Ticket& ticket, const RecordsFound& found) {
+        if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
+        auto response = json_response(200);
+        response.headers.emplace_back("Cache-Control", "no-store");
+        append_story(response.body, found.records, decision.kind, decision.name,
+                     std::max(now, found.records.history(decision.kind, decision.name).back().at));
+        response.body.pop_back();
+        append_json_member(response.body, "second_half", half);
+        response.body += '}';
+        ticket.answer(std::move(response));
+      });
+}
+
+/// An approved notice goes on to the hub. If it does not get there, the same notice can be sent again, and
+/// then needs no approval.
+Task approve_notice(const Call& call, const DecideRecord& decision) {
+  return [=, now = call.now](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, decision, ticket, [=](Ticket& t, const RecordsFound& found) {
+      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+      desk.ask<HubNoticeAnswered>(
+          &FrontActors::hub,
+          SubmitHubNotice{notice_from(found.records.history(decision.kind, decision.name).back())}, ticket,
+          [=](Ticket& last, const HubNoticeAnswered& answered) {
+            if (!refused(last, answered.refusal))
+              answer_changed_record(last, found.records, decision.kind, decision.name, now);
+          });
+    });
+  };
+}
+
 Task decide(Call& call, bool approve) {
-  const RecordType* type = type_in_path(call);
+  const RecordType* type = type_in_path(call, true);
   DecideRecord decision{
       .caller = call.acting(), .name = name_in_path(call, 1), .approve = approve, .reason = {}};
   if (approve)
@@ -183,6 +223,8 @@ Task decide(Call& call, bool approve) {
     decision.reason = body_of(call, parse_reason(call.request.body)).value_or("");
   if (!call.errors.empty()) return {};
   decision.kind = type->name;
+  if (approve && type->name == key_type.name) return approve_key(call, std::move(decision));
+  if (approve && type->name == notice_type.name) return approve_notice(call, decision);
   // The intake judges each order by the rules, so it must learn of their changes.
   if (is_rule(type->name)) return ask_change(call, &FrontActors::intake, std::move(decision));
   return ask_change(call, &FrontActors::ledger, std::move(decision));
@@ -190,8 +232,9 @@ Task decide(Call& call, bool approve) {
 Task approve_record(Call& call) { return decide(call, true); }
 Task reject(Call& call) { return decide(call, false); }
 
-const std::vector<Errc> decision_refusals{Errc::not_found, Errc::already_resolved, Errc::same_person,
-                                          Errc::digest_mismatch};
+const std::vector<Errc> decision_refusals{
+    Errc::not_found,          Errc::already_resolved,   Errc::same_person,      Errc::digest_mismatch,
+    Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists, Errc::hub_mismatch};
 }  // namespace
 
 void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
@@ -220,6 +263,7 @@ Resource record_resource() {
   "current": {"anyOf": [{"$ref": "#/components/schemas/Record"}, {"type": "null"}], "description": "The version that holds now."},
   "proposal": {"type": ["object", "null"], "description": "The newest version, if it waits for a second person.", "required": ["shown", "digest"], "properties": {
     "shown": {"type": "string", "description": "One fact per line: what the second person reads."}, "digest": {"type": "string"}}},
+  "second_half": {"type": "string", "description": "Only in the answer to the approval of a key. Its holder writes it behind the first half."},
   "history": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}, "description": "All versions, the newest first."}}}
 })json",
           .routes = {

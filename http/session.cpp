@@ -3,7 +3,7 @@
 #include "http/gate.hpp"
 #include "http/json_values.hpp"
 #include "http/resources.hpp"
-#include "security/digest.hpp"
+#include "security/access_key.hpp"
 #include "text/catalogue.hpp"
 
 #include <algorithm>
@@ -82,7 +82,7 @@ std::optional<Response> sign_in(const Request& request, const FrontStatus& statu
     return fields.line("key", true, 1, 200).value_or("");
   });
   if (!key) return refuse(request, problem_of(key.errors, MoneyState::none));
-  return signed_in(request, sha256(*key.value), status);
+  return signed_in(request, digest_of_key(*key.value), status);
 }
 
 std::optional<Response> sign_out(const Request& request, const FrontStatus& status) {

@@ -5,6 +5,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"
+#include "http/json_in_operating.hpp"
 #include "http/json_values.hpp"
 #include "http/partner_view.hpp"
 #include "http/resources.hpp"
@@ -35,7 +36,8 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   append_json_member(out, "receiver_msisdn", leaves ? s.order.payee_phone.text() : s.order.to_bank);
   append_json_member(out, "amount", format_amount(s.order.amount.minor, currency));
   append_json_member(out, "currency", currency.code());
-  append_json_member(out, "fee", format_amount(s.fee, currency));
+  append_json_member(out, "fee",
+                     format_amount(failed || (!as_opened && s.compensated_by) ? 0 : s.fee, currency));
   append_json_member(out, "fee_paid_by", s.payee_pays_fee ? "receiver" : "sender");
   if (!s.order.purpose.empty()) append_json_member(out, "purpose", s.order.purpose);
   if (s.order.kind == OrderKind::refund) append_json_member(out, "refund_of", s.order.parent.text());
@@ -77,17 +79,18 @@ Response answer_to(const Submission& submission, const Ticket& ticket) {
 }
 
 /// The digest of a request tells whether a repeated key stands for the same request.
-Digest digest_of_transfer(const SettlementOrder& order) {
+Digest digest_of_transfer(const SettlementOrder& order, const std::string& key) {
   std::string text = std::string(to_string(order.kind)) + "/1\n";
   for (const auto& part : {order.parent ? order.parent.text() : std::string(), order.from_bank, order.to_bank,
                            std::to_string(order.amount.minor), std::string(order.amount.currency.code()),
                            order.purpose, order.metadata})
     text += part + '\n';
+  if (!order.obligation_id.empty() && order.obligation_id != key) text += order.obligation_id + '\n';
   return sha256(text);
 }
 
 void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder order) {
-  const auto digest = digest_of_transfer(order);
+  const auto digest = digest_of_transfer(order, key);
   order.owner = call.client().only_owner();
   orders.orders.caller = call.acting();
   orders.orders.orders.push_back({std::move(key), digest, std::move(order), call.request.trace_id});
@@ -121,7 +124,7 @@ void send(Call& call, NewOrders& orders) {
                 }));
   if (!in) return;
   std::string key = in->obligation_id;
-  if (key.empty()) {
+  if (key.empty() || call.request.header("idempotency-key")) {
     auto header = idempotency_key_of(call.request);
     if (!header) return call.errors.push_back(std::move(header.refusal()));
     key = std::move(*header);
@@ -199,6 +202,26 @@ Task show_transfer(Call& call) {
   };
 }
 
+Task cancel_transfer(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  auto reason = id ? body_of(call, parse_reason(call.request.body)) : std::nullopt;
+  if (!reason) return {};
+  return [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](Desk desk,
+                                                                           const TicketPtr& ticket) {
+    desk.ask<SettlementFound>(
+        &FrontActors::reader, ReadSettlement{wish.id}, ticket, [=](Ticket& t, const SettlementFound& found) {
+          const SettlementOrder& order = found.settlement->order;
+          if (!found.found || !is_transfer(order) || !(t.only_owner.empty() || t.only_owner == order.owner))
+            return t.refuse(nothing_here(say("no_transfer")));
+          desk.ask<ActionAnswered>(&FrontActors::intake, wish, ticket,
+                                   [](Ticket& last, const ActionAnswered& answered) {
+                                     if (!refused(last, answered.refusal))
+                                       show_one(last, answered.settlement);
+                                   });
+        });
+  };
+}
+
 Task list_transfers(Call& call) {
   const auto query = query_of(call, {"sender_msisdn", "receiver_msisdn", "currency", "limit", "cursor"});
   if (!query) return {};
@@ -257,10 +280,11 @@ Task quote(Call& call) {
 }  // namespace
 
 Resource transfer_resource() {
-  return {.schemas = R"json({
+  return {
+      .schemas = R"json({
 "Msisdn": {"type": "string", "examples": ["+221771234567"], "description": "A phone number with its country code. Blanks, hyphens and a leading 00 are read, too."},
 "NewTransfer": {"type": "object", "additionalProperties": false, "required": ["sender_msisdn", "receiver_msisdn", "amount", "currency"], "properties": {
-  "transfer_id": {"type": "string", "format": "uuid", "description": "Your own id. It takes the place of the Idempotency-Key."},
+  "transfer_id": {"type": "string", "format": "uuid", "description": "Your own id. A wallet pays each one once. With it, the Idempotency-Key may be left out."},
   "sender_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "receiver_msisdn": {"$ref": "#/components/schemas/Msisdn"},
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "purpose": {"type": "string", "minLength": 1, "maxLength": 140}}},
@@ -282,68 +306,77 @@ Resource transfer_resource() {
   "fee": {"$ref": "#/components/schemas/AmountText"}, "fee_paid_by": {"enum": ["sender", "receiver"]},
   "sender_pays": {"$ref": "#/components/schemas/AmountText"}, "receiver_gets": {"$ref": "#/components/schemas/AmountText"}}}
 })json",
-          .routes = {
-              {.method = "POST",
-               .pattern = "/api/v1/transfers",
-               .summary = "Send money from one wallet to another",
-               .needs = Scope::transfers_write,
-               .control = Control::own_money,
-               .moves_money = true,
-               .key_in_body = true,
-               .body = "NewTransfer",
-               .status = 201,
-               .answer = "Transfer",
-               .parameters = {"traceparent"},
-               .refusals =
-                   with_amount({Errc::idempotency_key_missing, Errc::idempotency_mismatch, Errc::same_bank,
-                                Errc::unknown_account, Errc::account_closed, Errc::insufficient_funds,
-                                Errc::amount_below_min, Errc::amount_above_max, Errc::risk_refused}),
-               .other_answers = {{202, "Recorded, and held until two people have looked at it", "Transfer"}},
-               .read_orders = send},
-              {.method = "GET",
-               .pattern = "/api/v1/transfers",
-               .summary = "Transfers and refunds, newest first",
-               .needs = Scope::transfers_read,
-               .answer = "[Transfer]",
-               .parameters = {"sender_msisdn", "receiver_msisdn", "currency"},
-               .refusals = {Errc::search_too_long},
-               .read = list_transfers},
-              {.method = "GET",
-               .pattern = "/api/v1/transfers/{id}",
-               .summary = "One transfer, by its id or its transfer_id",
-               .needs = Scope::transfers_read,
-               .answer = "Transfer",
-               .refusals = {Errc::not_found, Errc::search_too_long},
-               .read = show_transfer},
-              {.method = "GET",
-               .pattern = "/api/v1/transfers/{id}/timeline",
-               .summary = "Everything that happened to a transfer",
-               .needs = Scope::transfers_read,
-               .answer = "[Event]",
-               .refusals = {Errc::not_found},
-               .read = read_timeline<SettlementId>},
-              {.method = "POST",
-               .pattern = "/api/v1/transfers/{id}/refund",
-               .summary = "Give a transfer back, in full or in part",
-               .needs = Scope::transfers_write,
-               .control = Control::own_money,
-               .moves_money = true,
-               .body = "Refund",
-               .status = 201,
-               .answer = "Transfer",
-               .refusals = with_amount(with_key(
-                   {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::amount_above_max,
-                    Errc::currency_mismatch, Errc::insufficient_funds, Errc::blocked_party})),
-               .read_orders = refund},
-              {.method = "POST",
-               .pattern = "/api/v1/fees/quote",
-               .summary = "What a transfer would cost",
-               .needs = Scope::transfers_read,
-               .control = Control::free,
-               .body = "QuoteRequest",
-               .answer = "Quote",
-               .refusals = with_amount({}),
-               .read = quote},
-          }};
+      .routes = {
+          {.method = "POST",
+           .pattern = "/api/v1/transfers",
+           .summary = "Send money from one wallet to another",
+           .needs = Scope::transfers_write,
+           .control = Control::own_money,
+           .moves_money = true,
+           .key_in_body = true,
+           .body = "NewTransfer",
+           .status = 201,
+           .answer = "Transfer",
+           .parameters = {"traceparent"},
+           .refusals = with_amount({Errc::idempotency_key_missing, Errc::idempotency_mismatch,
+                                    Errc::same_bank, Errc::unknown_account, Errc::account_closed,
+                                    Errc::insufficient_funds, Errc::amount_below_min, Errc::amount_above_max,
+                                    Errc::risk_refused, Errc::operator_funds, Errc::bank_suspended}),
+           .other_answers = {{202, "Recorded, and held until two people have looked at it", "Transfer"}},
+           .read_orders = send},
+          {.method = "GET",
+           .pattern = "/api/v1/transfers",
+           .summary = "Transfers and refunds, newest first",
+           .needs = Scope::transfers_read,
+           .answer = "[Transfer]",
+           .parameters = {"sender_msisdn", "receiver_msisdn", "currency"},
+           .refusals = {Errc::search_too_long},
+           .read = list_transfers},
+          {.method = "GET",
+           .pattern = "/api/v1/transfers/{id}",
+           .summary = "One transfer, by its id or its transfer_id",
+           .needs = Scope::transfers_read,
+           .answer = "Transfer",
+           .refusals = {Errc::not_found, Errc::search_too_long},
+           .read = show_transfer},
+          {.method = "GET",
+           .pattern = "/api/v1/transfers/{id}/timeline",
+           .summary = "Everything that happened to a transfer",
+           .needs = Scope::transfers_read,
+           .answer = "[Event]",
+           .refusals = {Errc::not_found},
+           .read = read_timeline<SettlementId>},
+          {.method = "POST",
+           .pattern = "/api/v1/transfers/{id}/refund",
+           .summary = "Give a transfer back, in full or in part",
+           .needs = Scope::transfers_write,
+           .control = Control::own_money,
+           .moves_money = true,
+           .body = "Refund",
+           .status = 201,
+           .answer = "Transfer",
+           .refusals = with_amount(with_key(
+               {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::amount_above_max,
+                Errc::currency_mismatch, Errc::insufficient_funds, Errc::blocked_party})),
+           .read_orders = refund},
+          {.method = "POST",
+           .pattern = "/api/v1/transfers/{id}/cancel",
+           .summary = "Cancel a transfer that is held or waits",
+           .needs = Scope::transfers_write,
+           .control = Control::free,
+           .body = "Reason",
+           .answer = "Transfer",
+           .refusals = {Errc::not_found, Errc::illegal_transition, Errc::already_resolved},
+           .read = cancel_transfer},
+          {.method = "POST",
+           .pattern = "/api/v1/fees/quote",
+           .summary = "What a transfer would cost",
+           .needs = Scope::transfers_read,
+           .control = Control::free,
+           .body = "QuoteRequest",
+           .answer = "Quote",
+           .refusals = with_amount({}),
+           .read = quote},
+      }};
 }
 }  // namespace settled

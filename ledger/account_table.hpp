@@ -64,6 +64,7 @@ class AccountTable {
   /// The participant that owns a wallet. Empty for all other accounts, and for null.
   std::string_view owner(const AccountRow* row) const;
   bool has_wallets(const std::string& owner) const { return owners_.contains(owner); }
+  bool has_owners() const { return !owners_.empty(); }
   /// With its name and its thresholds.
   Account whole(const AccountRow& row) const;
 

@@ -7,17 +7,36 @@
 namespace settled {
 
 Breaks::Open::const_iterator Breaks::place_of(BreakId id) const {
-  return std::find_if(open_.begin(), open_.end(), [&](const auto& one) { return one.second == id; });
+  return std::find_if(open_.begin(), open_.end(), [&](const auto& one) { return one.second.id == id; });
 }
 
 const BreakId* Breaks::find(const char* kind, SettlementId settlement) const {
   const auto at = open_.find({kind, settlement});
-  return at == open_.end() ? nullptr : &at->second;
+  return at == open_.end() ? nullptr : &at->second.id;
+}
+
+std::optional<OpenBreak> Breaks::find(BreakId id) const {
+  const auto at = place_of(id);
+  return at == open_.end() ? std::nullopt : std::optional(at->second);
+}
+
+std::size_t Breaks::count(std::string_view kind) const {
+  return static_cast<std::size_t>(
+      std::count_if(open_.begin(), open_.end(), [&](const auto& one) { return one.second.kind == kind; }));
+}
+
+bool Breaks::has_conflict(const std::string& participant, const std::string& reference) const {
+  return std::any_of(open_.begin(), open_.end(), [&](const auto& one) {
+    const OpenBreak& b = one.second;
+    return b.kind == notice_conflict && b.bank == participant && b.reference == reference;
+  });
 }
 
 void Breaks::open(BreakId id, std::string kind, const SettlementPtr& s, std::string detail, Micros at,
                   LedgerCore& core, LedgerBatch& batch) {
-  if (!open_.emplace(std::pair{kind, s->id}, id).second) return;
+  if (!open_.emplace(std::pair{kind, s->id}, OpenBreak{id, kind, s->id, s->order.to_bank, s->reference})
+           .second)
+    return;
   core.event(batch, at, "break.opened", s->id.uuid,
              JsonObject{}.text("break", id.text()).text("kind", kind).text("detail", detail).done());
   batch.breaks.emplace_back(OpenBreakRow{id, std::move(kind), s, std::move(detail), at});

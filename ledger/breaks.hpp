@@ -4,7 +4,9 @@
 #include "ledger/ledger_core.hpp"
 #include "ledger/ledger_store.hpp"
 
+#include <array>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -19,13 +21,28 @@ class Breaks {
   static constexpr const char* late_refusal = "late_refusal";        // the bank did not pay what is COMPLETED
   static constexpr const char* failure_ahead = "failure_ahead";      // the order will soon expire
   static constexpr const char* contradiction = "contradiction";      // "not found" after "accepted"
+  static constexpr const char* stuck_in_transit = "stuck_in_transit";  // collected money arrives nowhere
+  static constexpr const char* no_verdict = "no_verdict";  // a customer may have paid what we gave up
   /// Two amounts under one reference at the hub. It has no settlement: its own id stands in that place.
   static constexpr const char* notice_conflict = "notice_conflict";
 
-  explicit Breaks(const std::vector<OpenBreak>& known) {
-    for (const OpenBreak& b : known) open_.emplace(std::pair{b.kind, b.settlement}, b.id);
+  static constexpr std::array<std::string_view, 8> kinds{unknown_outcome, late_success,   late_refusal,
+                                                         failure_ahead,   contradiction,  stuck_in_transit,
+                                                         no_verdict,      notice_conflict};
+  /// True if closing it decides who has the money, or who bears a loss.
+  static bool about_money(std::string_view kind) {
+    return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict;
   }
 
+  explicit Breaks(const std::vector<OpenBreak>& known) {
+    for (const OpenBreak& b : known) open_.emplace(std::pair{b.kind, b.settlement}, b);
+  }
+
+  std::size_t size() const { return open_.size(); }
+  std::size_t count(std::string_view kind) const;
+  std::optional<OpenBreak> find(BreakId id) const;
+  /// A participant's reference has one open notice_conflict, however many notices use it.
+  bool has_conflict(const std::string& participant, const std::string& reference) const;
   const BreakId* find(const char* kind, SettlementId settlement) const;
   bool contains(BreakId id) const { return place_of(id) != open_.end(); }
 
@@ -40,7 +57,7 @@ class Breaks {
             LedgerBatch& batch) const;
 
  private:
-  using Open = std::map<std::pair<std::string, SettlementId>, BreakId>;
+  using Open = std::map<std::pair<std::string, SettlementId>, OpenBreak>;
   Open::const_iterator place_of(BreakId id) const;
 
   Open open_;

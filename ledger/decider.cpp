@@ -1,9 +1,11 @@
 #include "ledger/decider.hpp"
 
+#include "domain/decisions.hpp"
 #include "domain/kinds.hpp"
 #include "domain/order_fields.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/time.hpp"
 
@@ -63,6 +65,29 @@ Submission paid_before(const SettlementPtr& first) {
                       say("or_allow_repeat")}};
 }
 
+bool has_transfer_id(const SettlementOrder& order) {
+  return is_transfer(order) && !order.obligation_id.empty();
+}
+/// Sender and receiver of a transfer, also after it has become a payout to another house.
+std::pair<std::string, std::string> wallets_of(const SettlementOrder& order) {
+  if (to_another_house(order)) return {order.payer_phone.text(), order.payee_phone.text()};
+  return {order.from_bank, order.to_bank};
+}
+
+/// The wallet has used the transfer_id before: the same transfer gets the first answer again.
+Submission same_transfer_or_not(const SettlementPtr& first, const SettlementOrder& order) {
+  const SettlementOrder& was = first->order;
+  if (wallets_of(was) == wallets_of(order) && was.amount.minor == order.amount.minor &&
+      was.purpose == order.purpose)
+    return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
+  return {.kind = Submission::Kind::refused,
+          .settlement = first,
+          .refusal = {Errc::idempotency_mismatch, "/transfer_id",
+                      say_control("transfer_id_taken", was.obligation_id, first->id.text(),
+                                  format_for_people(was.amount.minor, was.amount.currency)),
+                      say_control("same_transfer")}};
+}
+
 /// What a key stands for: in this batch, otherwise in the database.
 template <class Known, class Find>
 const Known* find_key(const std::string& key, std::unordered_map<std::string, Known>& here, Find find) {
@@ -97,12 +122,14 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
   std::unordered_map<std::string, std::vector<std::string_view>> keys;
   std::vector<ObligationKey> obligations;
   std::vector<RiskPair> pairs;
+  std::vector<std::string_view> transfer_ids;
   for (const OpenSettlements* request : requests) {
     auto& of_client = keys[request->caller.client];
     for (const auto& item : request->items) {
       of_client.push_back(item.order.idempotency_key);
       const SettlementOrder& order = item.order.order;
       if (pays_obligation(order) && !order.allow_repeat) obligations.push_back(obligation_of(order));
+      if (has_transfer_id(order)) transfer_ids.push_back(order.obligation_id);
       if (const auto pair = book_.perhaps_new_pair(order)) pairs.push_back(*pair);
     }
   }
@@ -110,6 +137,14 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
     for (auto& known : store_.find_keys(client, of_client))
       known_.emplace(text_of(client, known.idempotency_key), std::move(known));
   if (!pairs.empty()) book_.set_new_pairs(store_.find_new_pairs(pairs));
+  if (!transfer_ids.empty()) {
+    for (const SettlementPtr& s : store_.find_transfers(transfer_ids))
+      transfers_.emplace(s->order.obligation_id, s);
+    for (const RequestBatch* earlier : not_durable_)
+      for (const OpenedRow& row : earlier->rows.opened)
+        if (has_transfer_id(row.settlement->order))
+          transfers_.emplace(row.settlement->order.obligation_id, row.settlement);
+  }
   if (obligations.empty()) return;
   for (const SettlementPtr& payment : store_.find_payments(obligations))
     payments_.emplace(obligation_of(payment->order), payment);
@@ -145,11 +180,12 @@ SettlementPtr Decider::as_changed(const SettlementPtr& s) const {
 
 std::optional<SettlementPtr> Decider::transfer(const std::string& client, SettlementId id) {
   if (auto found = recorded(id)) return found;
-  // Perhaps it is the client's own id, which is then the transfer's key.
+  // Perhaps it is the client's own transfer_id.
   const auto key = to_string(id.uuid);
-  const std::string_view keys[] = {key};
-  auto known = store_.find_keys(client, keys);
-  return known.empty() ? std::nullopt : std::optional(std::move(known.front().settlement));
+  const std::string_view ids[] = {key};
+  for (SettlementPtr& s : store_.find_transfers(ids))
+    if (s->caller == client) return std::move(s);
+  return std::nullopt;
 }
 
 Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item,
@@ -161,6 +197,8 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
     if (const auto* earlier = opened_under(key))
       return replay_or_mismatch(earlier->settlement, earlier->request_digest, item.order);
     if (const auto* first = payment_for(item.order.order)) return paid_before(*first);
+    if (const auto* first = transfer_with_id_of(item.order.order))
+      return same_transfer_or_not(*first, item.order.order);
   }
   if (item.order.order.parent && !original->id)
     return {.refusal = {Errc::not_found, "path:id", say("no_transfer")}};
@@ -169,6 +207,7 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
   const auto place = batch_.rows.opened.size() - 1;
   batch_.opened.emplace(key, place);
   const Settlement& s = result.settlement;
+  if (has_transfer_id(s.order)) transfers_.emplace(s.order.obligation_id, result.settlement);
   if (pays_obligation(s.order) && s.status != Status::FAILED)
     batch_.paid.emplace(obligation_of(s.order), place);
   return result;
@@ -181,6 +220,18 @@ const SettlementPtr* Decider::payment_for(const SettlementOrder& order) const {
   if (const auto* row = batch_.payment_for(obligation)) return &row->settlement;
   for (const RequestBatch* earlier : not_durable_)
     if (const auto* row = earlier->payment_for(obligation)) return &row->settlement;
+  return nullptr;
+}
+
+const SettlementPtr* Decider::transfer_with_id_of(const SettlementOrder& order) const {
+  if (!has_transfer_id(order)) return nullptr;
+  for (auto [at, end] = transfers_.equal_range(order.obligation_id); at != end; ++at) {
+    const SettlementOrder& was = at->second->order;
+    // A participant that names another's wallet learns nothing of its transfers.
+    if (wallets_of(was).first == order.from_bank && was.amount.currency == order.amount.currency &&
+        (order.owner.empty() || order.owner == was.owner))
+      return &at->second;
+  }
   return nullptr;
 }
 
@@ -229,6 +280,7 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
     return store_.break_was_told(kind, request.id, detail);
   };
   auto goes_back = book_.compare_late_answer({new_id_()}, *ended, request.attempt, told_before, batch_.rows);
+  if (request.ends_watch && !goes_back->id) book_.end_watch(*ended, request.attempt, batch_.rows);
   return SettlementFound{.found = true, .settlement = std::move(*ended), .next = std::move(goes_back)};
 }
 
@@ -273,7 +325,7 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
   if (!s)
     return ActionAnswered{
         .refusal = {Errc::not_found, "path:id", say("no_settlement", request.settlement.text())}};
-  return book_.propose({new_id_()}, request, *s, batch_.rows);
+  return book_.propose({new_id_()}, request, *s, batch_.rows, breaks_of(*s));
 }
 
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
@@ -297,10 +349,39 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
     if (auto refusal = book_.cannot_repay_late(one, recorded(one.order.parent).value()))
       return ActionAnswered{.refusal = std::move(*refusal)};
   }
-  return with_successors(batch_.rows, [&] { return book_.approve({new_id_()}, request, *s, batch_.rows); });
+  if (repaid_just_now((*s)->id)) return std::nullopt;
+  return with_successors(batch_.rows,
+                         [&] { return book_.approve({new_id_()}, request, *s, batch_.rows, breaks_of(*s)); });
 }
 
-std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& request) {
+BreakHistory Decider::breaks_of(const Settlement& s) {
+  return final_status(s.status) ? store_.break_history(s.id) : BreakHistory{};
+}
+
+std::optional<PastSettlement> Decider::past_of(BreakId id) {
+  const auto open = book_.breaks().find(id);
+  if (!open || !Breaks::about_money(open->kind)) return PastSettlement{};
+  const SettlementId leg = book_.transit_leg_of(open->settlement);
+  // A settlement that this batch has opened cannot end in it, too.
+  const auto is_leg = [&](const OpenedRow& row) { return row.settlement->id == leg; };
+  if (std::any_of(batch_.rows.opened.begin(), batch_.rows.opened.end(), is_leg)) return std::nullopt;
+  if (!may_step(open->settlement) || (leg && !may_step(leg))) return std::nullopt;
+  auto s = recorded(open->settlement).value();
+  return PastSettlement{s, breaks_of(s)};
+}
+
+std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
+  const auto past = past_of(request.id);
+  if (!past) return std::nullopt;
+  return book_.close_break(request, batch_.rows, *past);
+}
+
+std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& asked) {
+  // An answer may have come since the list was read.
+  auto request = asked;
+  std::erase_if(request.without_verdict, [&](const SettlementPtr& s) {
+    return !may_step(s->id) || !abandoned(recorded(s->id).value());
+  });
   return Count{book_.escalate_unknowns(
       request, [&] { return BreakId{new_id_()}; }, batch_.rows)};
 }
@@ -332,7 +413,7 @@ std::optional<Refusal> Decider::funded_before(AccountId account, const std::stri
   if (reference.empty()) return std::nullopt;
   JournalId journal;
   for (const FundingRow& row : batch_.rows.fundings)
-    if (row.account == account && row.reference == reference) journal = row.journal;
+    if (row.account == account && same_reference(row.reference, reference)) journal = row.journal;
   if (!journal)
     if (const auto known = store_.find_funding(account, reference)) journal = known->journal;
   if (!journal) return std::nullopt;
@@ -345,7 +426,11 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
   if (const auto funding = book_.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))
       return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
-  return book_.decide_record(request, batch_.rows);
+  const auto past = request.kind == break_closing_type.name
+                        ? past_of(BreakId::from(request.name).value_or(BreakId{}))
+                        : PastSettlement{};
+  if (!past) return std::nullopt;
+  return book_.decide_record(request, batch_.rows, *past);
 }
 
 std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {

@@ -40,6 +40,7 @@ class Decider {
   std::optional<OrdersTried> try_orders(const TryOrders& request);
   std::optional<ActionAnswered> propose(const ProposeAction& request);
   std::optional<ActionAnswered> approve(const ApproveAction& request);
+  std::optional<ActionAnswered> close_break(const CloseBreak& request);
   std::optional<Count> escalate_unknowns(const EscalateUnknowns& request);
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
@@ -60,6 +61,11 @@ class Decider {
   std::optional<Refusal> funded_before(AccountId account, const std::string& reference);
   /// The payment that this order would repeat; null: there is none, or the order is one of several.
   const SettlementPtr* payment_for(const SettlementOrder& order) const;
+  /// The transfer for which the order's wallet has used its transfer_id; null: there is none.
+  const SettlementPtr* transfer_with_id_of(const SettlementOrder& order) const;
+  BreakHistory breaks_of(const Settlement& s);
+  /// What the closing of this break needs from the database. Nothing: not in this batch.
+  std::optional<PastSettlement> past_of(BreakId id);
   /// Was one of the obligations settled by an earlier netting, under any key?
   Refusal netted_before(const BookNetting& request);
   /// A settlement takes one step in a batch, because its row is written once. The database must also have its
@@ -80,6 +86,8 @@ class Decider {
   // By client and key: what the database has, and for fundings and nettings also what this batch records.
   std::unordered_map<std::string, KnownSettlement> known_;
   boost::unordered_flat_map<ObligationKey, SettlementPtr, ObligationKeyHash> payments_;  // in the database
+  std::unordered_multimap<std::string, SettlementPtr>
+      transfers_;  // by transfer_id; also those not durable yet
   std::unordered_map<std::string, KnownFunding> fundings_;
   std::unordered_map<std::string, KnownNetting> nettings_;
 };

@@ -64,6 +64,7 @@ struct AttemptRow {
   std::string proof;
 };
 
+/// A journal of two entries that is no settlement.
 struct FundingRow {
   JournalId journal;
   std::string caller, idempotency_key;
@@ -72,6 +73,7 @@ struct FundingRow {
   Money amount;
   Micros at = 0;
   std::string reference = {}, value_date = {};
+  std::string kind = "funding";  // or "adjustment": the difference of a break
 };
 
 struct CompensationRow {
@@ -84,7 +86,7 @@ struct CompensationRow {
 
 struct OpenBreakRow {
   BreakId id;
-  std::string kind;  // "unknown_outcome", "late_success", "late_refusal", "failure_ahead"
+  std::string kind;  // ledger/breaks.hpp lists them
   SettlementPtr settlement;
   std::string detail;
   Micros at = 0;

@@ -7,6 +7,7 @@
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/json_text.hpp"
 #include "text/time.hpp"
@@ -44,9 +45,8 @@ Settlement new_settlement(const std::string& caller, const OpenSettlements::Item
   return s;
 }
 
-bool comes_to_a_wallet(const SettlementOrder& order) {
-  return order.kind == OrderKind::transfer || (needs_approval(order) && order.account);
-}
+/// The wallet's owner has asked for it. A transfer counts for its receiver only when it is paid.
+bool comes_to_a_wallet(const SettlementOrder& order) { return needs_approval(order) && order.account; }
 
 void wait_no_more(Settlement& s) {
   s.waiting = Waiting::no;
@@ -117,13 +117,17 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       breaks_(snapshot.open_breaks),
       incidents_(std::move(snapshot.open_incidents)),
       rules_(rules_from(snapshot.records)),
-      records_(std::move(snapshot.records)),
-      participants_(participants_from(records_.records(), settings_.clock())),
+      records_(std::move(snapshot.records), record_types(), settings_.two_people),
+      participants_(participants_from(records_.records())),
       risk_(std::move(snapshot.recent_payments)),
       sums_(snapshot.daily_sums) {
   for (const SettlementPtr& s : snapshot.open) {
     keep_open(s);
     incidents_.count_doubt(s);
+  }
+  for (const auto& [leg, money] : snapshot.in_transit) {
+    transit_.add(leg, money);
+    if (const Settlement& s = open_.at(leg); !holds_nothing(s.status)) transit_.holds(leg, s.credit_account);
   }
   // The database does not record which account an order waits for. If no account lacks funds now, the order
   // goes with the next look at the queue; until then later orders of the same payer wait behind it.
@@ -185,6 +189,14 @@ Submission LedgerBook::open(const Caller& caller, const OpenSettlements::Item& i
     admission.waiting = Waiting::compliance;
     admission.waiting_detail = std::move(why);
   }
+  const auto whose = in_whose_name(caller, s);
+  if (auto why = whose.empty() ? Text() : beyond_daily_sum(caller, whose, s.order.amount);
+      !why.empty() && admission.waiting != Waiting::compliance) {
+    if (order.kind == OrderKind::refund)
+      return {.refusal = {Errc::forbidden, "path:id", std::move(why), say_control("own_key_or_mandate")}};
+    admission.waiting = Waiting::compliance;
+    admission.waiting_detail = std::move(why);
+  }
   const auto risk = assess_risk(s, admission);
   if (risk && risk->admission) admission = *risk->admission;
   const AccountRow* lacking = admission.waiting == Waiting::no ? account_to_wait_for(s, awaited_) : nullptr;
@@ -200,6 +212,8 @@ Submission LedgerBook::open(const Caller& caller, const OpenSettlements::Item& i
   }
   if (waits)
     if (auto refusal = waiting_.no_room_for(caller.client)) return {.refusal = std::move(*refusal)};
+  if (item.on_us && !waits && !lacking && !(risk && risk->refusal))
+    if (auto refusal = cannot_receive(s)) return {.refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
   open_house_accounts(s, batch);
@@ -224,7 +238,10 @@ Submission LedgerBook::open(const Caller& caller, const OpenSettlements::Item& i
   core_.event(batch, s.created_at, event_kind(s.status), s.id.uuid, opened_payload(s));
   if (!way.empty()) core_.event(batch, s.created_at, routed_event, s.id.uuid, std::move(way));
   if (risk && !risk->event.empty()) core_.event(batch, s.created_at, assessed_event, s.id.uuid, risk->event);
-  if (risk && s.status != Status::FAILED) risk_.note(risk->payment);
+  if (risk && s.status != Status::FAILED) risk_.note(as_counted(risk->payment, s));
+  // What two people have to release is not the work of one.
+  if (!whose.empty() && s.status != Status::FAILED && s.waiting != Waiting::compliance)
+    count_on_behalf(caller, s.order.amount, batch);
   const SettlementPtr row(std::move(s));
   if (!final_status(row->status)) keep_open(row);
   if (row->order.kind == OrderKind::refund && row->status == Status::COMPLETED) {
@@ -314,7 +331,12 @@ void LedgerBook::finish(Settlement& s, const AdvanceSettlement& step, Micros now
     core_.end_hold(s, HoldEnd::posted, batch);
     core_.post(postings(s), s.id.uuid, now, batch);
     count_repayment(s, batch);
+    if (needs_approval(s.order)) {
+      risk_.agreed(s);
+      count_share(s, -1);
+    }
   } else {
+    if (!needs_approval(s.order)) count_share(s, -1);
     core_.end_hold(s, step.path.back() == Event::expire ? HoldEnd::expired : HoldEnd::released, batch);
   }
 }
@@ -339,6 +361,8 @@ void LedgerBook::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch) {
   s.locked_at = s.sent_at = s.last_sent_at = at;
   s.attempts = 1;
   if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
+  transit_.holds(s.id, s.credit_account);
+  if (!needs_approval(s.order)) count_share(s, 1);
 }
 
 // No other bank takes part, so there is no intent to record before and no outcome to wait for. The money
@@ -377,8 +401,8 @@ void LedgerBook::end_doubt(const Settlement& s, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   if (const OperatorAction* pending = actions_.of(s.id)) actions_.supersede(*pending, now, core_, batch);
   for (const char* kind : {Breaks::unknown_outcome, Breaks::contradiction, Breaks::failure_ahead})
-    if (const BreakId* open = breaks_.find(kind, s.id))
-      breaks_.close(*open, "settled", "the outcome is known: " + std::string(to_string(s.status)), now, core_,
-                    batch);
+    if (breaks_.find(kind, s.id))
+      end_break(kind, s.id, std::string(runtime_client),
+                "the outcome is known: " + std::string(to_string(s.status)), batch);
 }
 }  // namespace settled

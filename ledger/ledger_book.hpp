@@ -7,11 +7,13 @@
 // After a decision the memory is ahead of the database. So the caller commits the batch before it answers, or
 // discards the book.
 //
-// Seven classes keep the state: LedgerCore (accounts, holds, entries, events), WaitingOrders, PendingActions,
-// Breaks, Incidents, RecordBook and RiskBook. The operations are functions of the book, because most of them
-// change several of these at once. Netting keeps no state between two requests, so it has no class.
+// Other classes keep the state: LedgerCore (accounts, holds, entries, events), WaitingOrders, PendingActions,
+// Breaks, Transit, Incidents, RecordBook, RiskBook, DailySums and those of shares.hpp. The operations are
+// functions of the book, because most of them change several of these at once. Netting keeps no state between
+// two requests, so it has no class.
 #pragma once
 #include "domain/access.hpp"
+#include "domain/decisions.hpp"
 #include "domain/funding.hpp"
 #include "domain/operators.hpp"
 #include "ledger/awaited_accounts.hpp"
@@ -24,6 +26,7 @@
 #include "ledger/pending_actions.hpp"
 #include "ledger/record_book.hpp"
 #include "ledger/risk_book.hpp"
+#include "ledger/shares.hpp"
 #include "ledger/waiting_orders.hpp"
 #include "messages/hub.hpp"
 #include "messages/payments.hpp"
@@ -41,6 +44,12 @@ struct Party {
   std::string name = {};   // of its account
   std::string owner = {};  // the participant whose wallet it is
   const char* field = "";  // of the order, for a refusal
+};
+
+/// The settlement of a break, as the database has it.
+struct PastSettlement {
+  SettlementPtr settlement;
+  BreakHistory breaks;
 };
 
 class LedgerBook {
@@ -74,23 +83,31 @@ class LedgerBook {
     return connector_hold(records_.records(), connector).held();
   }
 
-  // Decisions of two people, and breaks (ledger_book_people.cpp).
+  // Decisions of two people (ledger_book_people.cpp).
 
   /// `settlement` is the recorded one; it need not be in flight.
   ActionAnswered propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,
-                         LedgerBatch& batch);
+                         LedgerBatch& batch, const BreakHistory& past = {});
   /// The pending action that the request names; null: there is none.
   const OperatorAction* pending_action(const ApproveAction& request) const { return actions_.find(request); }
   ActionAnswered reject_action(const RejectAction& request, LedgerBatch& batch);
   /// REQUIRES: the request names a pending action, and `settlement` is the recorded one of that action.
   ActionAnswered approve(JournalId journal, const ApproveAction& request, const SettlementPtr& settlement,
-                         LedgerBatch& batch);
+                         LedgerBatch& batch, const BreakHistory& past = {});
   /// The same for a list of payments in doubt (ledger_book_lists.cpp). `rows` are the recorded settlements,
   /// in the order of the list.
   ActionAnswered propose_list(ActionId id, const ProposeAction& request,
                               const std::vector<SettlementPtr>& rows, LedgerBatch& batch);
   ActionAnswered approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
                               LedgerBatch& batch);
+
+  // Breaks (ledger_book_breaks.cpp).
+
+  const Breaks& breaks() const { return breaks_; }
+  /// The open settlement of the money that this one has brought into transit. None: the money has arrived.
+  SettlementId transit_leg_of(SettlementId first) const { return transit_.leg_of(first); }
+  /// Records the bank's verdict about a settlement that has ended, so that it is not asked again.
+  void end_watch(const Settlement& s, const Attempt& attempt, LedgerBatch& batch);
   /// Opens a break if a bank's answer contradicts a settlement that has ended. Not if `told_before`: then a
   /// person has closed that break, and the bank says nothing new. Money that a customer has paid too late
   /// goes back at once; then the answer is the settlement that takes it back.
@@ -103,7 +120,8 @@ class LedgerBook {
   /// Returns how many breaks it has opened.
   std::int64_t escalate_unknowns(const EscalateUnknowns& request, const std::function<BreakId()>& next_id,
                                  LedgerBatch& batch);
-  ActionAnswered close_break(const CloseBreak& request, LedgerBatch& batch);
+  /// REQUIRES: `past` is that of the break, if it is about money.
+  ActionAnswered close_break(const CloseBreak& request, LedgerBatch& batch, const PastSettlement& past = {});
   ActionAnswered note_break(const NoteBreak& request, LedgerBatch& batch);
 
   // Payments over operators (ledger_book_ways.cpp).
@@ -147,9 +165,10 @@ class LedgerBook {
 
   const RecordBook& records() const { return records_; }
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
-  /// An approved funding is posted at once.
-  /// REQUIRES: its account has no funding with its reference.
-  RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch);
+  /// An approved funding, credit line, tier or closing of a break is carried out at once.
+  /// REQUIRES: a funding's account has none with its reference; `past` is that of a break that is closed.
+  RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch,
+                             const PastSettlement& past = {});
   RecordsFound record_notice(const RecordNotice& request, LedgerBatch& batch);
   /// The funding that this decision would approve.
   std::optional<Funding> funding_to_approve(const DecideRecord& request) const;
@@ -175,9 +194,13 @@ class LedgerBook {
   std::optional<Refusal> find_wallets(Settlement& s) const;
   /// Notes whose order it is, or refuses a participant that does not own the account.
   std::optional<Refusal> find_owner(SettlementOrder& order, const SettlementPtr& original) const;
-  /// Is the amount more than the sender's tier may send, or the receiver's may hold?
-  /// `field` names the receiver in a refusal.
-  std::optional<Refusal> beyond_tier(const Settlement& s, const char* field) const;
+  /// Is the amount more than the sender's tier may send?
+  std::optional<Refusal> beyond_senders_tier(const Settlement& s) const;
+  /// Is it more than the receiver's tier may hold? `field` names the receiver in a refusal.
+  std::optional<Refusal> beyond_receivers_tier(const Settlement& s, const char* field) const;
+  /// Why the receiver of an order on us cannot take it. The answer depends on another's balance, so this is
+  /// the last check of an order: its sender has the money, and nothing holds it.
+  std::optional<Refusal> cannot_receive(const Settlement& s);
   std::optional<Refusal> find_refund(Settlement& s, const SettlementPtr& original) const;
   /// Of a payment from or to wallets at operators. REQUIRES: its way was chosen.
   std::optional<Refusal> find_payment(Settlement& s, const SettlementPtr& original) const;
@@ -242,6 +265,12 @@ class LedgerBook {
   Result<AccountId> payee_vostro(const SettlementOrder& order) const;
   /// Payer and payee have their accounts here, so no bank takes part.
   bool on_us(const Settlement& s) const;
+  /// What the account has for this order: without what is in transit for others, and within the share of the
+  /// order's participant.
+  std::int64_t spendable(const AccountRow& account, const Settlement& s) const;
+  /// Counts a payment at an operator for its participant's share. `sign`: 1 it uses our funds, -1 it adds to
+  /// them.
+  void count_share(const Settlement& s, int sign);
   /// The first account that cannot pay its part of the order; null: all can.
   const AccountRow* short_account(const Settlement& s) const;
   /// Whose funds the order has to wait for; null: none. If the order may wait, it also waits for an account
@@ -257,10 +286,24 @@ class LedgerBook {
 
   // Money that comes in.
   std::optional<Refusal> cannot_fund(const FundAccount& request) const;
+  /// Nothing: there is no limit.
+  std::optional<DailySums::Limit> funding_limit(const FundAccount& request) const;
   bool needs_second_person(const FundAccount& request) const;
+  RecordsFound approve_funding(const DecideRecord& request, const Record& proposal, LedgerBatch& batch);
   AccountChanged propose_funding(const FundAccount& request, LedgerBatch& batch);
   /// Refuses nothing. REQUIRES: `cannot_fund` has no objection.
   JournalId post_funding(const FundAccount& request, LedgerBatch& batch);
+
+  // Credit lines and tiers (ledger_book_terms.cpp).
+  /// The account after the change, or why it cannot be made.
+  Result<Account> changed(const ChangeAccount& request) const;
+  void record_change(const Account& after, const std::string& by, LedgerBatch& batch);
+  /// Takes out of `after` what needs a second person, and returns it.
+  AccountTerms hold_back(Account& after, const Account& before) const;
+  /// Refuses nothing. REQUIRES: the caller is a person.
+  AccountChanged propose_terms(const Caller& caller, const Account& account, const AccountTerms& terms,
+                               LedgerBatch& batch);
+  RecordsFound approve_terms(const DecideRecord& request, const Record& proposal, LedgerBatch& batch);
 
   // Checks: orders that wait.
   /// What the checks say about an order whose turn it is.
@@ -273,7 +316,7 @@ class LedgerBook {
     Refusal refusal;                    // fail
   };
   Turn turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
-               const AwaitedAccounts& awaited) const;
+               const AwaitedAccounts& awaited);
   /// What has changed while the order waited, and ends it now.
   std::optional<Refusal> barred(const Settlement& s) const;
   /// In quarantine no person may end an order that waits.
@@ -282,14 +325,45 @@ class LedgerBook {
 
   // Checks: decisions and netting.
   /// Why this kind of action is not possible in the settlement's state.
-  std::optional<Refusal> does_not_fit(const OperatorAction& action, const Settlement& s) const;
+  std::optional<Refusal> does_not_fit(const OperatorAction& action, const Settlement& s,
+                                      const BreakHistory& past = {}) const;
   /// Not by this person, or not with this digest.
   static std::optional<Refusal> cannot_approve(const ApproveAction& request, const OperatorAction& action);
   std::optional<Refusal> closed_account_of(const Settlement& s) const;
   std::optional<Refusal> barred(const BookNetting& request) const;
+  /// What the netting takes from participants' vostros, by currency.
+  std::map<Currency, std::int64_t> netted_on_behalf(const DryRun& plan, std::string& whose) const;
   std::optional<Refusal> why_infeasible(const DryRun& plan, bool by_window) const;
   /// The oldest first. Without orders that `batch` opens, because their clients have no answer yet.
   std::vector<Settlement> waiting_in(const NettingWindow& window, const LedgerBatch& batch) const;
+
+  // The booking that ends a break (ledger_book_breaks.cpp).
+  struct Difference {
+    Posting posting = {};   // without an account: nothing is posted
+    AccountId other = {};   // takes the other side; none: the suspense account
+    SettlementId leg = {};  // the open settlement of money in transit, which ends
+  };
+  Result<Difference> difference_of(const OpenBreak& open, const std::string& book_to,
+                                   const PastSettlement& past) const;
+  Result<Difference> difference_in_transit(SettlementId first, const std::string& book_to) const;
+  /// What the settlement posts on our account at its bank.
+  std::optional<Posting> outside_posting(const Settlement& s) const;
+  Postings without_outside(const Postings& all) const;
+  std::string in_words(const Difference& difference) const;
+  RecordsFound approve_closing(const DecideRecord& request, const Record& proposal,
+                               const PastSettlement& past, LedgerBatch& batch);
+  void close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
+                  const std::string& reason, LedgerBatch& batch);
+  void adjust(const Difference& difference, const std::string& key, LedgerBatch& batch);
+  /// Posts what two people have decided. If the difference of this settlement is in the suspense account, it
+  /// is taken out first: our account at the bank must not count it twice.
+  void post_after_suspense(const Postings& all, const Uuid& journal, SettlementId in_suspense,
+                           LedgerBatch& batch);
+  /// Closes the settlement's break of this kind, if it has one, and ends a proposal to close it.
+  void end_break(const char* kind, SettlementId settlement, const std::string& by, const std::string& reason,
+                 LedgerBatch& batch);
+  /// The money that this settlement carried, if any, has arrived.
+  void end_transit(SettlementId leg, LedgerBatch& batch);
 
   // Writes. None of these refuses.
   /// Holds the funds and records the intent to send. An order on us is settled at once.
@@ -334,7 +408,7 @@ class LedgerBook {
 
   // One function for each kind of action that two people decide. Each has its own checks and writes.
   ActionAnswered compensate(JournalId journal, OperatorAction action, const std::string& approver,
-                            const SettlementPtr& s, LedgerBatch& batch);
+                            const SettlementPtr& s, bool in_suspense, LedgerBatch& batch);
   ActionAnswered reject_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
                                  LedgerBatch& batch);
   ActionAnswered release_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
@@ -344,19 +418,23 @@ class LedgerBook {
   /// Ends a payment in doubt as two people have decided.
   SettlementPtr end_as_decided(const OperatorAction& action, const SettlementPtr& s, LedgerBatch& batch);
   ActionAnswered book_late(OperatorAction action, const std::string& approver, const SettlementPtr& s,
-                           LedgerBatch& batch);
+                           bool in_suspense, LedgerBatch& batch);
   void record_approval(OperatorAction& action, const std::string& approver, LedgerBatch& batch);
 
   LedgerBookSettings settings_;
   LedgerCore core_;
   std::unordered_map<SettlementId, SettlementPtr> open_;  // in flight
-  /// What these will bring to each wallet. It counts for the largest balance of its tier.
+  /// What the collections among them will bring to each wallet. It counts for the largest balance of its
+  /// tier.
   __extension__ std::unordered_map<AccountId, __int128> incoming_;
   WaitingOrders waiting_;
   AwaitedAccounts awaited_;                  // by PENDING orders that may wait for funds
   std::unordered_set<SettlementId> passed_;  // in flight, and released by two people after a review
   PendingActions actions_;
   Breaks breaks_;
+  Transit transit_;
+  OperatorShares shares_;
+  FullWallets full_wallets_;
   Incidents incidents_;
   Rules rules_;  // as `records_` has them
   RecordBook records_;

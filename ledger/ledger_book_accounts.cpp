@@ -1,4 +1,4 @@
-// Accounts: how one is opened, funded and changed.
+// Accounts: how one is opened and funded.
 #include "domain/access.hpp"
 #include "domain/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
@@ -56,10 +56,12 @@ AccountChanged LedgerBook::open_account(AccountId id, const OpenAccount& request
                         say("floor_too_low", format_for_people(a.floor, a.currency)),
                         say("at_least", format_amount(-largest_balance, a.currency))}};
   if (auto refusal = floor_above_zero(a.floor, a.currency)) return {.refusal = std::move(*refusal)};
+  const auto terms = hold_back(a, {});
+  if (!terms.empty() && !request.caller.person) return {.refusal = not_a_person(request.caller)};
 
   // From here on it cannot fail.
   core_.open_account(a, settings_.clock(), batch);
-  return {.account = a};
+  return terms.empty() ? AccountChanged{.account = a} : propose_terms(request.caller, a, terms, batch);
 }
 
 std::optional<Refusal> LedgerBook::cannot_fund(const FundAccount& request) const {
@@ -92,13 +94,21 @@ std::optional<Refusal> LedgerBook::cannot_fund(const FundAccount& request) const
   return std::nullopt;
 }
 
+std::optional<DailySums::Limit> LedgerBook::funding_limit(const FundAccount& request) const {
+  const auto most = settings_.funding_alone_max(request.amount.currency);
+  if (most == largest_balance) return std::nullopt;
+  return DailySums::Limit{request.caller.counts_for(), DailySums::funding, most};
+}
+
 bool LedgerBook::needs_second_person(const FundAccount& request) const {
-  return request.amount.minor > settings_.funding_alone_max(request.amount.currency);
+  const auto limit = funding_limit(request);
+  return limit && request.amount.minor > sums_.left(*limit, request.amount.currency, settings_.clock());
 }
 
 AccountChanged LedgerBook::fund(const FundAccount& request, LedgerBatch& batch) {
   if (auto refusal = cannot_fund(request)) return {.refusal = std::move(*refusal)};
   if (needs_second_person(request)) return propose_funding(request, batch);
+  if (const auto limit = funding_limit(request)) sums_.add(*limit, request.amount, settings_.clock(), batch);
   const auto journal = post_funding(request, batch);
   return {.account = *account(request.account), .journal = journal};
 }
@@ -106,17 +116,9 @@ AccountChanged LedgerBook::fund(const FundAccount& request, LedgerBatch& batch) 
 JournalId LedgerBook::post_funding(const FundAccount& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   const JournalId journal{settings_.ids()};
-  auto clearing = core_.house_account(AccountKind::clearing, request.amount.currency);
-  if (!clearing) {
-    clearing = AccountId{settings_.ids()};
-    core_.open_account({.id = *clearing,
-                        .kind = AccountKind::clearing,
-                        .currency = request.amount.currency,
-                        .name = "outside world",
-                        .floor = no_floor},
-                       now, batch);
-  }
-  core_.transfer(request.account, *clearing, journal.uuid, debit_of(request, accounts().at(request.account)),
+  const auto clearing =
+      core_.own_account(AccountKind::clearing, request.amount.currency, settings_.ids, now, batch);
+  core_.transfer(request.account, clearing, journal.uuid, debit_of(request, accounts().at(request.account)),
                  now, batch);
   batch.fundings.push_back({.journal = journal,
                             .caller = request.caller.client,
@@ -148,19 +150,19 @@ AccountChanged LedgerBook::propose_funding(const FundAccount& request, LedgerBat
                           .proposal = proposal.name,
                           .shown = shown_text(proposal, records)};
   };
-  // The record has the name of its reference, and a number if another account has the same.
-  std::string name = request.reference;
-  for (int n = 2; !records.history(kind, name).empty(); ++n) {
-    if (const Record* open = records.proposed(kind, name); open && !open->removed()) {
-      const auto other = funding_from(*open);
-      if (other == funding) return waits(*open, true);
-      if (other.account == funding.account && other.reference == funding.reference)
-        return {.refusal = {Errc::reference_exists, "/reference",
-                            say("reference_exists", request.account.text(), request.reference, name),
-                            say("another_reference")}};
-    }
-    name = request.reference + '-' + std::to_string(n);
+  for (const Record* open : records.proposals()) {
+    if (open->kind != kind || open->removed()) continue;
+    const auto other = funding_from(*open);
+    if (other == funding) return waits(*open, true);
+    if (other.account == funding.account && same_reference(other.reference, funding.reference))
+      return {.refusal = {Errc::reference_exists, "/reference",
+                          say("reference_exists", request.account.text(), request.reference, open->name),
+                          say("another_reference")}};
   }
+  // The record has the name of its reference, and a number if another one has the same.
+  std::string name = request.reference;
+  for (int n = 2; !records.history(kind, name).empty(); ++n)
+    name = request.reference + '-' + std::to_string(n);
   const auto change = records_.change(
       {.caller = request.caller, .kind = kind, .name = name, .value = value_of(funding), .reason = {}},
       settings_.clock(), core_, batch);
@@ -174,86 +176,21 @@ std::optional<Funding> LedgerBook::funding_to_approve(const DecideRecord& reques
   return proposal && !proposal->removed() ? std::optional(funding_from(*proposal)) : std::nullopt;
 }
 
-RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch) {
-  risk_.rules_may_change();
-  operators_.clear();  // the next payment reads them again
-  const auto funding = funding_to_approve(request);
-  if (!funding) {
-    auto decided = records_.decide(request, settings_.clock(), core_, batch);
-    if (is_rule(request.kind)) rules_ = rules_from(records_.records());
-    return decided;
-  }
-  const Record proposal = *records_.records().proposed(request.kind, request.name);
+RecordsFound LedgerBook::approve_funding(const DecideRecord& request, const Record& proposal,
+                                         LedgerBatch& batch) {
+  const auto funding = funding_from(proposal);
   const FundAccount approved{
       .caller = proposal.changed_by,
       .idempotency_key = "funding/" + proposal.name + '/' + std::to_string(proposal.version),
       .request_digest = sha256(proposal.value),
-      .account = funding->account,
-      .amount = funding->amount,
-      .reference = funding->reference,
-      .value_date = funding->value_date};
+      .account = funding.account,
+      .amount = funding.amount,
+      .reference = funding.reference,
+      .value_date = funding.value_date};
   if (auto refusal = cannot_fund(approved)) return {.records = {}, .refusals = {std::move(*refusal)}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
   if (decided.refusals.empty()) post_funding(approved, batch);
   return decided;
 }
 
-AccountChanged LedgerBook::change_account(const ChangeAccount& request, LedgerBatch& batch) {
-  const AccountRow* row = accounts().find(request.id);
-  const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
-    return AccountChanged{.refusal = {code, std::move(field), std::move(detail), std::move(allowed)}};
-  };
-  if (!row) return refuse(Errc::unknown_account, "path:id", say("no_account", request.id.text()));
-  Account a = accounts().whole(*row);
-  const auto show = [&](std::int64_t minor) { return format_for_people(minor, a.currency); };
-  if (!request.status.empty()) {
-    a.status = account_status_from(request.status).value_or(a.status);
-  }
-  if (!request.status.empty() && a.status == AccountStatus::closed) {
-    if (a.balance != 0 || a.held != 0)
-      return refuse(Errc::invalid_value, "/status", say("account_in_use", show(a.balance), show(a.held)),
-                    say("empty_account"));
-    // Money that comes in holds nothing before it is there.
-    const auto open = std::find_if(open_.begin(), open_.end(), [&](const auto& one) {
-      const Settlement& s = one.second;
-      if (holds_nothing(s.status) && s.order.kind != OrderKind::reversal) return false;
-      return s.debit_account == a.id || s.credit_account == a.id || s.fee_account == a.id;
-    });
-    if (open != open_.end())
-      return refuse(Errc::invalid_value, "/status", say("account_awaits", open->first.text()),
-                    say("account_at_rest"));
-  }
-  if (request.tier) {
-    if (a.kind != AccountKind::wallet)
-      return refuse(Errc::invalid_value, "/tier", say("only_wallets"), say("a_wallet"));
-    a.tier = static_cast<std::int16_t>(*request.tier);
-  }
-  if (request.set_floor) {
-    if (auto refusal = floor_above_zero(request.floor, a.currency)) return {.refusal = std::move(*refusal)};
-    if (request.floor < -largest_balance || request.floor > a.balance - a.held)
-      return refuse(Errc::invalid_value, "/floor",
-                    say("floor_above_funds", show(request.floor), show(a.balance), show(a.held)),
-                    say("at_most", show(a.balance - a.held)));
-    a.floor = request.floor;
-  }
-  if (request.set_low) a.low_threshold = request.low;
-  if (request.set_high) a.high_threshold = request.high;
-  if (a.low_threshold != no_threshold && a.high_threshold != no_threshold &&
-      a.low_threshold > a.high_threshold)
-    return refuse(Errc::invalid_value, "/low_threshold", say("thresholds_crossed"),
-                  say("at_most", show(a.high_threshold)));
-
-  // From here on it cannot fail.
-  const Micros now = settings_.clock();
-  JsonObject json;
-  json.text("by", request.caller.client)
-      .text("status", to_string(a.status))
-      .text("floor", format_amount(a.floor, a.currency));
-  if (a.low_threshold != no_threshold) json.text("low_threshold", format_amount(a.low_threshold, a.currency));
-  if (a.high_threshold != no_threshold)
-    json.text("high_threshold", format_amount(a.high_threshold, a.currency));
-  core_.event(batch, now, "account.changed", a.id.uuid, json.done());
-  core_.change_limits(a, now, batch);
-  return {.account = a};
-}
 }  // namespace settled

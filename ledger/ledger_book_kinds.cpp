@@ -6,6 +6,7 @@
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_payments.hpp"
 
 namespace settled {
@@ -103,35 +104,60 @@ std::optional<Refusal> LedgerBook::find_wallets(Settlement& s) const {
       return Refusal{Errc::account_closed, field, say("wallet_closed", *phone), say("open_wallet")};
     *place = wallet->id;
   }
-  if (auto refusal = beyond_tier(s, "/receiver_msisdn")) return refusal;
+  if (auto refusal = beyond_senders_tier(s)) return refusal;
   auto fee = fee_for(records_.records(), order.amount, s.created_at);
   if (!fee) return std::move(fee.refusal());
   s.fee = fee->minor;
   s.payee_pays_fee = fee->payee_pays;
   if (s.fee != 0)
     s.fee_account = core_.house_account(AccountKind::fee, order.amount.currency).value_or(AccountId{});
-  return too_much_for(accounts().at(s.credit_account), order.amount);
+  return std::nullopt;
 }
 
-std::optional<Refusal> LedgerBook::beyond_tier(const Settlement& s, const char* field) const {
+std::optional<Refusal> LedgerBook::beyond_senders_tier(const Settlement& s) const {
   const Money& amount = s.order.amount;
-  const auto limits_of = [&](const AccountRow& wallet) {
-    return wallet_limits(records_.records(), amount.currency, wallet.tier(), s.created_at);
-  };
   const AccountRow& sender = accounts().at(s.debit_account);
-  if (const auto most = limits_of(sender).transfer_max;
-      sender.kind == AccountKind::wallet && amount.minor > most)
-    return Refusal{Errc::amount_above_max, "/amount",
-                   say("tier_sends_less", format_for_people(amount.minor, amount.currency), sender.tier()),
-                   say("at_most", format_amount(most, amount.currency))};
+  if (sender.kind != AccountKind::wallet) return std::nullopt;
+  const auto most =
+      wallet_limits(records_.records(), amount.currency, sender.tier(), s.created_at).transfer_max;
+  if (amount.minor <= most) return std::nullopt;
+  return Refusal{Errc::amount_above_max, "/amount",
+                 say("tier_sends_less", format_for_people(amount.minor, amount.currency), sender.tier()),
+                 say("at_most", format_amount(most, amount.currency))};
+}
+
+namespace {
+Refusal wallet_is_full(const AccountRow& receiver, const char* field) {
+  return {Errc::amount_above_max, field, say("tier_holds_less", receiver.tier()),
+          say("smaller_amount_or_tier")};
+}
+}  // namespace
+
+std::optional<Refusal> LedgerBook::beyond_receivers_tier(const Settlement& s, const char* field) const {
+  const Money& amount = s.order.amount;
   const AccountRow& receiver = accounts().at(s.credit_account);
+  if (receiver.kind != AccountKind::wallet) return std::nullopt;
   const auto incoming = incoming_.find(receiver.id);
   const auto expected = receiver.balance + (incoming == incoming_.end() ? 0 : incoming->second);
-  if (const auto most = limits_of(receiver).balance_max;
-      receiver.kind == AccountKind::wallet && expected > most - amount.minor)
-    return Refusal{Errc::amount_above_max, field, say("tier_holds_less", receiver.tier()),
-                   say("smaller_amount_or_tier")};
-  return std::nullopt;
+  const auto most =
+      wallet_limits(records_.records(), amount.currency, receiver.tier(), settings_.clock()).balance_max;
+  return expected > most - amount.minor ? std::optional(wallet_is_full(receiver, field)) : std::nullopt;
+}
+
+std::optional<Refusal> LedgerBook::cannot_receive(const Settlement& s) {
+  const SettlementOrder& order = s.order;
+  const AccountRow& receiver = accounts().at(s.credit_account);
+  if (order.kind == OrderKind::transfer) {
+    constexpr auto field = "/receiver_msisdn";
+    const bool foreign = !order.owner.empty() && order.owner != order.payee_owner && !order.job;
+    if (foreign && full_wallets_.closed_to(order.owner, receiver.id, settings_.clock()))
+      return wallet_is_full(receiver, field);
+    if (auto refusal = beyond_receivers_tier(s, field)) {
+      if (foreign) full_wallets_.refused(order.owner, receiver.id, settings_.clock());
+      return refusal;
+    }
+  }
+  return on_us(s) ? too_much_for(receiver, order.amount) : std::nullopt;
 }
 
 std::optional<Refusal> LedgerBook::find_refund(Settlement& s, const SettlementPtr& original) const {
@@ -163,7 +189,7 @@ std::optional<Refusal> LedgerBook::find_refund(Settlement& s, const SettlementPt
   s.fee = -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + amount.minor);
   s.payee_pays_fee = !paid.payee_pays_fee;
   s.fee_account = s.fee == 0 ? AccountId{} : paid.fee_account;
-  return too_much_for(accounts().at(s.credit_account), amount);
+  return std::nullopt;
 }
 
 Refusal LedgerBook::no_connector(const SettlementOrder& order) {
@@ -208,7 +234,6 @@ Result<AccountId> LedgerBook::payee_vostro(const SettlementOrder& order) const {
   if (!payee)
     return Refusal{Errc::unknown_bank, "/to_bank",
                    say("no_vostro_in", order.to_bank, order.amount.currency.code()), say("bank_with_vostro")};
-  if (auto refusal = too_much_for(*payee, order.amount)) return std::move(*refusal);
   return payee->id;
 }
 
@@ -236,17 +261,23 @@ Refusal LedgerBook::insufficient(const AccountRow& account, const Settlement& s)
   std::int64_t asked = 0;
   for (const Posting& posting : core_.lowering(s))
     if (posting.account == account.id) asked = size_of(posting);
-  return insufficient_funds(accounts().whole(account), asked);
+  const Currency currency = account.currency;
+  auto refusal = insufficient_funds(accounts().whole(account), asked);
+  if (available(account) >= asked)
+    refusal.detail =
+        say_control("kept_for_others", account.bank(),
+                    format_for_people(std::max<std::int64_t>(0, spendable(account, s)), currency),
+                    format_for_people(asked, currency));
+  // A file pauses for both kinds of shortage.
+  if (account.kind == AccountKind::nostro && at_operators(s.order) && !s.order.job)
+    refusal.code = Errc::operator_funds;
+  return refusal;
 }
 
 void LedgerBook::open_house_accounts(Settlement& s, LedgerBatch& batch) {
   const Currency currency = s.order.amount.currency;
   const auto open = [&](AccountKind kind) {
-    if (const auto known = core_.house_account(kind, currency)) return *known;
-    const AccountId id{settings_.ids()};
-    core_.open_account({.id = id, .kind = kind, .currency = currency, .name = std::string(to_string(kind))},
-                       settings_.clock(), batch);
-    return id;
+    return core_.own_account(kind, currency, settings_.ids, settings_.clock(), batch);
   };
   if (!s.credit_account) s.credit_account = open(AccountKind::transit);
   if (s.fee != 0 && !s.fee_account) s.fee_account = open(AccountKind::fee);
@@ -254,7 +285,15 @@ void LedgerBook::open_house_accounts(Settlement& s, LedgerBatch& batch) {
 
 SettlementPtr LedgerBook::open_successor(const SettlementPtr& ended, LedgerBatch& batch, bool booked_late) {
   auto order = successor_of(ended, booked_late);
-  return order ? open_after(ended, std::move(*order), batch) : SettlementPtr();
+  if (order) return open_after(ended, std::move(*order), batch);
+  end_transit(ended->id, batch);
+  return {};
+}
+
+void LedgerBook::end_transit(SettlementId leg, LedgerBatch& batch) {
+  if (const auto money = transit_.take(leg))
+    end_break(Breaks::stuck_in_transit, money->first, std::string(runtime_client), "the money has arrived",
+              batch);
 }
 
 // It cannot fail: the money is in the transit account, and each franc there has one settlement that takes it
@@ -271,6 +310,12 @@ SettlementPtr LedgerBook::open_after(const SettlementPtr& ended, SettlementOrder
   s.value_date = ended->value_date;
   s.next_cut_off = ended->next_cut_off;
   s.created_at = now;
+  if (s.order.kind != OrderKind::collection && !s.order.account) {
+    const AccountId came_to =
+        ended->order.kind == OrderKind::collection ? ended->debit_account : ended->credit_account;
+    transit_.add(s.id,
+                 transit_.take(ended->id).value_or(InTransit{ended->id, came_to, s.order.amount.minor, now}));
+  }
   // Money that goes back waits for whatever it needs. Money that cannot be paid on goes back.
   s.queue_if_short = s.order.kind == OrderKind::reversal;
   std::string way;

@@ -3,6 +3,7 @@
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/json_text.hpp"
 #include "text/time.hpp"
 
@@ -77,7 +78,8 @@ std::vector<Settlement> LedgerBook::waiting_in(const NettingWindow& window, cons
     const Settlement& s = open_.at(id);
     if (s.order.kind == OrderKind::settlement && s.order.amount.currency == window.currency &&
         of_the_day(s) && (!window.one_method || s.order.method == window.method) &&
-        takes_part(s.order.from_bank) && takes_part(s.order.to_bank) && !without_answer.contains(s.id))
+        takes_part(s.order.from_bank) && takes_part(s.order.to_bank) && !without_answer.contains(s.id) &&
+        (passed_.contains(s.id) || held_because(s).empty()))
       orders.push_back(s);
   }
   std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
@@ -102,7 +104,23 @@ std::optional<Refusal> LedgerBook::barred(const BookNetting& request) const {
                        say("bank_suspended", *bank), say("active_bank")};
   }
   if (request.barred.code != Errc::ok) return request.barred;
+  std::unordered_set<std::string_view> screened;
+  for (const auto& o : request.obligations)
+    for (const std::string* bank : {&o.from, &o.to})
+      if (settings_.listed && screened.insert(*bank).second)
+        if (auto why = held_because({.order = {.from_bank = *bank, .amount = o.amount}}); !why.empty())
+          return Refusal{Errc::blocked_party, "/obligations", std::move(why), say("unblocked_bank")};
   return std::nullopt;
+}
+
+std::map<Currency, std::int64_t> LedgerBook::netted_on_behalf(const DryRun& plan, std::string& whose) const {
+  std::map<Currency, std::int64_t> sums;
+  for (const auto& position : plan.netting.multilateral)
+    if (position.net < 0 && participant_with(position.participant)) {
+      sums[position.currency] = must_add(sums[position.currency], -position.net);
+      whose = position.participant;
+    }
+  return sums;
 }
 
 std::optional<Refusal> LedgerBook::why_infeasible(const DryRun& plan, bool by_window) const {
@@ -146,8 +164,17 @@ NettingBooked LedgerBook::book_netting(JournalId journal, const BookNetting& req
     return {.refusal = std::move(refusal)};
   }
   if (auto refusal = why_infeasible(*plan, request.by_window)) return {.refusal = std::move(*refusal)};
+  std::string whose;
+  // Orders that wait were counted when they came in.
+  const auto on_behalf =
+      request.by_window ? std::map<Currency, std::int64_t>() : netted_on_behalf(*plan, whose);
+  for (const auto& [currency, sum] : on_behalf)
+    if (auto why = beyond_daily_sum(request.caller, whose, {sum, currency}); !why.empty())
+      return {
+          .refusal = {Errc::forbidden, "/obligations", std::move(why), say_control("own_key_or_mandate")}};
 
   // From here on it cannot fail.
+  for (const auto& [currency, sum] : on_behalf) count_on_behalf(request.caller, {sum, currency}, batch);
   const Micros now = settings_.clock();
   std::vector<SettlementPtr> ended;
   auto owed = obligations;

@@ -1,9 +1,10 @@
-// Decisions of two people, and breaks that a person must look at.
+// Decisions of two people about one settlement.
 #include "domain/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/json_text.hpp"
 #include "text/time.hpp"
 
@@ -40,12 +41,13 @@ ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Ref
 }
 }  // namespace
 
-std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const Settlement& s) const {
+std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const Settlement& s,
+                                                const BreakHistory& past) const {
   const auto id = s.id.text();
   const auto status = to_string(s.status);
   switch (a.kind) {
     case ActionKind::resolve:
-      if (next(s.status, Event::book) && breaks_.find(Breaks::late_success, s.id)) {
+      if (next(s.status, Event::book) && (past.may_be_paid || breaks_.find(Breaks::late_success, s.id))) {
         if (a.verdict == "executed") return std::nullopt;
         return Refusal{Errc::illegal_transition, "/verdict", say("bank_says_paid", id, status),
                        say("executed_or_close")};
@@ -56,8 +58,10 @@ std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const S
         return Refusal{Errc::illegal_transition, "path:id", say("no_doubt", id, status), say("one_in_doubt")};
       return std::nullopt;
     case ActionKind::compensate:
-      if (stays_inside(s.order.kind) || s.order.kind == OrderKind::collection ||
-          s.order.kind == OrderKind::repayment)
+      // These have a refund instead, unless their operator says that it has moved no money.
+      if (stays_inside(s.order.kind) ||
+          ((s.order.kind == OrderKind::collection || s.order.kind == OrderKind::repayment) &&
+           !past.may_be_unpaid && !breaks_.find(Breaks::late_refusal, s.id)))
         return Refusal{Errc::illegal_transition, "path:id", say("not_for_kind", id, to_string(s.order.kind)),
                        say("refund_of_transfer")};
       if (s.compensated_by)
@@ -66,6 +70,10 @@ std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const S
       if (s.status != Status::COMPLETED)
         return Refusal{Errc::illegal_transition, "path:id", say("not_paid", id, status),
                        say("a_completed_one")};
+      if (s.order.kind == OrderKind::collection &&
+          (!s.order.account || s.refunded != 0 || opened_after(s.id)->id))
+        return Refusal{Errc::illegal_transition, "path:id", say_control("money_has_moved_on", id),
+                       say_control("close_with_difference")};
       return std::nullopt;
     case ActionKind::decide:
       if (final_status(s.status))
@@ -78,7 +86,7 @@ std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const S
 }
 
 ActionAnswered LedgerBook::propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,
-                                   LedgerBatch& batch) {
+                                   LedgerBatch& batch, const BreakHistory& past) {
   const Settlement& s = settlement;
   if (!verdict_allowed(request.kind, request.verdict))
     return {.refusal = {Errc::invalid_value, "/verdict", say("not_allowed", request.verdict),
@@ -91,7 +99,8 @@ ActionAnswered LedgerBook::propose(ActionId id, const ProposeAction& request, co
                    .bank_reference = request.bank_reference,
                    .requested_by = request.caller.client,
                    .requested_at = settings_.clock()};
-  if (auto refusal = does_not_fit(a, s)) return {.settlement = settlement, .refusal = std::move(*refusal)};
+  if (auto refusal = does_not_fit(a, s, past))
+    return {.settlement = settlement, .refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
   a.shown = shown_text(a, s);
@@ -110,24 +119,26 @@ std::optional<Refusal> LedgerBook::cannot_approve(const ApproveAction& request, 
 }
 
 ActionAnswered LedgerBook::approve(JournalId journal, const ApproveAction& request,
-                                   const SettlementPtr& settlement, LedgerBatch& batch) {
+                                   const SettlementPtr& settlement, LedgerBatch& batch,
+                                   const BreakHistory& past) {
   const Settlement& s = settlement;
   const OperatorAction a = *pending_action(request);
   auto cannot = cannot_approve(request, a);
   if (cannot && cannot->code == Errc::same_person) return refused(a, settlement, std::move(*cannot));
-  if (auto refusal = does_not_fit(a, s)) return refused(a, settlement, std::move(*refusal));
+  if (auto refusal = does_not_fit(a, s, past)) return refused(a, settlement, std::move(*refusal));
   if (cannot) return refused(a, settlement, std::move(*cannot));
   if (shown_text(a, s) != a.shown)
     return refused(a, settlement, {Errc::digest_mismatch, "/digest", say("changed_since")});
   switch (a.kind) {
     case ActionKind::compensate:
-      return compensate(journal, a, request.caller.client, settlement, batch);
+      return compensate(journal, a, request.caller.client, settlement, past.unpaid_to_suspense, batch);
     case ActionKind::decide:
       return a.verdict == "reject" ? reject_reviewed(a, request.caller.client, settlement, batch)
                                    : release_reviewed(a, request.caller.client, settlement, batch);
     case ActionKind::resolve:
-      return next(s.status, Event::book) ? book_late(a, request.caller.client, settlement, batch)
-                                         : resolve_doubt(a, request.caller.client, settlement, batch);
+      return next(s.status, Event::book)
+                 ? book_late(a, request.caller.client, settlement, past.paid_to_suspense, batch)
+                 : resolve_doubt(a, request.caller.client, settlement, batch);
   }
   ensure(false, "each kind of action has its function");
   return {};
@@ -150,12 +161,12 @@ void LedgerBook::record_approval(OperatorAction& a, const std::string& approver,
 
 // Gives the money of a completed payment back in our ledger.
 ActionAnswered LedgerBook::compensate(JournalId journal, OperatorAction a, const std::string& approver,
-                                      const SettlementPtr& settlement, LedgerBatch& batch) {
+                                      const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
   const Settlement& s = settlement;
   if (auto refusal = closed_account_of(s)) return refused(a, settlement, std::move(*refusal));
   // If the payee's bank has its account here, the money must still be there.
   const Postings back = reversed(postings(s));
-  if (auto refusal = cannot_post(back)) {
+  if (auto refusal = cannot_post(in_suspense ? without_outside(back) : back)) {
     refusal->field.clear();  // the approval has no field with the amount
     return refused(a, settlement, std::move(*refusal));
   }
@@ -165,7 +176,8 @@ ActionAnswered LedgerBook::compensate(JournalId journal, OperatorAction a, const
   Settlement compensated = s;
   compensated.compensated_by = journal;
   const SettlementPtr row(std::move(compensated));
-  core_.post(back, journal.uuid, a.approved_at, batch);
+  post_after_suspense(back, journal.uuid, in_suspense ? s.id : SettlementId{}, batch);
+  if (s.order.kind == OrderKind::repayment) batch.repaid.push_back({s.order.parent, -s.order.amount.minor});
   batch.compensations.push_back({journal, row, a.id, a.reason, a.approved_at});
   core_.event(batch, a.approved_at, "settlement.compensated", row->id.uuid,
               JsonObject{}
@@ -174,8 +186,7 @@ ActionAnswered LedgerBook::compensate(JournalId journal, OperatorAction a, const
                   .text("currency", row->order.amount.currency.code())
                   .text("reason", a.reason)
                   .done());
-  if (const BreakId* reported = breaks_.find(Breaks::late_refusal, row->id))
-    breaks_.close(*reported, approver, "the money was given back to the payer", a.approved_at, core_, batch);
+  end_break(Breaks::late_refusal, row->id, approver, "the money was given back to the payer", batch);
   open_successor(row, batch);
   return {.action = std::move(a), .settlement = row};
 }
@@ -188,7 +199,8 @@ ActionAnswered LedgerBook::reject_reviewed(OperatorAction a, const std::string& 
   // From here on it cannot fail.
   record_approval(a, approver, batch);
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
-  const auto code = held_by_rule(s) ? Errc::risk_refused : Errc::blocked_party;
+  const bool on_behalf = s->phrase.starts_with(R"({"phrase":"beyond_daily_sum")");
+  const auto code = held_by_rule(s) || on_behalf ? Errc::risk_refused : Errc::blocked_party;
   auto failed = fail_waiting(s, {code, "", say("rejected_for_compliance", std::move(why), a.reason)}, batch);
   return {.action = std::move(a), .settlement = std::move(failed)};
 }
@@ -239,17 +251,24 @@ SettlementPtr LedgerBook::end_as_decided(const OperatorAction& a, const Settleme
 // The bank has paid although the settlement was ROLLED_BACK: posts the entries after all, and closes the
 // break that reported it.
 ActionAnswered LedgerBook::book_late(OperatorAction a, const std::string& approver,
-                                     const SettlementPtr& settlement, LedgerBatch& batch) {
+                                     const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
   const Settlement& s = settlement;
+  if (needs_approval(s.order)) {  // its client knows it as failed, so the money goes back to the customer
+    record_approval(a, approver, batch);
+    send_back_late_money(settlement, {.answer = {.bank_reference = a.bank_reference}}, batch);
+    return {.action = std::move(a), .settlement = batch.changed.back().settlement};
+  }
   if (auto refusal = closed_account_of(s)) return refused(a, settlement, std::move(*refusal));
   SettlementPtr next_try;
   if ((s.order.kind == OrderKind::payout && !s.order.account) || s.order.kind == OrderKind::reversal) {
     next_try = opened_after(s.id);
     if (!next_try->id || !holds_nothing(next_try->status))
       return refused(a, settlement,
-                     {Errc::illegal_transition, "path:id", say("money_went_back", s.id.text())});
+                     {Errc::illegal_transition, "path:id", say("money_went_back", s.id.text()),
+                      say_control("close_with_difference")});
   }
-  if (const AccountRow* lacking = short_account(s)) return refused(a, settlement, insufficient(*lacking, s));
+  if (auto refusal = cannot_post(in_suspense ? without_outside(postings(s)) : postings(s)))
+    return refused(a, settlement, std::move(*refusal));
 
   // From here on it cannot fail.
   record_approval(a, approver, batch);
@@ -261,8 +280,11 @@ ActionAnswered LedgerBook::book_late(OperatorAction a, const std::string& approv
   if (!a.bank_reference.empty()) paid.bank_reference = a.bank_reference;
   paid.failure_code.clear();
   set_failure_detail(paid, {});
-  if (next_try->id) end_waiting(next_try, {Errc::cancelled, "", say("paid_after_all", s.id.text())}, batch);
-  core_.post(postings(s), s.id.uuid, now, batch);
+  if (next_try->id) {
+    end_waiting(next_try, {Errc::cancelled, "", say("paid_after_all", s.id.text())}, batch);
+    end_transit(next_try->id, batch);
+  }
+  post_after_suspense(postings(s), s.id.uuid, in_suspense ? s.id : SettlementId{}, batch);
   count_repayment(s, batch);
   if (!core_.lowering(s).empty()) batch.booked_late.push_back({s.id, now});
   core_.event(batch, now, event_kind(paid.status), s.id.uuid,
@@ -274,104 +296,33 @@ ActionAnswered LedgerBook::book_late(OperatorAction a, const std::string& approv
                   .done());
   SettlementPtr row(std::move(paid));
   batch.changed.push_back({row, s.status});
-  const BreakId* reported = breaks_.find(Breaks::late_success, s.id);
-  ensure(reported != nullptr, "a late payment is booked while its break is open");
-  breaks_.close(*reported, a.approved_by, "booked by " + a.id.text() + ": " + a.reason, now, core_, batch);
+  end_break(Breaks::late_success, s.id, a.approved_by, "booked by " + a.id.text() + ": " + a.reason, batch);
   open_successor(row, batch, true);
   return {.action = std::move(a), .settlement = std::move(row)};
+}
+
+Postings LedgerBook::without_outside(const Postings& all) const {
+  Postings inside;
+  for (const Posting& posting : all)
+    if (!debit_normal(accounts().at(posting.account).kind)) inside.add(posting);
+  return inside;
+}
+
+void LedgerBook::post_after_suspense(const Postings& all, const Uuid& journal, SettlementId in_suspense,
+                                     LedgerBatch& batch) {
+  const auto outside = std::find_if(all.begin(), all.end(), [&](const Posting& one) {
+    return debit_normal(accounts().at(one.account).kind);
+  });
+  if (in_suspense && outside != all.end())
+    adjust({.posting = {outside->account, -outside->amount}},
+           adjustment_key(journal == in_suspense.uuid ? "booking" : "compensation", in_suspense), batch);
+  core_.post(all, journal, settings_.clock(), batch);
 }
 
 SettlementPtr LedgerBook::opened_after(SettlementId id) const {
   const auto at = std::find_if(open_.begin(), open_.end(),
                                [&](const auto& one) { return one.second->order.parent == id; });
   return at == open_.end() ? SettlementPtr() : at->second;
-}
-
-EventNoted LedgerBook::note_event(const NoteEvent& request, LedgerBatch& batch) {
-  const Micros now = settings_.clock();
-  core_.event(batch, now, request.kind, Uuid{}, request.payload);
-  if (const auto& notice = request.conflict) {
-    const Uuid id = settings_.ids();
-    const Settlement about{.id = {id},
-                           .order = {.to_bank = notice->participant, .amount = notice->amount},
-                           .connector = "hub",
-                           .reference = notice->reference};
-    breaks_.open({id}, Breaks::notice_conflict, about, notice->why.in(Lang::en), now, core_, batch);
-  }
-  return {};
-}
-
-void LedgerBook::warn_of_failure(BreakId id, const SettlementPtr& settlement, const Text& warning,
-                                 LedgerBatch& batch) {
-  breaks_.open(id, Breaks::failure_ahead, settlement, warning.in(Lang::en), settings_.clock(), core_, batch);
-}
-
-SettlementPtr LedgerBook::compare_late_answer(
-    BreakId id, const SettlementPtr& settlement, const Attempt& attempt,
-    const std::function<bool(const std::string& kind, const std::string& detail)>& told_before,
-    LedgerBatch& batch) {
-  const Settlement& s = settlement;
-  const auto& answer = attempt.answer;
-  if (answer.outcome == Outcome::completed && s.status == Status::ROLLED_BACK && needs_approval(s.order))
-    return send_back_late_money(settlement, attempt, batch);
-  // No money can come any more, so the operator is not asked again.
-  if (answer.outcome == Outcome::rejected && abandoned(s)) {
-    batch.attempts.push_back({s.id, attempt, {}});
-    core_.event(batch, settings_.clock(), "settlement.inquired", s.id.uuid,
-                advanced_payload(s, {.attempt = attempt}, "[]"));
-  }
-  const auto words = s.reference + " (bank reference " +
-                     (answer.bank_reference.empty() ? "unknown" : answer.bank_reference) + ")";
-  const auto open = [&](const char* kind, std::string detail) {
-    if (!told_before(kind, detail))
-      breaks_.open(id, kind, settlement, std::move(detail), settings_.clock(), core_, batch);
-  };
-  if (answer.outcome == Outcome::completed && s.status != Status::COMPLETED)
-    open(Breaks::late_success, "the bank says that it executed " + words + ", which ended here as " +
-                                   std::string(to_string(s.status)) + ". No money was moved in the books.");
-  if (answer.outcome == Outcome::rejected && s.status == Status::COMPLETED)
-    open(Breaks::late_refusal, "the bank says that it refused " + words + ", which is COMPLETED here.");
-  if (answer.outcome == Outcome::not_found && s.status == Status::COMPLETED)
-    open(Breaks::late_refusal, "the bank does not know " + s.reference + ", which is COMPLETED here.");
-  return {};
-}
-
-std::int64_t LedgerBook::escalate_unknowns(const EscalateUnknowns& request,
-                                           const std::function<BreakId()>& next_id, LedgerBatch& batch) {
-  std::vector<SettlementPtr> late;
-  // A payment in doubt counts from the first missing answer. One that the bank has accepted counts from its
-  // send.
-  const auto since = [](const Settlement& s) {
-    return s.unknown_since != 0 ? s.unknown_since : s.last_sent_at;
-  };
-  for (const auto& [id, s] : open_)
-    if (s->status == Status::CONFIRMING && since(s) < request.unknown_before &&
-        !incidents_.open_for(s->connector) && !breaks_.find(Breaks::unknown_outcome, id) &&
-        !breaks_.find(Breaks::contradiction, id))
-      late.push_back(s);
-  std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
-  for (const SettlementPtr& s : late)
-    breaks_.open(
-        next_id(), Breaks::unknown_outcome, s,
-        (s->unknown_since != 0 ? "no word from the bank about " + s->reference + " since "
-                               : "the bank works on " + s->reference + " and has not ended it; sent at ") +
-            clock_time(since(s)) + ". The funds stay held; nothing is sent again.",
-        settings_.clock(), core_, batch);
-  return static_cast<std::int64_t>(late.size());
-}
-
-namespace {
-ActionAnswered no_open_break(BreakId id) {
-  return {.refusal = {Errc::already_resolved, "path:id", say("no_open_break", id.text()), say("a_break")}};
-}
-}  // namespace
-
-ActionAnswered LedgerBook::close_break(const CloseBreak& request, LedgerBatch& batch) {
-  if (!breaks_.contains(request.id)) return no_open_break(request.id);
-
-  // From here on it cannot fail.
-  breaks_.close(request.id, request.caller.client, request.reason, settings_.clock(), core_, batch);
-  return {};
 }
 
 ActionAnswered LedgerBook::reject_action(const RejectAction& request, LedgerBatch& batch) {
@@ -387,13 +338,5 @@ ActionAnswered LedgerBook::reject_action(const RejectAction& request, LedgerBatc
   rejected.approved_at = settings_.clock();
   actions_.end(rejected, rejected.approved_at, core_, batch, request.reason);
   return {.action = std::move(rejected)};
-}
-
-ActionAnswered LedgerBook::note_break(const NoteBreak& request, LedgerBatch& batch) {
-  if (!breaks_.contains(request.id)) return no_open_break(request.id);
-
-  // From here on it cannot fail.
-  breaks_.note(request.id, request.caller.client, request.text, settings_.clock(), core_, batch);
-  return {};
 }
 }  // namespace settled

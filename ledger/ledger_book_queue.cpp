@@ -41,9 +41,25 @@ class Rooms {
 };
 }  // namespace
 
+std::int64_t LedgerBook::spendable(const AccountRow& account, const Settlement& s) const {
+  const SettlementOrder& order = s.order;
+  // Money that goes back is what the others leave untouched.
+  if (account.kind != AccountKind::nostro || order.kind == OrderKind::reversal) return available(account);
+  const auto free = available(account) - transit_.kept_from(account.id, s.id);
+  if (order.kind != OrderKind::payout || order.owner.empty() || order.job) return free;
+  return shares_.left(order.owner, account.id, free, settings_.operator_share_percent,
+                      core_.owned_by_others(order.owner, account.currency), settings_.clock());
+}
+
+void LedgerBook::count_share(const Settlement& s, int sign) {
+  if (s.order.owner.empty() || !at_operators(s.order)) return;
+  shares_.use(s.order.owner, needs_approval(s.order) ? s.debit_account : s.credit_account,
+              sign * s.order.amount.minor, settings_.clock());
+}
+
 const AccountRow* LedgerBook::short_account(const Settlement& s) const {
   for (const Posting& posting : core_.lowering(s))
-    if (const AccountRow& a = accounts().at(posting.account); available(a) < size_of(posting)) return &a;
+    if (const AccountRow& a = accounts().at(posting.account); spendable(a, s) < size_of(posting)) return &a;
   return nullptr;
 }
 
@@ -64,7 +80,6 @@ std::optional<Refusal> LedgerBook::barred(const Settlement& s) const {
     if (const AccountRow& a = accounts().at(id); a.status != AccountStatus::open)
       return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
                      say("closed_while_waiting", id.text(), a.holder_name())};
-  if (on_us(s)) return too_much_for(accounts().at(s.credit_account), s.order.amount);
   return std::nullopt;
 }
 
@@ -127,7 +142,7 @@ Released LedgerBook::release_waiting(const ReleaseWaiting& request, LedgerBatch&
 }
 
 LedgerBook::Turn LedgerBook::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
-                                     const AwaitedAccounts& awaited) const {
+                                     const AwaitedAccounts& awaited) {
   using Next = Turn::Next;
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
   if (auto refusal = barred(s)) return {.next = Next::fail, .refusal = std::move(*refusal)};
@@ -146,6 +161,8 @@ LedgerBook::Turn LedgerBook::turn_of(const Settlement& s, const ReleaseWaiting::
   // The list of blocked parties may have changed while the order waited.
   if (!passed_.contains(s.id))
     if (auto why = held_because(s); !why.empty()) return {.next = Next::review, .why = std::move(why)};
+  if (auto refusal = on_us(s) ? cannot_receive(s) : std::nullopt)
+    return {.next = Next::fail, .refusal = std::move(*refusal)};
   if (bank_is_full && !on_us(s))
     return {.next = Next::wait, .waiting = Waiting::bank, .why = say("waits_for_room", s.connector)};
   return {.next = Next::go};
@@ -154,6 +171,7 @@ LedgerBook::Turn LedgerBook::turn_of(const Settlement& s, const ReleaseWaiting::
 SettlementPtr LedgerBook::release(Settlement s, Micros now, LedgerBatch& batch) {
   const Waiting waited_for = s.waiting;
   lock_and_send(s, now, batch);
+  if (!needs_approval(s.order)) risk_.agreed(s);
   core_.event(batch, now, event_kind(s.status), s.id.uuid, released_payload(s, waited_for));
   SettlementPtr row(std::move(s));
   forget_waiting(row);

@@ -43,7 +43,8 @@ OrdersTried LedgerBook::try_orders(const TryOrders& request, std::vector<RiskPai
     if (auto refusal = suspended_party(s)) {
       said.refusal = std::move(*refusal);
     } else if (has_rules && has_risk(order)) {
-      const auto payment = risk_payment(order, now, phone_of(order.account));
+      auto payment = risk_payment(order, now, phone_of(order.account));
+      payment.asker = asker_of(accounts().owner(accounts().find(s.debit_account)));
       const auto verdict = risk_.try_after(tried, payment, tier_of_payer(payment));
       if (verdict.action == RiskRule::Action::refuse) said.refusal = {Errc::risk_refused, "", why(verdict)};
       if (verdict.action == RiskRule::Action::hold && said.held.empty()) said.held = why(verdict);

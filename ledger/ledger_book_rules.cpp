@@ -60,8 +60,26 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 RecordsFound LedgerBook::change_record(const ChangeRecord& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   auto changed = records_.change(request, now, core_, batch);
-  if (request.kind == participant_type.name) participants_ = participants_from(records_.records(), now);
+  if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
   return changed;
+}
+
+RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch,
+                                       const PastSettlement& past) {
+  const Record* open = request.approve ? records_.records().proposed(request.kind, request.name) : nullptr;
+  if (open && !open->removed()) {
+    const Record proposal = *open;  // the decision adds a version
+    if (request.kind == funding_type.name) return approve_funding(request, proposal, batch);
+    if (request.kind == account_terms_type.name) return approve_terms(request, proposal, batch);
+    if (request.kind == break_closing_type.name) return approve_closing(request, proposal, past, batch);
+  }
+  const Micros now = settings_.clock();
+  risk_.rules_may_change();
+  operators_.clear();  // the next payment reads them again
+  auto decided = records_.decide(request, now, core_, batch);
+  if (is_rule(request.kind)) rules_ = rules_from(records_.records());
+  if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
+  return decided;
 }
 
 RulesFound LedgerBook::change_rules(const ChangeRules& request, LedgerBatch& batch) {

@@ -5,6 +5,7 @@
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/json_text.hpp"
 
@@ -168,7 +169,13 @@ std::optional<Refusal> LedgerBook::no_way_on(const Settlement& s) const {
   Settlement on = s;
   on.order.kind = OrderKind::payout;
   auto way = choose_way(on);
-  return way ? std::nullopt : std::optional(std::move(way.refusal()));
+  if (!way) return std::move(way.refusal());
+  // At the same operator the payer's own money pays. In quarantine the payer may have been asked already.
+  if (on.order.to_bank == s.order.from_bank || settings_.quarantined()) return std::nullopt;
+  if (auto refusal = find_payment(on, {})) return refusal;
+  if (spendable(accounts().at(on.credit_account), on) >= on.order.amount.minor) return std::nullopt;
+  return Refusal{Errc::operator_funds, "/amount", say_control("cannot_pay_on", on.order.to_bank),
+                 say_control("later_or_less")};
 }
 
 std::optional<Refusal> LedgerBook::find_own_account(const SettlementOrder& order, AccountId& place) const {
@@ -196,7 +203,8 @@ std::optional<Refusal> LedgerBook::find_repayment(SettlementOrder& order,
   if (paid.order.payee_phone)
     return Refusal{Errc::illegal_transition, "path:id",
                    say_payment("only_collect_is_refunded", paid.id.text()), say_payment("collected_payment")};
-  if (!needs_approval(paid.order) || !paid.order.account || paid.status != Status::COMPLETED)
+  if (!needs_approval(paid.order) || !paid.order.account || paid.status != Status::COMPLETED ||
+      paid.compensated_by)
     return Refusal{
         Errc::illegal_transition, "path:id",
         say_payment("no_repayment", paid.id.text(), to_string(paid.order.kind), to_string(paid.status)),
@@ -218,6 +226,17 @@ std::optional<Refusal> LedgerBook::find_repayment(SettlementOrder& order,
         Errc::amount_above_max, "/amount",
         say("refund_too_large", format_for_people(amount.minor, currency), format_for_people(left, currency)),
         say("at_most", format_amount(left, currency))};
+  // A rest that the operator does not pay could never be given back.
+  const auto& known = operators_now();
+  const auto one = std::find_if(known.begin(), known.end(),
+                                [&](const Operator& o) { return o.code == paid.order.from_bank; });
+  if (const auto rest = left - amount.minor;
+      !order.account && one != known.end() && rest > 0 && rest < one->min)
+    return Refusal{
+        Errc::amount_below_min, "/amount",
+        say_control("rest_too_small", format_for_people(rest, currency), one->code,
+                    format_for_people(one->min, currency)),
+        say_control("all_or_less", format_amount(std::max<std::int64_t>(0, left - one->min), currency))};
   order.parent = paid.id;
   order.obligation_id = paid.order.obligation_id;
   order.to_bank = paid.order.from_bank;  // the wallet is there
@@ -248,7 +267,7 @@ std::optional<Refusal> LedgerBook::find_payment(Settlement& s, const SettlementP
     s.fee =
         -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + order.amount.minor);
   } else if (order.account) {
-    if (auto refusal = beyond_tier(s, "/account")) return refusal;
+    if (auto refusal = in ? beyond_receivers_tier(s, "/account") : beyond_senders_tier(s)) return refusal;
     auto fee =
         fee_for(records_.records(), order.amount, s.created_at, in ? Charged::collection : Charged::payout);
     if (!fee) return std::move(fee.refusal());
@@ -293,8 +312,10 @@ SettlementPtr LedgerBook::send_back_late_money(const SettlementPtr& ended, const
   const SettlementPtr row(std::move(paid));
   batch.changed.push_back({row, ended->status});
   batch.paid_too_late.push_back({row->id, row->credit_account});
-  if (const BreakId* reported = breaks_.find(Breaks::late_success, row->id))
-    breaks_.close(*reported, "settled", "the money goes back to the customer", now, core_, batch);
+  for (const char* kind : {Breaks::late_success, Breaks::no_verdict})
+    end_break(kind, row->id, std::string(runtime_client), "the money goes back to the customer", batch);
+  if (const OperatorAction* pending = actions_.of(row->id)) actions_.supersede(*pending, now, core_, batch);
+  count_share(row, -1);
   return open_successor(row, batch, true);
 }
 }  // namespace settled

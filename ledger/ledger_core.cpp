@@ -1,5 +1,6 @@
 #include "ledger/ledger_core.hpp"
 
+#include "domain/masking.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/json_text.hpp"
 
@@ -26,6 +27,23 @@ LedgerCore::LedgerCore(AccountTable accounts, const EventChain& chain)
     if (!of_a_customer(a.kind)) ours.push_back(&a);
   std::sort(ours.begin(), ours.end(), [](const auto* a, const auto* b) { return a->id < b->id; });
   for (const AccountRow* a : ours) index(*a);
+  for (const AccountRow& a : accounts_.rows()) count_owned(a, a.balance);
+}
+
+void LedgerCore::count_owned(const AccountRow& a, std::int64_t change) {
+  if (a.kind != AccountKind::wallet || !accounts_.has_owners()) return;
+  const std::string owner(accounts_.owner(&a));
+  if (owner.empty()) return;
+  owned_[{owner, a.currency}] += change;
+  owned_[{"", a.currency}] += change;
+}
+
+std::int64_t LedgerCore::owned_by_others(const std::string& owner, Currency currency) const {
+  const auto of = [&](const std::string& whom) {
+    const auto at = owned_.find({whom, currency});
+    return at == owned_.end() ? 0 : at->second;
+  };
+  return of("") - of(owner);
 }
 
 void LedgerCore::index(const AccountRow& a) {
@@ -34,6 +52,8 @@ void LedgerCore::index(const AccountRow& a) {
     nostros_[{a.bank(), a.currency}].push_back(a.id);
     if (a.is_default) default_nostros_[a.currency.index()] = a.id;
   }
+  // People may open suspense accounts, too. Only the ledger's own has no floor.
+  if (a.kind == AccountKind::suspense && a.floor != no_floor) return;
   // There may be several fee accounts: the oldest is the house's.
   if (a.kind != AccountKind::nostro && a.bank_text().empty())
     house_accounts_.try_emplace({a.kind, a.currency.index()}, a.id);
@@ -55,6 +75,20 @@ std::optional<AccountId> LedgerCore::house_account(AccountKind kind, Currency cu
   return at == house_accounts_.end() ? std::nullopt : std::optional(at->second);
 }
 
+AccountId LedgerCore::own_account(AccountKind kind, Currency currency, const Ids& ids, Micros at,
+                                  LedgerBatch& batch) {
+  if (const auto known = house_account(kind, currency)) return *known;
+  const AccountId id{ids()};
+  const bool outside = kind == AccountKind::clearing;
+  open_account({.id = id,
+                .kind = kind,
+                .currency = currency,
+                .name = outside ? "outside world" : std::string(to_string(kind)),
+                .floor = outside || kind == AccountKind::suspense ? no_floor : 0},
+               at, batch);
+  return id;
+}
+
 void LedgerCore::open_account(const Account& a, Micros at, LedgerBatch& batch) {
   accounts_.add(a);
   index(accounts_.at(a.id));
@@ -63,7 +97,9 @@ void LedgerCore::open_account(const Account& a, Micros at, LedgerBatch& batch) {
   json.text("kind", to_string(a.kind))
       .text("bank", a.bank)
       .text("currency", a.currency.code())
-      .text("name", a.name);
+      .text("name", a.kind == AccountKind::wallet ? masked_name(a.name) : a.name);
+  if (a.floor != no_floor) json.text("floor", format_amount(a.floor, a.currency));
+  if (a.kind == AccountKind::wallet) json.text("msisdn", a.phone.masked()).number("tier", a.tier);
   if (!a.owner.empty()) json.text("owner", a.owner);
   event(batch, at, "account.opened", a.id.uuid, json.done());
 }
@@ -135,6 +171,7 @@ void LedgerCore::enter(const Posting& posting, const Uuid& journal, Micros at, L
   const auto change = debit_normal(a.kind) ? posting.amount : -posting.amount;
   a.balance = must_add(a.balance, change);
   ++a.version;
+  count_owned(a, change);
   auto& delta = batch.deltas[posting.account];
   delta.balance = must_add(delta.balance, change);
   ++delta.entries;

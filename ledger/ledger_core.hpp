@@ -3,6 +3,7 @@
 // Each function that changes something changes the accounts and adds the rows of that change to the batch.
 // None of them refuses: LedgerBook has checked the request before.
 #pragma once
+#include "domain/clock.hpp"
 #include "domain/postings.hpp"
 #include "ledger/account_table.hpp"
 #include "ledger/event_chain.hpp"
@@ -29,8 +30,14 @@ class LedgerCore {
   std::span<const AccountId> nostros(const std::string& bank, Currency currency) const;
   std::optional<AccountId> default_nostro(Currency currency) const;
   /// The house's own account of this kind: `clearing` is the outside world, the other side of a funding;
-  /// `fee` gets the fees; `transit` has the money that is on its way on. Nothing: it was never needed.
+  /// `fee` gets the fees; `transit` has the money that is on its way on; `suspense` has the differences of
+  /// closed breaks. Nothing: it was never needed.
   std::optional<AccountId> house_account(AccountKind kind, Currency currency) const;
+
+  /// The same, opened if it was never needed before.
+  AccountId own_account(AccountKind kind, Currency currency, const Ids& ids, Micros at, LedgerBatch& batch);
+  /// What the wallets of all participants but this one have together.
+  std::int64_t owned_by_others(const std::string& owner, Currency currency) const;
 
   /// REQUIRES: `account` has its id, and none of its kind that may exist only once.
   void open_account(const Account& account, Micros at, LedgerBatch& batch);
@@ -80,6 +87,7 @@ class LedgerCore {
     bool below_low = false, above_high = false;
   };
 
+  void count_owned(const AccountRow& account, std::int64_t change);
   void index(const AccountRow& account);
   void enter(const Posting& posting, const Uuid& journal, Micros at, LedgerBatch& batch);
   Standing standing(const AccountRow& row) const;
@@ -90,6 +98,7 @@ class LedgerCore {
   std::unordered_map<BankCurrency, std::vector<AccountId>, BankCurrencyHash> nostros_;
   std::unordered_map<std::uint8_t, AccountId> default_nostros_;  // by currency
   std::map<std::pair<AccountKind, std::uint8_t>, AccountId> house_accounts_;
+  std::map<std::pair<std::string, Currency>, std::int64_t> owned_;  // by participant; by "": of all of them
 };
 
 }  // namespace settled

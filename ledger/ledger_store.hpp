@@ -3,6 +3,7 @@
 #include "domain/risk.hpp"
 #include "ledger/account_table.hpp"
 #include "ledger/ledger_batch.hpp"
+#include "ledger/transit.hpp"
 
 #include <memory>
 #include <optional>
@@ -20,7 +21,20 @@ struct OpenBreak {
   BreakId id;
   std::string kind;
   SettlementId settlement;
+  std::string bank = {}, reference = {};
 };
+
+/// What the breaks of an ended settlement have said, open or closed.
+struct BreakHistory {
+  bool may_be_paid = false;    // late_success or no_verdict
+  bool may_be_unpaid = false;  // late_refusal
+  /// The difference of its late_success, or of its late_refusal, is in the suspense account.
+  bool paid_to_suspense = false, unpaid_to_suspense = false;
+};
+/// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
+inline std::string adjustment_key(std::string_view kind, SettlementId settlement) {
+  return std::string(kind) + " of " + settlement.text();
+}
 
 /// How many orders may wait without a hold. One client must not use up the room of the others.
 struct WaitingLimits {
@@ -42,6 +56,7 @@ struct LedgerSnapshot {
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.
   std::vector<RiskPayment> recent_payments = {};
   std::vector<DailySumRow> daily_sums = {};
+  TransitLegs in_transit = {};
 };
 
 // What the database has recorded under an idempotency key.
@@ -88,11 +103,14 @@ class LedgerStore {
   /// A payment for each of these obligations that has one: it is open or was made, or its bank says that it
   /// was made. Money that went back does not count. One statement for any number of obligations.
   virtual std::vector<SettlementPtr> find_payments(std::span<const ObligationKey> obligations) = 0;
+  /// The transfers that have one of these transfer_ids, of any wallet and in any state. One statement for any
+  /// number of ids.
+  virtual std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) = 0;
   /// Those of these pairs whose payer has never paid the payee, as far as their last 1,000 payments show.
   /// Only a rule against fraud asks. One statement for any number of pairs.
   virtual std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> /*pairs*/) { return {}; }
   virtual std::optional<KnownFunding> find_funding(const std::string& caller, const std::string& key) = 0;
-  /// The funding of this account with this reference.
+  /// The funding of this account with the same reference (domain/funding.hpp).
   virtual std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) = 0;
   virtual std::optional<KnownNetting> find_netting(const std::string& caller, const std::string& key) = 0;
   /// The first of these obligations that a netting has settled: the same id between the same banks.
@@ -100,6 +118,7 @@ class LedgerStore {
   /// Was this break ever opened with this text?
   virtual bool break_was_told(const std::string& kind, SettlementId settlement,
                               const std::string& detail) = 0;
+  virtual BreakHistory break_history(SettlementId settlement) = 0;
   virtual std::optional<SettlementPtr> find(SettlementId id) = 0;
 
   // Two batches can be on their way at once, each in a lane of its own: a connection that writes (decision

@@ -47,6 +47,10 @@ auto operation(Self self, std::optional<Answer> (Decider::*function)(const Reque
 
 // Deciding and answering.
 
+void report_breaks(LedgerWriterState& state) {
+  for (const auto kind : Breaks::kinds) state.settings.on_breaks(kind, state.book->breaks().count(kind));
+}
+
 /// Takes the ledger over. The store stays the same, because it has the lease.
 /// REQUIRES: nothing is being written.
 void load(Self self) {
@@ -62,6 +66,7 @@ void load(Self self) {
   state.commits = std::make_shared<GroupCommit>(*state.store, snapshot.batch, std::move(on_written));
   state.book = std::make_shared<LedgerBook>(std::move(snapshot), state.settings.book);
   state.settings.on_records(state.book->records().records());
+  report_breaks(state);
 }
 
 /// Why `step` failed; nothing if it did not. Fenced passes: a writer that was replaced must not try anything
@@ -93,6 +98,7 @@ void report(LedgerWriterState& state, const RequestBatch& batch) {
   if (batch.rows.empty()) return;
   state.idle = false;
   if (!batch.rows.records.empty()) state.settings.on_records(state.book->records().records());
+  if (!batch.rows.breaks.empty()) report_breaks(state);
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - batch.started;
   const std::chrono::duration<double> waited = batch.started - batch.oldest;
   const auto& events = batch.rows.events;
@@ -360,7 +366,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::propose),
       operation(self, &Decider::approve),
       operation(self, &Decider::escalate_unknowns),
-      operation(self, &LedgerBook::close_break),
+      operation(self, &Decider::close_break),
       operation(self, &LedgerBook::reject_action),
       operation(self, &LedgerBook::note_break),
       operation(self, &Decider::book_netting),

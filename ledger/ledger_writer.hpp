@@ -51,6 +51,8 @@ struct LedgerWriterSettings {
   /// Called on the writer's thread when it has taken the ledger over, and after each commit that changes
   /// records, before the person who changed them gets an answer.
   std::function<void(const Records&)> on_records = [](const Records&) {};
+  /// Called for each kind of break with the number of open ones, whenever one may have changed.
+  std::function<void(std::string_view, std::size_t)> on_breaks = [](std::string_view, std::size_t) {};
   /// Called for each request that cannot be recorded, with the reason.
   std::function<void(const std::string&)> on_refused = [](const std::string&) {};
   /// Called on the writer's thread after each commit.

@@ -2,6 +2,9 @@
 
 #include "domain/access.hpp"
 #include "domain/access_key.hpp"
+#include "domain/decisions.hpp"
+#include "domain/masking.hpp"
+#include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue.hpp"
 #include "text/json_text.hpp"
@@ -31,10 +34,6 @@ RecordsFound found(const Records& all, const std::string& kind, const std::strin
   return answer;
 }
 
-Refusal not_a_person(const std::string& caller) {
-  return {Errc::forbidden, "header:X-API-Key", say("not_a_person", caller), say("key_of_a_person")};
-}
-
 std::vector<Refusal> problems_of(const RecordType& type, const Record& change, const Records& records,
                                  Micros now) {
   std::vector<Refusal> problems;
@@ -60,6 +59,10 @@ std::vector<Refusal> problems_of(const RecordType& type, const Record& change, c
 }
 }  // namespace
 
+Refusal not_a_person(const Caller& caller) {
+  return {Errc::forbidden, "header:X-API-Key", say("not_a_person", caller.client), say("key_of_a_person")};
+}
+
 const RecordType* RecordBook::type(std::string_view name) const {
   const auto at =
       std::find_if(types_.begin(), types_.end(), [&](const auto& one) { return one.name == name; });
@@ -71,6 +74,7 @@ RecordsFound RecordBook::read(const ReadRecords& question) const {
 }
 
 void RecordBook::add(Record record, std::string_view event, LedgerCore& core, LedgerBatch& batch) {
+  const Record* before = records_.in_force(record.kind, record.name, record.at);
   core.event(batch, record.at, event, Uuid{},
              JsonObject{}
                  .text("kind", record.kind)
@@ -78,6 +82,8 @@ void RecordBook::add(Record record, std::string_view event, LedgerCore& core, Le
                  .number("version", record.version)
                  .text("by", record.approved_by.empty() ? record.changed_by : record.approved_by)
                  .text("reason", record.reason)
+                 .raw("before", masked_value(record.kind, before ? before->value : ""))
+                 .raw("value", masked_value(record.kind, record.value))
                  .done());
   batch.records.push_back(record);
   records_.add(std::move(record));
@@ -87,11 +93,34 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
                                 LedgerBatch& batch) {
   const RecordType* type = this->type(request.kind);
   if (!type) return refused({Errc::not_found, "path:kind", say("no_kind_of_record", excerpt(request.kind))});
-  if (!type->two_people)
+  const Record wish{.kind = request.kind,
+                    .name = request.name,
+                    .value = request.value,
+                    .changed_by = request.caller.client,
+                    .at = now};
+  const bool widens = two_people_ && type->widens && !wish.removed() && type->widens(wish, records_);
+  if (!type->two_people && !widens)
     return change_alone(request, request.value.empty() ? type->removed_event : type->changed_event, now, core,
                         batch);
-  if (!request.caller.person) return refused(not_a_person(request.caller.client));
+  if (!request.caller.person && !(widens && request.caller.enrols))
+    return refused(not_a_person(request.caller));
+  return propose(request, now, core, batch);
+}
+
+RecordsFound RecordBook::propose(const ChangeRecord& request, Micros now, LedgerCore& core,
+                                 LedgerBatch& batch) {
   return new_version(request, RecordState::proposed, "record.proposed", now, core, batch);
+}
+
+void RecordBook::withdraw(std::string_view kind, const std::string& name, const std::string& reason,
+                          Micros now, LedgerCore& core, LedgerBatch& batch) {
+  if (records_.proposed(kind, name))
+    decide({.caller = Caller::a_person(std::string(runtime_client)),
+            .kind = std::string(kind),
+            .name = name,
+            .approve = false,
+            .reason = reason},
+           now, core, batch);
 }
 
 RecordsFound RecordBook::change_alone(const ChangeRecord& request, std::string_view event, Micros now,
@@ -114,9 +143,10 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
                 .at = now};
   if (auto problems = problems_of(*type(request.kind), change, records_, now); !problems.empty())
     return refused(std::move(problems));
-  // The same value again is no change.
+  // The same value again is no change. A decision that the ledger carries out may be needed again.
   if (const Record* same = records_.in_force(request.kind, request.name, now);
-      same && same == &versions.back() && same->value == change.value && request.valid_from <= now)
+      same && same == &versions.back() && request.kind != account_terms_type.name &&
+      same->value == change.value && request.valid_from <= now)
     return found(records_, request.kind, request.name);
 
   // From here on it cannot fail.
@@ -129,7 +159,7 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   const Record* proposal = records_.proposed(request.kind, request.name);
   if (!proposal)
     return refused({Errc::already_resolved, "path:name", say("no_proposal", request.kind, request.name)});
-  if (!request.caller.person) return refused(not_a_person(request.caller.client));
+  if (!request.caller.person) return refused(not_a_person(request.caller));
   if (auto refusal = cannot_be_second(request.caller, proposal->changed_by, proposal->at);
       refusal && request.approve)
     return refused(std::move(*refusal));
@@ -143,6 +173,13 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   decided.approved_by = request.caller.client;
   decided.at = now;
   if (!request.approve) decided.reason = request.reason;
+  const bool makes_key = request.approve && request.kind == key_type.name;
+  if (makes_key) {
+    auto key = access_key_from(records_, request.name).value();
+    key.digest = digest_of_halves(key.digest, request.second_half);
+    key.made_alone_by.clear();
+    decided.value = value_of(key);
+  }
   // Other records may have changed since the proposal.
   if (request.approve)
     if (auto problems = problems_of(*type(request.kind), decided, records_, now); !problems.empty())
@@ -150,6 +187,21 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
 
   // From here on it cannot fail.
   add(std::move(decided), request.approve ? "record.approved" : "record.rejected", core, batch);
+  if (makes_key) end_replaced_key(request, now, core, batch);
   return found(records_, request.kind, request.name);
+}
+
+void RecordBook::end_replaced_key(const DecideRecord& request, Micros now, LedgerCore& core,
+                                  LedgerBatch& batch) {
+  const auto fresh = access_key_from(records_, request.name).value();
+  auto old = access_key_from(records_, fresh.replaces);
+  if (!old || old->revoked_at != 0) return;
+  old->end_by(now + fresh.overlap);
+  change_alone({.caller = request.caller,
+                .kind = request.kind,
+                .name = old->id,
+                .value = value_of(*old),
+                .reason = "replaced by " + fresh.id},
+               key_type.changed_event, now, core, batch);
 }
 }  // namespace settled

@@ -8,10 +8,15 @@
 
 namespace settled {
 
+/// The refusal for a system that asks for what two people decide.
+Refusal not_a_person(const Caller& caller);
+
 class RecordBook {
  public:
-  explicit RecordBook(Records records, std::span<const RecordType> types = record_types())
-      : records_(std::move(records)), types_(types) {}
+  /// `two_people`: a change that widens a right is a proposal, too.
+  explicit RecordBook(Records records, std::span<const RecordType> types = record_types(),
+                      bool two_people = false)
+      : records_(std::move(records)), types_(types), two_people_(two_people) {}
 
   const Records& records() const { return records_; }
   RecordsFound read(const ReadRecords& question) const;
@@ -19,16 +24,24 @@ class RecordBook {
   /// A change that needs no second person, whatever its type says. `event` reports it.
   RecordsFound change_alone(const ChangeRecord& request, std::string_view event, Micros now, LedgerCore& core,
                             LedgerBatch& batch);
+  /// A change that needs a second person, whatever its type says. REQUIRES: its caller may ask for it.
+  RecordsFound propose(const ChangeRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
+  /// Ends a proposal that has nothing left to decide. Does nothing if there is none.
+  void withdraw(std::string_view kind, const std::string& name, const std::string& reason, Micros now,
+                LedgerCore& core, LedgerBatch& batch);
   RecordsFound decide(const DecideRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
 
  private:
   const RecordType* type(std::string_view name) const;
   RecordsFound new_version(const ChangeRecord& request, RecordState state, std::string_view event, Micros now,
                            LedgerCore& core, LedgerBatch& batch);
+  /// A key that two people have made replaces an older one: that one ends after its overlap.
+  void end_replaced_key(const DecideRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
   void add(Record record, std::string_view event, LedgerCore& core, LedgerBatch& batch);
 
   Records records_;
   std::span<const RecordType> types_;
+  bool two_people_;
 };
 
 }  // namespace settled

@@ -74,6 +74,23 @@ void RiskBook::note(RiskPayment payment) {
   for (Window& window : windows_) window.add(payment);
 }
 
+void RiskBook::agreed(const Settlement& s) {
+  const auto earlier = [](const RiskPayment& payment, Micros at) { return payment.at < at; };
+  auto at = std::lower_bound(payments_.begin(), payments_.end(), s.created_at, earlier);
+  // Its time is that of its settlement, unless the clock was set back.
+  const Micros noted_at = at == payments_.end() ? 0 : at->at;
+  while (at != payments_.end() && at->at == noted_at && at->id != s.id) ++at;
+  if (at == payments_.end() || at->id != s.id || at->asker == 0) return;
+  const auto number = first_ + static_cast<std::uint64_t>(at - payments_.begin());
+  const RiskPayment asked = *at;
+  at->asker = 0;
+  for (Window& window : windows_)
+    if (number >= window.oldest) {
+      window.take_out(asked);
+      window.add(*at);
+    }
+}
+
 bool RiskBook::asks_for_new_payee(const Money& amount) const {
   return std::any_of(rules_.begin(), rules_.end(), [&](const RiskRule& rule) {
     return rule.check == RiskRule::Check::new_payee && rule.window.currency == amount.currency &&
@@ -149,10 +166,17 @@ void RiskBook::Window::take_out(const RiskPayment& payment) {
 }
 
 RiskSums RiskBook::Window::before(const RiskPayment& payment) const {
-  const auto party = party_in(of, payment);
-  const auto at = party ? sums.find(*party) : sums.end();
-  if (at == sums.end()) return {};
+  auto party = party_in(of, payment);
+  if (!party) return {};
+  Sum all;
+  const auto add_that_of = [&](std::uint64_t asker) {
+    party->asker = asker;
+    if (const auto at = sums.find(*party); at != sums.end())
+      all = {all.payments + at->second.payments, all.total + at->second.total};
+  };
+  add_that_of(0);
+  if (payment.asker != 0) add_that_of(payment.asker);
   constexpr Wide most = std::numeric_limits<std::int64_t>::max();
-  return {at->second.payments, static_cast<std::int64_t>(std::min(at->second.total, most))};
+  return {all.payments, static_cast<std::int64_t>(std::min(all.total, most))};
 }
 }  // namespace settled

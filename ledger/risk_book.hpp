@@ -36,6 +36,9 @@ class RiskBook {
   /// Counts a payment that was accepted. It also counts if nothing is paid in the end.
   void note(RiskPayment payment);
 
+  /// Its payer has agreed, or its money is reserved: from now on it counts for everybody.
+  void agreed(const Settlement& s);
+
   /// True if a rule asks about this amount whether the payer has paid the payee before.
   bool asks_for_new_payee(const Money& amount) const;
   /// The pairs of the next payments between whom nothing was ever paid.
@@ -52,7 +55,8 @@ class RiskBook {
   };
   struct HashParty {
     std::size_t operator()(const RiskParty& party) const noexcept {
-      return static_cast<std::size_t>((party.first * 31 + party.second) * 0x9E3779B97F4A7C15ULL);
+      return static_cast<std::size_t>((party.first * 31 + party.second + party.asker) *
+                                      0x9E3779B97F4A7C15ULL);
     }
   };
   struct Window {

@@ -33,7 +33,8 @@ struct AccountChanged {
   JournalId journal;      // only after a funding
   bool replayed = false;  // an earlier request with this idempotency key did the same
   Refusal refusal;
-  /// A funding that waits for a second person: the record's name, and the text that this person approves.
+  /// A funding, a credit line or a tier that waits for a second person: the record's name, and the text that
+  /// this person approves.
   std::string proposal = {}, shown = {};
 };
 

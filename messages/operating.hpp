@@ -9,6 +9,8 @@
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/sec.hpp>
 
+#include <set>
+
 namespace settled {
 
 /// One person proposes a decision. The settlement does not change until a second person approves it. A new
@@ -58,6 +60,8 @@ struct ActionAnswered {
   std::vector<Part> parts = {};
   /// What the same commit has opened to move the money on, or back.
   std::vector<SettlementPtr> successors = {};
+  /// Of CloseBreak: the history of the record, if the closing waits for a second person.
+  Records proposal = {};
 };
 
 /// Cancels an order that waits without a hold, or that holds money and of which nothing ever left. The API
@@ -104,16 +108,22 @@ struct Released {
 
 /// Opens a break for each payment that has been in doubt since before `unknown_before`. Does the same for
 /// each payment that was sent before then, was accepted by the bank and has not ended. A payment gets no
-/// second break, and none while its connector has an open incident. Sent by actors/scheduler to
+/// second break, and none while its connector has an open incident. Also opens one for money that has been in
+/// transit since before then. Sent by actors/scheduler to
 /// ledger/ledger_writer. Answered with Count.
 struct EscalateUnknowns {
   Micros unknown_before = 0;
+  /// Collections that we gave up, and about which their operators have said nothing for too long.
+  std::vector<SettlementPtr> without_verdict = {};
 };
-/// Answered with ActionAnswered, without an action. Refusal: already_resolved.
+/// Closes a break, and posts its difference. In production a break about money needs a second person.
+/// Answered with ActionAnswered, without an action. Refusals: already_resolved, forbidden, invalid_value,
+/// illegal_transition, insufficient_funds.
 struct CloseBreak {
   Caller caller;
   BreakId id;
   std::string reason;
+  std::string book_to = {};  // "suspense", "nothing" or an account's id; empty: suspense
 };
 /// Adds an operator's note to an open break: an event of its settlement. Answered with ActionAnswered without
 /// an action; refusal: already_resolved.
@@ -244,6 +254,11 @@ struct LookAfterLocks {
 /// are asked about.
 struct WatchEnded {
   std::vector<Settlement> settlements;
+  /// Those of them about which no bank has given a verdict since their end. The verdict is recorded, and ends
+  /// the watch.
+  std::set<SettlementId> need_verdict = {};
+  /// Those of them that are past the time of the watch, and have no break for it yet.
+  std::vector<SettlementPtr> overdue = {};
 };
 
 /// Asks for the jobs and their last runs. Answered by actors/scheduler with JobsReport.
@@ -299,9 +314,10 @@ struct InvariantReport {
 struct ArchiveFinished {
   Micros before = 0;
 };
-/// Asks for settlements that ended since `since` and that the bank may see differently: all that two people
-/// resolved, up to 2,000 that a customer may still approve, and up to 200 others that were rolled back after
-/// a send. Answered by storage/pg_keeper with WatchEnded.
+/// Asks for ended settlements that the bank may see differently: all that two people resolved since `since`,
+/// and up to 200 others that were rolled back after a send since then. Whatever their age, also those that
+/// still need a verdict: up to 2,000 that a customer may still approve, and up to 200 that two people
+/// resolved. Answered by storage/pg_keeper with WatchEnded.
 struct ReadEnded {
   Micros since = 0;
 };

@@ -123,6 +123,7 @@ struct AdvanceSettlement {
   /// With `doubt`: the rail has accepted the payment, and now says finally that it does not know it. Opens a
   /// break.
   bool contradicts = false;
+  bool ends_watch = false;  // of a settlement that has ended: see WatchEnded::need_verdict
 };
 
 struct SettlementFound {

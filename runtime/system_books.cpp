@@ -67,6 +67,7 @@ void System::Impl::start_ledger() {
             holds.know(all);
             records.set(all);
           },
+      .on_breaks = [this](std::string_view kind, std::size_t open) { metrics.open_breaks(kind, open); },
       .on_refused =
           [](const std::string& why) {
             log_warning("request_refused_by_database", {{"why", why}});

@@ -1,6 +1,7 @@
 #include "security/access_key.hpp"
 
 #include "domain/access_key.hpp"
+#include "security/digest.hpp"
 
 #include <openssl/rand.h>
 
@@ -9,11 +10,13 @@
 
 namespace settled {
 namespace {
+constexpr std::size_t key_letters = 36;
+
 std::string random_letters() {
   // Without letters and digits that people confuse.
   constexpr std::string_view letters = "abcdefghjkmnpqrstvwxyz0123456789";
   static_assert(letters.size() == 32);
-  std::array<unsigned char, 36> random{};
+  std::array<unsigned char, key_letters> random{};
   if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
     throw std::runtime_error("no random bytes for a key or a session");
   std::string text;
@@ -25,6 +28,17 @@ std::string random_letters() {
 NewKey make_access_key() {
   const auto body = random_letters();
   return {.text = std::string(key_start) + body, .id = body.substr(0, 8)};
+}
+
+std::string make_second_half() { return '.' + random_letters(); }
+
+Digest digest_of_halves(const Digest& first, const Digest& second) { return sha256(first, hex_of(second)); }
+
+Digest digest_of_key(std::string_view key) {
+  constexpr auto half = key_start.size() + key_letters;
+  if (key.size() != half + 1 + key_letters || !key.starts_with(key_start) || key[half] != '.')
+    return sha256(key);
+  return digest_of_halves(sha256(key.substr(0, half)), sha256(key.substr(half)));
 }
 
 std::string make_session_text() { return random_letters(); }

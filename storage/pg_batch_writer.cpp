@@ -201,7 +201,7 @@ void insert_fundings(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.fundings.empty()) return;
   RowsOf rows(batch.fundings);
   rows.id("id", &FundingRow::journal);
-  rows.text("kind", for_all("funding"));
+  rows.text("kind", &FundingRow::kind);
   rows.text("caller", &FundingRow::caller);
   rows.text("idem_key", &FundingRow::idempotency_key);
   rows.digest("request_digest", &FundingRow::request_digest);

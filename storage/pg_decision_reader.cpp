@@ -1,6 +1,8 @@
 #include "storage/pg_decision_reader.hpp"
 
+#include "domain/funding.hpp"
 #include "domain/rule_records.hpp"
+#include "ledger/breaks.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_decision_writer.hpp"
 #include "storage/pg_incidents.hpp"
@@ -59,6 +61,54 @@ Records read_records(pqxx::transaction_base& tx) {
 }
 }  // namespace
 
+TransitLegs read_transit(pqxx::transaction_base& tx) {
+  // From each open settlement back to the completed one that has brought its money: a collection, or a payout
+  // that was compensated.
+  const auto rows = tx.exec(R"(
+      with recursive chain(leg, amount, since, step) as (
+          select id, amount, created_at, parent from settlement_transactions
+          where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
+            and kind in ('payout','reversal') and own_account is null
+        union all
+          select c.leg, c.amount, s.created_at, s.parent
+          from chain c join settlement_transactions s on s.id = c.step where s.status <> 'COMPLETED')
+      select c.leg, s.id, case s.kind when 'collection' then s.debit_account else s.credit_account end, c.amount,
+             (extract(epoch from c.since) * 1000000)::bigint
+      from chain c join settlement_transactions s on s.id = c.step where s.status = 'COMPLETED')");
+  TransitLegs legs;
+  for (const auto& row : rows) {
+    const auto id = [&](int column) {
+      return known(uuid_from(row[column].c_str()), "a recorded id is a uuid");
+    };
+    legs.emplace(SettlementId{id(0)},
+                 InTransit{{id(1)}, {id(2)}, row[3].as<std::int64_t>(), row[4].as<Micros>()});
+  }
+  return legs;
+}
+
+BreakHistory read_break_history(pqxx::transaction_base& tx, SettlementId settlement) {
+  const auto row = tx.exec_params1(R"(
+      select exists (select from breaks where settlement_id = $1 and kind in ('late_success','no_verdict')),
+             exists (select from breaks where settlement_id = $1 and kind = 'late_refusal'),
+             exists (select from journal_entries where caller = $2 and idem_key = $3),
+             exists (select from journal_entries where caller = $2 and idem_key = $4))",
+                                   to_string(settlement.uuid), std::string(runtime_client),
+                                   adjustment_key(Breaks::late_success, settlement),
+                                   adjustment_key(Breaks::late_refusal, settlement));
+  return {row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(), row[3].as<bool>()};
+}
+
+std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
+                                         const std::string& reference) {
+  for (const auto& row :
+       tx.exec_params("select id, reference from journal_entries "
+                      "where account_id = $1 and letters_of(reference) = letters_of($2) and reference <> ''",
+                      to_string(account.uuid), reference))
+    if (same_reference(row[1].c_str(), reference))
+      return KnownFunding{.journal = {known(uuid_from(row[0].c_str()), "a recorded id is a uuid")}};
+  return std::nullopt;
+}
+
 std::optional<KnownNetting> read_netting(pqxx::transaction_base& tx, const std::string& caller,
                                          const std::string& key) {
   const auto rows = tx.exec_params(R"(
@@ -110,11 +160,13 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
                 (extract(epoch from requested_at) * 1000000)::bigint, settlements
          from operator_actions where state = 'pending')"))
     snapshot.pending_actions.push_back(action_from(row));
-  for (const auto& row :
-       tx.exec("select id, kind, coalesce(settlement_id, id) from breaks where state = 'open'"))
+  for (const auto& row : tx.exec(
+           "select id, kind, coalesce(settlement_id, id), bank, reference from breaks where state = 'open'"))
     snapshot.open_breaks.push_back({{known(uuid_from(row[0].c_str()), "a recorded id is a uuid")},
                                     row[1].c_str(),
-                                    {known(uuid_from(row[2].c_str()), "a recorded id is a uuid")}});
+                                    {known(uuid_from(row[2].c_str()), "a recorded id is a uuid")},
+                                    row[3].c_str(),
+                                    row[4].c_str()});
   for (const auto& row : tx.exec(R"(
          select s.id
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id

@@ -11,6 +11,10 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot);
 std::optional<NettedBefore> read_netted(pqxx::transaction_base& tx,
                                         const std::vector<Obligation>& obligations);
 /// Finds the netting that was booked under this key.
+TransitLegs read_transit(pqxx::transaction_base& tx);
+BreakHistory read_break_history(pqxx::transaction_base& tx, SettlementId settlement);
+std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
+                                         const std::string& reference);
 std::optional<KnownNetting> read_netting(pqxx::transaction_base& tx, const std::string& caller,
                                          const std::string& key);
 }  // namespace settled

@@ -103,27 +103,42 @@ Count answer(pqxx::connection_base& db, const KeepDays& q) {
 WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
   pqxx::work tx(db);
   WatchEnded ended;
-  const auto add = [&](const std::string& which) {
+  std::set<SettlementId> listed;
+  const auto add = [&](const std::string& which, bool needs_verdict) {
     for (const auto& row :
-         tx.exec("select " + settlement_columns + " from settlement_transactions where " + which))
-      ended.settlements.push_back(settlement_from_row(row));
+         tx.exec("select " + settlement_columns + " from settlement_transactions s where " + which)) {
+      auto s = settlement_from_row(row);
+      if (needs_verdict) ended.need_verdict.insert(s.id);
+      if (listed.insert(s.id).second) ended.settlements.push_back(std::move(s));
+    }
   };
-  // Orders that two people have resolved, as executed or as not executed.
-  add("id in (select unnest(settlements || settlement_id) from operator_actions where kind = 'resolve' and "
-      "state = 'approved' and "
-      "approved_at >= " +
-      time_of(q.since) + ")");
   // At random, so that each one gets its turn if there are very many.
-  const auto rolled_back = "status = 'ROLLED_BACK' and attempts > 0 and finalized_at >= " + time_of(q.since);
+  const auto some = [](int most) { return " order by random() limit " + std::to_string(most); };
+  const std::string resolved =
+      "id in (select unnest(settlements || settlement_id) from operator_actions where kind = 'resolve' and "
+      "state = 'approved'";
   const std::string abandoned =
-      "(kind = 'collection' and payer_msisdn is not null and last_outcome = 'accepted')";
-  add(rolled_back + " and failure_code <> 'resolved_not_executed' and not " + abandoned +
-      " order by random() limit " + std::to_string(watched_at_once));
-  // Their customers may still pay, until the operator has refused them.
-  add(rolled_back + " and " + abandoned + R"( and not exists (
-        select from settlement_attempts a where a.settlement_id = settlement_transactions.id and a.outcome = 'rejected')
-      order by random() limit )" +
-      std::to_string(abandoned_at_once));
+      "(status = 'ROLLED_BACK' and kind = 'collection' and payer_msisdn is not null and last_outcome = "
+      "'accepted')";
+  const std::string no_verdict = R"( and not exists (
+        select from settlement_attempts a where a.settlement_id = s.id and a.ended_at >= s.finalized_at
+                                            and a.outcome in ('completed', 'rejected', 'not_found')))";
+  const std::string its_break =
+      " exists (select from breaks b where b.settlement_id = s.id and b.kind = 'no_verdict'";
+  // Their customers may still pay, until the operator has refused them or two people have ended the watch.
+  add(abandoned + no_verdict + " and not" + its_break + " and b.state = 'closed')" + some(abandoned_at_once),
+      true);
+  add(resolved + ") and finalized_at is not null and last_outcome <> 'completed'" + no_verdict +
+          some(watched_at_once),
+      true);
+  add(resolved + " and approved_at >= " + time_of(q.since) + ")", false);
+  add("status = 'ROLLED_BACK' and attempts > 0 and finalized_at >= " + time_of(q.since) +
+          " and failure_code <> 'resolved_not_executed' and not " + abandoned + some(watched_at_once),
+      false);
+  for (const auto& row : tx.exec("select " + settlement_columns + " from settlement_transactions s where " +
+                                 abandoned + no_verdict + " and finalized_at < " + time_of(q.since) +
+                                 " and not" + its_break + ")" + some(watched_at_once)))
+    ended.overdue.emplace_back(settlement_from_row(row));
   tx.commit();
   return ended;
 }

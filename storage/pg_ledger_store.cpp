@@ -95,6 +95,7 @@ class PgLedgerStore final : public LedgerStore {
       if (snapshot.chain_started) std::copy(hash.begin(), hash.end(), snapshot.last_hash.begin());
       read_books(tx, *lanes_[0].db, snapshot);
       read_decisions(tx, snapshot);
+      snapshot.in_transit = read_transit(tx);
       if (!snapshot.records.names(risk_rule_type.name).empty())
         copy_out(lanes_[0].db->handle(), recent_payments_query(tx), [&](std::span<const PgText> r) {
           snapshot.recent_payments.push_back(risk_payment_from(r));
@@ -170,14 +171,22 @@ class PgLedgerStore final : public LedgerStore {
   }
 
   std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) override {
-    return look_up([&](pqxx::transaction_base& tx) -> std::optional<KnownFunding> {
-      const auto rows = tx.exec_params(
-          "select id from journal_entries where account_id = $1 and reference = $2 "
-          "and reference <> ''",
-          to_string(account.uuid), reference);
-      if (rows.empty()) return std::nullopt;
-      return KnownFunding{.journal = {uuid_from(rows[0][0].c_str()).value()}};
+    return look_up([&](pqxx::transaction_base& tx) { return read_funding(tx, account, reference); });
+  }
+
+  std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) override {
+    return look_up([&](pqxx::transaction_base& tx) {
+      PgArray wanted(PgArray::Of::text);
+      for (const auto id : ids) wanted.text(id);
+      std::vector<SettlementPtr> found;
+      for (const auto& row : tx.exec_prepared("find_transfers", pqxx::binarystring(wanted.bytes())))
+        found.emplace_back(settlement_from_row(row));
+      return found;
     });
+  }
+
+  BreakHistory break_history(SettlementId settlement) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_break_history(tx, settlement); });
   }
 
   std::optional<KnownNetting> find_netting(const std::string& caller, const std::string& key) override {
@@ -328,6 +337,14 @@ class PgLedgerStore final : public LedgerStore {
         "select n from (select unnest($1::text[]) as obligation, generate_subscripts($1::text[], 1) as n) "
         "wanted where exists (select from settlement_transactions where "
         "hashtextextended(obligation_id, 0) = hashtextextended(wanted.obligation, 0))");
+    db->prepare("find_transfers",
+                "select s.* from (select unnest($1::text[]) as id) wanted, lateral (select " +
+                    settlement_columns +
+                    R"( from settlement_transactions
+      where hashtextextended(obligation_id, 0) = hashtextextended(wanted.id, 0) and obligation_id = wanted.id
+        and job is null and parent is null
+        and (kind = 'transfer' or (kind = 'payout' and own_account is not null and payer_msisdn is not null))
+      offset 0) s)");
     // The hash finds the few rows that can match. A payment that was rolled back counts if its bank says that
     // it paid; one whose money went back does not.
     db->prepare(
@@ -340,7 +357,9 @@ class PgLedgerStore final : public LedgerStore {
         and compensated_by is null
         and (status not in ('FAILED', 'ROLLED_BACK')
              or exists (select from breaks b
-                        where b.settlement_id = t.id and b.state = 'open' and b.kind = 'late_success'))
+                        where b.settlement_id = t.id and b.state = 'open' and b.kind = 'late_success')
+             or exists (select from journal_entries j
+                        where j.caller = 'settled' and j.idem_key = 'late_success of ' || type_id('set', t.id)))
         and not (kind = 'collection'
                  and exists (select from settlement_transactions back
                              where hashtextextended(back.obligation_id, 0) = hashtextextended(wanted.obligation, 0)

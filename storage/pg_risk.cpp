@@ -35,7 +35,7 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
   return R"(
     select s.created_at, s.kind, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
            case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end, s.amount, s.currency,
-           s.own_account, coalesce(own.msisdn, 0)
+           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at
     from settlement_transactions s left join accounts own on own.id = s.own_account
     where s.id > ')" +
          to_string(since) + R"(' and s.parent is null and s.opened_as <> 'FAILED'
@@ -52,15 +52,19 @@ RiskPayment risk_payment_from(std::span<const PgText> row) {
   const auto kind = order_kind_from(text(1));
   const auto currency = currency_from(text(8));
   ensure(kind && currency, "a recorded payment has a kind and a currency that we know");
-  return risk_payment({.from_bank = std::string(text(2)),
-                       .to_bank = std::string(text(3)),
-                       .amount = {integer_from<std::int64_t>(row[7]), *currency},
-                       .metadata = std::string(text(6)),
-                       .kind = *kind,
-                       .payer_phone = phone(4),
-                       .payee_phone = phone(5),
-                       .account = {uuid_from(text(9)).value_or(Uuid{})}},
-                      micros_from(text(0)), phone(10));
+  const Settlement s{.id = {uuid_from(text(11)).value()},
+                     .order = {.from_bank = std::string(text(2)),
+                               .to_bank = std::string(text(3)),
+                               .amount = {integer_from<std::int64_t>(row[7]), *currency},
+                               .metadata = std::string(text(6)),
+                               .kind = *kind,
+                               .payer_phone = phone(4),
+                               .payee_phone = phone(5),
+                               .account = {uuid_from(text(9)).value_or(Uuid{})},
+                               .owner = std::string(text(12))},
+                     .status = status_from(text(13)).value(),
+                     .locked_at = row[14] ? micros_from(text(14)) : 0};
+  return as_counted(risk_payment(s.order, micros_from(text(0)), phone(10)), s);
 }
 
 std::vector<RiskPair> read_new_pairs(pqxx::transaction_base& tx, std::span<const RiskPair> pairs) {

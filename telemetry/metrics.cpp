@@ -207,6 +207,7 @@ struct Metrics::Impl {
   prometheus::Histogram& waiting_requests =
       histograms("settled_writer_queue_requests", "Requests that wait for the next group commit, at each one")
           .Add({}, batch_buckets());
+  Gauges<1> open_breaks{gauges("settled_open_breaks", "Breaks that wait for people"), {"kind"}};
   Gauges<1> invariants{gauges("settled_invariant_violations", "What the last check of the books found"),
                        {"name"}};
   prometheus::Gauge& sends_stopped =
@@ -310,6 +311,9 @@ void Metrics::waits_for_rail(std::string_view rail, std::size_t count) {
 }
 void Metrics::held(std::string_view rail, bool is) { impl_->held({rail}).Set(is ? 1 : 0); }
 
+void Metrics::open_breaks(std::string_view kind, std::size_t count) {
+  impl_->open_breaks({kind}).Set(static_cast<double>(count));
+}
 void Metrics::invariant(std::string_view name, std::int64_t violations) {
   impl_->invariants({name}).Set(static_cast<double>(violations));
 }

@@ -3,6 +3,7 @@
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_ctl.hpp"
 #include "text/catalogue_titles.hpp"
 
@@ -34,6 +35,14 @@ void print_accounts(const std::vector<json>& accounts) {
   table.print();
 }
 
+/// True if a credit line or a tier waits for a second person. Then it has said so.
+bool told_of_proposal(const json& answer) {
+  if (!answer.contains("waits_for")) return false;
+  print_accounts({answer.at("account")});
+  std::puts(text(answer, "shown").c_str());
+  print_line(say_control("terms_wait", text(answer, "record")));
+  return true;
+}
 }  // namespace
 
 int account_open(const Context& context, const AccountOpenOptions& o) {
@@ -55,7 +64,7 @@ int account_open(const Context& context, const AccountOpenOptions& o) {
   const auto account = parsed(client.post("/api/v1/accounts", dumped(body)), client.url());
   if (context.json)
     std::puts(account.dump().c_str());
-  else
+  else if (!told_of_proposal(account))
     print_accounts({account});
   return exit_ok;
 }
@@ -115,6 +124,7 @@ int account_set(const Context& context, const AccountSetOptions& o) {
     std::puts(dumped(account).c_str());
     return exit_ok;
   }
+  if (told_of_proposal(account)) return exit_ok;
   print_accounts({account});
   const auto or_none = [&](const char* key) {
     return text(account, key).empty() ? in_own(say_ctl("ctl_none")) : grouped(text(account, key));

@@ -14,7 +14,7 @@
 namespace settled::ctl {
 namespace {
 struct BreakFlags {
-  std::string id, reason, text, state, settlement, account;
+  std::string id, reason, text, state, settlement, account, book_to;
 };
 
 std::string detail_of_break(const json& b) {
@@ -46,11 +46,14 @@ int list_breaks(const Context& context, const BreakFlags& o) {
 
 int close_break(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
-  const auto closed = parsed(
-      client.post("/api/v1/breaks/" + percent_encoded(o.id) + "/close", dumped({{"reason", o.reason}})),
-      client.url());
+  json body{{"reason", o.reason}};
+  if (!o.book_to.empty()) body["book_to"] = o.book_to;
+  const auto closed =
+      parsed(client.post("/api/v1/breaks/" + percent_encoded(o.id) + "/close", dumped(body)), client.url());
   if (context.json)
     std::puts(dumped(closed).c_str());
+  else if (closed.contains("proposal"))
+    print_proposal(closed);
   else
     print(say_ctl("ctl_break_closed", text(closed, "id")));
   return exit_ok;
@@ -111,11 +114,14 @@ void add_breaks(CLI::App& app, Line& line) {
       command(*breaks, "list", "The list (as without a word)", "  settlectl breaks list --state closed\n");
   narrow(list);
   list->callback([&line, o] { line.run = [&line, o] { return list_breaks(line.context, *o); }; });
-  auto* close = command(*breaks, "close", "Close one: what was wrong has been settled elsewhere",
+  auto* close = command(*breaks, "close", "Close one, and book its difference",
                         "  settlectl breaks close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
-                        "Changes no books. Exit codes: 0 closed, 65 refused (not open).\n");
+                        "In production a second person approves the end of a break about money.\n"
+                        "Exit codes: 0 closed or asked for, 65 refused.\n");
   close->add_option("ID", o->id, "brk_…")->required();
   close->add_option("--reason", o->reason, "For the record; 1 to 500 characters")->required();
+  close->add_option("--book-to", o->book_to,
+                    "suspense (default), nothing, or an account for money in transit");
   close->callback([&line, o] { line.run = [&line, o] { return close_break(line.context, *o); }; });
   auto* note = command(*breaks, "note", "Add a note to an open one, for colleagues",
                        "  settlectl breaks note brk_01j9… --text 'called the bank, case 7719'\n\n"

@@ -2,6 +2,7 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_ctl.hpp"
 #include "text/catalogue_titles.hpp"
 
@@ -36,10 +37,14 @@ int told(const Context& context, const json& story, const Text& what) {
     std::puts(dumped(story).c_str());
     return exit_ok;
   }
-  if (story.at("proposal").is_null())
+  if (story.contains("second_half")) {  // alone on stdout, as a key is
+    print_err(say_control("second_half"));
+    std::puts(text(story, "second_half").c_str());
+  } else if (story.at("proposal").is_null()) {
     print(what);
-  else
+  } else {
     print_proposal(story);
+  }
   return exit_ok;
 }
 
@@ -128,6 +133,11 @@ int told_key(const Context& context, const json& key) {
   }
   const auto ends = moment(key, "expires_at");
   const auto id = text(key, "id"), client = text(key, "client");
+  if (key.contains("first_half")) {
+    print_err(say_control("first_half", id, client));
+    std::puts(text(key, "first_half").c_str());
+    return exit_ok;
+  }
   print_err(ends.empty() ? say_ctl("ctl_new_key", id, client)
                          : say_ctl("ctl_new_key_until", id, client, ends));
   std::puts(text(key, "key").c_str());

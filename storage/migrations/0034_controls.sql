@@ -19,3 +19,10 @@ create index abandoned_collections on settlement_transactions (finalized_at)
 
 -- The account of the outside world has no lowest balance. A change of an account could take that away.
 update accounts set floor = -9223372036854775808 where kind = 'clearing' and bank = '' and floor <> -9223372036854775808;
+
+-- References of fundings are compared without case and outer blanks (same_reference in domain/funding.hpp). This finds
+-- those that can be the same. It is not unique: older rows may differ in nothing else.
+create function letters_of(reference text) returns text language sql immutable as $$
+  select regexp_replace(lower(reference collate "C"), '[^a-z0-9]', '', 'g')
+$$;
+create index fundings_of_reference on journal_entries (account_id, letters_of(reference)) where reference <> '';

@@ -53,6 +53,8 @@ class Database final : public LedgerStore {
   std::optional<KnownFunding> find_funding(AccountId, const std::string&) override { return {}; }
   std::optional<KnownNetting> find_netting(const std::string&, const std::string&) override { return {}; }
   std::optional<NettedBefore> find_netted(const std::vector<Obligation>&) override { return {}; }
+  std::vector<SettlementPtr> find_transfers(std::span<const std::string_view>) override { return {}; }
+  BreakHistory break_history(SettlementId) override { return {}; }
   bool break_was_told(const std::string&, SettlementId, const std::string&) override { return false; }
   std::optional<SettlementPtr> find(SettlementId) override { return {}; }
   bool end_with(std::int64_t) override { return true; }

@@ -1,5 +1,7 @@
 #include "tests/ledger/memory_ledger_store.hpp"
 
+#include "domain/funding.hpp"
+
 #include <algorithm>
 #include <set>
 
@@ -228,18 +230,51 @@ bool MemoryBooks::pays(SettlementId id, const std::vector<SettlementId>& of_obli
   const bool collects = s.order.kind == OrderKind::collection;
   if ((!collects && s.order.kind != OrderKind::settlement) || s.compensated_by) return false;
   if (s.status == Status::FAILED || s.status == Status::ROLLED_BACK)
-    return std::any_of(breaks.begin(), breaks.end(), [&](const auto& one) {
-      return one.second.open && one.second.row.kind == "late_success" && one.second.row.settlement->id == id;
-    });
+    return history_of(id).paid_to_suspense || std::any_of(breaks.begin(), breaks.end(), [&](const auto& one) {
+             return one.second.open && one.second.row.kind == "late_success" &&
+                    one.second.row.settlement->id == id;
+           });
   return !collects || std::none_of(of_obligation.begin(), of_obligation.end(), [&](SettlementId other) {
     const Settlement& back = settlements.at(other).settlement;
     return back.order.kind == OrderKind::reversal && back.status == Status::COMPLETED && back.id > id;
   });
 }
 
+BreakHistory MemoryBooks::history_of(SettlementId id) const {
+  const auto had = [&](const char* kind) {
+    return std::any_of(breaks.begin(), breaks.end(), [&](const auto& one) {
+      return one.second.row.kind == kind && one.second.row.settlement->id == id;
+    });
+  };
+  const auto adjusted = [&](const char* kind) {
+    return fundings.contains({std::string(runtime_client), adjustment_key(kind, id)});
+  };
+  return {had("late_success") || had("no_verdict"), had("late_refusal"), adjusted("late_success"),
+          adjusted("late_refusal")};
+}
+
+TransitLegs MemoryBooks::in_transit() const {
+  TransitLegs legs;
+  for (const auto& [id, row] : settlements) {
+    const Settlement* s = &*row.settlement;
+    if (final_status(s->status) || s->order.account ||
+        (s->order.kind != OrderKind::payout && s->order.kind != OrderKind::reversal))
+      continue;
+    Micros since = 0;
+    for (; s->status != Status::COMPLETED && s->order.parent;
+         s = &*settlements.at(s->order.parent).settlement)
+      since = s->created_at;
+    legs.emplace(
+        id, InTransit{s->id, s->order.kind == OrderKind::collection ? s->debit_account : s->credit_account,
+                      s->order.amount.minor, since});
+  }
+  return legs;
+}
+
 RiskPayment MemoryBooks::risk_payment_of(const Settlement& s) const {
   const auto own = accounts.find(s.order.account);
-  return risk_payment(s.order, s.created_at, own == accounts.end() ? PhoneNumber() : own->second.phone);
+  return as_counted(
+      risk_payment(s.order, s.created_at, own == accounts.end() ? PhoneNumber() : own->second.phone), s);
 }
 
 void MemoryBooks::write(const LedgerBatch& b, std::int64_t writer_epoch) {
@@ -271,6 +306,7 @@ void MemoryBooks::write(const LedgerBatch& b, std::int64_t writer_epoch) {
     for (const auto& earlier : attempts) n += earlier.row.settlement == row.settlement;
     attempts.push_back({row, n, writer_epoch});
   }
+  for (const auto& [key, sum] : b.daily_sums) daily_sums.insert_or_assign(key, sum);
   for (const FundingRow& row : b.fundings) fundings.emplace(Key{row.caller, row.idempotency_key}, row);
   write_decisions(b);
   for (const EventRow& row : b.events) events.emplace(row.seq, StoredEvent{row, writer_epoch});
@@ -307,7 +343,11 @@ class MemoryLedgerStore final : public LedgerStore {
           action.state == ActionState::approved)
         snapshot.released.push_back(action.settlement);
     for (const auto& [id, one] : books_.breaks)
-      if (one.open) snapshot.open_breaks.push_back({id, one.row.kind, one.row.settlement->id});
+      if (one.open)
+        snapshot.open_breaks.push_back({id, one.row.kind, one.row.settlement->id,
+                                        one.row.settlement->order.to_bank, one.row.settlement->reference});
+    snapshot.in_transit = books_.in_transit();
+    for (const auto& [key, sum] : books_.daily_sums) snapshot.daily_sums.push_back(sum);
     for (const Record& record : books_.records) snapshot.records.add(record);
     for (const auto& [id, incident] : books_.incidents)
       if (incident.closed_at == 0) snapshot.open_incidents.push_back(incident);
@@ -362,7 +402,7 @@ class MemoryLedgerStore final : public LedgerStore {
   std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) override {
     settings_.on_read();
     for (const auto& [key, row] : books_.fundings)
-      if (row.account == account && row.reference == reference && !reference.empty())
+      if (row.account == account && same_reference(row.reference, reference) && !reference.empty())
         return KnownFunding{row.request_digest, row.journal};
     return std::nullopt;
   }
@@ -397,6 +437,21 @@ class MemoryLedgerStore final : public LedgerStore {
       const OpenBreakRow& row = known.second.row;
       return row.kind == kind && row.settlement->id == settlement && row.detail == detail;
     });
+  }
+
+  std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) override {
+    settings_.on_read();
+    std::vector<SettlementPtr> found;
+    for (const auto& [id, row] : books_.settlements)
+      if (const auto& order = row.settlement->order;
+          is_transfer(order) && std::find(ids.begin(), ids.end(), order.obligation_id) != ids.end())
+        found.push_back(row.settlement);
+    return found;
+  }
+
+  BreakHistory break_history(SettlementId settlement) override {
+    settings_.on_read();
+    return books_.history_of(settlement);
   }
 
   std::optional<SettlementPtr> find(SettlementId id) override {

@@ -78,6 +78,9 @@ struct MemoryBooks {
   bool pays(SettlementId id, const std::vector<SettlementId>& of_obligation) const;
   /// As rules against fraud count it.
   RiskPayment risk_payment_of(const Settlement& s) const;
+  BreakHistory history_of(SettlementId id) const;
+  TransitLegs in_transit() const;
+  DailySumRows daily_sums;
 
  private:
   void check_accounts(const LedgerBatch& batch) const;

@@ -1,0 +1,133 @@
+// Changes of an account. A credit line makes money available without an entry, and a tier changes limits. So
+// in production each waits for a second person; all else holds at once.
+#include "ledger/ledger_book.hpp"
+#include "text/catalogue.hpp"
+#include "text/catalogue_controls.hpp"
+#include "text/json_text.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+JsonObject& add_terms(JsonObject& json, const Account& a) {
+  json.text("status", to_string(a.status));
+  if (a.floor != no_floor) json.text("floor", format_amount(a.floor, a.currency));
+  if (a.kind == AccountKind::wallet) json.number("tier", a.tier);
+  if (a.low_threshold != no_threshold) json.text("low_threshold", format_amount(a.low_threshold, a.currency));
+  if (a.high_threshold != no_threshold)
+    json.text("high_threshold", format_amount(a.high_threshold, a.currency));
+  return json;
+}
+}  // namespace
+
+Result<Account> LedgerBook::changed(const ChangeAccount& request) const {
+  const AccountRow* row = accounts().find(request.id);
+  const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
+    return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
+  };
+  if (!row) return refuse(Errc::unknown_account, "path:id", say("no_account", request.id.text()));
+  Account a = accounts().whole(*row);
+  const auto show = [&](std::int64_t minor) { return format_for_people(minor, a.currency); };
+  a.status = account_status_from(request.status).value_or(a.status);
+  // Payments and fundings rely on these accounts. One that was closed before this rule may be opened again.
+  const bool closes = !request.status.empty() && a.status == AccountStatus::closed;
+  if (a.kind != AccountKind::treasury && core_.house_account(a.kind, a.currency) == a.id &&
+      (closes || request.set_floor))
+    return refuse(Errc::invalid_value, closes ? "/status" : "/floor",
+                  say_control("account_of_the_ledger", a.id.text(), to_string(a.kind)),
+                  say_control("thresholds_only"));
+  if (closes) {
+    if (a.balance != 0 || a.held != 0)
+      return refuse(Errc::invalid_value, "/status", say("account_in_use", show(a.balance), show(a.held)),
+                    say("empty_account"));
+    // Money that comes in holds nothing before it is there.
+    const auto open = std::find_if(open_.begin(), open_.end(), [&](const auto& one) {
+      const Settlement& s = one.second;
+      if (holds_nothing(s.status) && s.order.kind != OrderKind::reversal) return false;
+      return s.debit_account == a.id || s.credit_account == a.id || s.fee_account == a.id;
+    });
+    if (open != open_.end())
+      return refuse(Errc::invalid_value, "/status", say("account_awaits", open->first.text()),
+                    say("account_at_rest"));
+  }
+  if (request.tier) {
+    if (a.kind != AccountKind::wallet)
+      return refuse(Errc::invalid_value, "/tier", say("only_wallets"), say("a_wallet"));
+    a.tier = static_cast<std::int16_t>(*request.tier);
+  }
+  if (request.set_floor) {
+    if (auto refusal = floor_above_zero(request.floor, a.currency)) return std::move(*refusal);
+    if (request.floor < -largest_balance || request.floor > a.balance - a.held)
+      return refuse(Errc::invalid_value, "/floor",
+                    say("floor_above_funds", show(request.floor), show(a.balance), show(a.held)),
+                    say("at_most", show(a.balance - a.held)));
+    a.floor = request.floor;
+  }
+  if (request.set_low) a.low_threshold = request.low;
+  if (request.set_high) a.high_threshold = request.high;
+  if (a.low_threshold != no_threshold && a.high_threshold != no_threshold &&
+      a.low_threshold > a.high_threshold)
+    return refuse(Errc::invalid_value, "/low_threshold", say("thresholds_crossed"),
+                  say("at_most", show(a.high_threshold)));
+  return a;
+}
+
+AccountTerms LedgerBook::hold_back(Account& after, const Account& before) const {
+  AccountTerms terms;
+  if (!settings_.two_people) return terms;
+  if (after.floor < before.floor && after.floor != no_floor)
+    terms.floor = std::exchange(after.floor, before.floor);
+  if (after.tier != before.tier) terms.tier = std::exchange(after.tier, before.tier);
+  return terms;
+}
+
+void LedgerBook::record_change(const Account& after, const std::string& by, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  JsonObject json, before;
+  add_terms(json.text("by", by), after).raw("before", add_terms(before, *account(after.id)).done());
+  core_.event(batch, now, "account.changed", after.id.uuid, json.done());
+  core_.change_limits(after, now, batch);
+}
+
+AccountChanged LedgerBook::propose_terms(const Caller& caller, const Account& a, const AccountTerms& terms,
+                                         LedgerBatch& batch) {
+  const auto holder =
+      a.kind == AccountKind::wallet ? a.phone.text() : std::string(to_string(a.kind)) + ' ' + a.bank;
+  const ChangeRecord change{.caller = caller,
+                            .kind = std::string(account_terms_type.name),
+                            .name = a.id.text(),
+                            .value = value_of(terms, {a.floor, a.tier}, holder, a.currency),
+                            .reason = {}};
+  records_.propose(change, settings_.clock(), core_, batch);
+  const Records& records = records_.records();
+  return {.account = a,
+          .proposal = change.name,
+          .shown = shown_text(*records.proposed(change.kind, change.name), records)};
+}
+
+AccountChanged LedgerBook::change_account(const ChangeAccount& request, LedgerBatch& batch) {
+  auto after = changed(request);
+  if (!after) return {.refusal = std::move(after.refusal())};
+  const auto terms = hold_back(*after, *account(request.id));
+  if (!terms.empty() && !request.caller.person) return {.refusal = not_a_person(request.caller)};
+
+  // From here on it cannot fail.
+  if (terms.empty() || !request.status.empty() || request.set_low || request.set_high ||
+      (request.set_floor && !terms.floor))
+    record_change(*after, request.caller.client, batch);
+  return terms.empty() ? AccountChanged{.account = *after}
+                       : propose_terms(request.caller, *after, terms, batch);
+}
+
+RecordsFound LedgerBook::approve_terms(const DecideRecord& request, const Record& proposal,
+                                       LedgerBatch& batch) {
+  const AccountId id = AccountId::from(proposal.name).value();
+  const auto terms = account_terms_from(proposal, accounts().at(id).currency);
+  auto after = changed(
+      {.id = id, .set_floor = terms.floor.has_value(), .floor = terms.floor.value_or(0), .tier = terms.tier});
+  if (!after) return {.records = {}, .refusals = {std::move(after.refusal())}};
+  auto decided = records_.decide(request, settings_.clock(), core_, batch);
+  if (decided.refusals.empty()) record_change(*after, request.caller.client, batch);
+  return decided;
+}
+}  // namespace settled
