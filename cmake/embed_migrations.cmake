@@ -1,4 +1,4 @@
-# Writes OUT with the text of all SQL files: MIGRATIONS in the order of their numbers, and VIEWS.
+# Writes OUT with the text of all SQL files: MIGRATIONS and FORMER in the order of their numbers, and VIEWS.
 
 # One literal holds at most 64 KiB portably: the text is cut into pieces.
 function(literal_of file result)
@@ -14,15 +14,21 @@ function(literal_of file result)
   set(${result} "${pieces}" PARENT_SCOPE)
 endfunction()
 
-list(SORT MIGRATIONS)
-set(migrations "")
-foreach(file ${MIGRATIONS})
-  get_filename_component(name ${file} NAME_WE)
-  string(REGEX MATCH "^[0-9]+" number ${name})
-  math(EXPR number "${number}")
-  literal_of(${file} sql)
-  string(APPEND migrations "    {${number}, \"${name}\", ${sql}},\n")
-endforeach()
+function(migrations_of files result)
+  list(SORT files)
+  set(rows "")
+  foreach(file ${files})
+    get_filename_component(name ${file} NAME_WE)
+    string(REGEX MATCH "^[0-9]+" number ${name})
+    math(EXPR number "${number}")
+    literal_of(${file} sql)
+    string(APPEND rows "    {${number}, \"${name}\", ${sql}},\n")
+  endforeach()
+  set(${result} "${rows}" PARENT_SCOPE)
+endfunction()
+
+migrations_of("${MIGRATIONS}" migrations)
+migrations_of("${FORMER}" former)
 
 set(views "")
 foreach(file ${VIEWS})
@@ -36,6 +42,11 @@ namespace settled {
 std::span<const MigrationFile> embedded_migrations() {
   static const MigrationFile files[] = {
 ${migrations}  };
+  return files;
+}
+std::span<const MigrationFile> former_migrations() {
+  static const MigrationFile files[] = {
+${former}  };
   return files;
 }
 std::span<const std::string_view> embedded_views() {

@@ -6,7 +6,12 @@
 
 #include <pqxx/pqxx>
 
+#include <algorithm>
+#include <iterator>
+#include <libpq-fe.h>
+#include <map>
 #include <stdexcept>
+#include <vector>
 
 namespace settled {
 namespace {
@@ -21,16 +26,50 @@ void check_encoding(pqxx::nontransaction& session) {
                            "encoding 'UTF8' template template0.");
 }
 
-void check_number(int database, int oldest, int ours) {
-  if (database > ours)
-    throw std::runtime_error("the database has schema " + std::to_string(database) +
-                             ", this program knows up to " + std::to_string(ours) +
+/// The names of the migrations that a database has, by their numbers.
+using AppliedMigrations = std::map<int, std::string>;
+
+/// Only higher numbers are run. A lower one may no longer fit the schema, so people must look at it.
+void check_none_left_out(const AppliedMigrations& applied) {
+  const int newest = applied.rbegin()->first;
+  const auto known = embedded_migrations();
+  std::string left_out;
+  const auto expect = [&](int number, std::string_view name) {
+    if (number < newest && !applied.contains(number))
+      left_out.append(left_out.empty() ? "" : ", ").append(name);
+  };
+  const MigrationFile& joined = known.front();
+  if (const auto at = applied.find(joined.number); at == applied.end() || at->second != joined.name)
+    for (int step = 1; step < joined.number; ++step) expect(step, std::to_string(step));
+  for (const auto& file : known) expect(file.number, file.name);
+  if (left_out.empty()) return;
+  throw UnsuitableDatabase(
+      "The database has schema " + std::to_string(newest) +
+      ", but these migrations below it were never applied: " + left_out +
+      ". Nothing was changed. Restore a backup from before the gap, or apply them by hand "
+      "and add their rows to schema_migrations.");
+}
+
+/// The migrations that this database needs, in their order.
+std::vector<MigrationFile> migrations_after(const AppliedMigrations& applied) {
+  const auto known = embedded_migrations(), former = former_migrations();
+  if (applied.empty()) return {known.begin(), known.end()};
+  const int newest = applied.rbegin()->first, oldest = former.front().number - 1;
+  if (newest > known.back().number)
+    throw std::runtime_error("the database has schema " + std::to_string(newest) +
+                             ", this program knows up to " + std::to_string(known.back().number) +
                              ": start a newer settled");
-  if (database != 0 && database < oldest)
-    throw UnsuitableDatabase("The database has schema " + std::to_string(database) +
-                             ". This version can take over schema " + std::to_string(oldest) +
-                             " and later. Nothing was changed. Start the version with schema 11 once (commit "
-                             "79521cf), which brings the database to schema 11. Then start this version.");
+  if (newest < oldest)
+    throw UnsuitableDatabase("The database has schema " + std::to_string(newest) +
+                             ", which no release has. This version opens schema " + std::to_string(oldest) +
+                             " and later. Nothing was changed. If its first start was interrupted, it has no "
+                             "data: use an empty database. Otherwise start the first release on it once.");
+  check_none_left_out(applied);
+  std::vector<MigrationFile> due;
+  for (const auto files : {former, known.subspan(1)})
+    std::copy_if(files.begin(), files.end(), std::back_inserter(due),
+                 [&](const MigrationFile& file) { return file.number > newest; });
+  return due;
 }
 
 constexpr const char* drop_lists = "drop schema if exists lists cascade";
@@ -45,20 +84,30 @@ void make_lists(pqxx::nontransaction& session) {
 }
 }  // namespace
 
+void check_server_version(int version) {
+  constexpr int oldest = 14;  // for Bloom filters in BRIN indexes, and for the time limits of sessions
+  const int major = version / 10'000;
+  if (major >= oldest) return;
+  throw UnsuitableDatabase("database.url names a server with PostgreSQL " + std::to_string(major) +
+                           "; settled needs " + std::to_string(oldest) +
+                           " or later. Nothing was changed. Upgrade the server.");
+}
+
 int migrate(const std::string& database_url) {
-  // With its time-outs, but not with those of pg_connect: another starter may be migrating for a while.
-  pqxx::connection db(connection_string(database_url));
-  pqxx::nontransaction session(db);
+  const auto db = pg_connect_plainly(database_url);
+  check_server_version(PQserverVersion(db->handle()));
+  pqxx::nontransaction session(*db);
   check_encoding(session);
+  // The role may have a limit. But a migration may write a large table anew, here or in another starter.
+  session.exec("set statement_timeout = 0");
   session.exec("select pg_advisory_lock(" + std::to_string(lock_key) + ")");
   session.exec(
       "create table if not exists schema_migrations "
       "(number int primary key, name text not null, at timestamptz not null default now())");
-  const auto known = embedded_migrations();
-  const int newest = session.exec1("select coalesce(max(number), 0) from schema_migrations")[0].as<int>();
-  check_number(newest, known.front().number, known.back().number);
-  for (const auto& file : known) {
-    if (file.number <= newest) continue;
+  AppliedMigrations applied;
+  for (const auto& row : session.exec("select number, name from schema_migrations"))
+    applied.emplace(row[0].as<int>(), row[1].c_str());
+  for (const auto& file : migrations_after(applied)) {
     session.exec("begin");
     session.exec(drop_lists);  // a view would keep its tables from being changed
     session.exec(std::string(file.sql));
@@ -69,6 +118,6 @@ int migrate(const std::string& database_url) {
   }
   make_lists(session);
   session.exec("select pg_advisory_unlock(" + std::to_string(lock_key) + ")");
-  return known.back().number;
+  return embedded_migrations().back().number;
 }
 }  // namespace settled

@@ -13,7 +13,11 @@ struct UnsuitableDatabase : std::runtime_error {
 /// views of the schema `lists`. An advisory lock lets one process at a time do this. Returns the schema
 /// number.
 ///
-/// Throws UnsuitableDatabase, before anything is changed, if the encoding is not UTF-8 or the schema is older
-/// than our first migration; std::runtime_error if the schema is newer than ours.
+/// Throws UnsuitableDatabase, before anything is changed, if the server is too old, the encoding is not
+/// UTF-8, the schema is older than that of the first release, or a migration below the highest was never
+/// applied. Throws std::runtime_error if the schema is newer than ours.
 int migrate(const std::string& database_url);
+
+/// Throws UnsuitableDatabase if this PostgreSQL is too old. `version` is as the server gives it: 150008.
+void check_server_version(int version);
 }  // namespace settled

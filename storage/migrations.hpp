@@ -14,6 +14,10 @@ struct MigrationFile {
 /// In the order of their numbers. The first one makes the schema of an empty database.
 std::span<const MigrationFile> embedded_migrations();
 
+/// The last of the steps that the first migration has joined. They bring the database of the first release to
+/// the schema that this migration makes.
+std::span<const MigrationFile> former_migrations();
+
 /// Each makes one view of the schema `lists`, which is empty before.
 std::span<const std::string_view> embedded_views();
 

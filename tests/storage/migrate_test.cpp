@@ -18,18 +18,18 @@ using namespace settled::tests;
 BOOST_AUTO_TEST_SUITE(migrate_test)
 
 namespace {
-std::string schema_9() {
+std::string schema_7() {
   const char* source = std::getenv("SETTLED_SOURCE");
   BOOST_REQUIRE_MESSAGE(source, "SETTLED_SOURCE names the source tree");
   std::ostringstream text;
-  text << std::ifstream(std::string(source) + "/tests/storage/schema_9.sql").rdbuf();
+  text << std::ifstream(std::string(source) + "/tests/storage/schema_7.sql").rdbuf();
   BOOST_REQUIRE(!text.str().empty());
   return text.str();
 }
 
-/// A database as a version with schema 9 left it.
+/// A database as the first release left it.
 struct Older : DatabaseFixture {
-  Older() : DatabaseFixture{Cluster::instance().make_empty_database()} { execute(schema_9()); }
+  Older() : DatabaseFixture{Cluster::instance().make_empty_database()} { execute(schema_7()); }
 };
 
 /// What pg_dump writes, without its own key of each run.
@@ -44,16 +44,38 @@ std::vector<std::string> schema_of(const std::string& url) {
   BOOST_REQUIRE(::pclose(out) == 0);
   return lines;
 }
+
+void expect_refusal(const std::string& url, const std::string& words) {
+  const auto before = schema_of(url);
+  BOOST_CHECK_EXCEPTION(migrate(url), UnsuitableDatabase, [&](const std::exception& e) {
+    BOOST_TEST_INFO(e.what());
+    return std::string(e.what()).find(words) != std::string::npos;
+  });
+  BOOST_TEST(schema_of(url) == before, boost::test_tools::per_element());
+}
 }  // namespace
 
-BOOST_FIXTURE_TEST_CASE(a_database_with_schema_9_gets_the_schema_of_an_empty_one, Older) {
+BOOST_FIXTURE_TEST_CASE(a_database_of_the_first_release_gets_the_schema_of_an_empty_one, Older) {
   BOOST_TEST(migrate(url) == embedded_migrations().back().number);
   const auto older = schema_of(url), empty = schema_of(Cluster::instance().make_database());
   BOOST_TEST(older.size() > 500U);
   BOOST_TEST(older == empty, boost::test_tools::per_element());
 }
 
-BOOST_FIXTURE_TEST_CASE(a_payment_in_flight_with_schema_9_is_taken_over, Older) {
+BOOST_AUTO_TEST_CASE(an_upgrade_that_has_ended_after_any_former_step_goes_on) {
+  const auto empty = schema_of(Cluster::instance().make_database());
+  for (const MigrationFile& last : former_migrations()) {
+    Older older;
+    for (const MigrationFile& step : former_migrations())
+      if (step.number <= last.number)
+        older.execute(std::string(step.sql) + "; insert into schema_migrations values (" +
+                      std::to_string(step.number) + ", '" + std::string(step.name) + "')");
+    migrate(older.url);
+    BOOST_TEST(schema_of(older.url) == empty, boost::test_tools::per_element());
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_payment_in_flight_of_the_first_release_is_taken_over, Older) {
   execute(R"(
     insert into accounts(id, kind, bank, currency, shard, balance, held, version)
     values ('01920000-0000-7000-8000-000000000001', 'vostro', 'ABIDCIAB', 'XOF', 0, 500, 100, 0),
@@ -78,15 +100,34 @@ BOOST_FIXTURE_TEST_CASE(a_payment_in_flight_with_schema_9_is_taken_over, Older) 
   BOOST_TEST(payment.order.purpose == "");
 }
 
-BOOST_FIXTURE_TEST_CASE(a_database_older_than_the_first_migration_is_refused_with_what_to_do, Older) {
+BOOST_FIXTURE_TEST_CASE(a_database_older_than_the_first_release_is_refused_with_what_to_do, Older) {
   execute("delete from schema_migrations where number > 5");
-  const auto before = schema_of(url);
-  BOOST_CHECK_EXCEPTION(migrate(url), UnsuitableDatabase, [](const std::exception& e) {
-    const std::string why = e.what();
-    return why.find("has schema 5.") != why.npos &&
-           why.find("Start the version with schema 11 once") != why.npos;
+  expect_refusal(url, "has schema 5, which no release has");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_migration_that_was_left_out_is_named, DatabaseFixture) {
+  execute("delete from schema_migrations where number in (20, 27)");
+  expect_refusal(url, "never applied: 0020_bulk, 0027_owners.");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_former_step_that_was_left_out_is_named, Older) {
+  migrate(url);
+  migrate(url);  // all nine steps count as the joined migration
+  execute("delete from schema_migrations where number = 8");
+  expect_refusal(url, "never applied: 8.");
+}
+
+BOOST_AUTO_TEST_CASE(a_server_that_is_too_old_is_refused_by_its_version) {
+  BOOST_CHECK_NO_THROW(check_server_version(140'000));
+  BOOST_CHECK_EXCEPTION(check_server_version(130'022), UnsuitableDatabase, [](const std::exception& e) {
+    return std::string(e.what()).find("PostgreSQL 13; settled needs 14 or later") != std::string::npos;
   });
-  BOOST_TEST(schema_of(url) == before, boost::test_tools::per_element());
+}
+
+BOOST_FIXTURE_TEST_CASE(queries_of_the_first_release_take_a_status_for_a_text, DatabaseFixture) {
+  BOOST_TEST(query<std::string>("select lower('ROLLED_BACK'::settlement_status)") == "rolled_back");
+  BOOST_TEST(query<std::string>("select coalesce(max(status), 'none') from settlement_transactions") ==
+             "none");
 }
 
 BOOST_FIXTURE_TEST_CASE(each_start_replaces_the_views_of_the_work_lists, DatabaseFixture) {
@@ -129,8 +170,8 @@ BOOST_FIXTURE_TEST_CASE(windows_calendars_and_banks_of_an_older_database_become_
   BOOST_TEST((rules.windows == std::vector{night}));
   BOOST_TEST((rules.calendars == std::vector{Calendar{"Empty", {}}, house}));
   BOOST_TEST(suspended(rules, "DAKRSNDA"));
-  BOOST_TEST(
-      query("select count(*) from settlement_windows where currency = 'XOF' and weekdays = '{1,5}'") == 1);
+  BOOST_TEST(query("select count(*) from settlement_windows where currency = 'XOF' and weekdays = '{1,5}'") ==
+             1);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,4 +1,4 @@
--- The former migrations 1 to 9, joined and without their comments. Published versions have written such databases.
+-- The former migrations 1 to 7, joined and without their comments. The first release has written such databases.
 -- tests/storage/migrate_test.cpp lets this version take one over.
 create table ledger_writers (
   writer     smallint primary key,
@@ -570,22 +570,7 @@ insert into calendars(name)
 select calendar from holiday_rules
 union select calendar from settlement_windows where calendar <> '';
 alter table holiday_rules add foreign key (calendar) references calendars(name);
-alter table settlement_transactions drop constraint settlement_transactions_waiting_check,
-  add constraint settlement_transactions_waiting_check check (waiting in ('','window','liquidity','compliance','bank'));
-create or replace view chk.edge(from_state, to_state) as
-  values ('PENDING','VALIDATING'), ('PENDING','FAILED'), ('VALIDATING','PENDING'), ('VALIDATING','FUNDS_LOCKED'), ('VALIDATING','FAILED'),
-         ('FUNDS_LOCKED','EXECUTING'), ('FUNDS_LOCKED','FUNDS_LOCKED'), ('FUNDS_LOCKED','ROLLED_BACK'), ('EXECUTING','FUNDS_LOCKED'),
-         ('EXECUTING','CONFIRMING'), ('EXECUTING','ROLLED_BACK'), ('CONFIRMING','CONFIRMING'),
-         ('CONFIRMING','COMPLETED'), ('CONFIRMING','ROLLED_BACK'), ('CONFIRMING','FUNDS_LOCKED'), ('ROLLED_BACK','COMPLETED');
-create index decided_by_people on operator_actions (approved_at) where kind = 'resolve' and state = 'approved';
-create index settlement_search on settlement_transactions using brin (
-  obligation_id text_bloom_ops,
-  from_bank text_bloom_ops (n_distinct_per_range = 64),
-  to_bank text_bloom_ops (n_distinct_per_range = 64),
-  currency bpchar_bloom_ops (n_distinct_per_range = 16)
-) with (pages_per_range = 16);
-create index unpaid_settlements on settlement_transactions (id) where status in ('FAILED','ROLLED_BACK');
 create table schema_migrations (number int primary key, name text not null, at timestamptz not null default now());
 insert into schema_migrations(number, name)
   values (1, '0001_ledger'), (2, '0002_chk'), (3, '0003_engine'), (4, '0004_netting'), (5, '0005_must_change'),
-         (6, '0006_decisions'), (7, '0007_calendars'), (8, '0008_waits_for_bank'), (9, '0009_search');
+         (6, '0006_decisions'), (7, '0007_calendars');
