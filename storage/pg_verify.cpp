@@ -109,7 +109,8 @@ constexpr SqlCheck checks[] = {
       select 'set:' || s.id, 'refunds of ' || coalesce(r.total, 0), 'refunded ' || s.refunded
       from settlement_transactions s
       left join (select parent, sum(amount) as total from settlement_transactions
-                 where kind in ('refund','repayment') and status = 'COMPLETED' group by parent) r on r.parent = s.id
+                 where kind in ('refund','repayment') and status = 'COMPLETED' and compensated_by is null
+                 group by parent) r on r.parent = s.id
       where s.refunded <> coalesce(r.total, 0))"},
     {"funding entries", R"(
       select 'jrn:' || j.id, '2 entries: ' || j.amount || ' on acc:' || j.account_id || ' and its other side',
@@ -222,7 +223,38 @@ constexpr SqlCheck checks[] = {
 };
 #undef SIGN
 #undef OPEN
+
+constexpr SqlCheck audits[] = {
+    // The later order should have been refused (docs/decisions/0030). The event log has the order of the two.
+    // Not reported: a later order of a release that did not record allow_repeat; money that went back; and an
+    // earlier order that had ended unpaid when the later one came, and that people have booked late.
+    {"paid twice", R"(
+      with paid as (
+        select id, from_bank, obligation_id, allow_repeat, count(*) over obligation as payments,
+               bool_or(not allow_repeat) over obligation as once
+        from settlement_transactions s
+        where status = 'COMPLETED' and compensated_by is null
+          and (kind = 'settlement' or (kind = 'collection' and payer_msisdn is null and payee_msisdn is null))
+          and not exists (select from settlement_transactions back
+                          where s.kind = 'collection' and back.kind = 'reversal' and back.status = 'COMPLETED'
+                            and back.obligation_id = s.obligation_id and back.to_bank = s.from_bank and back.id > s.id)
+        window obligation as (partition by from_bank, obligation_id)
+      ), told as (
+        select p.id, p.from_bank, p.obligation_id, p.allow_repeat, min(e.seq) as opened,
+               max(e.seq) filter (where e.kind = 'settlement.completed') as completed,
+               min(e.seq) filter (where e.kind = 'settlement.rolled_back') as ended_unpaid
+        from paid p join events e on e.subject = p.id where p.payments > 1 and p.once group by 1, 2, 3, 4)
+      select distinct on (later.id) 'set:' || later.id,
+             'one payment of obligation ' || later.obligation_id || ' by ' || later.from_bank,
+             'paid before by set:' || earlier.id
+      from told later
+      join told earlier on (earlier.from_bank, earlier.obligation_id) = (later.from_bank, later.obligation_id)
+      where not later.allow_repeat and earlier.opened < later.opened
+        and (later.opened between earlier.ended_unpaid and earlier.completed) is not true
+      order by later.id, earlier.opened)"},
+};
 }  // namespace
 
 std::span<const SqlCheck> sql_checks() { return checks; }
+std::span<const SqlCheck> sql_audits() { return audits; }
 }  // namespace settled

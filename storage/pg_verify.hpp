@@ -11,7 +11,11 @@ struct SqlCheck {
   const char* name;
   const char* sql;
 };
+/// The rules of the ledger. The running service checks them too, and sends nothing while one is broken.
 std::span<const SqlCheck> sql_checks();
+/// What only `verify` looks for: a wrong payment in correct books. To stop all other payments would not mend
+/// it.
+std::span<const SqlCheck> sql_audits();
 /// For the session that runs the checks. They read whole tables. If a table was small when it was last
 /// analysed (on the first day: never), the server's plan would compare each row with each row.
 inline constexpr const char* for_whole_tables = "set enable_nestloop = off";

@@ -36,6 +36,13 @@ void count_rows(Transaction& tx, Verdict& verdict) {
     verdict.sums.push_back({row[0].c_str(), row[1].c_str()});
 }
 
+/// A backup of an older release is checked as it is, without migrations.
+bool has_column(Transaction& tx, const char* table, const char* column) {
+  return !tx.exec_params("select from pg_attribute where attrelid = $1::regclass and attname = $2", table,
+                         column)
+              .empty();
+}
+
 void run(Transaction& tx, const SqlCheck& check, Verdict& verdict) {
   const auto rows = tx.exec("with wrong(subject, expected, found) as (" + std::string(check.sql) +
                             ") select subject, expected, found, count(*) over () from wrong limit " +
@@ -266,7 +273,7 @@ Verdict verify(const VerifyInput& input) {
   if (!banks.empty()) verdict.bank = Verdict::Bank{};
   for (KnownBank& bank : banks) take_new_effects(bank, true, *verdict.bank);
   try {
-    const auto db = pg_connect(input.database_url);
+    const auto db = pg_connect(input.database_url, PgServer::primary);
     {
       // A check of a large ledger takes longer than the running program allows a statement.
       pqxx::nontransaction setup(*db);
@@ -278,6 +285,10 @@ Verdict verify(const VerifyInput& input) {
     count_rows(tx, verdict);  // the first query takes the snapshot
     check_connectors(tx, banks);
     for (const auto& check : sql_checks()) run(tx, check, verdict);
+    if (has_column(tx, "settlement_transactions", "allow_repeat"))
+      for (const auto& audit : sql_audits()) run(tx, audit, verdict);
+    if (has_column(tx, "installation", "quarantine"))
+      verdict.quarantine = tx.exec1("select quarantine from installation")[0].c_str();
     verdict.orphan_holds =
         verdict.wrong_by_check.contains("orphan hold") ? verdict.wrong_by_check["orphan hold"] : 0;
     if (input.acknowledged) check_acknowledged(tx, *input.acknowledged, verdict);

@@ -80,6 +80,10 @@ struct Verdict {
   std::vector<Finding> findings;
   std::int64_t wrong = 0;
   std::map<std::string, std::int64_t> wrong_by_check;
+  /// Why the service is in quarantine; empty: it is not. The books are then a restored copy. They may be
+  /// right in themselves, and still lack payments.
+  std::string quarantine;
+  /// Nothing wrong was found.
   bool ok() const { return wrong == 0; }
 };
 inline constexpr std::int64_t findings_per_check = 50;

@@ -8,6 +8,10 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     // The status screen, searches, reports and previews.
     {"ctl_needs_attention", "NEEDS ATTENTION", "À SURVEILLER"},
     {"ctl_all_well", "ALL IS WELL", "TOUT VA BIEN"},
+    {"ctl_orders_wait", "ORDERS WAIT", "DES ORDRES ATTENDENT"},
+    {"ctl_order_waits", "{id} waits: {why}", "{id} attend : {why}"},
+    {"ctl_lost_in_restore",
+     "The restored backup has lost these changes:", "La sauvegarde restaurée a perdu ces modifications :"},
     {"ctl_in_doubt", "in doubt", "en doute"},
     {"ctl_waiting", "waiting", "en attente"},
     {"ctl_may_be_paid", "may be paid: do not send again", "peut-être payés : ne pas renvoyer"},
@@ -24,6 +28,9 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_no_signature", "No signature is missing.", "Aucune signature ne manque."},
     {"ctl_signatures", "Decisions that wait for a second person: {count} (settlectl actions).",
      "Décisions qui attendent une deuxième personne : {count} (settlectl actions)."},
+    {"ctl_signatures_hidden", "This key may not see all that can wait for a signature.",
+     "Cette clé ne peut pas voir tout ce qui peut attendre une signature."},
+    {"ctl_signature", "{what}, asked for by {who}: {command}", "{what}, demandé par {who} : {command}"},
     {"ctl_breaks_open", "Open breaks: {count} (settlectl breaks).",
      "Désaccords ouverts : {count} (settlectl breaks)."},
     {"ctl_status", "status", "état"},
@@ -471,6 +478,16 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "{reason}\nUn PostgreSQL privé ne tourne qu'avec son settled ; démarrez celui-ci, ou indiquez "
      "--database-url."},
     {"ctl_verified", "The books are right.", "Les comptes sont justes."},
+    {"ctl_cannot_tell", "CANNOT TELL whether the books are complete: they are a restored copy.",
+     "IMPOSSIBLE DE DIRE si les comptes sont complets : c'est une copie restaurée."},
+    {"ctl_check_by_statement",
+     "Get the statement of each bank and operator for the lost time, and compare it with that of our nostro "
+     "there: settlectl account statement ACCOUNT --date DAY. A line that only the bank has is a lost "
+     "payment.",
+     "Demandez à chaque banque et à chaque opérateur son relevé pour la période perdue, et comparez-le avec "
+     "celui de notre nostro chez eux : settlectl account statement COMPTE --date JOUR. Une ligne que seule "
+     "la "
+     "banque possède est un paiement perdu."},
     {"ctl_findings", "Wrong: {count}", "Erreurs : {count}"},
 
     // All commands.

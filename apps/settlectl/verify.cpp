@@ -208,8 +208,14 @@ void print_findings(const Verdict& v) {
                   static_cast<long long>(v.wrong) - static_cast<long long>(v.findings.size())));
 }
 
+int exit_code_of(const Verdict& v) {
+  if (!v.ok()) return exit_failed;
+  return v.quarantine.empty() ? exit_ok : exit_pending;
+}
+
 json as_json(const Verdict& v) {
-  json out{{"ok", v.ok()},
+  json out{{"ok", exit_code_of(v) == exit_ok},
+           {"quarantine", v.quarantine.empty() ? json() : json(v.quarantine)},
            {"wrong", v.wrong},
            {"accounts", v.accounts},
            {"wallets", v.wallets},
@@ -269,15 +275,20 @@ int verify_books(const Context& context, const VerifyOptions& options) {
   }
   if (context.json) {
     std::puts(as_json(verdict).dump(-1, ' ', false, json::error_handler_t::replace).c_str());
-    return verdict.ok() ? exit_ok : exit_failed;
+    return exit_code_of(verdict);
   }
   print_numbers(verdict);
-  if (verdict.ok()) {
-    print(say_ctl("ctl_verified"), Colour::green);
-    return exit_ok;
+  if (!verdict.ok()) {
+    print(say_ctl("ctl_findings", grouped(static_cast<long long>(verdict.wrong))), Colour::red);
+    print_findings(verdict);
   }
-  print(say_ctl("ctl_findings", grouped(static_cast<long long>(verdict.wrong))), Colour::red);
-  print_findings(verdict);
-  return exit_failed;
+  if (!verdict.quarantine.empty()) {
+    print(say_ctl("ctl_cannot_tell"), Colour::yellow);
+    print_line(verdict.quarantine);
+    print_line(say_ctl("ctl_check_by_statement"));
+  } else if (verdict.ok()) {
+    print(say_ctl("ctl_verified"), Colour::green);
+  }
+  return exit_code_of(verdict);
 }
 }  // namespace settled::ctl

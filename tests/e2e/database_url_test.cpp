@@ -125,6 +125,25 @@ BOOST_AUTO_TEST_CASE(a_password_that_is_not_encoded_in_the_url_ends_the_start_an
     });
 }
 
+BOOST_AUTO_TEST_CASE(the_ssl_of_an_asyncpg_url_is_its_sslmode) {
+  for (const auto& [query, mode] : {std::pair("?ssl=require", "require"),
+                                    {"?application_name=a&ssl=verify-full&sslrootcert=ca.pem", "verify-full"},
+                                    {"?ssl=disable&application_name=a", "disable"},
+                                    {"?ssl=true", "require"}}) {
+    const auto words =
+        connection_string(std::string("postgresql+asyncpg://settled@127.0.0.1/settled") + query);
+    BOOST_TEST((words.find("sslmode='" + std::string(mode) + '\'') != std::string::npos), words);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_role_that_may_only_read_can_verify_and_cannot_run_the_service) {
+  const auto url = Cluster::instance().make_database() + "&options=-cdefault_transaction_read_only%3Don";
+  BOOST_TEST(verify({.database_url = url}).ok());
+  BOOST_CHECK_EXCEPTION(pg_connect(url), pqxx::broken_connection, [](const std::exception& e) {
+    return std::string(e.what()).find("a server that only reads") != std::string::npos;
+  });
+}
+
 BOOST_AUTO_TEST_CASE(a_data_folder_that_cannot_be_written_ends_the_start_with_its_own_code) {
   Settled settled;
   std::filesystem::create_directory(settled.folder() / "settled.lock");  // so that no file can have this name

@@ -1,5 +1,6 @@
 #include "storage/verify.hpp"
 
+#include "storage/pg_verify.hpp"
 #include "tests/storage/books.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -191,6 +192,69 @@ BOOST_AUTO_TEST_CASE(the_kind_that_an_order_which_waits_was_told_by_for_a_while_
                  .as<std::string>("") == Books::settlement(6).text());
   server->run(database, told + "'00000000-0000-7000-8000-000000000001', '{}')");
   BOOST_TEST(says(judge(database), "orphan event", "stream 0 event"));
+}
+
+// The settlements 1 and 2 are paid, 4 and 5 ended unpaid, and 7 is open. All have one payer and one
+// obligation.
+BOOST_AUTO_TEST_CASE(an_obligation_that_was_paid_twice_is_named_and_a_repeat_that_is_allowed_is_not) {
+  const auto s = [](int n) { return sql(Books::settlement(n)); };
+  const auto set = [&](int n, const std::string& what) {
+    return "update settlement_transactions set " + what + " where id = " + s(n) + "; ";
+  };
+  const std::string once = "update settlement_transactions set allow_repeat = false; ";
+  const std::string collected = once + set(1, "kind = 'collection'") + set(2, "kind = 'collection'");
+  const std::string given_back = "kind = 'reversal', from_bank = 'DAKRSNDA', to_bank = 'ABIDCIAB'";
+  // The first order has ended unpaid, and is booked after the second one came.
+  const std::string booked_late =
+      events_open + "update events set kind = 'settlement.rolled_back' where subject = " + s(1) +
+      " and kind = 'settlement.completed'; select say('settlement.completed', " + s(1) + ", '{}')";
+  const struct {
+    const char* what;
+    std::string change;
+    int doubles;
+  } cases[] = {
+      {"two orders", once, 1},
+      {"the first is an instalment", once + set(1, "allow_repeat = true"), 1},
+      {"the first is of an older release", once + set(1, "allow_repeat = null"), 1},
+      {"two collections", collected, 1},
+      {"the second is an instalment", once + set(2, "allow_repeat = true"), 0},
+      {"both are of an older release", "update settlement_transactions set allow_repeat = null", 0},
+      {"another obligation; only unpaid ones are repeated", once + set(2, "obligation_id = 'other'"), 0},
+      {"another payer", once + set(2, "from_bank = 'COTOBJBJ'"), 0},
+      {"the first was compensated", once + set(1, "compensated_by = gen_random_uuid()"), 0},
+      {"the second was compensated", once + set(2, "compensated_by = gen_random_uuid()"), 0},
+      {"the second pays a collection on", once + set(1, "kind = 'collection'") + set(2, "kind = 'payout'"),
+       0},
+      {"a collection went back", collected + set(3, given_back), 0},
+      {"collections at operators",
+       collected + "update settlement_transactions set payer_msisdn = 233241234567", 0},
+      {"the first was booked late", once + booked_late, 0},
+  };
+  for (const auto& c : cases) {
+    BOOST_TEST_CONTEXT(c.what) {
+      const auto database = server->fresh();
+      server->run(database, c.change);
+      auto v = judge(database);
+      BOOST_TEST(v.wrong_by_check["paid twice"] == c.doubles, all(v));
+      BOOST_TEST(says(v, "paid twice", Books::settlement(2).text()) == (c.doubles > 0));
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_obligation_that_was_paid_twice_breaks_no_rule_that_stops_all_payments) {
+  const auto database = server->fresh();
+  server->run(database, "update settlement_transactions set allow_repeat = false");
+  const auto v = judge(database);
+  BOOST_TEST(!v.ok());
+  for (const SqlCheck& rule : sql_checks()) BOOST_TEST(!v.wrong_by_check.contains(rule.name), rule.name);
+}
+
+BOOST_AUTO_TEST_CASE(a_backup_without_the_newer_columns_can_be_checked) {
+  const auto database = server->fresh();
+  server->run(database,
+              "alter table settlement_transactions drop allow_repeat cascade; alter table installation drop "
+              "quarantine");
+  BOOST_TEST(judge(database).ok());
 }
 
 BOOST_AUTO_TEST_CASE(what_the_bank_did_otherwise_is_named) {
