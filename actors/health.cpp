@@ -1,5 +1,7 @@
 #include "actors/health.hpp"
 
+#include <algorithm>
+#include <cstdlib>
 #include <memory>
 #include <utility>
 
@@ -22,6 +24,26 @@ struct Gathering {
   }
 };
 
+/// Cut-offs and time limits follow our clock; jobs and reports follow the database's. The database has read
+/// its clock at some moment between `asked` and `answered`.
+HealthItem clock_item(Micros asked, Micros answered, Micros database) {
+  constexpr Micros apart_max = 2'000'000;
+  const Micros lead = std::clamp(database, std::min(asked, answered), answered) - database;
+  const bool ok = std::abs(lead) <= apart_max;
+  return {"clock", ok,
+          rfc3339(answered) + ", " + std::to_string(std::abs(lead) / 1000) + " ms " +
+              (lead < 0 ? "behind" : "ahead of") + " the database" + (ok ? "" : ": set both clocks by NTP")};
+}
+
+void show_what_was_lost(const std::vector<std::string>& changes, HealthReport& report) {
+  const auto shown = std::min<std::size_t>(changes.size(), 100);
+  for (std::size_t i = 0; i < shown; ++i) report.items.push_back({"lost", false, changes[i]});
+  if (changes.size() > shown)
+    report.items.push_back(
+        {"lost", false,
+         std::to_string(changes.size() - shown) + " more changes: see lost_in_restore in the log"});
+}
+
 void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
   const auto& sources = self->state.sources;
   all->report.ready = true;
@@ -38,13 +60,17 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
   else
     all->must({"sending", stopped.empty(), stopped.empty() ? "allowed" : stopped});
 
+  show_what_was_lost(sources.lost_in_restore(), all->report);
   if (auto disk = sources.disk_trouble(); !disk.empty())
     all->report.items.push_back({"disk", false, std::move(disk)});
 
+  const Micros asked = sources.clock ? sources.clock() : 0;
   self->request(sources.reader, sources.patience, ReadLastEvent{})
       .then(
-          [=](const EventsCommitted& last) {
+          [=, &sources](const EventsCommitted& last) {
             all->must({"database", true, "event " + std::to_string(last.last_seq)});
+            if (sources.clock && last.database_time != 0)
+              all->report.items.push_back(clock_item(asked, sources.clock(), last.database_time));
             all->part_done();
           },
           [=](const caf::error& e) {

@@ -4,6 +4,7 @@
 // Remembers    nothing. It asks again for each request, for at most `patience`. No answer counts as not
 //              healthy.
 #pragma once
+#include "domain/clock.hpp"
 #include "messages/actors.hpp"
 
 #include <caf/stateful_actor.hpp>
@@ -28,6 +29,10 @@ struct HealthSources {
   std::function<std::string()> sends_wait = [] { return std::string(); };
   /// Why the disk will soon be full. Empty: there is room. The process stays ready.
   std::function<std::string()> disk_trouble = [] { return std::string(); };
+  /// In quarantine: the changes that the restored backup has lost.
+  std::function<std::vector<std::string>()> lost_in_restore = [] { return std::vector<std::string>(); };
+  /// Ours, to be compared with the database's. None: it is not shown.
+  Clock clock = {};
   /// True while the process is ending.
   std::function<bool()> ending;
   std::chrono::milliseconds patience{800};

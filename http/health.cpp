@@ -47,7 +47,8 @@ Task ready(Call&) {
     } else {
       out = R"({"status":"not_ready","reasons":[)";
       for (const HealthItem& item : report.items) {
-        if (item.ok) continue;
+        // This route needs no key, and what a restore has lost names clients and their keys.
+        if (item.ok || item.name == "lost") continue;
         if (out.back() != '[') out += ',';
         append_json_string(out, item.name + ": " + item.detail);
       }

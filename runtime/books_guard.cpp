@@ -15,7 +15,7 @@ void BooksGuard::look_for_older_books(const std::string& database_url, const std
   std::string ignored;  // why the setting has no effect
   if (books.last_event < seen.number ||
       (seen.hash != Digest{} && !has_event(database_url, seen.number, seen.hash))) {
-    high_water_->begin_quarantine(quarantine_of(books.last_event));
+    high_water_->begin_quarantine(quarantine_of(books.last_event, books.last_event_at));
     high_water_->go_back_to({books.last_event, books.last_hash});
     ignored = "the quarantine has only begun with this start";
   } else if (!stands) {
@@ -35,19 +35,30 @@ void BooksGuard::look_for_older_books(const std::string& database_url, const std
     quarantine_.set(now->why);
     log_error("quarantine", {{"why", now->why}});
   }
+  records_seen_ = std::make_unique<RecordsSeen>(data_dir, books.id, quarantined());
 }
 
-Quarantine BooksGuard::quarantine_of(std::int64_t last_event) const {
+Quarantine BooksGuard::quarantine_of(std::int64_t last_event, Micros last_event_at) const {
   const auto number = std::to_string(last_event), seen = std::to_string(high_water_->seen().number);
-  const auto found = last_event < high_water_->seen().number
+  const bool ends_earlier = last_event < high_water_->seen().number;
+  const auto found = ends_earlier
                          ? "the database ends with event " + number + ", this node has seen event " + seen
                          : "event " + seen + " of the database is not the one that this node has seen";
-  return {.number = last_event,
-          .why = "quarantine " + number + ": " + found +
-                 ". It looks like a restored backup. Banks are asked about everything in flight; nothing is "
-                 "sent. Compare with the banks (settlectl verify), then start with --lift-quarantine " +
-                 number + ".",
-          .number_was_set = lift_quarantine_ == last_event};
+  std::string period = "after the backup";
+  if (ends_earlier && last_event_at != 0) {
+    period = "after " + rfc3339(last_event_at);
+    if (const auto until = high_water_->last_run_until(); until > last_event_at)
+      period += " and until " + rfc3339(until);
+  }
+  return {
+      .number = last_event,
+      .why = "quarantine " + number + ": " + found +
+             ". It looks like a restored backup. Lost is all that was recorded " + period +
+             ": orders, fundings, accounts, decisions, settings, and new or revoked keys. Banks are asked "
+             "about everything in flight; nothing is sent. Compare with the banks' statements "
+             "(docs/runbook.md), then start with --lift-quarantine " +
+             number + ".",
+      .number_was_set = lift_quarantine_ == last_event};
 }
 
 void BooksGuard::took_over(const LedgerSnapshot& books) {

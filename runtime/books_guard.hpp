@@ -6,6 +6,7 @@
 #include "ledger/ledger_store.hpp"
 #include "messages/operating.hpp"
 #include "runtime/high_water.hpp"
+#include "runtime/records_seen.hpp"
 
 #include <atomic>
 #include <functional>
@@ -13,6 +14,7 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace settled {
 
@@ -54,10 +56,15 @@ class BooksGuard {
   void took_over(const LedgerSnapshot& books);
   /// Call after each of our commits, with its last event.
   void saw(const SeenEvent& event) { high_water_->saw(event); }
+  /// Call with the records of the ledger: after each takeover, and after each change.
+  void saw(const Records& records) { records_seen_->saw(records); }
+  /// REQUIRES: `look_for_older_books` has run.
+  const RecordsSeen& records_seen() const { return *records_seen_; }
   /// Stops all sends and all restarts of actors, and ends the process.
   void lose(const std::string& why);
   bool lost() const { return !lost_.get().empty(); }
-  bool quarantined() const { return !quarantine_.get().empty(); }
+  bool quarantined() const { return !why_quarantined().empty(); }
+  std::string why_quarantined() const { return quarantine_.get(); }
 
   /// Another program may have changed the ledger before this start. So nothing is sent before the first
   /// check.
@@ -76,12 +83,13 @@ class BooksGuard {
   std::string waits_for_first_check() const { return first_check_.get(); }
 
  private:
-  /// The quarantine for an older ledger that ends with this event.
-  Quarantine quarantine_of(std::int64_t last_event) const;
+  /// The quarantine for an older ledger that ends with this event, at this time. 0: the time is not known.
+  Quarantine quarantine_of(std::int64_t last_event, Micros last_event_at = 0) const;
 
   Told told_;
   std::optional<std::int64_t> lift_quarantine_;  // the setting
   std::unique_ptr<HighWater> high_water_;
+  std::unique_ptr<RecordsSeen> records_seen_;
   Words wrong_;        // how the ledger is wrong; empty: it is correct
   Words unchecked_;    // why it cannot be checked; empty: it can
   Words first_check_;  // why nothing is sent before the first check; empty: the check is over

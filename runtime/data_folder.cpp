@@ -29,6 +29,16 @@ std::string first_line(const std::filesystem::path& file) {
 CannotWrite::CannotWrite(const std::filesystem::path& file)
     : std::runtime_error("cannot write " + file.string() + ": " + std::strerror(errno) + '.') {}
 
+void write_whole_file(const std::filesystem::path& file, const std::string& text) {
+  const auto part = file.string() + ".part";
+  const int fd = ::open(part.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  const bool good = fd >= 0 && ::write(fd, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
+                    ::fsync(fd) == 0;
+  if (fd >= 0) ::close(fd);
+  if (!good) throw std::runtime_error("cannot write " + part);
+  std::filesystem::rename(part, file);
+}
+
 DataFolder::DataFolder(const std::filesystem::path& folder) {
   std::error_code error;
   if (std::filesystem::create_directories(folder, error); error) {

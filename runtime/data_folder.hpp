@@ -3,6 +3,7 @@
 #pragma once
 #include <filesystem>
 #include <stdexcept>
+#include <string>
 
 namespace settled {
 
@@ -11,6 +12,9 @@ struct CannotWrite : std::runtime_error {
   /// Reads errno, so create it directly after the call that failed.
   explicit CannotWrite(const std::filesystem::path& file);
 };
+
+/// Writes the whole file or nothing, even if the power fails. Throws std::runtime_error.
+void write_whole_file(const std::filesystem::path& file, const std::string& text);
 
 class DataFolder {
  public:

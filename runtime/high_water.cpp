@@ -1,35 +1,22 @@
 #include "runtime/high_water.hpp"
 
+#include "runtime/clock.hpp"
+#include "runtime/data_folder.hpp"
+
 #include <chrono>
-#include <fcntl.h>
 #include <fstream>
 #include <iterator>
 #include <stdexcept>
-#include <string_view>
-#include <unistd.h>
 
 namespace settled {
-namespace {
 namespace fs = std::filesystem;
-
-/// Writes the whole file or nothing, even if the power fails.
-void write_file(const fs::path& file, const std::string& text) {
-  const auto part = file.string() + ".part";
-  const int fd = ::open(part.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  const bool good = fd >= 0 && ::write(fd, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
-                    ::fsync(fd) == 0;
-  if (fd >= 0) ::close(fd);
-  if (!good) throw std::runtime_error("cannot write " + part);
-  fs::rename(part, file);
-}
-}  // namespace
 
 HighWater::HighWater(const fs::path& data_dir, std::string books)
     : file_(data_dir / "high_water"), quarantine_file_(data_dir / "quarantine"), books_(std::move(books)) {
   std::string known, hash;
   SeenEvent event;
   if (std::ifstream in(file_); in >> known >> event.number && known == books_) {
-    in >> hash;  // earlier versions wrote no hash
+    in >> hash >> last_run_until_;  // earlier versions wrote neither
     event.hash = digest_from(hash).value_or(Digest{});
     newest_ = written_ = event;
   }
@@ -69,7 +56,8 @@ void HighWater::keep() {
     lock.unlock();  // the disk may be slow, and the ledger writer calls saw() for each commit
     bool written = true;
     try {
-      write_file(file_, books_ + ' ' + std::to_string(newest.number) + ' ' + hex_of(newest.hash) + '\n');
+      write_whole_file(file_, books_ + ' ' + std::to_string(newest.number) + ' ' + hex_of(newest.hash) + ' ' +
+                                  std::to_string(system_clock()()) + '\n');
     } catch (const std::exception&) {
       written = false;  // a full disk must not stop payments; the next round tries again
     }
@@ -85,16 +73,17 @@ std::optional<Quarantine> HighWater::quarantine() const {
   std::string set;
   std::ifstream in(quarantine_file_);
   if (!(in >> quarantine.number >> set >> std::ws))
-    return Quarantine{.why = "quarantine 0: " + quarantine_file_.string() +
-                             " is of an earlier version, or damaged. Nothing is sent. Compare with the banks "
-                             "(settlectl verify), then start with --lift-quarantine 0."};
+    return Quarantine{.why =
+                          "quarantine 0: " + quarantine_file_.string() +
+                          " is of an earlier version, or damaged. Nothing is sent. Compare with the banks' "
+                          "statements (docs/runbook.md), then start with --lift-quarantine 0."};
   quarantine.number_was_set = set == "set";
   quarantine.why.assign(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
   return quarantine;
 }
 void HighWater::begin_quarantine(const Quarantine& quarantine) {
-  write_file(quarantine_file_, std::to_string(quarantine.number) +
-                                   (quarantine.number_was_set ? " set " : " unset ") + quarantine.why);
+  write_whole_file(quarantine_file_, std::to_string(quarantine.number) +
+                                         (quarantine.number_was_set ? " set " : " unset ") + quarantine.why);
 }
 void HighWater::lift_quarantine() { fs::remove(quarantine_file_); }
 }  // namespace settled

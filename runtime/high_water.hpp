@@ -3,6 +3,7 @@
 // not be sent again (docs/decisions/0017-how-far-the-books-went-is-kept-outside.md).
 #pragma once
 #include "domain/digest.hpp"
+#include "text/time.hpp"
 
 #include <condition_variable>
 #include <cstdint>
@@ -40,6 +41,8 @@ class HighWater {
   /// The last event that this node has seen of this database, in this run or an earlier one. Number 0: none
   /// yet.
   SeenEvent seen() const;
+  /// When the run before this one has noted its last event. 0: not known.
+  Micros last_run_until() const { return last_run_until_; }
   /// Thread-safe. It is on the disk within half a second. An older event is ignored.
   void saw(const SeenEvent& event);
   /// The older database counts from now on. REQUIRES: the process is starting, and the quarantine has begun.
@@ -58,6 +61,7 @@ class HighWater {
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   SeenEvent newest_, written_;
+  Micros last_run_until_ = 0;
   bool ending_ = false;
   std::thread keeper_;
 };

@@ -1,7 +1,9 @@
 #include "actors/figures.hpp"
 #include "actors/scheduler.hpp"
+#include "domain/access_key.hpp"
 #include "ledger/ledger_writer.hpp"
 #include "runtime/system_impl.hpp"
+#include "storage/installation.hpp"
 #include "storage/pg_keeper.hpp"
 #include "storage/pg_ledger_store.hpp"
 #include "storage/pg_reader.hpp"
@@ -15,6 +17,23 @@
 namespace settled {
 namespace {
 using namespace std::chrono_literals;
+
+/// A restored backup brings back the keys that were revoked after it. They end again before the port opens.
+void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const std::string& key) {
+  const ChangeRecord revocation{.caller = "settled",
+                                .kind = std::string(key_type.name),
+                                .name = key,
+                                .value = "",
+                                .reason = "restored backup: it was revoked before"};
+  bool revoked = false;
+  caf::scoped_actor self{actors};
+  self->request(ledger, 60s, revocation)
+      .receive([&](const RecordsFound& found) { revoked = found.refusals.empty(); },
+               [](const caf::error&) {});
+  if (!revoked)
+    throw StartFailure(exit_unavailable,
+                       "the key " + key + " was revoked after this backup, and cannot be revoked again.");
+}
 }  // namespace
 
 void System::Impl::start_ledger() {
@@ -65,6 +84,7 @@ void System::Impl::start_ledger() {
           [this](const Records& all) {
             front->know(all);
             holds.know(all);
+            books.saw(all);
             records.set(all);
           },
       .on_breaks = [this](std::string_view kind, std::size_t open) { metrics.open_breaks(kind, open); },
@@ -138,6 +158,10 @@ void System::Impl::wait_for_the_books() {
   self->request(ledger, 60s, ReadInFlight{})
       .receive([](const InFlight&) {}, [&](const caf::error& e) { why = actors->render(e); });
   if (!why.empty()) throw StartFailure(exit_unavailable, "the books cannot be opened: " + why + '.');
+  note_quarantine(database_url, books.why_quarantined());
+  for (const auto& key : books.records_seen().keys_that_came_back(records.get()))
+    revoke_again(*actors, ledger, key);
+  for (const auto& change : books.records_seen().lost()) log_warning("lost_in_restore", {{"what", change}});
 }
 
 void System::Impl::start_figures() {

@@ -15,14 +15,18 @@ std::string disk_trouble(const std::string& data_dir) {
 }  // namespace
 
 HealthActor System::Impl::start_health() {
-  HealthSources sources{.intake = intake_actor,
-                        .reader = health_reader,
-                        .hub = hub,
-                        .ledger_trouble = [this] { return ledger_trouble.get(); },
-                        .sends_stopped = [this] { return books.sends_stopped(); },
-                        .sends_wait = [this] { return books.waits_for_first_check(); },
-                        .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
-                        .ending = [this] { return ending.load(); }};
+  HealthSources sources{
+      .intake = intake_actor,
+      .reader = health_reader,
+      .hub = hub,
+      .ledger_trouble = [this] { return ledger_trouble.get(); },
+      .sends_stopped = [this] { return books.sends_stopped(); },
+      .sends_wait = [this] { return books.waits_for_first_check(); },
+      .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
+      .lost_in_restore =
+          [this] { return books.quarantined() ? books.records_seen().lost() : std::vector<std::string>(); },
+      .clock = clock,
+      .ending = [this] { return ending.load(); }};
   for (const Rail& rail : rails)
     if (rail.breaker) sources.rails.push_back(rail.breaker);
   return caf::actor_cast<HealthActor>(supervised("health", [sources](caf::event_based_actor* self) {

@@ -16,6 +16,10 @@ Installation read_installation(const std::string& database_url) {
     const pqxx::binarystring hash(writer[1]);
     std::copy_n(hash.begin(), std::min(hash.size(), books.last_hash.size()), books.last_hash.begin());
   }
+  for (const auto& event : tx.exec_params(
+           "select (extract(epoch from at) * 1000000)::bigint from events where stream = 0 and seq = $1",
+           books.last_event))
+    books.last_event_at = event[0].as<Micros>();
   return books;
 }
 
@@ -25,5 +29,11 @@ bool has_event(const std::string& database_url, std::int64_t number, const Diges
   return !tx.exec_params("select from events where stream = 0 and seq = $1 and hash = $2", number,
                          pqxx::binarystring(hash.data(), hash.size()))
               .empty();
+}
+
+void note_quarantine(const std::string& database_url, const std::string& why) {
+  const auto db = pg_connect(database_url);
+  pqxx::nontransaction(*db).exec_params("update installation set quarantine = $1 where quarantine <> $1",
+                                        why);
 }
 }  // namespace settled

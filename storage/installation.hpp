@@ -1,6 +1,7 @@
 // Identifies the ledger in a database, and says how far it goes.
 #pragma once
 #include "domain/digest.hpp"
+#include "text/time.hpp"
 
 #include <cstdint>
 #include <string>
@@ -10,9 +11,12 @@ struct Installation {
   std::string id;               // of the ledger; a restored copy has the same id
   std::int64_t last_event = 0;  // of the writer's event stream
   Digest last_hash{};
+  Micros last_event_at = 0;
 };
-/// Both functions throw what libpqxx throws.
+/// All functions throw what libpqxx throws.
 Installation read_installation(const std::string& database_url);
 /// True if the ledger has this event with this hash.
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash);
+/// Lets `verify` know of a quarantine. An empty `why`: there is none. REQUIRES: this process owns the ledger.
+void note_quarantine(const std::string& database_url, const std::string& why);
 }  // namespace settled

@@ -53,5 +53,36 @@ BOOST_AUTO_TEST_CASE(a_database_that_is_silent_and_a_disk_that_fills_are_told_in
   world.kill_all_but({});
 }
 
+BOOST_AUTO_TEST_CASE(the_clock_is_shown_with_its_distance_from_the_databases) {
+  constexpr Micros ours = 1'763'719'351'000'000;
+  const struct {
+    Micros database;
+    bool ok;
+    const char* detail;
+  } cases[] = {{ours - 40'000, true, "40 ms ahead of the database"},
+               {ours + 90'000'000, false, "90000 ms behind the database: set both clocks by NTP"}};
+  for (const auto& one : cases) {
+    tests::VirtualActors world;
+    const auto reader = [at = one.database](caf::event_based_actor*) -> caf::behavior {
+      return {[at](const ReadLastEvent&) { return EventsCommitted{.database_time = at}; },
+              [](const ListSettlements&) { return SettlementPage{}; }};
+    };
+    HealthSources sources;
+    sources.intake = caf::actor_cast<IntakeActor>(world.system().spawn(well));
+    sources.reader = caf::actor_cast<ReaderActor>(world.system().spawn(reader));
+    sources.ledger_trouble = [] { return std::string(); };
+    sources.clock = [] { return ours; };
+    sources.ending = [] { return false; };
+    const auto report = world.ask<HealthReport>(world.system().spawn(health, sources), ReadHealth{});
+    const auto clock = std::find_if(report.items.begin(), report.items.end(),
+                                    [](const HealthItem& item) { return item.name == "clock"; });
+    BOOST_REQUIRE(clock != report.items.end());
+    BOOST_TEST(clock->ok == one.ok);
+    BOOST_TEST(clock->detail == rfc3339(ours) + ", " + one.detail);
+    BOOST_TEST(report.ready);
+    world.kill_all_but({});
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled
