@@ -14,6 +14,7 @@
 #include <cstdio>
 #include <ctime>
 #include <memory>
+#include <set>
 
 namespace settled::ctl {
 namespace {
@@ -83,33 +84,135 @@ bool has_open(const json& payments, const std::string& connector) {
   });
 }
 
+/// Something that waits for a person's approval.
+struct Signature {
+  std::string type, id, what, asked_by;
+  std::string command;  // shows it
+};
+
 /// What the server says about itself, gathered.
 struct Situation {
-  json connectors, payments, invariants, health;
-  long long signatures = 0, breaks = 0;
+  json health, invariants;
+  json connectors = json::array(), payments = json::array();
+  json waiting = json::array();  // the newest orders without a hold
+  std::vector<Signature> signatures;
+  bool database_answers = true, sees_all_signatures = true;
+  long long breaks = 0;
 
   bool books_wrong() const { return invariants.is_object() && invariants.value("ok", json()) == json(false); }
   bool well() const {
     const auto bad = [&](const json& c) { return text(c, "state") != "working"; };
     const auto doubt = [](const json& one) { return one.at("in_doubt").value("count", 0LL) > 0; };
-    return !books_wrong() && health.value("ready", true) && breaks == 0 && signatures == 0 &&
+    return !books_wrong() && health.value("ready", true) && breaks == 0 && signatures.empty() &&
            std::none_of(connectors.begin(), connectors.end(), bad) &&
            std::none_of(payments.begin(), payments.end(), doubt);
   }
+  /// The details of the parts with this name that are not well.
+  std::vector<std::string> trouble_of(const std::string& name) const {
+    std::vector<std::string> details;
+    for (const auto& item : health.value("items", json::array()))
+      if (text(item, "name") == name && !item.value("ok", true)) details.push_back(text(item, "detail"));
+    return details;
+  }
 };
+
+void ask_signatures(ApiClient& client, Situation& now) {
+  for (const auto& action : all_pages(client, "/api/v1/actions?limit=200"))
+    now.signatures.push_back({"action", text(action, "id"), text(action, "kind") + ' ' + text(action, "id"),
+                              text(action, "requested_by"), "settlectl actions"});
+  const auto proposals = ask_if_there(client, "/api/v1/proposals");
+  if (proposals.is_object())
+    for (const auto& record : proposals.at("records")) {
+      const auto what = text(record, "kind") + ' ' + text(record, "name");
+      now.signatures.push_back({"proposal", text(record, "kind") + '/' + text(record, "name"), what,
+                                text(record, "changed_by"), "settlectl record approve " + what});
+    }
+  const bool sees_files = ask_if_there(client, "/api/v1/bulk?limit=1").is_object();
+  if (sees_files)
+    for (const auto& file : all_pages(client, "/api/v1/bulk?limit=200"))
+      if (text(file, "state") == "CHECKED")
+        now.signatures.push_back({"file", text(file, "id"), text(file, "file_name"),
+                                  text(file, "uploaded_by"), "settlectl bulk " + text(file, "id")});
+  now.sees_all_signatures = proposals.is_object() && sees_files;
+}
+
+void ask_the_books(ApiClient& client, Situation& now) {
+  if (const auto connectors = ask_if_there(client, "/api/v1/connectors"); connectors.is_object())
+    now.connectors = connectors.value("data", json::array());
+  // The report of a moment has what is open now.
+  const auto since = rfc3339((static_cast<Micros>(std::time(nullptr)) - 60) * 1'000'000);
+  now.payments = fetch(client, "/api/v1/report?since=" + percent_encoded(since)).at("payments");
+  if (const auto page = ask_if_there(client, "/api/v1/settlements?status=PENDING,VALIDATING&limit=200");
+      page.is_object())
+    now.waiting = page.at("data");
+  now.invariants = ask_if_there(client, "/api/v1/invariants");
+  ask_signatures(client, now);
+  now.breaks = fetch(client, "/api/v1/breaks/summary").value("count", 0LL);
+}
 
 Situation ask_situation(ApiClient& client) {
   Situation now;
   now.health = fetch(client, "/api/v1/health/detailed");
-  const auto connectors = ask_if_there(client, "/api/v1/connectors");
-  now.connectors = connectors.is_object() ? connectors.value("data", json::array()) : json::array();
-  // The report of a moment has what is open now.
-  const auto since = rfc3339((static_cast<Micros>(std::time(nullptr)) - 60) * 1'000'000);
-  now.payments = fetch(client, "/api/v1/report?since=" + percent_encoded(since)).at("payments");
-  now.invariants = ask_if_there(client, "/api/v1/invariants");
-  now.signatures = static_cast<long long>(all_pages(client, "/api/v1/actions?limit=200").size());
-  now.breaks = fetch(client, "/api/v1/breaks/summary").value("count", 0LL);
+  try {
+    ask_the_books(client, now);
+  } catch (const Stop&) {
+    // If the database is away, health says why. That helps more than this refusal.
+    if (now.trouble_of("database").empty() && now.trouble_of("ledger").empty()) throw;
+    now.database_answers = false;
+  }
   return now;
+}
+
+/// One order for each kind of reason: a closed window, funds, a review.
+void print_reasons_to_wait(const Situation& now) {
+  std::set<std::string> shown;
+  for (const auto& order : now.waiting)
+    if (const auto& why = order.at("waiting"); why.is_object() && shown.insert(text(why, "for")).second)
+      print_line(say_ctl("ctl_order_waits", text(order, "id"), text(why, "detail")));
+}
+
+void print_health(const Situation& now) {
+  for (const auto& item : now.health.value("items", json::array()))
+    if (!item.value("ok", true) && text(item, "name") != "lost")
+      print_line(text(item, "name") + ": " + text(item, "detail"));
+  const auto lost = now.trouble_of("lost");
+  if (!lost.empty()) print_line(say_ctl("ctl_lost_in_restore"));
+  for (const auto& change : lost) print_line("  " + change, 4);
+}
+
+void print_signatures(const Situation& now) {
+  if (!now.signatures.empty())
+    print_line(say_ctl("ctl_signatures", static_cast<long long>(now.signatures.size())));
+  for (const Signature& one : now.signatures)
+    print_line("  " + in_own(say_ctl("ctl_signature", one.what, one.asked_by, one.command)), 4);
+  if (!now.sees_all_signatures)
+    print_line(say_ctl("ctl_signatures_hidden"));
+  else if (now.signatures.empty())
+    print_line(say_ctl("ctl_no_signature"));
+}
+
+json situation_as_json(const Situation& now) {
+  auto signatures = json::array(), trouble = json::array();
+  for (const Signature& one : now.signatures)
+    signatures.push_back({{"type", one.type}, {"id", one.id}, {"asked_by", one.asked_by}});
+  for (const auto& item : now.health.value("items", json::array()))
+    if (!item.value("ok", true)) trouble.push_back(item);
+  if (!now.database_answers) return {{"ok", false}, {"trouble", trouble}};
+  return {{"ok", now.well()},
+          {"connectors", now.connectors},
+          {"payments", now.payments},
+          {"books_ok", !now.books_wrong()},
+          {"signatures_missing", signatures.size()},
+          {"signatures", signatures},
+          {"breaks_open", now.breaks},
+          {"trouble", trouble}};
+}
+
+std::string headline(const Situation& now) {
+  if (!now.well()) return coloured(say_ctl("ctl_needs_attention"), Colour::yellow);
+  // Orders wait for their window every night, so this calls no person.
+  return now.waiting.empty() ? coloured(say_ctl("ctl_all_well"), Colour::green)
+                             : in_own(say_ctl("ctl_orders_wait"));
 }
 
 void print_connectors(const Situation& now) {
@@ -147,27 +250,22 @@ void print_connectors(const Situation& now) {
 int situation(const Context& context) {
   ApiClient client(context);
   const auto now = ask_situation(client);
+  const int code = now.well() ? exit_ok : exit_failed;
   if (context.json) {
-    std::puts(dumped({{"ok", now.well()},
-                      {"connectors", now.connectors},
-                      {"payments", now.payments},
-                      {"books_ok", !now.books_wrong()},
-                      {"signatures_missing", now.signatures},
-                      {"breaks_open", now.breaks}})
-                  .c_str());
-    return now.well() ? exit_ok : exit_failed;
+    std::puts(dumped(situation_as_json(now)).c_str());
+    return code;
   }
-  const auto state = in_own(now.well() ? say_ctl("ctl_all_well") : say_ctl("ctl_needs_attention"));
   print_line(local(rfc3339(static_cast<Micros>(std::time(nullptr)) * 1'000'000)) + "  " + client.url() +
-             "  " + coloured(state, now.well() ? Colour::green : Colour::yellow));
+             "  " + headline(now));
   print_connectors(now);
-  for (const auto& item : now.health.value("items", json::array()))
-    if (!item.value("ok", true)) print_line(text(item, "name") + ": " + text(item, "detail"));
+  print_reasons_to_wait(now);
+  print_health(now);
+  if (!now.database_answers) return code;
   if (now.invariants.is_object())
     print_line(now.books_wrong() ? say_ctl("ctl_books_wrong") : say_ctl("ctl_books_right"));
-  print_line(now.signatures > 0 ? say_ctl("ctl_signatures", now.signatures) : say_ctl("ctl_no_signature"));
+  print_signatures(now);
   if (now.breaks > 0) print_line(say_ctl("ctl_breaks_open", now.breaks));
-  return now.well() ? exit_ok : exit_failed;
+  return code;
 }
 
 namespace {

@@ -1,6 +1,7 @@
 // An old backup is restored: the books have lost orders that the bank has executed, and their clients, who
 // heard nothing of it, send them again.
 #include "tests/e2e/load.hpp"
+#include "tests/e2e/settlectl.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
@@ -65,6 +66,24 @@ struct House {
     shell("mv " + data + ' ' + data + ".gone && cp -a " + backup() + "/data " + data);
     ::kill(postmaster, SIGKILL);
   }
+  /// Runs settlectl, and returns what it has printed.
+  std::string says(const std::string& command, int code, const std::vector<std::string>& words = {}) const {
+    const auto ran = run_settlectl(it, command);
+    BOOST_TEST(ran.code == code, command << " ended with " << ran.code << ": " << ran.out);
+    for (const auto& one : words)
+      BOOST_TEST((ran.out.find(one) != std::string::npos), command << " lacks '" << one << "': " << ran.out);
+    return ran.out;
+  }
+  /// Of a new client.
+  Reply new_key(const std::string& client) const {
+    says("client set " + client + " --participant house --role operator", 0);
+    const auto key = it.http().post("/api/v1/keys", R"({"client":")" + client + "\"}");
+    BOOST_REQUIRE_MESSAGE(key.status == 201, key.body);
+    return key;
+  }
+  bool works(const Reply& key) const {
+    return Http(it.url(), key.text("key")).get("/api/v1/accounts").status == 200;
+  }
   Reply shown(const std::string& id) { return it.http().get("/api/v1/settlements/" + id); }
 
   const std::filesystem::path config =
@@ -110,6 +129,57 @@ BOOST_AUTO_TEST_CASE(orders_that_the_books_lost_and_clients_send_again_are_not_p
     BOOST_TEST_MESSAGE(f.check << ' ' << f.subject << ": " << f.expected << " / " << f.found);
   BOOST_TEST(verdict.ok());
   BOOST_TEST(verdict.bank->effects == 3);
+  it.end_in_order();
+}
+
+BOOST_AUTO_TEST_CASE(what_a_restore_has_lost_is_named_and_revoked_keys_stay_revoked) {
+  House house;
+  auto& it = house.it;
+  const auto kept = house.new_key("kept"), revoked = house.new_key("careless"),
+             left = house.new_key("leaver");
+  it.end_in_order();
+  house.shell("cp -a " + house.database() + ' ' + house.backup());
+
+  it.start();
+  house.completed("lost");
+  house.says("key revoke " + revoked.text("id"), 0);
+  house.says("client remove leaver", 0);
+  const auto later = house.new_key("newcomer");
+  it.end_in_order();
+
+  house.shell("rm -rf " + house.database() + " && mv " + house.backup() + ' ' + house.database());
+  std::string number;
+  for (const char* start : {"the start that finds it", "the next start"}) {
+    BOOST_TEST_CONTEXT(start) {
+      it.start();
+      number = house.quarantine();
+      BOOST_TEST(house.works(kept));
+      BOOST_TEST(!house.works(revoked));
+      BOOST_TEST(!house.works(left));
+      const auto screen = house.says(
+          "status", 1,
+          {"Lost is all that was recorded after 20", " and until 20",
+           "key " + revoked.text("id") + " of client careless was revoked", "client leaver was removed",
+           "key " + later.text("id") + " of client newcomer was created"});
+      BOOST_TEST((screen.find("kept") == std::string::npos), screen);
+      // This route needs no key.
+      BOOST_TEST(it.http().get("/api/v1/health/ready").body.find("careless") == std::string::npos);
+
+      const auto blind =
+          house.says("verify --sandbox none", 2, {"CANNOT TELL", "settlectl account statement"});
+      BOOST_TEST((blind.find("The books are right") == std::string::npos), blind);
+      house.says("verify --sandbox none --json", 2,
+                 {R"("ok":false)", R"("quarantine":"quarantine )" + number});
+      house.says("verify", 1, {"executed unrecorded", "CANNOT TELL"});
+      it.end_in_order();
+    }
+  }
+
+  house.write_config("lift_quarantine = " + number + '\n');
+  it.start();
+  house.says("verify --sandbox none", 0, {"The books are right."});
+  BOOST_TEST(!house.works(revoked));
+  BOOST_TEST(it.http().get("/api/v1/health/detailed").body.find("careless") == std::string::npos);
   it.end_in_order();
 }
 
