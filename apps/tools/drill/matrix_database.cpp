@@ -1,5 +1,6 @@
-// Rows F23 and F28 to F31: the database runs, but it does not work.
+// Rows F23, F28 to F31 and F34: the database runs, but it does not work.
 #include "apps/tools/drill/matrix.hpp"
+#include "apps/tools/harness/database_pair.hpp"
 
 #include <pqxx/pqxx>
 
@@ -198,6 +199,63 @@ std::string client_frozen_with_a_lock(const RowSettings& settings) {
   must(blocked <= idle_in_transaction_session_timeout + 1.5, "freed only after " + in_seconds(blocked));
   return "freed after " + in_seconds(blocked);
 }
+
+/// Orders one obligation, and again under another key. Returns the second answer.
+Reply order_under_two_keys(Drill& drill) {
+  open_account(drill.site(), "vostro", "LAGSCIAB", "XOF", "1000");
+  open_account(drill.site(), "nostro", "LAGSSNDA", "XOF", "1000");
+  Order& order = drill.history().add(
+      {.round = 1,
+       .key = "first-key",
+       .body =
+           R"({"obligation_id":"once","from_bank":"LAGSCIAB","to_bank":"LAGSSNDA","amount":"100","currency":"XOF"})",
+       .from = "LAGSCIAB",
+       .to = "LAGSSNDA",
+       .currency = "XOF",
+       .amount = "100",
+       .minor = 100});
+  const auto web = drill.site().web();
+  drill.history().intend(order);
+  const auto first = web->post(order.path, order.body, order.key);
+  drill.history().told(order, first.status, first.text("id"), first.body, false);
+  must(first.status == 202, "the first order was answered with " + first.body);
+  return web->post(order.path, order.body, "second-key");
+}
+
+std::string lagging_standby(const RowSettings& settings) {
+  using Server = tools::DatabasePair::Server;
+  tools::DatabasePair servers(settings.folder / "database");
+  auto site = settings.site();
+  site.flags = {"--database-url", servers.url(), "--sandbox", "on"};
+  Drill drill(site);
+  drill.open();
+  servers.start_standby(2s);
+  double noticed = 0, back = 0;
+  drill.under_load(1, [&] {
+    std::this_thread::sleep_for(1s);
+    servers.lead_to(Server::standby);
+    servers.end_sessions(Server::primary);
+    noticed = seconds_until(
+        [&] {
+          const auto ready = Web(drill.site().endpoint().http).get("/api/v1/health/ready");
+          return count_of(ready.body, "leads to a standby") > 0 &&
+                 count_of(drill.site().log(), "leads to a standby") > 0;
+        },
+        30s, "readiness and the log name the standby");
+    std::this_thread::sleep_for(3s);
+    servers.lead_to(Server::primary);
+    back = await_service(drill);
+  });
+  const auto second = order_under_two_keys(drill);
+  must(second.text("code") == "obligation_exists", "the obligation was taken again: " + second.body);
+  must(
+      servers.number(Server::standby, "select count(*) from pg_stat_activity where usename = 'settled'") == 0,
+      "a session has stayed on the standby");
+  drill.settle_up(1);
+  drill.close();
+  return "named after " + in_seconds(noticed) + ", answers " + in_seconds(back) +
+         " after the primary was back; the second key is refused";
+}
 }  // namespace
 
 std::vector<Row> rows_of_database() {
@@ -211,6 +269,8 @@ std::vector<Row> rows_of_database() {
        "readiness names the session that blocks; answers within 5 s after it", table_locked},
       {"F31", "a frozen client with a row lock", "the database frees it within 6 s",
        client_frozen_with_a_lock},
+      {"F34", "the address leads to a lagging standby",
+       "it is named; one obligation under two keys is paid once", lagging_standby},
   };
 }
 }  // namespace settled::drill
