@@ -67,7 +67,7 @@ class Duty {
   Duty() {
     settled_.start();
     open_account(settled_, "vostro", "ABIDCIAB", "XOF", "1000000");
-    open_account(settled_, "nostro", "DAKRSNDA", "XOF", "1000000");
+    nostro_ = open_account(settled_, "nostro", "DAKRSNDA", "XOF", "1000000");
     std::filesystem::create_directories(desk_);
     std::filesystem::copy_file(settled_.folder() / "approver_key", desk_ / "second.key");
   }
@@ -143,6 +143,7 @@ class Duty {
         {"INCIDENT", [&] { return ask("/api/v1/connectors/sandbox").at("incident").get<std::string>(); }},
         {"ACTION", [&] { return ask("/api/v1/actions").at("data").at(0).at("id").get<std::string>(); }},
         {"DIGEST", [&] { return ask("/api/v1/actions").at("data").at(0).at("digest").get<std::string>(); }},
+        {"ACCOUNT", [&] { return nostro_; }},
         {"UNPAID", [&] { return unpaid_; }},
         {"PAID", [&] { return paid_; }},
         {"KEY",
@@ -155,7 +156,7 @@ class Duty {
 
   Settled settled_;
   const std::filesystem::path desk_ = settled_.folder() / "desk";  // where the commands run
-  std::string unpaid_, paid_;
+  std::string nostro_, unpaid_, paid_;
 };
 }  // namespace
 
