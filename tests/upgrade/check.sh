@@ -1,0 +1,100 @@
+#!/usr/bin/env bash
+# check.sh RELEASE BIN: the data and the clients of a release must work with today's programs in BIN.
+# RELEASE is the source tree of that release, with its programs in build/release/bin.
+set -euo pipefail
+release=$(realpath "$1") today=$(realpath "$2")
+old=$release/build/release/bin
+work=$(mktemp -d -t settled-upgrade-XXXXXX)
+chmod 755 "$work"  # root's PostgreSQL runs as another user
+cd "$work"
+data=$work/data server=
+
+# No variable of the caller may point a program at another server or database.
+bare=(env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8)
+old_client() { "${bare[@]}" "$old/settlectl" --data-dir "$data" --timeout 90 "$@"; }
+old_demo() { "${bare[@]}" SETTLECTL="$old/settlectl" SETTLED_DATA_DIR="$data" "$release/examples/demo.sh"; }
+endpoint() { sed -n "s/^ *\"$1\": \"\(.*\)\".*/\1/p" "$data/endpoint.json"; }
+
+step() { # what it shows, then the command
+  printf '  %s\n' "$1"
+  "${@:2}" >step.log 2>&1 && return
+  tail -n 30 step.log >&2
+  echo "FAILED: $1. The logs and the data are in $work." >&2
+  exit 1
+}
+
+await() { # a command that succeeds within two minutes, while the server runs
+  local until=$((SECONDS + 120))
+  until "$@"; do
+    kill -0 "$server" && ((SECONDS < until)) || { tail -n 10 settled.log; return 1; }
+    sleep 0.1
+  done
+}
+
+start() { # folder of the programs
+  rm -f "$data/endpoint.json"
+  "${bare[@]}" "$1/settled" --data-dir "$data" --http-port 0 --grpc-port 0 >>settled.log 2>&1 &
+  server=$!
+  await test -e "$data/endpoint.json"
+}
+
+stop() { # signal; returns the server's exit code
+  local pid=$server
+  server=
+  kill "-$1" "$pid"
+  wait "$pid"
+}
+trap '[[ ! $server ]] || stop TERM 2>/dev/null || true' EXIT
+
+orders() { # name: writes NAME.csv with 12 orders
+  echo obligation_id,from_bank,to_bank,amount,currency >"$1.csv"
+  seq -f "$1-%g,ABIDCIAB,DAKRSNDA,1000,XOF" 12 >>"$1.csv"
+}
+ids_in() { awk -F, 'FNR > 1 && $3 != "" { print $3 }' "$@" | sort; }
+at_the_bank() { (($(old_client settlement list --status CONFIRMING --json | wc -l) >= 3)); }
+
+# The bank loses some payments and some answers, takes its time with the others, and answers no inquiry.
+kill_with_payments_in_flight() {
+  local fault
+  for fault in '"error","op":"INQUIRY","rate":1' '"drop_answer","count":2' '"drop_before","count":2' \
+    '"pending","ms":3000,"rate":1'; do
+    curl -fsS --noproxy '*' "$(endpoint sandbox)/sandbox/faults" -d "{\"kind\":$fault}" || return
+  done
+  orders flight
+  old_client settle flight.csv --no-wait --out accepted.csv || (($? == 2)) || return
+  await at_the_bank || return
+  stop KILL || (($? == 128 + 9))
+}
+
+# The same file has the same keys. Each order must be the one that the release has accepted.
+follow_the_payments() {
+  old_client settle flight.csv --out ended.csv && diff <(ids_in accepted.csv) <(ids_in ended.csv) &&
+    (($(grep -c ,COMPLETED, ended.csv) == 12))
+}
+
+pay_and_read() {
+  orders later
+  old_client settle later.csv --out later.result.csv && old_client timeline "$(ids_in ended.csv | head -n 1)" &&
+    old_client invariants
+}
+
+verify_today() {
+  ids_in accepted.csv later.result.csv "$data"/demo/*.result.csv >acknowledged.txt
+  "${bare[@]}" "$today/settlectl" --data-dir "$data" verify --acknowledged acknowledged.txt
+}
+
+step "the release starts" start "$old"
+step "its demo fills the books" old_demo
+step "it is killed with payments in flight" kill_with_payments_in_flight
+step "today's program opens its data" start "$today"
+step "the old client sees each of these payments completed" follow_the_payments
+step "the old client pays and reads" pay_and_read
+step "the old demo runs again" old_demo
+step "today's verify finds each payment executed once" verify_today
+step "today's program stops" stop TERM
+
+data=$work/empty
+step "today's program starts without data" start "$today"
+step "the old demo fills its books" old_demo
+step "today's program stops" stop TERM
+rm -rf "$work"
