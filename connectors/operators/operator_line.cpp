@@ -11,22 +11,31 @@ namespace settled {
 namespace {
 using Kind = HttpResponse::Kind;
 
-RailAnswer no_answer(const HttpResponse& response, bool send) {
-  const bool own_queue =
-      response.code == "queue_full" || response.code == "queue_timeout" || response.code == "shutting_down";
-  // An inquiry has no effect that could be "not sent".
-  if (response.kind != Kind::not_sent || !send)
-    return {.code = response.code, .detail = response.detail, .reached = Reached::perhaps};
-  return {.outcome = Outcome::not_sent,
-          .code = response.code,
-          .detail = response.detail,
-          .reached = own_queue ? Reached::held_back : Reached::nowhere};
+/// Operators have the same codes for both directions, but we are the payer of a payout. Its lack of money is
+/// ours, and no customer approves it.
+void explain_payout(RailAnswer& answer) {
+  switch (answer.decline) {
+    case Decline::no_funds:
+      answer.detail = "our own account at the operator does not have enough money";
+      [[fallthrough]];
+    case Decline::wrong_pin:
+    case Decline::refused_by_customer:
+    case Decline::not_approved_in_time:
+      answer.decline = Decline::none;
+      return;
+    case Decline::none:
+    case Decline::limit:
+    case Decline::no_wallet:
+    case Decline::operator_closed:
+      return;
+  }
 }
 
 struct Asked {
   std::string_view operation;
   std::string reference, trace_id;
-  int attempt = 0;
+  OrderKind kind = OrderKind::collection;
+  int attempt = 0;  // 0: an inquiry
 };
 
 void call(const OperatorLine& line, const TokenClient& client, Asked asked, HttpRequest request,
@@ -36,8 +45,9 @@ void call(const OperatorLine& line, const TokenClient& client, Asked asked, Http
   client.perform(
       std::move(request), [name = line.name, on_call = line.on_call, asked = std::move(asked),
                            done = std::move(done), read = std::move(read)](const HttpResponse& response) {
-        const bool send = asked.attempt > 0;
-        RailAnswer answer = response.kind == Kind::answered ? read(response) : no_answer(response, send);
+        RailAnswer answer = response.kind == Kind::answered ? read(response) : unanswered(response);
+        if (asked.attempt == 0) answer = as_inquiry(std::move(answer));
+        if (asked.kind != OrderKind::collection) explain_payout(answer);
         answer.resend_refused = asked.attempt > 1 && answer.outcome == Outcome::rejected;
         if (answer.resend_refused) answer.outcome = Outcome::unknown;
         if (response.retry_after)
@@ -57,15 +67,16 @@ void send_to_operator(const OperatorLine& line, const TokenClient& client, const
   request.method = "POST";
   request.total_max = line.send_max;
   request.handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after));
-  call(line, client, {"send", settlement.reference, settlement.trace_id, std::max(attempt, 1)},
+  call(line, client,
+       {"send", settlement.reference, settlement.trace_id, settlement.order.kind, std::max(attempt, 1)},
        std::move(request), std::move(done), std::move(read));
 }
 
 void ask_operator(const OperatorLine& line, const TokenClient& client, const Settlement& settlement,
                   HttpRequest request, Connector::Done done, ReadOperator read) {
   request.total_max = line.inquiry_max;
-  call(line, client, {"inquiry", settlement.reference, settlement.trace_id, 0}, std::move(request),
-       std::move(done), std::move(read));
+  call(line, client, {"inquiry", settlement.reference, settlement.trace_id, settlement.order.kind, 0},
+       std::move(request), std::move(done), std::move(read));
 }
 
 RailAnswer operator_says(Outcome outcome, std::string code, std::string detail, std::string bank_reference) {
@@ -77,13 +88,6 @@ RailAnswer not_understood(const HttpResponse& response, std::string_view what) {
   return {.code = "http_" + status,
           .detail = "the operator answered HTTP " + status + ' ' + std::string(what),
           .reached = Reached::perhaps};
-}
-
-RailAnswer turned_away(const HttpResponse& response) {
-  const auto status = std::to_string(response.status);
-  auto detail = "turned away before the payment was looked at: HTTP " + status;
-  if (response.retry_after) detail += ", retry after " + std::to_string(response.retry_after->count()) + " s";
-  return operator_says(Outcome::not_sent, "http_" + status, std::move(detail));
 }
 
 PhoneNumber wallet_of(const SettlementOrder& order) {

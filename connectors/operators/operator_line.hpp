@@ -2,6 +2,7 @@
 #pragma once
 #include "connectors/bank_url.hpp"
 #include "connectors/connector_type.hpp"
+#include "connectors/failed_call.hpp"
 #include "connectors/operators/token_client.hpp"
 
 #include <array>
@@ -46,8 +47,6 @@ RailAnswer operator_says(Outcome outcome, std::string code = {}, std::string det
                          std::string bank_reference = {});
 /// Nothing that we understand came from the operator. `what` follows "HTTP 503".
 RailAnswer not_understood(const HttpResponse& response, std::string_view what = "without a verdict");
-/// The gateway turned the request away before the payment was looked at.
-RailAnswer turned_away(const HttpResponse& response);
 
 /// The wallet that the payment is about.
 PhoneNumber wallet_of(const SettlementOrder& order);
