@@ -100,7 +100,11 @@ int on_written(CURL*, curl_infotype type, char*, std::size_t, void* self) {
 std::string_view code_of(CURLcode code, const HttpCall& call) {
   if (call.too_large) return "answer_too_large";
   if (call.too_late) return "queue_timeout";
+  long tunnel = 0;  // the proxy's status
+  curl_easy_getinfo(call.easy, CURLINFO_HTTP_CONNECTCODE, &tunnel);
+  if (tunnel >= 300) return tunnel == 403 || tunnel == 407 ? "proxy_refused" : "proxy";
   switch (code) {
+    case CURLE_COULDNT_RESOLVE_PROXY:
     case CURLE_COULDNT_RESOLVE_HOST:
       return "dns";
     case CURLE_COULDNT_CONNECT:
@@ -160,8 +164,12 @@ CURL* new_handle(const HttpClientSettings& settings) {
   set(CURLOPT_NOSIGNAL, 1L, "no signals");
   set(CURLOPT_TCP_NODELAY, 1L, "TCP_NODELAY");
   set(CURLOPT_TCP_KEEPALIVE, 1L, "keep-alive probes");
-  set(CURLOPT_PROXY, "", "no proxy");
-  set(CURLOPT_NOPROXY, "*", "no proxy for anybody");
+  set(CURLOPT_PROXY, settings.proxy.c_str(), "proxy");
+  set(CURLOPT_NOPROXY, "", "no exceptions from the environment");
+  // In a tunnel, the proxy can refuse only before the request begins. So its refusal is never a doubt, and
+  // never looks like an answer of the bank.
+  set(CURLOPT_HTTPPROXYTUNNEL, 1L, "tunnel");
+  set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L, "no headers of the proxy");
   set(CURLOPT_SSL_VERIFYPEER, 1L, "verify the certificate");
   set(CURLOPT_SSL_VERIFYHOST, 2L, "verify the host name");
   set(CURLOPT_SSLVERSION, CURL_SSLVERSION_TLSv1_2, "TLS 1.2 or later");

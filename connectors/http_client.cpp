@@ -66,6 +66,8 @@ class HttpClient::Loop {
     for (CURL* easy : spare_) curl_easy_cleanup(easy);
   }
 
+  const HttpClientSettings& settings() const { return settings_; }
+
   void submit(std::unique_ptr<HttpCall> call) {
     std::unique_lock lock(mutex_);
     if (closed_) {
@@ -221,5 +223,15 @@ void HttpClient::perform(HttpRequest request, Done done) {
   call->request = std::move(request);
   call->done = std::move(done);
   loop_->submit(std::move(call));
+}
+
+const HttpClientSettings& HttpClient::settings() const { return loop_->settings(); }
+
+std::shared_ptr<HttpClient> through_proxy(const std::shared_ptr<HttpClient>& direct,
+                                          const std::string& proxy) {
+  if (proxy.empty()) return direct;
+  auto settings = direct->settings();
+  settings.proxy = proxy;
+  return std::make_shared<HttpClient>(settings);
 }
 }  // namespace settled

@@ -1,4 +1,4 @@
-// The one way out: all HTTP calls of the process run in one libcurl loop on one thread. What this client
+// The one way out: all HTTP calls of a client run in one libcurl loop on one thread. What this client
 // adds to curl is an honest answer to "can the other side have seen the request?".
 #pragma once
 #include "connectors/boot_clock.hpp"
@@ -38,6 +38,9 @@ struct HttpClientSettings {
   /// Asked before the first byte of each POST and PUT, on the client's thread. False: nothing leaves, it is
   /// `not_sent`.
   std::function<bool()> may_post = [] { return true; };
+  /// "http://proxy.example:3128": each call goes through a tunnel of this proxy. Empty: directly, whatever
+  /// the environment says.
+  std::string proxy = {};
 };
 
 struct HttpRequest {
@@ -66,7 +69,7 @@ struct HttpResponse {
   int status = 0;
   std::string body;
   /// Of not_sent and unknown: connection_refused, dns, connect_timeout, tls, queue_full, queue_timeout,
-  /// url_refused, timeout, connection_lost, answer_too_large, shutting_down, transport.
+  /// url_refused, timeout, connection_lost, answer_too_large, shutting_down, transport, proxy, proxy_refused.
   std::string code;
   std::string detail;  // curl's sentence
   std::optional<std::chrono::seconds> retry_after;
@@ -88,9 +91,16 @@ class HttpClient {
   /// From any thread. A call after the destructor began is a bug of the caller.
   void perform(HttpRequest request, Done done);
 
+  const HttpClientSettings& settings() const;
+
  private:
   class Loop;
   std::unique_ptr<Loop> loop_;
 };
+
+/// A client like `direct`, with a thread of its own, whose calls go through the proxy. Without a proxy it is
+/// `direct` itself.
+std::shared_ptr<HttpClient> through_proxy(const std::shared_ptr<HttpClient>& direct,
+                                          const std::string& proxy);
 
 }  // namespace settled
