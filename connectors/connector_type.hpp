@@ -26,13 +26,20 @@ struct ConnectorContext {
   std::function<std::string()> callback_url = {};
 };
 
+/// What a connector to wallets can do.
+struct WalletServices {
+  bool collects = true;  // it can ask a customer for money
+  bool pays = true;      // it can pay to a wallet
+};
+
 struct ConnectorType {
   ConnectorSchema schema;
   /// The setting not_found_final_after_ms replaces the last member.
   Capability capability;
   /// It reaches wallets by their phone number. Then the `banks` of the connector are operators.
   bool wallets = false;
-  bool collects = true;  // with `wallets`: can it ask a customer for money?
+  /// With `wallets`: what a connector with these settings can do. `own` is a value like `schema.defaults`.
+  WalletServices (*services)(const std::any& own) = [](const std::any&) { return WalletServices{}; };
   /// `own` is a value like `schema.defaults`. Called once for each [[connector]], so that what a connector
   /// remembers, such as an access token, survives a restart of its actor. Without this function no message
   /// leaves, and the ledger settles the order at once.

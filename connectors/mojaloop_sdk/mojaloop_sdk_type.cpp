@@ -63,7 +63,7 @@ ConnectorType mojaloop_sdk_type() {
                          .status_by_reference = true,
                          .names_payments_itself = true},
           .wallets = true,
-          .collects = false,
+          .services = [](const std::any&) { return WalletServices{.collects = false}; },
           .make = make};
 }
 
