@@ -60,12 +60,14 @@ std::chrono::milliseconds System::Impl::rail_answer_max(const ConnectorConfig& c
 
 RailRule System::Impl::rule_of(const ConnectorConfig& c) {
   const ConnectorType& type = connector_type(c.type);
+  const WalletServices services = type.services(c.own);
   RailRule rule{.connector = c.name,
                 .banks = c.banks,
                 .methods = {},
                 .on_us = !type.make,
                 .wallets = type.wallets,
-                .collects = type.collects};
+                .collects = services.collects,
+                .pays = services.pays};
   for (const auto& method : c.methods)
     if (const auto known = method_from(method)) rule.methods.push_back(*known);
   return rule;
@@ -97,7 +99,7 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                                       .send_max = c.send_timeout,
                                       .inquiry_max = c.inquiry_timeout,
                                       .capability = promised,
-                                      .http = http_client,
+                                      .http = through_proxy(http_client, c.proxy.reveal()),
                                       .on_call = [this](const CallRecord& call) { tell_call(call); },
                                       .callback_url = ours ? own_callback_url() : nullptr});
   const auto connector_actor = caf::actor_cast<ConnectorActor>(
@@ -138,7 +140,9 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
         return caf::actor_cast<caf::actor>(self->spawn(circuit_breaker, connector_actor, breaker));
       });
   metrics.breaker(c.name, Metrics::Breaker::closed);
-  if (type.wallets) board.add({.connector = c.name, .operators = c.banks, .collects = type.collects});
+  if (const WalletServices services = type.services(c.own); type.wallets)
+    board.add(
+        {.connector = c.name, .operators = c.banks, .collects = services.collects, .pays = services.pays});
   rails.push_back({rule_of(c), caf::actor_cast<RailActor>(breaker_actor), rail->capability(), c.in_flight_max,
                    c.send_timeout, rail_answer_max(c) + 3s,
                    caf::actor_cast<WatchedRailActor>(breaker_actor)});
