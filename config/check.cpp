@@ -42,6 +42,10 @@ void print_table(const std::vector<ConfigEntry>& entries, std::ostream& out) {
   }
 }
 
+void print_warnings(const LoadedConfig& loaded, std::ostream& err) {
+  for (const auto& warning : loaded.warnings) err << "Warning: " << warning << '\n';
+}
+
 /// 32 hexadecimal digits are 128 random bits.
 constexpr std::size_t production_key_length_min = 32;
 
@@ -58,17 +62,6 @@ std::string problem_of_key(const std::string& name, const Secret& key, Environme
     return "ENVIRONMENT=production refuses: " + name + " (" + key.reference() + ") has fewer than " +
            std::to_string(production_key_length_min) + " characters and could be guessed." + remedy;
   return {};
-}
-
-/// Traces have ids of payments and names of clients, so they leave this machine only encrypted.
-std::string problem_of_collector(const std::string& url) {
-  if (url.empty() || url.starts_with("https://")) return {};
-  for (const std::string at : {"http://127.0.0.1", "http://localhost", "http://[::1]"})
-    if (url.starts_with(at) && (url.size() == at.size() || url[at.size()] == ':' || url[at.size()] == '/'))
-      return {};
-  return "telemetry.otlp_endpoint = \"" + url +
-         "\" is neither https:// nor http:// to this machine. Write https://…, or run a collector here and "
-         "write http://127.0.0.1:4318.";
 }
 
 std::vector<std::string> problems_of_hub(const HubConfig& hub, Environment environment) {
@@ -149,8 +142,6 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
       for (auto& problem : type->problems(c.own, "connector \"" + c.name + "\"", config.environment))
         out.push_back(std::move(problem));
   }
-  if (auto wrong = problem_of_collector(config.telemetry.otlp_endpoint); !wrong.empty())
-    out.push_back(std::move(wrong));
   for (auto& wrong : problems_of_hub(config.hub, config.environment)) out.push_back(std::move(wrong));
   if (auto wrong = failpoint_problem(config.failpoint); !wrong.empty()) out.push_back(std::move(wrong));
   if (config.environment == Environment::production) {
@@ -183,12 +174,14 @@ int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& 
     case Command::config_check:
       print_table(loaded.entries, out);
       for (const auto& note : loaded.notes) err << note << '\n';
+      print_warnings(loaded, err);
       for (const auto& problem : loaded.problems) err << problem << '\n';
       if (loaded.problems.empty()) return 0;
       err << loaded.problems.size() << (loaded.problems.size() == 1 ? " problem" : " problems")
           << ": settled would not start (78).\n";
       return exit_config;
     case Command::run:
+      print_warnings(loaded, err);
       for (const auto& problem : loaded.problems) err << problem << " Not started (78).\n";
       return loaded.problems.empty() ? 0 : exit_config;
   }

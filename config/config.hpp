@@ -205,6 +205,8 @@ struct SecurityConfig {
 
 struct Config {
   Environment environment = Environment::development;
+  /// A warning about the configuration prevents the start (config/warnings.hpp).
+  bool strict = false;
   /// The environment variable FAILPOINT, for tests (telemetry/failpoint.hpp). It cannot be set in a file, so
   /// that it is not left there.
   std::string failpoint;

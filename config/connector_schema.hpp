@@ -13,6 +13,9 @@
 namespace settled {
 
 struct ConnectorSchema {
+  using Check =
+      std::function<std::vector<std::string>(const std::any& own, const std::string& who, Environment)>;
+
   std::string type;  // "rest_bank"
   /// Holds the struct of this type's own settings, with their defaults.
   std::any defaults{};
@@ -20,11 +23,12 @@ struct ConnectorSchema {
   std::vector<Setting<std::any>> settings{};
   /// Everything that is wrong with the values taken together, a sentence each. `who` is `connector "b1"`. May
   /// be empty.
-  std::function<std::vector<std::string>(const std::any& own, const std::string& who, Environment)>
-      problems{};
+  Check problems{};
+  /// The same for what prevents the start only with `strict` (config/warnings.hpp). May be empty.
+  Check warnings{};
   /// Defaults of this type for settings that all connectors have. Empty or 0: the usual ones.
   std::vector<std::string> banks{};
-  std::chrono::milliseconds send_timeout{0}, inquiry_timeout{0};
+  std::chrono::milliseconds send_timeout{0}, inquiry_timeout{0}, not_found_final_after{0};
 };
 
 /// Own is the struct of the type's own settings.

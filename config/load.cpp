@@ -1,8 +1,11 @@
 #include "config/load.hpp"
 
+#include "config/address.hpp"
+#include "config/collector.hpp"
 #include "config/dot_env.hpp"
 #include "config/flags.hpp"
 #include "config/schema.hpp"
+#include "config/warnings.hpp"
 #include "text/closest_name.hpp"
 
 #include <toml++/toml.h>
@@ -73,10 +76,6 @@ RawValue raw_from(const toml::node& node) {
   return raw;
 }
 
-bool loopback(std::string_view host) {
-  return host.starts_with("127.") || host == "::1" || host == "[::1]" || host == "localhost";
-}
-
 class Loader {
  public:
   Loader(LoadedConfig& out, const char* const* envp, const std::vector<ConnectorSchema>& types)
@@ -88,6 +87,7 @@ class Loader {
       if (equals != std::string_view::npos && equals + 1 < entry.size())
         environment_.emplace(entry.substr(0, equals), entry.substr(equals + 1));
     }
+    process_environment_ = environment_;
     if (std::ifstream in(".env"); in) add_dot_env(in, ".env", environment_, out_.problems);
   }
 
@@ -175,7 +175,7 @@ class Loader {
     for (std::size_t i = 0; i < config.connectors.size(); ++i)
       for (const auto& key : connector_settings(types_, find_type(types_, config.connectors[i].type)))
         entry(connector_name(i, key.name), key, config.connectors[i]);
-    if (!loopback(config.server.http_host))
+    if (!is_this_machine(config.server.http_host))
       out_.notes.push_back(
           "server.http_host = \"" + config.server.http_host +
           "\" can be reached from other machines, without TLS: put a proxy with TLS in front.");
@@ -185,7 +185,15 @@ class Loader {
           "doubt, "
           "held orders, compensations). Set it to \"env:NAME\" or \"file:PATH\".");
     // A wrong value leaves the default in its place, and checks of that default would mislead.
-    if (out_.problems.empty()) out_.problems = problems(config, types_);
+    if (!out_.problems.empty()) return;
+    out_.problems = problems(config, types_);
+    for (auto& warning : warnings(config, types_, process_environment_))
+      if (config.strict)
+        problem("strict = true refuses: " + warning);
+      else
+        out_.warnings.push_back(std::move(warning));
+    if (!problem_of_collector(config.telemetry, config.environment).empty())
+      config.telemetry.otlp_endpoint.clear();
   }
 
  private:
@@ -268,7 +276,7 @@ class Loader {
   }
   static std::vector<std::string> top_names() {
     auto out = sections();
-    out.insert(out.begin(), "environment");
+    out.insert(out.begin(), {"environment", "strict"});
     out.emplace_back("connector");
     return out;
   }
@@ -306,6 +314,7 @@ class Loader {
     if (!type.banks.empty()) fresh.banks = type.banks;
     if (type.send_timeout.count() > 0) fresh.send_timeout = type.send_timeout;
     if (type.inquiry_timeout.count() > 0) fresh.inquiry_timeout = type.inquiry_timeout;
+    if (type.not_found_final_after.count() > 0) fresh.not_found_final_after = type.not_found_final_after;
     return fresh;
   }
 
@@ -350,6 +359,7 @@ class Loader {
   LoadedConfig& out_;
   const std::vector<ConnectorSchema>& types_;
   Variables environment_;
+  Variables process_environment_;  // without the file .env, which libraries do not read
   std::map<std::string, std::string> sources_;
 };
 

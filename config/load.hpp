@@ -29,6 +29,7 @@ struct LoadedConfig {
   Config config;
   std::vector<ConfigEntry> entries;
   std::vector<std::string> problems;  // if there is one, the program must not start
+  std::vector<std::string> warnings;  // with `strict`, they are problems instead
   std::vector<std::string> notes;     // for the log
   std::string text;                   // of help, version and wrong_usage
 };
@@ -42,8 +43,8 @@ LoadedConfig load_config(int argc, const char* const* argv, const char* const* e
 std::vector<std::string> problems(const Config& config, const std::vector<ConnectorSchema>& types);
 
 /// Prints the answer of the command (help, version, the table of `config check`) and returns the exit code.
-/// For `run`, it prints the problems and returns 78, or returns 0 if there are none and the program can
-/// start.
+/// For `run`, it prints the warnings and the problems. It returns 78, or 0 if there is no problem and the
+/// program can start.
 int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& err);
 
 /// The API key of a development server, from the file DATA_DIR/NAME. The first call makes the file (mode

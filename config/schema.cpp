@@ -1,6 +1,8 @@
 #include "config/schema.hpp"
 
+#include "config/address.hpp"
 #include "telemetry/database_url.hpp"
+#include "text/plain_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -128,6 +130,33 @@ Setting<Config> lift_quarantine() {
   return key;
 }
 
+Setting<ConnectorConfig> connector_proxy() {
+  Setting<ConnectorConfig> key;
+  key.name = "proxy";
+  key.allowed = "http://HOST:PORT or https://…; with a password, env:NAME or file:PATH";
+  key.secret = true;
+  key.set = [](ConnectorConfig& c, const RawValue& raw) -> std::optional<std::string> {
+    std::string text;
+    if (auto wrong = read_text(raw, text)) return wrong;
+    Secret proxy("", text);
+    if (is_reference(text)) {
+      if (auto wrong = resolve_secret(text, raw.environment, proxy)) return wrong;
+    } else if (text.find('@') != std::string::npos) {
+      return R"(has a password. A secret does not stand in the configuration: write "env:NAME" or "file:PATH".)";
+    }
+    const std::string& url = proxy.reveal();
+    const bool http = url.starts_with("http://") || url.starts_with("https://");
+    if (!url.empty() && (!http || host_in(url).empty() || !visible_ascii(url)))
+      return "is not the address of a proxy. Write http://proxy.example:3128.";
+    c.proxy = proxy;
+    return std::nullopt;
+  };
+  key.show = [](const ConnectorConfig& c) {
+    return c.proxy.reference().empty() ? c.proxy.reveal() : "*** (" + c.proxy.reference() + ")";
+  };
+  return key;
+}
+
 template <class Target>
 Setting<Target> also(Setting<Target> key, std::vector<std::string> variables, std::string flag = "") {
   key.variables = std::move(variables);
@@ -162,6 +191,7 @@ std::vector<Setting<Config>> make_config_settings() {
   return {
       also(choice<Config>("environment", AT(environment), std::array{E::development, E::production}),
            {"ENVIRONMENT"}, "--environment"),
+      on_off<Config>("strict", AT(strict)),
       text<Config>("server.http_host", AT(server.http_host), "an address of this machine"),
       also(number<Config>("server.http_port", AT(server.http_port), 0, 65535), {"HTTP_PORT"}, "--http-port"),
       also(number<Config>("server.grpc_port", AT(server.grpc_port), 0, 65535), {"GRPC_PORT"}, "--grpc-port"),
@@ -227,6 +257,7 @@ std::vector<Setting<Config>> make_config_settings() {
       also(text<Config>("telemetry.otlp_endpoint", AT(telemetry.otlp_endpoint),
                         "https://… (http:// to this machine) | empty: no traces"),
            {"OTEL_EXPORTER_OTLP_ENDPOINT"}),
+      secret_in("OTEL_EXPORTER_OTLP_HEADERS", "telemetry.otlp_headers", AT(telemetry.otlp_headers)),
       secret_in("SECRET_KEY", "security.secret_key", AT(security.secret_key)),
   };
 }
@@ -273,6 +304,7 @@ std::vector<Setting<ConnectorConfig>> connector_settings(const std::vector<Conne
           .means("payments that are sent and not answered; beyond it, orders wait with their money held"),
       number<C>("inquiries_per_s", &C::inquiries_per_s, 0, 100'000)
           .means("the bank is asked about payments at most this often; 0: no limit"),
+      connector_proxy().means("its calls leave through a tunnel of this proxy; empty: directly"),
   };
   if (!type) return all;
   auto place = all.begin() + 2;  // behind `type`

@@ -1,0 +1,14 @@
+// The host in an address that a setting names, and how far away it is.
+#pragma once
+#include <string_view>
+
+namespace settled {
+
+/// The host of "http://host:port/path". Empty if there is none, or if the port is no number of a port.
+std::string_view host_in(std::string_view url);
+/// 127.0.0.1 and its like, ::1 with or without brackets, and localhost.
+bool is_this_machine(std::string_view host);
+/// This machine, or a container beside us: its name has no dot.
+bool is_near(std::string_view host);
+
+}  // namespace settled
