@@ -32,12 +32,6 @@ TokenSettings tokens_of(const AtMoneySettings& settings) {
   return {.request = [request = std::move(request)] { return request; }, .read = token_in};
 }
 
-std::shared_ptr<const OperatorCodes> codes_of(const AtMoneySettings& settings) {
-  auto codes = AtMoney::usual_codes();
-  change_codes(codes, settings.codes);
-  return std::make_shared<const OperatorCodes>(std::move(codes));
-}
-
 const Declines& declines() {
   using enum Decline;
   static const Declines table{
@@ -48,7 +42,7 @@ const Declines& declines() {
       {"DP00900001003", limit},
       {"DP00900001009", no_wallet},
       {"DP00900001012", no_wallet},
-      {"ROUTER001", no_wallet},
+      {"DP00800001010", no_wallet},
       {"DP00800001008", refused_by_customer},
       {"DP00800001005", not_approved_in_time},
       {"DP00800001029", not_approved_in_time},
@@ -80,12 +74,12 @@ const OperatorCodes& AtMoney::usual_codes() {
       {"DP00800001004", rejected},  // amount
       {"DP00800001005", rejected},  // no PIN entered
       {"DP00800001006", accepted},
-      {"DP00800001007", rejected},  // not enough money
-      {"DP00800001008", rejected},  // refused
-      {"DP00800001010", rejected},  // payee not permitted
-      {"DP00800001024", unknown},   // timed out
+      {"DP00800001007", rejected},   // not enough money
+      {"DP00800001008", rejected},   // refused
+      {"DP00800001010", elsewhere},  // the number is barred, or has no wallet
+      {"DP00800001024", unknown},    // timed out
       {"DP00800001025", not_found},
-      {"DP00800001026", rejected},  // signature
+      {"DP00800001026", about_us},  // signature
       {"DP00800001029", rejected},  // expired
       // Disbursements.
       {"DP00900001000", unknown},
@@ -96,19 +90,23 @@ const OperatorCodes& AtMoney::usual_codes() {
       {"DP00900001006", accepted},
       {"DP00900001007", rejected},   // not enough money
       {"DP00900001009", elsewhere},  // no such wallet
-      {"DP00900001010", rejected},   // user not allowed
+      {"DP00900001010", about_us},   // we are not allowed to pay
       {"DP00900001011", rejected},   // transaction not allowed
       {"DP00900001012", elsewhere},  // no such number
       {"DP00900001013", rejected},   // refused
       {"DP00900001014", unknown},    // timed out
       {"DP00900001015", not_found},
-      {"DP00900001016", rejected},  // forbidden
+      {"DP00900001016", about_us},  // forbidden
       {"DP00900001017", accepted},  // AT has this id already
-      {"DP00900001018", rejected},  // signature
+      {"DP00900001018", about_us},  // signature
       // The router before both.
-      {"ROUTER001", elsewhere},  // no wallet for this number
+      {"ROUTER001", about_us},   // our application has no wallet
       {"ROUTER005", elsewhere},  // the country or the currency is not served now
       {"ROUTER006", elsewhere},
+      {"ROUTER007", about_us},  // we are not allowed in this country
+      {"ROUTER114", about_us},  // our PIN, as the next two
+      {"ROUTER115", about_us},
+      {"ROUTER116", about_us},
       {"ROUTER117", unknown},
   };
   return table;
@@ -116,8 +114,7 @@ const OperatorCodes& AtMoney::usual_codes() {
 
 RailAnswer AtMoney::read_send(const HttpResponse& response, const Settlement& settlement,
                               const OperatorCodes& codes) {
-  if (response.status == 401 || response.status == 403 || response.status == 429)
-    return turned_away(response);
+  if (is_turned_away(response)) return turned_away(response);
   const OperatorAnswer said(response.body);
   if (!may_have_a_verdict(response) || !said) return not_understood(response);
   const auto id = said.at("data.transaction.id");
@@ -135,12 +132,15 @@ RailAnswer AtMoney::read_send(const HttpResponse& response, const Settlement& se
 
 RailAnswer AtMoney::read_inquiry(const HttpResponse& response, const Settlement& settlement,
                                  const OperatorCodes& codes) {
+  if (is_about_us(response)) return as_inquiry(turned_away(response));
   const OperatorAnswer said(response.body);
   if (!may_have_a_verdict(response) || !said) return not_understood(response);
   const auto id = said.at("data.transaction.id"), state = said.at(state_at);
   auto code = said.at(code_at);
   const auto by_code = meaning_of(codes, code);
   if (state.empty()) {
+    if (by_code == CodeMeaning::about_us)
+      return as_inquiry(answer_for(by_code, std::move(code), said.at("status.message")));
     if (by_code != CodeMeaning::not_found) return not_understood(response, "without the state of a payment");
     return answer_for(by_code, std::move(code), "AT does not know the payment, or not yet");
   }
@@ -159,7 +159,7 @@ RailAnswer AtMoney::read_inquiry(const HttpResponse& response, const Settlement&
 
 AtMoney::AtMoney(AtMoneySettings settings, std::shared_ptr<HttpClient> client)
     : settings_(std::move(settings)),
-      codes_(codes_of(settings_)),
+      codes_(changed_codes(usual_codes(), settings_.codes)),
       client_(std::move(client)),
       tokens_(*client_, tokens_of(settings_)) {}
 

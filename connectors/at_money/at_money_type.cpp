@@ -25,10 +25,7 @@ std::vector<Setting<AtMoneySettings>> settings() {
            "the same, to ask about it; our reference follows"),
       path("pay_path", &S::pay_path, "where a wallet is paid"),
       path("pay_status_path", &S::pay_status_path, "the same, to ask about it; our reference follows"),
-      setting::list<S>("codes", &S::codes, R"(["ROUTER005=rejected", …])")
-          .means("changes what a code or a state of the operator means: completed, accepted, rejected, "
-                 "elsewhere, "
-                 "not_sent, not_found or unknown"),
+      codes_setting<S>(&S::codes, "ROUTER005=rejected"),
   };
 }
 

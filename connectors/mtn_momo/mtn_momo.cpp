@@ -1,7 +1,6 @@
 #include "connectors/mtn_momo/mtn_momo.hpp"
 
 #include "connectors/operators/operator_answer.hpp"
-#include "connectors/operators/operator_codes.hpp"
 #include "security/digest.hpp"
 #include "text/base64.hpp"
 #include "text/json_text.hpp"
@@ -12,36 +11,16 @@
 
 namespace settled {
 namespace {
-/// Reasons of a payment that is FAILED. One that is not here is final as well.
-const OperatorCodes& reasons() {
-  static const OperatorCodes table{
-      {"PAYEE_NOT_FOUND", CodeMeaning::elsewhere},
-      {"PAYER_NOT_FOUND", CodeMeaning::elsewhere},
-      {"SERVICE_UNAVAILABLE", CodeMeaning::elsewhere},  // closed: it has not paid
-      {"ONGOING", CodeMeaning::unknown},
-      {"PAYER_DELAYED", CodeMeaning::unknown},
-      {"PAYEE_DELAYED", CodeMeaning::unknown},
-  };
-  return table;
-}
+/// In the table of codes, this stands before a code of HTTP 500. The same code may prove less there than as
+/// the reason of a payment that is FAILED.
+constexpr std::string_view with_500 = "500:";
+constexpr std::string_view low_balance_or_other = "LOW_BALANCE_OR_PAYEE_LIMIT_REACHED_OR_NOT_ALLOWED";
 
-/// Codes of HTTP 500 that say that MTN has not taken the payment.
-const OperatorCodes& refusals() {
-  static const OperatorCodes table{
-      {"PAYEE_NOT_FOUND", CodeMeaning::elsewhere},
-      {"PAYER_NOT_FOUND", CodeMeaning::elsewhere},
-      {"NOT_ALLOWED", CodeMeaning::rejected},
-      {"NOT_ALLOWED_TARGET_ENVIRONMENT", CodeMeaning::rejected},
-      {"INVALID_CALLBACK_URL_HOST", CodeMeaning::rejected},
-      {"INVALID_CURRENCY", CodeMeaning::rejected},
-  };
-  return table;
-}
-
-const Declines& declines() {
+const Declines& declines(OrderKind kind) {
   using enum Decline;
-  static const Declines table{
+  static const Declines of_collections{
       {"NOT_ENOUGH_FUNDS", no_funds},
+      {low_balance_or_other, no_funds},
       {"PAYER_LIMIT_REACHED", limit},
       {"PAYEE_NOT_FOUND", no_wallet},
       {"PAYER_NOT_FOUND", no_wallet},
@@ -50,7 +29,29 @@ const Declines& declines() {
       {"EXPIRED", not_approved_in_time},
       {"SERVICE_UNAVAILABLE", operator_closed},
   };
-  return table;
+  // We are the payer here. The long code does not say whether the cause is our money or the payee's limit.
+  static const Declines of_payouts{
+      {"NOT_ENOUGH_FUNDS", no_funds},
+      {"PAYEE_NOT_FOUND", no_wallet},
+      {"SERVICE_UNAVAILABLE", operator_closed},
+  };
+  return kind == OrderKind::collection ? of_collections : of_payouts;
+}
+
+/// What HTTP 500 with this code means. It never says that a payment was made, or that there is none.
+CodeMeaning meaning_of_error(const HttpResponse& response, const std::string& code,
+                             const OperatorCodes& codes) {
+  using enum CodeMeaning;
+  const auto meaning = response.status == 500 ? meaning_of(codes, std::string(with_500) + code) : unknown;
+  return meaning == completed || meaning == not_found ? unknown : meaning;
+}
+
+/// What the reason of a FAILED payment means. MTN has used up its reference, so it cannot be sent again.
+CodeMeaning meaning_of_reason(const std::string& code, const OperatorCodes& codes) {
+  using enum CodeMeaning;
+  const auto meaning = codes.contains(code) ? meaning_of(codes, code) : rejected;
+  if (meaning == about_us || meaning == not_sent) return elsewhere;
+  return meaning == completed || meaning == not_found ? unknown : meaning;
 }
 
 std::optional<AccessToken> token_in(const std::string& body) {
@@ -69,14 +70,42 @@ std::pair<std::string, std::string> reason_in(const OperatorAnswer& said) {
   return {said.at("reason.code"), said.at("reason.message")};
 }
 
-RailAnswer failed(const OperatorAnswer& said) {
+RailAnswer failed(const OperatorAnswer& said, OrderKind kind, const OperatorCodes& codes) {
   auto [code, message] = reason_in(said);
-  const auto known = reasons().find(code);
-  const auto meaning = known == reasons().end() ? CodeMeaning::rejected : known->second;
+  const auto meaning = meaning_of_reason(code, codes);
   return with_decline(answer_for(meaning, code.empty() ? "FAILED" : std::move(code), std::move(message)),
-                      declines());
+                      declines(kind));
+}
+
+/// The ledger gives this connector no such payment. One may be left from a start that had the keys.
+RailAnswer without_keys() {
+  return {.outcome = Outcome::not_sent,
+          .code = "no_keys",
+          .detail = "this connector has no keys of the product that the payment needs. Set them again",
+          .reached = Reached::held_back};
 }
 }  // namespace
+
+const OperatorCodes& MtnMomo::usual_codes() {
+  using enum CodeMeaning;
+  static const OperatorCodes table{
+      // Reasons of a payment that is FAILED. One that is not here is final as well.
+      {"PAYEE_NOT_FOUND", elsewhere},
+      {"PAYER_NOT_FOUND", elsewhere},
+      {"SERVICE_UNAVAILABLE", elsewhere},  // closed: it has not paid
+      {"ONGOING", unknown},
+      {"PAYER_DELAYED", unknown},
+      {"PAYEE_DELAYED", unknown},
+      // Codes of HTTP 500 that say that MTN has not taken the payment. One that is not here is a doubt.
+      {"500:PAYEE_NOT_FOUND", elsewhere},
+      {"500:PAYER_NOT_FOUND", elsewhere},
+      {"500:INVALID_CURRENCY", rejected},
+      {"500:NOT_ALLOWED", about_us},
+      {"500:NOT_ALLOWED_TARGET_ENVIRONMENT", about_us},
+      {"500:INVALID_CALLBACK_URL_HOST", about_us},
+  };
+  return table;
+}
 
 Uuid MtnMomo::reference_id(std::string_view reference) {
   Uuid id;
@@ -104,7 +133,8 @@ std::string MtnMomo::encode(const Settlement& settlement) {
       .done();
 }
 
-RailAnswer MtnMomo::read_send(const HttpResponse& response) {
+RailAnswer MtnMomo::read_send(const HttpResponse& response, OrderKind kind, const OperatorCodes& codes) {
+  if (is_turned_away(response)) return turned_away(response);
   const OperatorAnswer said(response.body);
   auto code = said.at("code");
   switch (response.status) {
@@ -118,18 +148,19 @@ RailAnswer MtnMomo::read_send(const HttpResponse& response) {
       if (!response.body.empty() && !said) return not_understood(response);
       return operator_says(Outcome::rejected, code.empty() ? "http_400" : std::move(code),
                            "MTN refused the form of the payment: " + said.at("message"));
-    case 401:
-    case 403:
-    case 429:
-      return turned_away(response);
     default:
-      if (response.status != 500 || !refusals().contains(code)) return not_understood(response);
-      return with_decline(answer_for(meaning_of(refusals(), code), code, said.at("message")), declines());
+      const auto meaning = meaning_of_error(response, code, codes);
+      if (meaning == CodeMeaning::unknown) return not_understood(response);
+      return with_decline(answer_for(meaning, std::move(code), said.at("message")), declines(kind));
   }
 }
 
-RailAnswer MtnMomo::read_inquiry(const HttpResponse& response, const Settlement& settlement) {
+RailAnswer MtnMomo::read_inquiry(const HttpResponse& response, const Settlement& settlement,
+                                 const OperatorCodes& codes) {
+  if (is_about_us(response)) return as_inquiry(turned_away(response));
   const OperatorAnswer said(response.body);
+  if (meaning_of_error(response, said.at("code"), codes) == CodeMeaning::about_us)
+    return as_inquiry(answer_for(CodeMeaning::about_us, said.at("code"), said.at("message")));
   // A wrong path or a proxy's page must never prove that a payment does not exist.
   if (response.status == 404 && said.at("code") == "RESOURCE_NOT_FOUND")
     return operator_says(Outcome::not_found, "RESOURCE_NOT_FOUND",
@@ -145,12 +176,13 @@ RailAnswer MtnMomo::read_inquiry(const HttpResponse& response, const Settlement&
     return operator_says(Outcome::completed, "", "", said.at("financialTransactionId"));
   if (status == "PENDING" || status == "CREATED" || status == "ONGOING")
     return operator_says(Outcome::accepted);
-  if (status == "FAILED") return failed(said);
+  if (status == "FAILED") return failed(said, settlement.order.kind, codes);
   return operator_says(Outcome::unknown, "unknown_status", "MTN says status " + status);
 }
 
 MtnMomo::MtnMomo(MtnMomoSettings settings, std::shared_ptr<HttpClient> client)
     : settings_(std::move(settings)),
+      codes_(changed_codes(usual_codes(), settings_.codes)),
       client_(std::move(client)),
       collection_(*client_, tokens_of("collection", settings_.collection)),
       disbursement_(*client_, tokens_of("disbursement", settings_.disbursement)) {}
@@ -181,6 +213,7 @@ HttpRequest MtnMomo::request_to(const Product& product, std::string path) const 
 
 void MtnMomo::send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) {
   const Product product = product_for(settlement);
+  if (!product.keys.given()) return done(without_keys());
   auto request = request_to(product, product.path);
   request.headers.push_back("X-Reference-Id: " + to_string(reference_id(settlement->reference)));
   auto callbacks = settings_.callback_url;
@@ -191,14 +224,23 @@ void MtnMomo::send(const SettlementPtr& settlement, int attempt, std::int64_t no
                               settlement->reference);
   request.body = encode(settlement);
   send_to_operator(settings_.line, product.client, settlement, attempt, not_after, std::move(request),
-                   std::move(done), read_send);
+                   std::move(done),
+                   [kind = settlement->order.kind, codes = codes_](const HttpResponse& response) {
+                     return read_send(response, kind, *codes);
+                   });
 }
 
 void MtnMomo::inquire(const SettlementPtr& settlement, Done done) {
   const Product product = product_for(settlement);
+  if (!product.keys.given()) {
+    auto answer = without_keys();
+    answer.outcome = Outcome::unknown;
+    return done(std::move(answer));
+  }
   ask_operator(settings_.line, product.client, settlement,
                request_to(product, product.path + '/' + to_string(reference_id(settlement->reference))),
-               std::move(done),
-               [settlement](const HttpResponse& response) { return read_inquiry(response, settlement); });
+               std::move(done), [settlement, codes = codes_](const HttpResponse& response) {
+                 return read_inquiry(response, settlement, *codes);
+               });
 }
 }  // namespace settled

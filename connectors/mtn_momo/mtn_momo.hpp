@@ -5,12 +5,13 @@
 //   202          MTN has the payment, and nothing more is known: accepted
 //   409          MTN has it already (RESOURCE_ALREADY_EXIST): the same
 //   400          refused before anything was done with it
-//   500          refused, if the code is one of those that say so
+//   500          refused, if the code says so; not_sent, if the code is about our API user
 //   401 403 429  turned away: not_sent. Before that, a new token was tried once
 // All else is `unknown`. The end is always learnt by asking: SUCCESSFUL, or FAILED with a reason. Call-backs
 // are not signed, so http/callbacks.cpp only has the connector ask sooner.
 #pragma once
 #include "config/secret.hpp"
+#include "connectors/operators/operator_codes.hpp"
 #include "connectors/operators/operator_line.hpp"
 #include "domain/ids.hpp"
 
@@ -27,13 +28,17 @@ struct MomoProduct {
   Secret subscription_key;
   std::string user;
   Secret key;
+
+  /// False: we have not subscribed to this product.
+  bool given() const { return !subscription_key.empty() || !user.empty() || !key.empty(); }
 };
 
 struct MtnMomoSettings {
   std::string base_url;
   std::string target_environment = "sandbox";
   MomoProduct collection, disbursement;
-  std::string callback_url;  // our /api/v1/callbacks as MTN reaches it; empty: MTN calls nobody back
+  std::string callback_url;        // our /api/v1/callbacks as MTN reaches it; empty: MTN calls nobody back
+  std::vector<std::string> codes;  // changes of the table
   OperatorLine line;
   /// If `callback_url` is empty: the same, as far as it is known now.
   std::function<std::string()> own_callback_url;
@@ -54,9 +59,12 @@ class MtnMomo final : public Connector {
   static Uuid reference_id(std::string_view reference);
   /// The exact bytes of the body of a send: a function of the order alone.
   static std::string encode(const Settlement& settlement);
+  /// What codes and reasons mean, without changes by settings.
+  static const OperatorCodes& usual_codes();
   /// What an answer means. Pure functions, public for the tests.
-  static RailAnswer read_send(const HttpResponse& response);
-  static RailAnswer read_inquiry(const HttpResponse& response, const Settlement& settlement);
+  static RailAnswer read_send(const HttpResponse& response, OrderKind kind, const OperatorCodes& codes);
+  static RailAnswer read_inquiry(const HttpResponse& response, const Settlement& settlement,
+                                 const OperatorCodes& codes);
 
  private:
   struct Product {
@@ -69,6 +77,7 @@ class MtnMomo final : public Connector {
   TokenSettings tokens_of(std::string_view product, const MomoProduct& keys) const;
 
   const MtnMomoSettings settings_;
+  const std::shared_ptr<const OperatorCodes> codes_;  // shared with calls that outlive the connector
   const std::shared_ptr<HttpClient> client_;
   const TokenClient collection_, disbursement_;
 };

@@ -30,12 +30,27 @@ std::vector<Setting<MtnMomoSettings>> settings() {
   all.push_back(
       setting::text<S>("callback_url", &S::callback_url, "https://…/api/v1/callbacks, or empty")
           .means("where MTN reaches our call-backs; its host is registered at MTN. Empty: we only ask"));
+  all.push_back(codes_setting<S>(&S::codes, "500:NOT_ALLOWED=rejected"));
   return all;
 }
 
 std::vector<std::string> problems(const MtnMomoSettings& settings, const std::string& who,
                                   Environment environment) {
   return settings.problems(who, environment);
+}
+
+std::vector<std::string> warnings(const std::any& own, const std::string& who, Environment environment) {
+  if (environment != Environment::production ||
+      std::any_cast<const MtnMomoSettings&>(own).target_environment != "sandbox")
+    return {};
+  return {who +
+          ": target_environment is \"sandbox\" in production, so MTN will take no payment. Write the market, "
+          "such as \"mtnghana\"."};
+}
+
+WalletServices services(const std::any& own) {
+  const auto& settings = std::any_cast<const MtnMomoSettings&>(own);
+  return {.collects = settings.collection.given(), .pays = settings.disbursement.given()};
 }
 
 std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
@@ -52,10 +67,16 @@ std::vector<std::string> MtnMomoSettings::problems(const std::string& who, Envir
   check_header_value(out, who, "target_environment", target_environment);
   for (const auto& [name, product] : {std::pair<std::string, const MomoProduct&>("collection", collection),
                                       {"disbursement", disbursement}}) {
+    if (!product.given()) continue;
     check_header_value(out, who, name + "_subscription_key", product.subscription_key.reveal());
     check_header_value(out, who, name + "_user", product.user);
     check_header_value(out, who, name + "_key", product.key.reveal());
   }
+  if (!collection.given() && !disbursement.given())
+    out.push_back(who +
+                  ": the keys of both products are missing. Set collection_subscription_key, collection_user "
+                  "and collection_key, or the same three of disbursement, or all six.");
+  for (auto& problem : problems_of_codes(codes, who)) out.push_back(std::move(problem));
   if (!callback_url.empty())
     for (auto& problem : problems_of_url(callback_url, who + ": callback_url", environment))
       out.push_back(std::move(problem));
@@ -63,9 +84,14 @@ std::vector<std::string> MtnMomoSettings::problems(const std::string& who, Envir
 }
 
 ConnectorType mtn_momo_type() {
-  return {.schema = connector_schema<MtnMomoSettings>("mtn_momo", settings(), problems),
+  auto schema = connector_schema<MtnMomoSettings>("mtn_momo", settings(), problems);
+  schema.warnings = warnings;
+  // MTN promises no time, and may find a new payment only after minutes.
+  schema.not_found_final_after = std::chrono::minutes(5);
+  return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
+          .services = services,
           .make = make};
 }
 

@@ -21,6 +21,7 @@ constexpr auto meanings = std::to_array<Named>({
     {"not_sent", Outcome::not_sent},
     {"not_found", Outcome::not_found},
     {"unknown", Outcome::unknown},
+    {"about_us", Outcome::not_sent},
 });
 
 std::optional<CodeMeaning> meaning_from(std::string_view name) {
@@ -33,6 +34,12 @@ std::optional<CodeMeaning> meaning_from(std::string_view name) {
 
 std::string_view to_string(CodeMeaning meaning) {
   return meanings.at(static_cast<std::size_t>(meaning)).name;
+}
+
+std::string all_meanings() {
+  std::string all;
+  for (const Named& one : meanings) all.append(all.empty() ? "" : ", ").append(one.name);
+  return all;
 }
 
 CodeMeaning meaning_of(const OperatorCodes& codes, std::string_view code) {
@@ -55,24 +62,35 @@ std::vector<std::string> change_codes(OperatorCodes& codes, const std::vector<st
   return wrong;
 }
 
+std::shared_ptr<const OperatorCodes> changed_codes(OperatorCodes codes,
+                                                   const std::vector<std::string>& changes) {
+  change_codes(codes, changes);
+  return std::make_shared<const OperatorCodes>(std::move(codes));
+}
+
 std::vector<std::string> problems_of_codes(const std::vector<std::string>& changes, const std::string& who) {
-  std::string known;
-  for (const Named& one : meanings) known.append(known.empty() ? "" : ", ").append(one.name);
   OperatorCodes none;
   std::vector<std::string> out;
   for (const auto& wrong : change_codes(none, changes))
-    out.push_back(
-        fmt::format(R"({}: codes has "{}". Write CODE=MEANING; the meanings are {}.)", who, wrong, known));
+    out.push_back(fmt::format(R"({}: codes has "{}". Write CODE=MEANING; the meanings are {}.)", who, wrong,
+                              all_meanings()));
   return out;
 }
 
 RailAnswer answer_for(CodeMeaning meaning, std::string code, std::string detail, std::string bank_reference) {
-  return {.outcome = meanings.at(static_cast<std::size_t>(meaning)).outcome,
-          .bank_reference = std::move(bank_reference),
-          .code = std::move(code),
-          .detail = std::move(detail),
-          .reached = Reached::bank,
-          .try_elsewhere = meaning == CodeMeaning::elsewhere};
+  RailAnswer answer{.outcome = meanings.at(static_cast<std::size_t>(meaning)).outcome,
+                    .bank_reference = std::move(bank_reference),
+                    .code = std::move(code),
+                    .detail = std::move(detail),
+                    .reached = Reached::bank,
+                    .try_elsewhere = meaning == CodeMeaning::elsewhere};
+  answer.about_us = meaning == CodeMeaning::about_us;
+  if (answer.about_us)
+    answer.detail = fmt::format(
+        "the operator does not accept our account ({}{}{}). Compare the settings of this connector with our "
+        "account there",
+        answer.code, answer.detail.empty() ? "" : ": ", answer.detail);
+  return answer;
 }
 
 RailAnswer with_decline(RailAnswer answer, const Declines& declines) {

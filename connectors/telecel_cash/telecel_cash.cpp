@@ -41,12 +41,6 @@ TokenSettings sessions_of(const TelecelCashSettings& settings) {
   return {.request = request, .read = read, .refuses_token = refuses_session};
 }
 
-std::shared_ptr<const OperatorCodes> codes_of(const TelecelCashSettings& settings) {
-  auto codes = TelecelCash::usual_codes();
-  change_codes(codes, settings.codes);
-  return std::make_shared<const OperatorCodes>(std::move(codes));
-}
-
 const Declines& declines() {
   using enum Decline;
   static const Declines table{
@@ -58,8 +52,6 @@ const Declines& declines() {
       {"INS-994", limit},
       {"INS-995", limit},
       {"INS-996", limit},
-      {"INS-997", limit},
-      {"INS-998", limit},
       {"INS-2002", no_wallet},
       {"INS-2051", no_wallet},
       {"INS-5", refused_by_customer},
@@ -83,13 +75,13 @@ const OperatorCodes& TelecelCash::usual_codes() {
       // The answers to requests.
       {"INS-0", accepted},
       {"INS-1", unknown},
-      {"INS-2", not_sent},  // the API key or the session
-      {"INS-4", not_sent},  // our user is not active
+      {"INS-2", about_us},  // the API key or the session
+      {"INS-4", about_us},  // our user is not active
       {"INS-5", rejected},  // cancelled by the customer
       {"INS-6", rejected},
       {"INS-9", unknown},    // timed out
       {"INS-10", accepted},  // the operator has this payment already
-      {"INS-13", rejected},  // our short code
+      {"INS-13", about_us},  // our short code
       {"INS-14", rejected},
       {"INS-15", rejected},  // amount
       {"INS-16", not_sent},  // overload
@@ -98,15 +90,16 @@ const OperatorCodes& TelecelCash::usual_codes() {
       {"INS-19", rejected},
       {"INS-20", rejected},
       {"INS-21", rejected},
-      {"INS-990", rejected},  // a limit of the customer, as the following ones
+      {"INS-26", about_us},   // we are not authorised
+      {"INS-990", rejected},  // a limit, as the next six
       {"INS-991", rejected},
       {"INS-992", rejected},
       {"INS-993", rejected},
       {"INS-994", rejected},
       {"INS-995", rejected},
       {"INS-996", rejected},
-      {"INS-997", rejected},
-      {"INS-998", rejected},
+      {"INS-997", about_us},  // this API is not enabled for us
+      {"INS-998", about_us},  // the market in our url
       {"INS-2001", rejected},
       {"INS-2002", elsewhere},  // the receiver
       {"INS-2006", rejected},   // not enough money
@@ -118,7 +111,7 @@ const OperatorCodes& TelecelCash::usual_codes() {
 RailAnswer TelecelCash::read_send(const HttpResponse& response, const OperatorCodes& codes) {
   const OperatorAnswer said(response.body);
   auto code = said.at(code_at);
-  if (code.empty() && (response.status == 403 || response.status == 429)) return turned_away(response);
+  if (code.empty() && is_turned_away(response)) return turned_away(response);
   const auto meaning = meaning_of(codes, code);
   if (meaning == CodeMeaning::unknown || meaning == CodeMeaning::not_found) return not_understood(response);
   // No code of the first answer says more than this.
@@ -130,8 +123,11 @@ RailAnswer TelecelCash::read_send(const HttpResponse& response, const OperatorCo
 RailAnswer TelecelCash::read_inquiry(const HttpResponse& response, const OperatorCodes& codes) {
   const OperatorAnswer said(response.body);
   auto state = said.at(state_at);
-  if (said.at(code_at) != "INS-0" || state.empty())
-    return not_understood(response, "without the state of a payment");
+  auto code = said.at(code_at);
+  if (code.empty() && is_about_us(response)) return as_inquiry(turned_away(response));
+  if (meaning_of(codes, code) == CodeMeaning::about_us)
+    return as_inquiry(answer_for(CodeMeaning::about_us, std::move(code), said.at("output_ResponseDesc")));
+  if (code != "INS-0" || state.empty()) return not_understood(response, "without the state of a payment");
   const auto meaning = meaning_of(codes, state);
   const bool good = meaning == CodeMeaning::completed || meaning == CodeMeaning::accepted;
   return with_decline(
@@ -141,7 +137,7 @@ RailAnswer TelecelCash::read_inquiry(const HttpResponse& response, const Operato
 
 TelecelCash::TelecelCash(TelecelCashSettings settings, std::shared_ptr<HttpClient> client)
     : settings_(std::move(settings)),
-      codes_(codes_of(settings_)),
+      codes_(changed_codes(usual_codes(), settings_.codes)),
       client_(std::move(client)),
       sessions_(*client_, sessions_of(settings_)) {}
 

@@ -29,10 +29,7 @@ std::vector<Setting<TelecelCashSettings>> settings() {
       path("collect_path", &S::collect_path, "where a customer is asked for money"),
       path("pay_path", &S::pay_path, "where a wallet is paid"),
       path("status_path", &S::status_path, "where we ask about a payment"),
-      setting::list<S>("codes", &S::codes, R"(["INS-16=unknown", …])")
-          .means("changes what a code or a state of the operator means: completed, accepted, rejected, "
-                 "elsewhere, "
-                 "not_sent, not_found or unknown"),
+      codes_setting<S>(&S::codes, "INS-16=unknown"),
   };
 }
 

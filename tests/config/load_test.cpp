@@ -1,5 +1,6 @@
 #include "config/load.hpp"
 
+#include "config/collector.hpp"
 #include "config/schema.hpp"
 #include "connectors/registry.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
@@ -57,6 +58,18 @@ std::string only_problem(const LoadedConfig& loaded) {
   return loaded.problems.front();
 }
 
+std::string only_warning(const LoadedConfig& loaded) {
+  BOOST_TEST(loaded.problems.empty());
+  BOOST_REQUIRE_EQUAL(loaded.warnings.size(), 1U);
+  return loaded.warnings.front();
+}
+
+LoadedConfig in_production(std::vector<std::string> environment) {
+  environment.insert(environment.end(),
+                     {"ENVIRONMENT=production", "API_KEY=" + std::string(40, 'a'), secret_key});
+  return load({}, environment);
+}
+
 ConfigEntry entry(const LoadedConfig& loaded, const std::string& key) {
   auto found =
       std::find_if(loaded.entries.begin(), loaded.entries.end(), [&](auto& e) { return e.key == key; });
@@ -106,13 +119,110 @@ BOOST_AUTO_TEST_CASE(our_own_variable_beats_the_name_of_the_documents_and_empty_
   BOOST_TEST(loaded.config.database.url.empty());
 }
 
-BOOST_AUTO_TEST_CASE(traces_leave_this_machine_only_encrypted) {
-  for (const char* good : {"", "https://otel.example:4318", "http://127.0.0.1:4318", "http://localhost"})
-    BOOST_TEST(load({}, {std::string("OTEL_EXPORTER_OTLP_ENDPOINT=") + good}).problems.empty(), good);
-  for (const char* bad : {"http://otel.example:4318", "http://localhost.example", "127.0.0.1:4317"})
-    BOOST_TEST(contains(only_problem(load({}, {std::string("OTEL_EXPORTER_OTLP_ENDPOINT=") + bad})),
-                        "run a collector here"),
-               bad);
+BOOST_AUTO_TEST_CASE(traces_go_far_only_encrypted_and_another_address_does_not_prevent_the_start) {
+  const std::string variable = "OTEL_EXPORTER_OTLP_ENDPOINT=";
+  for (const std::string good : {"", "https://otel.example:4318", "http://127.0.0.1:4318", "http://localhost",
+                                 "http://otel-collector:4318"}) {
+    const auto loaded = load({}, {variable + good});
+    BOOST_TEST((loaded.problems.empty() && loaded.warnings.empty()), good);
+    BOOST_TEST(loaded.config.telemetry.otlp_endpoint == good);
+  }
+  for (const auto& loaded :
+       {load({}, {variable + "http://otel.example:4318"}), load({}, {variable + "http://localhost.example"}),
+        load({}, {variable + "127.0.0.1:4317"}), in_production({variable + "http://otel-collector:4318"})}) {
+    BOOST_TEST(contains(only_warning(loaded), "run a collector here"));
+    BOOST_TEST(loaded.config.telemetry.otlp_endpoint == "");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_headers_for_a_collector_are_read_as_opentelemetry_writes_them_and_are_never_shown) {
+  const std::string endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT=https://otel.example",
+                    variable = "OTEL_EXPORTER_OTLP_HEADERS=";
+  const auto loaded = load({}, {endpoint, variable + "Authorization=Basic%20hunter2==, team = pay"});
+  const std::vector<std::string> lines{"Authorization: Basic hunter2==", "team: pay"};
+  BOOST_TEST(collector_headers_from(loaded.config.telemetry.otlp_headers.reveal()).value() == lines);
+  BOOST_TEST(entry(loaded, "telemetry.otlp_headers").value == "*** (env:OTEL_EXPORTER_OTLP_HEADERS)");
+  for (const char* bad : {"hunter2", "=hunter2", "a=hunter2%0D%0Ab", "a=hunter2%2", "a b=hunter2"}) {
+    const auto warning = only_warning(load({}, {endpoint, variable + bad}));
+    BOOST_TEST((contains(warning, "no traces are sent") && !contains(warning, "hunter2")), warning);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_warning_is_printed_at_the_start_and_in_the_check_and_refuses_only_if_strict) {
+  const std::string database = "DATABASE_URL=postgresql://settled@db.example/settled";
+  for (const auto command : {Command::run, Command::config_check}) {
+    const auto answer = [command](LoadedConfig loaded) {
+      loaded.command = command;
+      std::ostringstream out, err;
+      const int code = answer_command(loaded, out, err);
+      return std::pair(code, err.str());
+    };
+    write("settled.toml", "");
+    const auto [lenient, warned] = answer(in_production({database}));
+    BOOST_TEST(lenient == 0);
+    BOOST_TEST(contains(warned, "Warning: database.url leads to db.example"), warned);
+    write("settled.toml", "strict = true\n");
+    const auto [strict, refused] = answer(in_production({database}));
+    BOOST_TEST(strict == exit_config);
+    BOOST_TEST(contains(refused, "strict = true refuses: database.url leads to db.example"), refused);
+    BOOST_TEST(answer(in_production({})).first == 0);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(production_wants_an_sslmode_for_a_database_on_another_machine) {
+  const std::string variable = "DATABASE_URL=";
+  for (const char* url :
+       {"postgresql://u:hunter2@db.example:5432/s", "postgresql://db/s", "postgresql://localhost,10.0.0.7/s",
+        "postgresql://[2001:db8::1]:5432/s", "postgresql:///s?host=db.example",
+        "postgresql://localhost/s?hostaddr=10.0.0.7", "postgresql://127.example/s?sslrootcert=ca.pem",
+        "host = db.example password='hunter2 sslmode=require'"}) {
+    const auto warning = only_warning(in_production({variable + url}));
+    BOOST_TEST((contains(warning, "sslmode=verify-full") && !contains(warning, "hunter2")), warning);
+    BOOST_TEST(load({}, {variable + url}).warnings.empty(), url);
+    BOOST_TEST(in_production({variable + url, "PGSSLMODE=verify-full"}).warnings.empty(), url);
+  }
+  for (const char* url :
+       {"postgresql://db.example/s?sslmode=verify-full&sslrootcert=ca.pem",
+        "postgresql://db.example/s?sslmode=disable", "postgresql+asyncpg://db.example/s?ssl=require",
+        "host=db.example sslmode='verify-full'", "postgresql://u@127.0.0.1:5432,[::1]/s",
+        "postgresql://%2Frun%2Fpostgresql/s", "postgresql:///s", "host=/run/postgresql dbname=s"}) {
+    const auto loaded = in_production({variable + url});
+    BOOST_TEST((loaded.problems.empty() && loaded.warnings.empty()), url);
+  }
+  write(".env", "PGSSLMODE=verify-full\n");  // libpq does not read this file
+  BOOST_TEST(contains(only_warning(in_production({variable + "postgresql:///s", "PGHOST=db.example"})),
+                      "db.example"));
+}
+
+BOOST_AUTO_TEST_CASE(mtn_has_minutes_to_find_a_payment_and_production_wants_its_market) {
+  const std::string shop =
+      "[[connector]]\nname = \"mtn\"\ntype = \"mtn_momo\"\nurl = \"https://mtn.example\"\n"
+      "collection_subscription_key = \"env:K\"\ncollection_user = \"u\"\ncollection_key = \"env:K\"\n";
+  write("settled.toml", shop);
+  const auto left_out = in_production({"K=k"});
+  BOOST_TEST(contains(only_warning(left_out), "connector \"mtn\": target_environment"));
+  BOOST_TEST(left_out.config.connectors.at(0).not_found_final_after.count() == 300'000);
+  BOOST_TEST(load({}, {"K=k"}).warnings.empty());
+  write("settled.toml", shop + "target_environment = \"mtnghana\"\nnot_found_final_after_ms = 60000\n");
+  const auto given = in_production({"K=k", "SETTLED_STRICT=true"});
+  BOOST_TEST(given.problems.empty());
+  BOOST_TEST(given.config.connectors.at(0).not_found_final_after.count() == 60'000);
+}
+
+BOOST_AUTO_TEST_CASE(a_connector_may_have_a_proxy_whose_password_is_never_shown) {
+  const auto with = [](const std::string& proxy) {
+    write("settled.toml",
+          "[[connector]]\nname = \"b\"\ntype = \"mojaloop_sdk\"\nurl = \"https://sdk.example\"\nproxy = \"" +
+              proxy + "\"\n");
+    return load({}, {"P=http://u:hunter2@proxy.example:3128"});
+  };
+  BOOST_TEST(entry(with("http://proxy.example:3128"), "connector[0].proxy").value ==
+             "http://proxy.example:3128");
+  BOOST_TEST(with("env:P").config.connectors.at(0).proxy.reveal() == "http://u:hunter2@proxy.example:3128");
+  BOOST_TEST(entry(with("env:P"), "connector[0].proxy").value == "*** (env:P)");
+  for (const char* bad :
+       {"http://u:hunter2@proxy.example", "proxy.example:3128", "socks5://proxy.example", "http://:3128"})
+    BOOST_TEST(contains(only_problem(with(bad)), "connector.proxy = *** "), bad);
 }
 
 BOOST_AUTO_TEST_CASE(a_file_dot_env_counts_as_environment_and_the_real_environment_beats_it) {
@@ -357,7 +467,7 @@ BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that
   BOOST_TEST(shown ==
              "name=b1 type=rest_bank url= key_id= secret= banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK "
              "send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 in_flight_max=256 "
-             "inquiries_per_s=0 ");
+             "inquiries_per_s=0 proxy= ");
 }
 
 BOOST_AUTO_TEST_CASE(production_refuses_what_is_only_safe_in_development) {

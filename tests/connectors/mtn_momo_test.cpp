@@ -80,7 +80,7 @@ BOOST_FIXTURE_TEST_CASE(each_failure_of_a_customer_is_a_refusal_by_name, Fixture
         Case{out, 233'241'299'400, "PAYEE_NOT_FOUND", true},
         Case{in, 46'733'123'450, "INTERNAL_PROCESSING_ERROR"},
         Case{in, 46'733'123'455, "PAYER_NOT_FOUND", true}, Case{out, 46'733'123'455, "NOT_ENOUGH_FUNDS"},
-        Case{in, 46'733'123'457, "NOT_ALLOWED"}, Case{in, 46'733'123'460, "INVALID_CURRENCY"},
+        Case{in, 46'733'123'460, "INVALID_CURRENCY"},
         Case{in, 46'733'123'463, "COULD_NOT_PERFORM_TRANSACTION"}}) {
     const auto payment = wallet_payment("NO" + std::to_string(++n), c.kind, c.phone);
     const auto answer = rail.settle(payment);
@@ -268,7 +268,8 @@ BOOST_AUTO_TEST_CASE(only_a_clear_answer_to_a_payment_is_a_verdict) {
            Case{200, "{}", Outcome::unknown, "http_200"},
            Case{404, R"({"code":"RESOURCE_NOT_FOUND"})", Outcome::unknown, "http_404"},
        }) {
-    const auto answer = MtnMomo::read_send(said(c.status, c.body));
+    const auto answer =
+        MtnMomo::read_send(said(c.status, c.body), OrderKind::collection, MtnMomo::usual_codes());
     BOOST_TEST(answer.outcome == c.outcome, c.status << ' ' << c.body << " -> " << answer.outcome);
     BOOST_TEST(answer.code == c.code, c.status << ' ' << c.body << " -> " << answer.code);
   }
@@ -322,7 +323,7 @@ BOOST_AUTO_TEST_CASE(an_inquiry_reads_each_state_and_reason_in_both_of_mtns_form
       {500, R"({"code":"PAYEE_NOT_FOUND"})", Outcome::unknown, "http_500"},
   };
   for (const Case& c : cases) {
-    const auto answer = MtnMomo::read_inquiry(said(c.status, c.body), payment);
+    const auto answer = MtnMomo::read_inquiry(said(c.status, c.body), payment, MtnMomo::usual_codes());
     BOOST_TEST(answer.outcome == c.outcome, c.status << ' ' << c.body << " -> " << answer.outcome);
     BOOST_TEST(answer.code == c.code, c.status << ' ' << c.body << " -> " << answer.code);
     BOOST_TEST((answer.outcome == Outcome::rejected && answer.try_elsewhere) == c.elsewhere, c.body);
@@ -343,6 +344,89 @@ BOOST_AUTO_TEST_CASE(settings_that_cannot_work_are_refused) {
     spoil(settings);
     BOOST_TEST(wrong(settings) == 1U);
   }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_code_about_our_api_user_ends_no_payment, Fixture) {
+  for (const auto& [phone, code] : {std::pair<std::uint64_t, std::string>(46'733'123'458, "NOT_ALLOWED"),
+                                    {46'733'123'459, "NOT_ALLOWED_TARGET_ENVIRONMENT"},
+                                    {46'733'123'460, "INVALID_CALLBACK_URL_HOST"}}) {
+    const auto payment = wallet_payment("US" + std::to_string(phone), OrderKind::payout, phone);
+    for (const int attempt : {1, 2}) {
+      const auto answer = rail.send(payment, attempt);
+      BOOST_TEST(answer.outcome == Outcome::not_sent, code);
+      BOOST_TEST(answer.code == code);
+      BOOST_TEST(answer.about_us, code);
+    }
+    const auto asked =
+        MtnMomo::read_inquiry(said(500, R"({"code":")" + code + "\"}"), payment, MtnMomo::usual_codes());
+    BOOST_TEST(asked.outcome == Outcome::unknown, code);
+    BOOST_TEST(asked.about_us, code);
+  }
+  BOOST_TEST(!rail.send(wallet_payment("CURRENCY", OrderKind::payout, 46'733'123'461)).about_us);
+}
+
+namespace {
+/// What the connector makes of a payment that MTN calls FAILED.
+RailAnswer failed_with(const std::string& reason, OrderKind kind, std::vector<std::string> codes = {}) {
+  RawServer mtn([&](int, int, const std::string& head) {
+    return RawServer::ok(for_token(head)
+                             ? token
+                             : R"({"amount":"150.25","currency":"GHS","status":"FAILED","reason":")" +
+                                   reason + "\"}");
+  });
+  auto settings = access(mtn.url(), "u", Secret("", "k"));
+  settings.codes = std::move(codes);
+  return WalletRail("mtn_momo", settings).inquire(wallet_payment("A", kind));
+}
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(a_reason_means_one_thing_for_a_collection_and_another_for_a_payout) {
+  struct Case {
+    const char *reason, *of_collection, *of_payout;
+  };
+  for (const Case& c : {Case{"LOW_BALANCE_OR_PAYEE_LIMIT_REACHED_OR_NOT_ALLOWED", "no_funds", ""},
+                        {"NOT_ENOUGH_FUNDS", "no_funds", ""},
+                        {"PAYER_LIMIT_REACHED", "limit", ""},
+                        {"COULD_NOT_PERFORM_TRANSACTION", "not_approved_in_time", ""},
+                        {"PAYEE_NOT_FOUND", "no_wallet", "no_wallet"}}) {
+    const auto collected = failed_with(c.reason, OrderKind::collection),
+               paid = failed_with(c.reason, OrderKind::payout);
+    BOOST_TEST((collected.outcome == Outcome::rejected && paid.outcome == Outcome::rejected), c.reason);
+    BOOST_TEST(to_string(collected.decline) == c.of_collection);
+    BOOST_TEST(to_string(paid.decline) == c.of_payout);
+  }
+  BOOST_TEST(failed_with("NOT_ENOUGH_FUNDS", OrderKind::payout).detail.starts_with("our own account"));
+}
+
+BOOST_AUTO_TEST_CASE(the_setting_codes_changes_a_reason_or_an_error_but_never_makes_a_failure_a_payment) {
+  constexpr auto out = OrderKind::payout;
+  BOOST_TEST(failed_with("NOT_ENOUGH_FUNDS", out, {"NOT_ENOUGH_FUNDS=elsewhere"}).try_elsewhere);
+  BOOST_TEST(failed_with("X", out, {"X=completed"}).outcome == Outcome::unknown);
+  BOOST_TEST(failed_with("X", out, {"X=not_found"}).outcome == Outcome::unknown);
+  const auto send = [](const std::string& change) {
+    return MtnMomo::read_send(said(500, R"({"code":"X"})"), out,
+                              *changed_codes(MtnMomo::usual_codes(), {change}))
+        .outcome;
+  };
+  BOOST_TEST(send("500:X=rejected") == Outcome::rejected);
+  BOOST_TEST(send("X=rejected") == Outcome::unknown);  // about the reason alone
+  BOOST_TEST(send("500:X=completed") == Outcome::unknown);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_product_without_keys_is_not_offered, Fixture) {
+  const auto& type = connector_type("mtn_momo");
+  auto shop = access(sandbox.url() + "/mtn", user, key), employer = shop;
+  shop.disbursement = employer.collection = {};
+  for (const auto& one : {shop, employer}) BOOST_TEST(one.problems("b1", Environment::development).empty());
+  BOOST_TEST((type.services(shop).collects && !type.services(shop).pays));
+  BOOST_TEST((!type.services(employer).collects && type.services(employer).pays));
+  WalletRail collecting("mtn_momo", shop);
+  BOOST_TEST(collecting.settle(wallet_payment("IN")).outcome == Outcome::completed);
+  const auto left_over = wallet_payment("OUT", OrderKind::payout);
+  BOOST_TEST(collecting.send(left_over).outcome == Outcome::not_sent);
+  BOOST_TEST(collecting.inquire(left_over).outcome == Outcome::unknown);
+  shop.collection = {};
+  BOOST_TEST(shop.problems("b1", Environment::development).size() == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -9,8 +9,14 @@
 
 namespace settled::sandbox {
 namespace {
-constexpr FailureCodes at_collect_codes{"",          "DP00800001007", "DP00800001002", "DP00800001003",
-                                        "ROUTER001", "DP00800001029", "DP00800001008", "ROUTER005",
+constexpr FailureCodes at_collect_codes{"",
+                                        "DP00800001007",
+                                        "DP00800001002",
+                                        "DP00800001003",
+                                        "DP00800001010",
+                                        "DP00800001029",
+                                        "DP00800001008",
+                                        "ROUTER005",
                                         ""};
 constexpr FailureCodes at_pay_codes{"",
                                     "DP00900001007",

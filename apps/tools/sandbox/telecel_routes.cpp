@@ -9,7 +9,7 @@
 
 namespace settled::sandbox {
 namespace {
-constexpr FailureCodes codes{"", "INS-2006", "INS-6", "INS-998", "INS-2051", "INS-9", "INS-5", "INS-16", ""};
+constexpr FailureCodes codes{"", "INS-2006", "INS-6", "INS-990", "INS-2051", "INS-9", "INS-5", "INS-16", ""};
 
 int http_status_of(std::string_view code) {
   if (code == "INS-0") return 201;
