@@ -1,5 +1,6 @@
 #include "connectors/mojaloop_sdk/mojaloop_sdk.hpp"
 
+#include "connectors/failed_call.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "connectors/mojaloop_sdk/transfer_memory.hpp"
 #include "security/hmac.hpp"
@@ -20,22 +21,19 @@ constexpr std::string_view payee_found = "payee_found";
 
 /// The SDK has said nothing that we can read. `if_lost` is what holds if it may have got the request.
 RailAnswer no_answer(const HttpResponse& response, Outcome if_lost) {
-  if (response.kind == Kind::answered) {
-    const auto status = std::to_string(response.status);
-    return {.outcome = if_lost,
-            .code = "http_" + status,
-            .detail = "HTTP " + status + " without a transfer",
-            .reached = Reached::perhaps};
+  if (response.kind != Kind::answered) {
+    auto answer = unanswered(response);
+    if (response.kind == Kind::unknown) answer.outcome = if_lost;
+    return answer;
   }
-  if (response.kind == Kind::unknown)
-    return {
-        .outcome = if_lost, .code = response.code, .detail = response.detail, .reached = Reached::perhaps};
-  const bool own_queue =
-      response.code == "queue_full" || response.code == "queue_timeout" || response.code == "shutting_down";
-  return {.outcome = Outcome::not_sent,
-          .code = response.code,
-          .detail = response.detail,
-          .reached = own_queue ? Reached::held_back : Reached::nowhere};
+  // The SDK asks for no key. This comes from a gateway before it, unless it has a transfer.
+  if (const auto said = SdkAnswer::read(response.body); is_about_us(response) && (!said || said->id.empty()))
+    return turned_away(response);
+  const auto status = std::to_string(response.status);
+  return {.outcome = if_lost,
+          .code = "http_" + status,
+          .detail = "HTTP " + status + " without a transfer",
+          .reached = Reached::perhaps};
 }
 
 /// Nothing if the answer is not the SDK's. `id`: the transfer that it must be about; empty: a new one.
@@ -142,7 +140,7 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
     pass->id = said->id;
     pass->note_fee(*said);
     if (response.status != 200)
-      return said->quoted ? verdict_of(*said, response) : refusal_of(*said, response);
+      return said->may_have_moved() ? verdict_of(*said, response) : refusal_of(*said, response);
     waits_for_us = said->waits_for_us();
     if (!waits_for_us) return verdict_of(*said, response);
     if (said->state != "WAITING_FOR_PARTY_ACCEPTANCE")
@@ -164,7 +162,7 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
   Step read_quote(const PassPtr& pass, const HttpResponse& response) {
     const auto said = read(response, pass->id);
     // The transfer has ended before we accepted any quote of it. The next send begins another one.
-    if (response.status == 204 || (said && said->state == "ABORTED"))
+    if (response.status == 204 || (said && said->state == "ABORTED" && !said->paid()))
       return RailAnswer{.outcome = Outcome::not_sent,
                         .code = "transfer_ended",
                         .detail = "the SDK had ended the transfer before its quote",
@@ -176,11 +174,12 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
       if (auto problem = quote_problem(pass, *said)) return refuse_quote(pass, std::move(*problem));
       return accept_quote(pass);
     }
-    return response.status == 200 || said->quoted ? verdict_of(*said, response) : refusal_of(*said, response);
+    return response.status == 200 || said->may_have_moved() ? verdict_of(*said, response)
+                                                            : refusal_of(*said, response);
   }
 
   std::optional<RailAnswer> quote_problem(const PassPtr& pass, const SdkAnswer& said) const {
-    return problem_of_quote(said, pass->settlement->order.amount, settings.fee_max_percent);
+    return problem_of_quote(said, pass->settlement->order.amount, settings.quotes);
   }
 
   Step accept_quote(const PassPtr& pass) {
@@ -240,9 +239,11 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
 
   RailAnswer read_status(const HttpResponse& response, const Settlement& settlement) {
     const auto said = response.kind == Kind::answered ? SdkAnswer::read(response.body) : std::nullopt;
-    if (said && response.status != 200 && unknown_to_hub(*said)) return read_absence(settlement);
-    const bool about_it = said && (response.status != 200 || said->id == settlement.bank_reference);
-    if (!about_it) return no_answer_to_question(response);
+    // An error may leave out the id. A word about the money may not.
+    const bool error = said && response.status != 200 && !said->paid();
+    if (error && is_about_us(response) && said->id.empty()) return no_answer_to_question(response);
+    if (error && unknown_to_hub(*said)) return read_absence(settlement);
+    if (!said || (!error && said->id != settlement.bank_reference)) return no_answer_to_question(response);
     return proven(verdict_of(*said, response), settlement.attempts - 1);
   }
 
@@ -268,10 +269,7 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
   }
 
   static RailAnswer no_answer_to_question(const HttpResponse& response) {
-    auto answer = no_answer(response, Outcome::unknown);
-    answer.outcome = Outcome::unknown;  // a question has no effect that could be "not sent"
-    answer.reached = Reached::perhaps;
-    return answer;
+    return as_inquiry(no_answer(response, Outcome::unknown));
   }
 
   /// A "no" is about one transfer at most. An SDK that accepts quotes by itself may have paid in one of the

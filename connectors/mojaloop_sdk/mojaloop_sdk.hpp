@@ -12,7 +12,7 @@
 //              other amount, fee too high: rejected     no clear answer: unknown
 //                                                         │
 //   inquiry   GET /transfers/{id} ◄───────────────────────┘
-//               COMMITTED: completed   RESERVED: accepted   ABORTED: rejected   3208: not_found, see below
+//               COMMITTED, SETTLED: completed   RESERVED: accepted   ABORTED: rejected   3208: not_found
 //
 // After `kill -9`:
 //   before send 2 is recorded   Nothing has moved. The next process does not know the found transfer, never
@@ -25,6 +25,7 @@
 // docs/decisions/0036-a-mojaloop-transfer-takes-two-sends.md has the reasons.
 #pragma once
 #include "connectors/connector_type.hpp"
+#include "connectors/mojaloop_sdk/sdk_answer.hpp"
 
 #include <chrono>
 #include <functional>
@@ -38,7 +39,7 @@ namespace settled {
 struct MojaloopSdkSettings {
   std::string name = "mojaloop_sdk";
   std::string base_url;  // without a slash at its end
-  int fee_max_percent = 5;
+  QuoteRules quotes;
   bool waits_for_acceptance = false;  // known from the start; otherwise its first answer shows it
   std::chrono::seconds expiry{60};
   /// For a whole send. The SDK waits 30 s for each answer of the scheme, and a send may need two.

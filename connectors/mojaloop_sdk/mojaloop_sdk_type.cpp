@@ -19,8 +19,13 @@ std::vector<Setting<MojaloopSdkSettings>> settings() {
   url.show = [](const S& s) { return shown_bank_url(s.base_url); };
   return {
       std::move(url).means("the outbound API of your Mojaloop SDK; also MOJALOOP_SDK_URL"),
-      setting::number<S>("fee_max_percent", &S::fee_max_percent, 0, 100)
+      setting::number<S>(
+          "fee_max_percent", [](auto& s) -> auto& { return s.quotes.fee_max_percent; }, 0, 100)
           .means("the payee's house may keep so much of the amount; a quote with a higher fee is refused"),
+      setting::on_off<S>(
+          "accepts_commission", [](auto& s) -> auto& { return s.quotes.accepts_commission; })
+          .means("accept a quote that moves less than the amount because the payee's house gives us a "
+                 "commission. The commission is not booked"),
       setting::on_off<S>("waits_for_acceptance", &S::waits_for_acceptance)
           .means("you promise that the SDK runs with AUTO_ACCEPT_QUOTES=false. Then a crash leaves no "
                  "payment for people to decide"),

@@ -71,6 +71,16 @@ bool elsewhere(std::string_view code) {
   return std::find(codes.begin(), codes.end(), code) != codes.end();
 }
 
+/// The error is about our house or our SDK, and not about this transfer.
+bool refuses_our_house(const SdkAnswer& said) {
+  // Our version of the API; our signature; the scheme does not know our house; its gateway refuses our SDK.
+  constexpr auto codes = std::to_array<std::string_view>({"3001", "3105", "3202", "401", "403"});
+  const auto says = [&](std::string_view words) { return said.message.find(words) != std::string::npos; };
+  // The SDK may have the status of the gateway only in its sentence.
+  return std::find(codes.begin(), codes.end(), said.code) != codes.end() || says("status code 401") ||
+         says("status code 403");
+}
+
 bool scheme_code(std::string_view code) {
   return code.size() == 4 && std::all_of(code.begin(), code.end(), is_digit);
 }
@@ -103,11 +113,10 @@ std::optional<SdkAnswer> SdkAnswer::read(std::string_view body) {
   SdkAnswer said;
   if (auto id = at(root, transfer + "/transferId"); good_id(id)) said.id = std::move(id);
   said.state = at(root, transfer + "/currentState");
-  // An error may still have the answer to an earlier question. Only a success has the hub's word of now.
-  if (!failed) {
-    said.transfer_state = wrapped(root, fulfil, "/transferState");
-    said.cause = one_line(wrapped(root, fulfil, "/extensionList/extension/0/value"));
-  }
+  said.transfer_state = wrapped(root, fulfil, "/transferState");
+  // An error may still have the answer to an earlier question. Only "paid" cannot have changed since.
+  if (failed && !said.paid()) said.transfer_state.clear();
+  if (!failed) said.cause = one_line(wrapped(root, fulfil, "/extensionList/extension/0/value"));
   said.code = at(root, error + "/errorCode");
   if (said.code.empty()) said.code = one_line(at(root, "/statusCode"));
   said.message = at(root, error + "/errorDescription");
@@ -118,13 +127,14 @@ std::optional<SdkAnswer> SdkAnswer::read(std::string_view body) {
   said.received = wrapped(root, quote, "/payeeReceiveAmount/amount");
   said.received_in = wrapped(root, quote, "/payeeReceiveAmount/currency");
   said.fee = wrapped(root, quote, "/payeeFspFee/amount");
+  said.commission = wrapped(root, quote, "/payeeFspCommission/amount");
   said.expires = wrapped(root, quote, "/expiration");
   return said;
 }
 
 RailAnswer verdict_of(const SdkAnswer& said, const HttpResponse& response) {
   const auto& state = said.transfer_state;
-  if (response.status == 200 && state == "COMMITTED") return sdk_says(Outcome::completed, said, "", "");
+  if (said.paid()) return sdk_says(Outcome::completed, said, "", "");
   if (response.status == 200 && (state == "RESERVED" || state == "RECEIVED"))
     return sdk_says(Outcome::accepted, said, "", "");
   if (response.status == 200 && state == "ABORTED") {
@@ -141,11 +151,19 @@ RailAnswer verdict_of(const SdkAnswer& said, const HttpResponse& response) {
                          said.message.empty() ? "the SDK gave no state of the transfer" : said.message);
   // Without a word of the scheme, it is the silence that opens the circuit breaker.
   if (!scheme_code(answer.code) || answer.code[0] < '3') answer.reached = Reached::perhaps;
+  answer.about_us = refuses_our_house(said);
   return answer;
 }
 
 RailAnswer refusal_of(const SdkAnswer& said, const HttpResponse& response) {
   const auto code = error_code(said, response);
+  if (refuses_our_house(said)) {
+    auto answer = sdk_says(Outcome::not_sent, {}, code,
+                           "the scheme does not accept our house (" + said.message +
+                               "). Check the SDK's DFSP_ID, keys and certificates");
+    answer.about_us = true;
+    return answer;
+  }
   // Below 3000 stand faults of servers and lines, and 33xx are quotes that came too late.
   const bool final_code = scheme_code(code) && code[0] >= '3' && !code.starts_with("33");
   if (!final_code && response.status != 400) return sdk_says(Outcome::not_sent, {}, code, said.message);
@@ -173,7 +191,9 @@ std::optional<std::int64_t> fee_of_quote(const SdkAnswer& said, const Money& amo
   return received ? amount.minor - *received : minor_of(said.fee, amount.currency).value_or(0);
 }
 
-std::optional<RailAnswer> problem_of_quote(const SdkAnswer& said, const Money& amount, int fee_max_percent) {
+std::optional<RailAnswer> problem_of_quote(const SdkAnswer& said, const Money& amount,
+                                           const QuoteRules& rules) {
+  const int fee_max_percent = rules.fee_max_percent;
   const auto refuse = [&](std::string code, std::string detail) {
     auto answer = sdk_says(Outcome::rejected, said, std::move(code), std::move(detail));
     answer.try_elsewhere = true;
@@ -185,7 +205,13 @@ std::optional<RailAnswer> problem_of_quote(const SdkAnswer& said, const Money& a
   if (!moves || said.currency != currency.code() ||
       (!said.received_in.empty() && said.received_in != currency.code()))
     return refuse("other_currency", "the quote is not in " + std::string(currency.code()));
-  if (*moves != amount.minor)
+  const bool less_commission =
+      *moves > 0 && *moves < amount.minor && minor_of(said.commission, currency) == amount.minor - *moves;
+  if (less_commission && !rules.accepts_commission)
+    return refuse("other_amount",
+                  "the payee's house gives a commission of " + shown(amount.minor - *moves) +
+                      ", which settled does not book. Set accepts_commission to pay all the same");
+  if (*moves != amount.minor && !less_commission)
     return refuse("other_amount",
                   "the quote would move " + shown(*moves) + " and not " + shown(amount.minor));
   const auto fee = fee_of_quote(said, amount).value_or(0);

@@ -264,4 +264,62 @@ BOOST_AUTO_TEST_CASE(an_sdk_that_accepts_quotes_by_itself_pays_but_its_lost_answ
   BOOST_TEST(sdk.inquire(s).code == "no_transfer_id");
 }
 
+BOOST_AUTO_TEST_CASE(a_transfer_that_a_gross_hub_calls_settled_is_paid) {
+  Script sdk({found,
+              {200, transfer("WAITING_FOR_QUOTE_ACCEPTANCE", quote)},
+              {0, ""},
+              {200, transfer("COMPLETED", fulfil("SETTLED"))}});
+  BOOST_TEST(sdk.pay().outcome == Outcome::unknown);
+  auto s = order();
+  s.bank_reference = "t-1";
+  BOOST_TEST(sdk.inquire(s).outcome == Outcome::completed);
+}
+
+BOOST_AUTO_TEST_CASE(paid_is_believed_inside_an_error_about_the_same_transfer) {
+  const auto paid = [](const std::string& code) {
+    return Script::Step{500, error(code, transfer("ERROR_OCCURRED", fulfil("COMMITTED")))};
+  };
+  const Script::Step quoted{200, transfer("WAITING_FOR_QUOTE_ACCEPTANCE", quote)};
+  BOOST_TEST(Script({paid("3100")}).send(order()).outcome == Outcome::completed);
+  BOOST_TEST(Script({found, paid("3100")}).pay().outcome == Outcome::completed);
+  BOOST_TEST(Script({found, quoted, paid("504")}).pay().outcome == Outcome::completed);
+  auto s = order();
+  s.bank_reference = "t-1";
+  for (const char* code : {"504", "3208"})
+    BOOST_TEST(Script({paid(code)}).inquire(s).outcome == Outcome::completed, code);
+  s.bank_reference = "t-2";
+  BOOST_TEST(Script({paid("504")}).inquire(s).outcome == Outcome::unknown);
+}
+
+BOOST_AUTO_TEST_CASE(an_error_about_our_house_ends_no_payment) {
+  const std::string gateway =
+      R"({"message":"Request failed with status code 401","statusCode":"500","transferState":{"transferId":"t-1"}})";
+  for (const auto& body : {error("3202"), error("3105"), gateway}) {
+    const auto answer = Script({{500, body}}).send(order());
+    BOOST_TEST(answer.outcome == Outcome::not_sent, body);
+    BOOST_TEST(answer.about_us, body);
+  }
+  // After the acceptance it proves nothing about the money.
+  const auto late =
+      Script({found, {200, transfer("WAITING_FOR_QUOTE_ACCEPTANCE", quote)}, {500, error("3105")}}).pay();
+  BOOST_TEST(late.outcome == Outcome::unknown);
+  BOOST_TEST(late.about_us);
+  BOOST_TEST(!Script({{500, error("3204")}}).send(order()).about_us);
+}
+
+BOOST_AUTO_TEST_CASE(a_quote_with_a_commission_is_accepted_only_if_the_setting_says_so) {
+  const auto problem = [](const std::string& moves, bool accepts) {
+    const auto said = SdkAnswer::read(
+        transfer("WAITING_FOR_QUOTE_ACCEPTANCE",
+                 R"(,"quoteResponse":{"body":{"transferAmount":{"amount":")" + moves +
+                     R"(","currency":"GHS"},"payeeFspCommission":{"amount":"1","currency":"GHS"}}})"));
+    const auto refusal = problem_of_quote(*said, {50'000, ghs}, {.accepts_commission = accepts});
+    return refusal ? refusal->detail : "";
+  };
+  BOOST_TEST(problem("499", true) == "");
+  BOOST_TEST(problem("499", false).find("commission of 1.00 GHS") != std::string::npos);
+  for (const char* other : {"498", "501"})
+    BOOST_TEST(problem(other, true).starts_with("the quote would move"), other);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

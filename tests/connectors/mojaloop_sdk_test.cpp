@@ -74,7 +74,7 @@ struct Scheme {
   std::unique_ptr<MojaloopSdk> connector(std::chrono::milliseconds send_max = 30s) const {
     MojaloopSdkSettings settings;
     settings.base_url = sdk;
-    settings.fee_max_percent = 1;
+    settings.quotes.fee_max_percent = 1;
     settings.send_max = send_max;
     settings.capability.not_found_final_after = 1s;
     return std::make_unique<MojaloopSdk>(std::move(settings), client);
