@@ -52,8 +52,11 @@ void tell(HubSelf self, const HubNotice& notice) {
 
 std::string names_of_missing(const HubSettlementState& s) {
   std::string names;
-  for (const HubDue& due : progress_of(s.one.hub, s.one.notices, s.context->policy).dues)
-    if (due.missing) names.append(names.empty() ? "" : ", ").append(due.participant);
+  const auto add = [&](const std::string& name) { names.append(names.empty() ? "" : ", ").append(name); };
+  const auto progress = progress_of(s.one.hub, s.one.notices, s.context->policy);
+  for (const HubDue& due : progress.dues)
+    if (due.missing) add(due.participant);
+  for (const HubAccount& account : progress.need_a_person) add(account.name);
   return names;
 }
 
@@ -236,7 +239,10 @@ void read(HubSettlementState& s, const HubSettlement& said) {
     s.looked = false;
     leave_alone(s, s.idle_steps);
   }
-  if (s.idle_steps == 0) s.changed = !std::exchange(s.one.trouble, {}).empty() || s.changed;
+  if (s.idle_steps == 0) {
+    const auto trouble = why_a_person_is_needed(said);
+    s.changed = std::exchange(s.one.trouble, trouble) != trouble || s.changed;
+  }
   s.changed = s.changed || moved;
   judge_unverified(s);
   if (was_open && over(s)) note(s, said.state == HubState::SETTLED ? "hub.settled" : "hub.aborted");

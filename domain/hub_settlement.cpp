@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <map>
 #include <tuple>
 
@@ -37,16 +38,28 @@ std::int64_t size_of(const Money& money) { return money.minor < 0 ? -money.minor
 
 /// A participant may have several accounts in one currency. It settles their sum.
 std::vector<HubDue> dues_of(const HubSettlement& settlement) {
-  std::map<std::pair<std::string, Currency>, std::int64_t> sums;
+  std::map<std::pair<std::string, Currency>, HubAmount> sums;
   for (const HubAccount& one : settlement.accounts) {
-    auto& sum = sums[{one.name, one.net.currency}];
-    sum = must_add(sum, one.net.minor);
+    if (one.unknown) continue;
+    const HubAmount net{one.net, one.rest};
+    const auto [at, first] = sums.try_emplace({one.name, one.net.currency}, net);
+    if (!first) at->second = at->second + net;
   }
   std::vector<HubDue> dues;
   for (const auto& [whose, sum] : sums)
-    dues.push_back(
-        {.participant = whose.first, .net = {sum, whose.second}, .reference = {}, .by_itself = sum == 0});
+    dues.push_back({.participant = whose.first,
+                    .net = sum.money,
+                    .reference = {},
+                    .by_itself = sum.money.minor == 0,
+                    .rest = sum.rest});
   return dues;
+}
+
+std::vector<HubAccount> due_in_unknown_currency(const HubSettlement& settlement) {
+  std::vector<HubAccount> all;
+  std::copy_if(settlement.accounts.begin(), settlement.accounts.end(), std::back_inserter(all),
+               [](const HubAccount& one) { return one.unknown && one.unknown->amount != "0"; });
+  return all;
 }
 
 const HubNotice* accepted(const std::vector<HubNotice>& notices, const std::string& participant,
@@ -89,6 +102,20 @@ bool waits_for(const HubDue& due, const std::vector<HubDue>& dues, const HubPoli
 
 Refusal mismatch(std::string field, Text detail, Text allowed) {
   return {Errc::hub_mismatch, std::move(field), std::move(detail), std::move(allowed)};
+}
+
+Refusal check_amount(const HubDue& due, const Money& given) {
+  const Currency currency = due.net.currency;
+  const HubAmount size{{size_of(due.net), currency}, due.net.minor < 0 ? -due.rest : due.rest};
+  const auto nearest = size.money.minor, other = other_rounding(size);
+  if (given.minor == nearest || given.minor == other) return {};
+  const auto at_hub = due.rest == 0 ? format_for_people(nearest, currency)
+                                    : format_exactly(size) + ' ' + std::string(currency.code());
+  auto allowed = format_amount(nearest, currency);
+  if (other != nearest && other > 0) allowed += ", " + format_amount(other, currency);
+  return mismatch(
+      "/amount", say_hub("hub_has_amount", at_hub, due.participant, format_for_people(given.minor, currency)),
+      verbatim(std::move(allowed)));
 }
 }  // namespace
 
@@ -160,11 +187,7 @@ Refusal check_notice(const HubSettlement& settlement, const std::vector<HubNotic
   if (notice.direction != HubDirection::not_said && (notice.direction == HubDirection::paid) != pays)
     return mismatch("/type", pays ? say_hub("hub_has_payer", who) : say_hub("hub_has_payee", who),
                     verbatim(std::string(to_string(pays ? HubDirection::paid : HubDirection::received))));
-  if (size_of(due->net) != notice.amount.minor)
-    return mismatch("/amount",
-                    say_hub("hub_has_amount", format_for_people(size_of(due->net), due->net.currency), who,
-                            format_for_people(notice.amount.minor, notice.amount.currency)),
-                    verbatim(format_amount(size_of(due->net), due->net.currency)));
+  if (auto wrong = check_amount(*due, notice.amount); wrong.code != Errc::ok) return wrong;
   if (const auto* before = accepted(earlier, who, notice.amount.currency))
     return mismatch("/reference",
                     say_hub("notified_already", who, notice.amount.currency.code(), before->reference),
@@ -174,7 +197,7 @@ Refusal check_notice(const HubSettlement& settlement, const std::vector<HubNotic
 
 HubProgress progress_of(const HubSettlement& settlement, const std::vector<HubNotice>& notices,
                         const HubPolicy& policy) {
-  HubProgress progress{.dues = dues_of(settlement)};
+  HubProgress progress{.dues = dues_of(settlement), .need_a_person = due_in_unknown_currency(settlement)};
   auto& dues = progress.dues;
   for (HubDue& due : dues)
     if (const auto* notice = accepted(notices, due.participant, due.net.currency)) {
@@ -183,9 +206,20 @@ HubProgress progress_of(const HubSettlement& settlement, const std::vector<HubNo
     }
   for (HubDue& due : dues)
     due.missing = waits_for(due, dues, policy, accepted(notices, due.participant, due.net.currency));
-  progress.quorum =
-      !dues.empty() && std::none_of(dues.begin(), dues.end(), [](const HubDue& due) { return due.missing; });
+  progress.quorum = !settlement.accounts.empty() && progress.need_a_person.empty() &&
+                    std::none_of(dues.begin(), dues.end(), [](const HubDue& due) { return due.missing; });
   return progress;
+}
+
+std::string why_a_person_is_needed(const HubSettlement& settlement) {
+  std::string why;
+  if (is_final(settlement.state)) return why;
+  for (const HubAccount& one : due_in_unknown_currency(settlement)) {
+    const auto money = one.unknown.value_or(UnknownMoney{});
+    why.append(why.empty() ? "" : " ")
+        .append(say_hub("hub_unknown_currency", one.id, one.name, money.amount, money.currency).in(Lang::en));
+  }
+  return why;
 }
 
 std::optional<HubStep> next_step(const HubSettlement& settlement, const std::vector<HubNotice>& notices) {
@@ -195,7 +229,7 @@ std::optional<HubStep> next_step(const HubSettlement& settlement, const std::vec
   HubStep step{.settlement = settlement.id, .to = hop->to, .accounts = {}};
   for (const HubAccount& account : settlement.accounts) {
     if (account.state == hop->to) continue;
-    const auto* notice = accepted(notices, account.name, account.net.currency);
+    const auto* notice = account.unknown ? nullptr : accepted(notices, account.name, account.net.currency);
     step.accounts.push_back(
         {.id = account.id, .participant = account.participant, .reference = notice ? notice->reference : ""});
   }

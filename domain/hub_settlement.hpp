@@ -4,6 +4,7 @@
 //
 // These are the rules, without I/O. actors/hub_settlement asks them what to do next.
 #pragma once
+#include "domain/hub_amount.hpp"
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
 #include "text/time.hpp"
@@ -31,12 +32,19 @@ std::string_view to_string(HubState state);
 std::optional<HubState> hub_state_from(std::string_view text);
 constexpr bool is_final(HubState state) { return state == HubState::SETTLED || state == HubState::ABORTED; }
 
+/// An amount in a currency that domain/money.cpp does not have. No notice can name it.
+struct UnknownMoney {
+  std::string amount, currency;  // "-12.5", "XTS"
+};
+
 /// The numbers are the hub's own.
 struct HubAccount {
   std::int64_t id = 0, participant = 0;
   std::string name;  // of the participant, such as mtn-ci
   HubState state = HubState::PENDING_SETTLEMENT;
-  Money net;  // above zero: the participant owes it; below zero: the participant gets it
+  Money net;              // above zero: the participant owes it; below zero: the participant gets it
+  std::int32_t rest = 0;  // what the hub has beyond `net`, as in HubAmount
+  std::optional<UnknownMoney> unknown = {};  // in the place of `net`
 };
 struct HubSettlement {
   std::int64_t id = 0;
@@ -88,7 +96,7 @@ Refusal reference_taken(const HubNotice& before);
 bool refused_before(const std::vector<HubNotice>& all, const HubNotice& asked);
 
 /// Compares a notice with what the hub says, and with earlier notices. Errc::ok: they agree. Otherwise
-/// hub_mismatch.
+/// hub_mismatch. If the hub's amount has a part of a minor unit, the notice may have it rounded up or down.
 Refusal check_notice(const HubSettlement& settlement, const std::vector<HubNotice>& earlier,
                      const HubNotice& notice);
 
@@ -118,11 +126,16 @@ struct HubDue {
   Micros notified_at = 0;  // 0: there is no accepted notice
   bool by_itself = false;  // nothing is to be settled, so no notice is needed
   bool missing = false;    // the quorum waits for it
+  std::int32_t rest = 0;   // as in HubAccount
 };
 struct HubProgress {
   std::vector<HubDue> dues;  // in the order of the names
+  /// They have to settle in a currency that we do not know. Then there is never a quorum.
+  std::vector<HubAccount> need_a_person = {};
   bool quorum = false;
 };
+/// Why only a person can close the settlement, a sentence for each account. Empty: notices can close it.
+std::string why_a_person_is_needed(const HubSettlement& settlement);
 HubProgress progress_of(const HubSettlement& settlement, const std::vector<HubNotice>& notices,
                         const HubPolicy& policy);
 

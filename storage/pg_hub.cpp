@@ -44,6 +44,20 @@ HubNotice notice_from(const pqxx::row& row) {
           .evidence = row["evidence"].as<bool>()};
 }
 
+HubAccount hub_account_from(const pqxx::row& row) {
+  HubAccount one{.id = row["account"].as<std::int64_t>(),
+                 .participant = row["participant"].as<std::int64_t>(),
+                 .name = row["name"].c_str(),
+                 .state = *known(hub_state_from(row["state"].c_str())),
+                 .net = {},
+                 .rest = row["rest"].as<std::int32_t>()};
+  if (const std::string amount = row["unknown_amount"].c_str(); !amount.empty())
+    one.unknown = UnknownMoney{amount, row["currency"].c_str()};
+  else
+    one.net = money_of(row, "net");
+  return one;
+}
+
 HubCase case_from(const pqxx::row& row) {
   HubCase one{.id = row["id"].as<std::int64_t>(),
               .read_at = time_of(row["read_at"]),
@@ -72,11 +86,7 @@ void read_parts(pqxx::work& tx, std::vector<HubCase>& cases) {
   };
   for (const auto& row :
        tx.exec("select * from hub_accounts where settlement in (" + ids + ") order by settlement, account"))
-    of(row).hub.accounts.push_back({.id = row["account"].as<std::int64_t>(),
-                                    .participant = row["participant"].as<std::int64_t>(),
-                                    .name = row["name"].c_str(),
-                                    .state = *known(hub_state_from(row["state"].c_str())),
-                                    .net = money_of(row, "net")});
+    of(row).hub.accounts.push_back(hub_account_from(row));
   for (const auto& row : tx.exec("select * from hub_notices where settlement in (" + ids + ") order by id"))
     of(row).notices.push_back(notice_from(row));
   for (const auto& row :
@@ -128,14 +138,17 @@ HubCaseKept answer(pqxx::work& tx, const KeepHubCase& q) {
       one.read_at, one.quorum_at, one.reminded_at, one.late_at, one.trouble);
   for (const HubAccount& account : one.hub.accounts)
     tx.exec_params0(R"(
-        insert into hub_accounts(settlement, account, participant, name, state, net, currency)
-        values ($1, $2, $3, $4, $5, $6, $7)
+        insert into hub_accounts(settlement, account, participant, name, state, net, currency, rest,
+                                 unknown_amount)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
         on conflict (settlement, account) do update
         set participant = excluded.participant, name = excluded.name, state = excluded.state,
-            net = excluded.net, currency = excluded.currency)",
+            net = excluded.net, currency = excluded.currency, rest = excluded.rest,
+            unknown_amount = excluded.unknown_amount)",
                     one.id, account.id, account.participant, account.name,
                     std::string(to_string(account.state)), account.net.minor,
-                    std::string(account.net.currency.code()));
+                    account.unknown ? account.unknown->currency : std::string(account.net.currency.code()),
+                    account.rest, account.unknown ? account.unknown->amount : std::string());
   for (const HubNotice& notice : q.judged)
     tx.exec_params0("update hub_notices set verdict = $2, why = $3 where id = $1 and verdict = 'unverified'",
                     to_string(notice.id), std::string(to_string(notice.verdict)), notice.why.stored());

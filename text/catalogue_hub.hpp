@@ -48,6 +48,11 @@ inline constexpr auto hub_catalogue = std::to_array<Phrase>({
     {"another_dfsp", "another name", "un autre nom"},
 
     // What closes a settlement.
+    {"hub_unknown_currency",
+     "Account {account} of {participant} has {amount} {currency}, a currency that settled does not know: a "
+     "person has to close this settlement at the hub.",
+     "Le compte {account} de {participant} a {amount} {currency}, une devise que settled ne connaît pas : "
+     "une personne doit clore ce règlement sur le hub."},
     {"quorum_all", "Everybody who owes or gets money has to notify.",
      "Tous ceux qui doivent ou reçoivent de l'argent doivent envoyer un avis."},
     {"quorum_net_debtors", "Everybody who owes money has to notify.",

@@ -32,29 +32,34 @@ const std::vector<JsonValue>& items(const JsonValue& object, std::string_view na
   return found && found->kind == Kind::array ? found->below : none;
 }
 
-/// "150000", "12.5" and "150000.0000" are what the hub makes of its four decimals.
-std::optional<Money> money_from(const JsonValue& amount) {
-  const auto currency = currency_from(word(amount, "currency"));
-  auto text = word(amount, "amount");
-  if (!currency || text.empty()) return std::nullopt;
-  if (text.find('.') != text.npos) {
-    while (text.ends_with('0')) text.remove_suffix(1);
-    if (text.ends_with('.')) text.remove_suffix(1);
+bool is_currency_code(std::string_view text) {
+  return text.size() == 3 &&
+         std::all_of(text.begin(), text.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+/// False: the amount cannot be read.
+bool read_net(const JsonValue& net, HubAccount& account) {
+  const auto code = word(net, "currency"), amount = word(net, "amount");
+  const auto currency = currency_from(code);
+  // The decimals of a currency that we do not know do not matter: we only look whether the amount is zero.
+  const auto exact = hub_amount_from(amount, currency ? *currency : Currency());
+  if (!exact || !is_currency_code(code)) return false;
+  if (!currency) {
+    account.unknown = UnknownMoney{format_exactly(*exact), std::string(code)};
+    return true;
   }
-  const auto minor = parse_signed_amount(text, *currency);
-  if (!minor) return std::nullopt;
-  return Money{*minor, *currency};
+  account.net = exact->money;
+  account.rest = exact->rest;
+  return true;
 }
 
 /// Nothing: a part of it cannot be read, and the rest would be a wrong picture.
 std::optional<HubAccount> account_from(const JsonValue& account, std::int64_t participant) {
   const auto state = hub_state_from(word(account, "state"));
   const JsonValue* net = account.member("netSettlementAmount");
-  const auto money = net ? money_from(*net) : std::nullopt;
   HubAccount one{.id = number(account, "id"), .participant = participant, .name = {}};
-  if (!state || !money || one.id <= 0 || participant <= 0) return std::nullopt;
+  if (!state || !net || !read_net(*net, one) || one.id <= 0 || participant <= 0) return std::nullopt;
   one.state = *state;
-  one.net = *money;
   return one;
 }
 }  // namespace

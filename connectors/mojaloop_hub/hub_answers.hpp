@@ -15,8 +15,7 @@ namespace settled {
 /// The names of participants, by the numbers of their accounts.
 using HubNames = std::map<std::int64_t, std::string>;
 
-/// The settlement, with participants that have no names yet. Nothing: the text is something else, or an
-/// amount does not fit its currency.
+/// The settlement, with participants that have no names yet. Nothing: the text is something else.
 std::optional<HubSettlement> hub_settlement_from(std::string_view json);
 /// The numbers in a list of settlements.
 std::optional<std::vector<std::int64_t>> hub_ids_from(std::string_view json);

@@ -1,5 +1,6 @@
 #include "connectors/mojaloop_hub/mojaloop_hub.hpp"
 
+#include "connectors/failed_call.hpp"
 #include "connectors/mojaloop_hub/hub_answers.hpp"
 
 #include <algorithm>
@@ -20,6 +21,9 @@ std::string without_slash(std::string url) {
 /// Why an answer is of no use: "connection_refused", "HTTP 500: Internal server error".
 std::string trouble_of(const HttpResponse& response) {
   if (response.kind != Kind::answered) return response.code;
+  if (is_about_us(response))
+    return "HTTP " + std::to_string(response.status) +
+           ": the hub's gateway does not accept us. Check hub.token";
   const auto said = hub_error_from(response.body);
   return "HTTP " + std::to_string(response.status) +
          (said ? ": " + said->text.substr(0, 128) : std::string(" without a readable answer"));
@@ -30,10 +34,17 @@ std::string code_of(const HttpResponse& response) {
   return response.kind == Kind::answered ? "http_" + std::to_string(response.status) : response.code;
 }
 
-/// The hub says "not found" with status 400. A 404 means that the address is wrong.
+/// The hub has one error for all that it does not have or does not accept: status 400 with the code 3100. A
+/// 404 means that the address is wrong.
+std::optional<HubError> validation_error(const HttpResponse& response) {
+  auto said = response.kind == Kind::answered && response.status == 400 ? hub_error_from(response.body)
+                                                                        : std::nullopt;
+  return said && said->code == "3100" ? std::move(said) : std::nullopt;
+}
+
 bool not_found(const HttpResponse& response) {
-  const auto said = response.status == 400 ? hub_error_from(response.body) : std::nullopt;
-  return said && said->code == "3100" && said->text.find("not found") != std::string::npos;
+  const auto said = validation_error(response);
+  return said && said->text.find("not found") != std::string::npos;
 }
 }  // namespace
 
@@ -103,8 +114,7 @@ void MojaloopHub::read(std::int64_t id, std::function<void(HubReading)> done) {
   // In a callback, the client is there: it makes the call.
   const auto read_settlement = [shared = shared_, client = client_.get(), id,
                                 done = std::move(done)](const HttpResponse& response) {
-    if (response.kind == Kind::answered && not_found(response))
-      return done({.kind = HubReading::Kind::not_found});
+    if (not_found(response)) return done({.kind = HubReading::Kind::not_found});
     auto found = response.status == 200 ? hub_settlement_from(response.body) : std::nullopt;
     if (!found || found->id != id) return done({.trouble = trouble_of(response)});
     if (shared->add_names(*found, false))
@@ -148,7 +158,8 @@ void MojaloopHub::take(const HubStep& step, std::function<void(HubStepAnswer)> d
 void MojaloopHub::list_new(std::function<void(HubList)> done) {
   auto request = shared_->get(shared_->settings.base_url + "/settlements?state=PENDING_SETTLEMENT");
   shared_->call(*client_, "list", std::move(request), [done = std::move(done)](const auto& response) {
-    if (response.kind == Kind::answered && not_found(response)) return done({});
+    // Our filter is fixed and valid, so this is the empty list. Its words differ between releases of the hub.
+    if (validation_error(response)) return done({});
     auto ids = response.status == 200 ? hub_ids_from(response.body) : std::nullopt;
     if (!ids) return done({.ids = {}, .trouble = trouble_of(response)});
     done({.ids = std::move(*ids), .trouble = {}});

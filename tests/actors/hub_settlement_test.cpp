@@ -318,6 +318,17 @@ BOOST_AUTO_TEST_CASE(before_the_cut_off_and_at_the_cut_off_an_event_names_who_is
   BOOST_TEST(hub->reached == whole_way);
 }
 
+BOOST_AUTO_TEST_CASE(with_a_currency_that_we_lack_notices_are_judged_and_people_are_reminded) {
+  hub->settlement.accounts.back().unknown = UnknownMoney{"12.5", "XTS"};
+  world.advance(2min);
+  BOOST_TEST(said(notice("mtn-ci")) == "accepted");
+  BOOST_TEST(said(notice("wave-sn")) == "accepted");
+  world.advance(190min);
+  BOOST_TEST(hub->steps == 0);
+  BOOST_TEST(told("hub.reminder") == 1);
+  BOOST_TEST(books.cases.at(32).trouble.starts_with("Account 7 of moov-tg has 12.5 XTS"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled

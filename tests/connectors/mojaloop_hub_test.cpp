@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_address_proves_nothing_about_a_settlement) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(amounts_are_read_as_numbers_and_as_texts_and_never_rounded) {
+BOOST_AUTO_TEST_CASE(amounts_are_read_as_numbers_and_as_texts_and_lose_no_decimal) {
   const auto read = [](const std::string& amount, const std::string& currency) {
     return hub_settlement_from(
         R"({"id":1,"state":"SETTLING","createdDate":"2026-12-17 06:57:11.419","extra":[],"participants":[{"id":"2",)"
@@ -144,9 +144,26 @@ BOOST_AUTO_TEST_CASE(amounts_are_read_as_numbers_and_as_texts_and_never_rounded)
   BOOST_TEST(read("100", "XOF")->accounts[0].net.minor == 100);
   BOOST_TEST(read("0", "XOF")->accounts[0].net.minor == 0);
   BOOST_TEST(read("9007199254740993", "XOF")->accounts[0].net.minor == 9'007'199'254'740'993);
-  BOOST_TEST(!read("12.5", "XOF"));
+  BOOST_TEST(read("12.25", "XOF")->accounts[0].net.minor == 12);
+  BOOST_TEST(read("12.25", "XOF")->accounts[0].rest == 2'500);
+  BOOST_TEST(read("-12.50", "XTS")->accounts[0].unknown.value().amount == "-12.5");
+  BOOST_TEST(!read("12.00001", "XOF"));
+  BOOST_TEST(!read("12", ""));
   BOOST_TEST(!read("1e3", "XOF"));
   BOOST_TEST(!read("null", "XOF"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_hub_with_nothing_to_settle_answers_whatever_its_words_are, Fixture) {
+  for (const bool older : {false, true}) {
+    server.hub().handle("POST", "/sandbox/words", older ? R"({"older":true})" : R"({"older":false})");
+    const auto said = server.hub().handle("GET", "/v2/settlements?state=PENDING_SETTLEMENT", "");
+    BOOST_TEST((said.body.find("not found") != std::string::npos) == older, said.body);
+    BOOST_TEST(client.list_new().trouble == "");
+  }
+  fault("error", R"(,"status":400,"op":"INQUIRY")");  // with another code
+  BOOST_TEST(client.list_new().trouble.starts_with("HTTP 400"));
+  fault("error", R"(,"status":401,"op":"INQUIRY")");
+  BOOST_TEST(client.list_new().trouble.ends_with("Check hub.token"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

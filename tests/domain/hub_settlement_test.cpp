@@ -165,5 +165,37 @@ BOOST_AUTO_TEST_CASE(the_cut_off_counts_from_when_the_hub_made_the_settlement) {
   BOOST_TEST(cut_off_of(one, {.notice_within = std::chrono::seconds(60)}) == 61'000'000);
 }
 
+BOOST_AUTO_TEST_CASE(a_notice_may_round_a_part_of_a_franc_up_or_down) {
+  auto all = settlement();
+  all.accounts[1].rest = -2'500;  // orange-sn gets 30,000.25
+  all.accounts[3].rest = 2'500;   // moov-tg owes 0.25
+  for (const auto minor : {30'000, 30'001})
+    BOOST_TEST((check_notice(all, {}, notice("orange-sn", minor)).code == Errc::ok));
+  for (const auto minor : {29'999, 30'002}) {
+    const auto refused = check_notice(all, {}, notice("orange-sn", minor));
+    BOOST_TEST(refused.detail.in(Lang::en).starts_with("the hub has 30000.25 XOF"),
+               refused.detail.in(Lang::en));
+    BOOST_TEST(refused.allowed.in(Lang::en) == "30000, 30001");
+  }
+  BOOST_TEST(
+      progress_of(all, {notice("mtn-ci", 50'000), notice("wave-sn", 20'000), notice("orange-sn", 30'001)}, {})
+          .quorum);
+}
+
+BOOST_AUTO_TEST_CASE(money_in_a_currency_that_we_lack_needs_a_person_and_an_empty_account_does_not) {
+  auto all = settlement();
+  all.accounts.push_back(
+      {.id = 11, .participant = 2, .name = "mtn-ci", .net = {}, .unknown = UnknownMoney{"0", "XTS"}});
+  const std::vector<HubNotice> notices{notice("mtn-ci", 50'000), notice("wave-sn", 20'000),
+                                       notice("orange-sn", 30'000)};
+  BOOST_TEST(progress_of(all, notices, {}).quorum);
+  BOOST_TEST(why_a_person_is_needed(all) == "");
+  BOOST_TEST(next_step(all, notices).value().accounts.size() == 5U);
+  BOOST_TEST(next_step(all, notices).value().accounts.back().reference == "");
+  all.accounts.back().unknown = UnknownMoney{"12.5", "XTS"};
+  BOOST_TEST(!progress_of(all, notices, {}).quorum);
+  BOOST_TEST(why_a_person_is_needed(all).starts_with("Account 11 of mtn-ci has 12.5 XTS"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled

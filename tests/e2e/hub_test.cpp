@@ -219,4 +219,17 @@ BOOST_AUTO_TEST_CASE(people_see_who_is_missing_and_until_when) {
   BOOST_TEST(run_settlectl(*Running::it, "hub").out.find("wave-sn") != std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(a_settlement_with_half_a_franc_is_closed) {
+  const auto made =
+      hub().post("/hub/sandbox/settlements",
+                 R"({"transfers":[{"from":"mtn-ci","to":"wave-sn","amount":"9500.5","currency":"XOF"}]})");
+  BOOST_REQUIRE_MESSAGE(made.status == 200, made.body);
+  const auto id = made.json().at("id").dump();
+  const auto wrong = notify(id, notice("mtn-ci", "half-1", "9502"));
+  BOOST_TEST(wrong.body.find("the hub has 9500.5 XOF") != std::string::npos, wrong.body);
+  BOOST_TEST(notify(id, notice("mtn-ci", "half-1", "9501")).status == 201);
+  BOOST_TEST(notify(id, notice("wave-sn", "half-2", "9500")).status == 201);
+  BOOST_TEST(settles(id));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

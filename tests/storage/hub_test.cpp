@@ -136,5 +136,18 @@ BOOST_FIXTURE_TEST_CASE(a_process_that_has_lost_the_ledger_writes_nothing, Fixtu
   self->send_exit(stranger, caf::exit_reason::user_shutdown);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_part_of_a_franc_and_a_currency_that_we_lack_come_back, Fixture) {
+  HubCase one{.id = 32, .read_at = 5'000'000};
+  one.hub.accounts = {
+      {.id = 3, .participant = 2, .name = "mtn-ci", .net = {9'501, xof}, .rest = -5'000},
+      {.id = 5, .participant = 3, .name = "wave-sn", .net = {}, .unknown = UnknownMoney{"-12.5", "XTS"}}};
+  ask<HubCaseKept>(KeepHubCase{one, {}});
+  const auto accounts = read(32).hub.accounts;
+  BOOST_TEST(format_exactly({accounts.at(0).net, accounts.at(0).rest}) == "9500.5");
+  BOOST_TEST(!accounts.at(0).unknown);
+  BOOST_TEST(accounts.at(1).unknown.value().amount == "-12.5");
+  BOOST_TEST(accounts.at(1).unknown.value().currency == "XTS");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled

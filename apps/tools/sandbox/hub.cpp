@@ -82,6 +82,7 @@ constexpr HubRoute routes[] = {
     {"GET", "participants", [](const HubRequest&) { return all_participants(); }},
     {"POST", "sandbox/transfers", [](const HubRequest& in) { return in.hub.add_transfer(in.body); }},
     {"POST", "sandbox/settlements", [](const HubRequest& in) { return in.hub.make_settlement(in.body); }},
+    {"POST", "sandbox/words", [](const HubRequest& in) { return in.hub.choose_words(in.body); }},
 };
 
 /// The texts in the place of '#'; nothing if the path is another one.

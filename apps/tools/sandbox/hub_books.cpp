@@ -1,6 +1,7 @@
 #include "apps/tools/sandbox/hub_books.hpp"
 
 #include "apps/tools/sandbox/hub.hpp"
+#include "domain/hub_amount.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -233,7 +234,8 @@ HubBooks::Json HubBooks::find_settlements(const Query& query) const {
       continue;
     found.push_back(listed(one, windows_));
   }
-  if (found.empty()) invalid("Settlements not found");
+  if (found.empty())
+    invalid(older_words_ ? "Settlements not found" : "No settlements found for these parameters");
   return found;
 }
 
@@ -357,14 +359,21 @@ HubBooks::Json HubBooks::add_transfer(const Json& transfer) {
              to = participant_of(transfer.at("to").get<std::string>());
   const auto currency = currency_from(transfer.at("currency").get<std::string>());
   if (from == 0 || to == 0 || !currency) invalid("transfers need two participants and a currency of theirs");
-  const auto minor = parse_amount(transfer.at("amount").get<std::string>(), *currency);
-  if (!minor) invalid("amount: " + minor.refusal().detail.in(Lang::en));
-  Decimal4 amount = *minor;
+  const auto exact = hub_amount_from(transfer.at("amount").get<std::string>(), *currency);
+  if (!exact || exact->money.minor < 0)
+    invalid("amount: write a number above zero with at most four decimals");
+  Decimal4 amount = exact->money.minor;
   for (int decimals = currency->exponent(); decimals < 4; ++decimals) amount *= 10;
+  amount += exact->rest;
   auto& nets = windows_.back().nets[*currency];
   nets[from] += amount;
   nets[to] -= amount;
   return transfer;
+}
+
+HubBooks::Json HubBooks::choose_words(const Json& body) {
+  older_words_ = body.at("older").get<bool>();
+  return body;
 }
 
 HubBooks::Json HubBooks::make_settlement(const Json& body) {

@@ -92,6 +92,8 @@ class HubBooks {
   // What only the sandbox has.
   Json add_transfer(const Json& transfer);
   Json make_settlement(const Json& body);
+  /// {"older":true}: an empty list is "not found", as before release 17.2.5. Otherwise it has other words.
+  Json choose_words(const Json& body);
 
  private:
   bool applicable(std::int64_t id, Currency currency) const;
@@ -109,6 +111,7 @@ class HubBooks {
   std::vector<HubWindow> windows_;
   std::vector<SettlementAtHub> settlements_;
   std::int64_t contents_ = 0;
+  bool older_words_ = false;
 };
 
 /// Where a window is shown: its members differ.
