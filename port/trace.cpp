@@ -42,4 +42,8 @@ std::optional<std::string> trace_id_from(std::string_view text) {
   if (version == "00" ? text.size() != size : text.size() > size && text[size] != '-') return std::nullopt;
   return std::string(trace);
 }
+
+std::string_view parent_id_from(std::string_view text) {
+  return trace_id_from(text) ? text.substr(36, 16) : std::string_view();
+}
 }  // namespace settled

@@ -12,5 +12,7 @@ std::string make_request_id();
 std::string make_trace_id();
 /// Returns the trace id of a `traceparent` header, or nullopt if the header is not well formed.
 std::optional<std::string> trace_id_from(std::string_view traceparent);
+/// Returns the id of the caller's span in a `traceparent` header. Empty if the header is not well formed.
+std::string_view parent_id_from(std::string_view traceparent);
 
 }  // namespace settled

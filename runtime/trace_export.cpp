@@ -1,5 +1,6 @@
 #include "runtime/trace_export.hpp"
 
+#include "port/trace.hpp"
 #include "security/hmac.hpp"
 #include "telemetry/log.hpp"
 #include "text/hex.hpp"
@@ -91,7 +92,7 @@ void TraceExport::answered(const RequestSeen& request) {
   const auto took = std::chrono::duration_cast<std::chrono::microseconds>(request.took).count();
   add(Span{.trace_id = request.trace_id,
            .id = random_hex(8),
-           .parent = {},
+           .parent = std::string(parent_id_from(request.traceparent)),
            .name = std::string(request.method) + ' ' + std::string(request.route),
            .kind = server,
            .from = now - took,
@@ -192,9 +193,11 @@ void TraceExport::send(const std::vector<std::string>& spans) {
   body.back() = ']';
   body += "}]}]}";
   const auto answer = std::make_shared<std::promise<HttpResponse>>();
+  auto headers = settings_.headers;
+  headers.emplace_back("Content-Type: application/json");
   client_.perform({.method = "POST",
                    .url = settings_.endpoint + "/v1/traces",
-                   .headers = {"Content-Type: application/json"},
+                   .headers = std::move(headers),
                    .body = std::move(body),
                    .total_max = 3s},
                   [answer](HttpResponse response) { answer->set_value(std::move(response)); });

@@ -1,9 +1,9 @@
 // Sends traces to an OpenTelemetry collector, in batches, if the setting telemetry.otlp_endpoint names one.
 //
 // A trace consists of spans: a request, each settlement that it recorded, and below each settlement its calls
-// to the bank. All have the trace id that the log and the settlement's row have. A request and its
-// settlements stand side by side, because a settlement often ends long after its request. Requests that only
-// read are left out.
+// to the bank. All have the trace id that the log and the settlement's row have. The parent of a
+// request is the caller's span. A settlement has no parent, because it often ends long after its request.
+// Requests that only read are left out.
 //
 // A payment never waits for a trace. A thread of its own sends the spans. What the collector does not take,
 // and what comes while too many spans wait, is dropped and counted.
@@ -34,6 +34,7 @@ struct TraceExportSettings {
   std::chrono::milliseconds every{2'000};
   std::size_t batch_max = 512;
   std::size_t waiting_max = 8'192;
+  std::vector<std::string> headers = {};  // "Name: value", such as the collector's key
 };
 
 class TraceExport {

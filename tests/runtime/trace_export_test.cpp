@@ -25,6 +25,7 @@ class Collector {
     server_.Post("/v1/traces", [this](const httplib::Request& request, httplib::Response& response) {
       const std::lock_guard mine(mutex_);
       type_ = request.get_header_value("Content-Type");
+      key_ = request.get_header_value("Api-Key");
       bodies_.push_back(request.body);
       response.status = status;
       response.set_content("{}", "application/json");
@@ -55,6 +56,7 @@ class Collector {
   }
   std::string url() const { return "http://127.0.0.1:" + std::to_string(port_); }
   const std::string& type() const { return type_; }
+  const std::string& key() const { return key_; }
 
   std::atomic<int> status = 200;
 
@@ -64,7 +66,7 @@ class Collector {
   std::thread thread_;
   std::mutex mutex_;  // each connection has a thread of its own
   std::vector<std::string> bodies_;
-  std::string type_;
+  std::string type_, key_;
 };
 
 struct Fixture {
@@ -171,6 +173,23 @@ BOOST_AUTO_TEST_CASE(a_collector_that_is_away_holds_up_neither_payments_nor_the_
     for (int n = 0; n < 100; ++n) traces.ended(paid());
   }
   BOOST_TEST(dropped == 100U);
+}
+
+BOOST_AUTO_TEST_CASE(a_request_is_a_child_of_the_callers_span_and_the_collector_gets_its_key) {
+  {
+    auto with_key = settings();
+    with_key.headers = {"Api-Key: k 1"};
+    TraceExport traces(with_key);
+    for (const auto& header :
+         {"00-" + trace_id + "-b7ad6b7169203331-01", "00-" + trace_id + "-0000000000000000-01"})
+      traces.answered(
+          {.method = "POST", .route = "/", .status = 202, .trace_id = trace_id, .traceparent = header});
+  }
+  const auto spans = collector.spans();
+  BOOST_REQUIRE(spans.size() == 2U);
+  BOOST_TEST(spans[0].at("parentSpanId") == "b7ad6b7169203331");
+  BOOST_TEST(!spans[1].contains("parentSpanId"));
+  BOOST_TEST(collector.key() == "k 1");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
