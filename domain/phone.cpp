@@ -42,6 +42,13 @@ constexpr auto countries = std::to_array<Country>({
     {"245", "Guinea-Bissau", 9},
 });
 
+/// MTN's sandbox chooses its failures by these Swedish numbers. No operator that the program knows serves
+/// them, so a payment reaches them only over an operator that two people have recorded for this purpose.
+bool is_test_number(std::string_view digits) {
+  constexpr std::string_view first = "46733123450", last = "46733123464";
+  return digits.size() == first.size() && digits >= first && digits <= last;
+}
+
 /// French typography and phones put no-break spaces between the digits.
 std::string with_plain_spaces(std::string_view text) {
   std::string plain(text);
@@ -72,6 +79,7 @@ Result<PhoneNumber> phone_from(std::string_view text) {
       return wrong(say("not_a_phone", excerpt(text)));
   }
   if (digits.starts_with("00")) digits.erase(0, 2);
+  if (is_test_number(digits)) return PhoneNumber(std::stoull(digits));
   const auto country = std::find_if(countries.begin(), countries.end(),
                                     [&](const Country& c) { return digits.starts_with(c.code); });
   if (country == countries.end()) return wrong(say("phone_country", excerpt(text)));
@@ -80,9 +88,7 @@ Result<PhoneNumber> phone_from(std::string_view text) {
   const auto length = digits.size() - country->code.size();
   if (length != country->digits)
     return wrong(say("phone_length", excerpt(text), length, country->name, country->digits));
-  std::uint64_t number = 0;
-  for (const char c : digits) number = number * 10 + static_cast<std::uint64_t>(c - '0');
-  return PhoneNumber(number);
+  return PhoneNumber(std::stoull(digits));
 }
 
 Result<PhoneNumber> phone_from(std::string_view text, std::string_view currency) {

@@ -44,8 +44,9 @@ std::vector<ConnectorConfig> sandbox_connectors(const std::string& url, const st
   telecel.api_key = secret;
   telecel.service_provider_code = user;
 
+  // MTN-SE has MTN's test numbers. It is used only if a record of the type `operator` describes it.
   return {sandbox_connector("sandbox", "rest_bank", {"*"}, bank),
-          sandbox_connector("mtn_momo", "mtn_momo", {"MTN-GH", "MTN-CI"}, mtn),
+          sandbox_connector("mtn_momo", "mtn_momo", {"MTN-GH", "MTN-CI", "MTN-SE"}, mtn),
           sandbox_connector("at_money", "at_money", {"AT-GH"}, at),
           sandbox_connector("telecel_cash", "telecel_cash", {"TELECEL-GH"}, telecel)};
 }

@@ -1,5 +1,6 @@
 #include "domain/phone.hpp"
 
+#include "domain/operators.hpp"
 #include "domain/rail.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -46,6 +47,16 @@ BOOST_AUTO_TEST_CASE(a_number_in_the_words_of_an_operator_is_masked) {
   RailAnswer answer{.detail = "0241234567 (233241234567) is barred"};
   hide_numbers(answer, {.payee_phone = PhoneNumber(233241234567)});
   BOOST_TEST(answer.detail == "0*****4567 (233*****4567) is barred");
+}
+
+BOOST_AUTO_TEST_CASE(mtns_test_numbers_are_read_and_no_known_operator_serves_them) {
+  for (const char* text : {"+46733123450", "0046 733 123 464"}) {
+    const auto phone = phone_from(text, "EUR");
+    BOOST_REQUIRE_MESSAGE(phone, text);
+    for (const Operator& one : operators({}, 0)) BOOST_TEST(!fit(one, *phone), one.code);
+  }
+  for (const char* text : {"+46733123449", "+46733123465", "+467331234500"})
+    BOOST_TEST(!phone_from(text), text);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
