@@ -83,7 +83,7 @@ BOOST_FIXTURE_TEST_CASE(each_of_mtns_test_numbers_ends_as_it_should, Peer) {
   const std::vector<Case> cases{
       {in, 0, Outcome::rejected},  {in, 1, Outcome::rejected},       {in, 2, Outcome::rejected},
       {in, 3, Outcome::completed}, {in, 5, Outcome::rejected, true}, {in, 6, Outcome::rejected},
-      {in, 7, Outcome::not_sent},  {in, 8, Outcome::not_sent},       {in, 9, Outcome::not_sent},
+      {in, 7, Outcome::rejected},  {in, 8, Outcome::not_sent},       {in, 9, Outcome::not_sent},
       {in, 10, Outcome::rejected}, {in, 11, Outcome::unknown},       {in, 12, Outcome::unknown},
       {in, 13, Outcome::rejected}, {out, 5, Outcome::rejected},      {out, 7, Outcome::rejected, true},
       {out, 13, Outcome::unknown},

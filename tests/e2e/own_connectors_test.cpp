@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(a_shop_that_only_collects_starts_and_its_payout_is_refused_
   BOOST_TEST(ends_as(initiate("collect", "+233241234567", "GHS", shop), "CONFIRMED"));
   const auto payout = initiate("disburse", "+233241234567", "GHS", shop);
   BOOST_TEST(payout.status == 422);
-  BOOST_TEST(payout.body.find("it only collects money") != std::string::npos, payout.body);
+  BOOST_TEST(payout.body.find("MTN-GH: cannot_pay") != std::string::npos, payout.body);
 }
 
 BOOST_AUTO_TEST_CASE(mtns_test_numbers_are_reached_once_two_people_have_recorded_their_operator) {
