@@ -132,4 +132,13 @@ BOOST_AUTO_TEST_CASE(scripts_can_be_listed_and_taken_away) {
   BOOST_TEST(book.json() == "[]");
 }
 
+BOOST_AUTO_TEST_CASE(poison_stays_with_the_payment_that_it_has_hit) {
+  FaultBook book;
+  book.add(script(R"({"kind":"poison","count":1})"));
+  std::string pattern;
+  for (const char* reference : {"A", "B", "A", "C", "A"})
+    pattern += book.decide(Operation::SEND, "ABIDCIAB", reference).fault ? '!' : '.';
+  BOOST_TEST(pattern == "!.!.!");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

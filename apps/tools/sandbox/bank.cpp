@@ -111,6 +111,7 @@ void Bank::write(const Line& line) {
     out.text("id", p->id).text("status", to_string(p->standing));
     if (!p->code.empty()) out.text("code", p->code).text("reason", p->reason);
     if (p->due_ms != 0) out.number("due_ms", p->due_ms);
+    if (p->hidden) out.raw("hidden", "true");
     if (!p->wallet.empty()) out.text("wallet", p->wallet);
   }
   log_.append(out.done());
@@ -138,6 +139,7 @@ void Bank::restore(std::string_view line) {
     fail("a field is missing");
   p.amount.currency = *currency;
   if (in["due_ms"].get(p.due_ms)) p.due_ms = 0;
+  if (in["hidden"].get(p.hidden)) p.hidden = false;
   if (effect) move(p.creditor_bank, p.amount);
   remember(std::move(p));
 }
@@ -184,6 +186,7 @@ void Bank::decide(Payment& asked, const Treatment& treatment) const {
   if (!can_move(asked.creditor_bank, asked.amount))
     return refuse("AM02", "the amount is more than an account can hold");
   asked.standing = treatment.standing;
+  asked.hidden = treatment.hidden;
   asked.code = treatment.code;
   asked.reason = treatment.reason;
   if (treatment.standing != Standing::COMPLETED) asked.due_ms = now_ms() + treatment.time.count();
@@ -234,7 +237,8 @@ std::optional<Payment> Bank::inquire(const std::string& id, std::string_view ask
   std::optional<Payment> found;
   const std::lock_guard lock(mutex_);
   const auto at = payments_.find(id);
-  if (at != payments_.end() && at->second.standing != Standing::LATE) found = at->second;
+  if (at != payments_.end() && at->second.standing != Standing::LATE && !at->second.hidden)
+    found = at->second;
   Line line{"INQUIRY", found ? std::string_view{found->reference} : asked, found ? &*found : nullptr};
   line.answer = !answer.empty() ? std::string(answer) : found ? said(200, *found) : "404 not_found";
   write(line);
@@ -321,6 +325,7 @@ void Bank::execute_due() {
     const bool pays = payment.code.empty();
     payment.standing = pays ? Standing::COMPLETED : Standing::REJECTED;
     payment.due_ms = 0;
+    payment.hidden = false;
     write(
         {"EXECUTE", payment.reference, &payment, true, true, pays, std::string(to_string(payment.standing))});
     if (pays) move(payment.creditor_bank, payment.amount);

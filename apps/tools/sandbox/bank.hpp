@@ -70,6 +70,7 @@ struct Payment {
   std::string code, reason;  // of a refusal, also of one that is still to come
   std::int64_t due_ms = 0;   // PENDING, LATE: when it is executed, Unix time
   std::string wallet{}, callback{};
+  bool hidden = false;  // an inquiry does not find it while it is PENDING
 };
 /// The bank's answer about a payment, as JSON.
 std::string to_json(const Payment& payment);
@@ -80,6 +81,7 @@ struct Treatment {
   std::chrono::milliseconds time{0};  // PENDING, LATE: until it is executed
   std::string code, reason;           // REJECTED; or PENDING, and it is refused when the time is over
   std::string answer;                 // what is sent instead of the verdict, for the log; empty: the verdict
+  bool hidden = false;                // as in Payment
 };
 
 struct Verdict {

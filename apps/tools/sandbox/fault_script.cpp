@@ -29,6 +29,8 @@ constexpr auto kinds = std::to_array<Kind>({
     {FaultKind::drop_before, "drop_before", "", 0, true, true},
     {FaultKind::pending, "pending", "ms", 1'000, false},
     {FaultKind::late_effect, "late_effect", "ms", 1'000, false},
+    {FaultKind::hide, "hide", "ms", 60'000, false},
+    {FaultKind::poison, "poison", "status", 0, false},
 });
 constexpr std::array<std::string_view, 4> operations{"SEND", "INQUIRY", "ANY", "CALLBACK"};
 std::optional<Operation> operation_from(std::string_view name) {
@@ -182,7 +184,7 @@ void FaultBook::clear() {
   scripts_.clear();
 }
 
-FaultDecision FaultBook::decide(Operation op, std::string_view creditor) {
+FaultDecision FaultBook::decide(Operation op, std::string_view creditor, std::string_view reference) {
   const std::lock_guard lock(mutex_);
   FaultDecision decision;
   for (FaultScript& s : scripts_) {
@@ -192,10 +194,12 @@ FaultDecision FaultBook::decide(Operation op, std::string_view creditor) {
     // A number is drawn even if the script may not fire any more, or if another script has fired already. So
     // its faults depend only on its seed and its requests, not on other scripts.
     const bool hit = static_cast<std::int64_t>(s.chance() % 1'000'000) < s.rate_ppm;
-    if (!hit || s.left == 0) continue;
+    const bool again = s.poisoned.contains(reference);
+    if (!again && (!hit || s.left == 0)) continue;
     const bool is_delay = s.fault.kind == FaultKind::delay;
     if (!is_delay && decision.fault) continue;
-    if (s.left) --*s.left;
+    if (s.left && !again) --*s.left;
+    if (s.fault.kind == FaultKind::poison && !reference.empty()) s.poisoned.emplace(reference);
     ++s.fired;
     if (is_delay)
       decision.delay += s.fault.time;

@@ -9,6 +9,7 @@
 #include <mutex>
 #include <optional>
 #include <random>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,8 @@ enum class FaultKind : std::uint8_t {
   drop_before,  // reset the connection, nothing executed. Of a call-back: it never comes
   pending,      // accept now, execute after `ms`
   late_effect,  // answer 504, do not find it in inquiries for `ms`, then execute it
+  hide,         // accept now, do not find it in inquiries for `ms`, then execute it
+  poison,       // answer `status` without executing, and the same to each later send of this payment
 };
 std::string_view to_string(FaultKind kind);
 
@@ -51,6 +54,7 @@ struct FaultScript {
   std::uint64_t seed = 0;
   std::int64_t matched = 0, fired = 0;
   std::mt19937_64 chance;
+  std::set<std::string, std::less<>> poisoned;  // references
 };
 /// An error names the field as a JSON pointer. `rate` or `count` is required.
 Result<FaultScript> fault_script_from(std::string_view json);
@@ -67,8 +71,9 @@ class FaultBook {
   std::uint64_t add(FaultScript script);
   bool remove(std::uint64_t id);
   void clear();
-  /// `creditor` is empty if it is not known: for an inquiry about an unknown payment.
-  FaultDecision decide(Operation op, std::string_view creditor);
+  /// `creditor` is empty if it is not known: for an inquiry about an unknown payment. `reference` is that
+  /// of a send.
+  FaultDecision decide(Operation op, std::string_view creditor, std::string_view reference = {});
   /// A JSON array of all scripts, with how often each matched and fired.
   std::string json() const;
 

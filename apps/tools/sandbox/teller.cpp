@@ -24,7 +24,7 @@ Treatment delivered_twice(const Treatment& usual) { return answering(usual, "del
 
 Answer Teller::send(const Order& order, const Treatment& usual, const ShowVerdict& show) const {
   return server_.after(delay_, [=, this] {
-    const auto decision = faults_.decide(Operation::SEND, order.other_bank());
+    const auto decision = faults_.decide(Operation::SEND, order.other_bank(), order.reference);
     return server_.after(decision.delay, [=, this, fault = decision.fault] {
       return fault ? send_with(*fault, order, usual, show) : show(bank_.submit(order, usual));
     });
@@ -37,6 +37,7 @@ Answer Teller::send_with(const Fault& fault, const Order& order, const Treatment
     case FaultKind::delay:
       break;  // never comes here: FaultBook::decide adds up the delays
     case FaultKind::error:
+    case FaultKind::poison:
       if (fault.after)
         bank_.submit(order, answering(usual, std::to_string(fault.status)));
       else
@@ -61,6 +62,11 @@ Answer Teller::send_with(const Fault& fault, const Order& order, const Treatment
       return no_answer();
     case FaultKind::pending:
       return show(bank_.submit(order, later(usual, Standing::PENDING, fault.time)));
+    case FaultKind::hide: {
+      auto hiding = later(usual, Standing::PENDING, fault.time);
+      hiding.hidden = true;
+      return show(bank_.submit(order, hiding));
+    }
     case FaultKind::late_effect:
       bank_.submit(order, later(usual, Standing::LATE, fault.time, "504"));
       return problem(504, "sandbox_fault");
