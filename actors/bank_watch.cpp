@@ -1,6 +1,8 @@
 #include "actors/bank_watch.hpp"
 
+#include "actors/rail_condition.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_rails.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -14,38 +16,32 @@ constexpr auto breaker_patience = 1s, database_patience = 2s, bank_patience = 2s
 
 // What a connection is like.
 
-ConnectorState state_of(const Connection& c, const ConnectorHold& hold) {
-  if (hold.held()) return ConnectorState::held;
-  if (!c.rail || c.rail->breaker == BreakerState::CLOSED) return ConnectorState::working;
-  return c.rail->breaker == BreakerState::OPEN ? ConnectorState::silent : ConnectorState::recovering;
-}
-
-Text text_of(const ConnectorView& view) {
-  const bool silent = view.rail.breaker == BreakerState::OPEN;
-  const auto next = clock_time(view.rail.next_check_at);
-  switch (view.state) {
-    case ConnectorState::working:
-      return {};
-    case ConnectorState::silent:
-      return say("bank_silent", clock_time(view.since), next);
-    case ConnectorState::recovering:
-      return say("bank_recovering", clock_time(view.since));
-    case ConnectorState::held: {
-      const auto since = clock_time(view.hold.at);
-      return silent ? say("bank_held_silent", view.hold.by, since, view.hold.reason)
-                    : say("bank_held", view.hold.by, since, view.hold.reason);
-    }
-  }
-  return {};
+/// A hold hides the state of the bank, but not its outage.
+RailCondition condition_with(const Connection& c, const ConnectorHold& hold) {
+  auto condition = condition_of(c.rail.value_or(RailStatus{}));
+  if (!hold.held()) return condition;
+  const auto since = clock_time(hold.at);
+  const auto held = say("bank_held", hold.by, since, hold.reason);
+  if (!condition.outage())
+    condition.text = held;
+  else if (condition.state == ConnectorState::silent)
+    condition.text = say("bank_held_silent", hold.by, since, hold.reason);
+  else
+    condition.text = say_rail("bank_held_and", held, condition.cause);
+  condition.state = ConnectorState::held;
+  condition.since = hold.at;
+  return condition;
 }
 
 ConnectorView view_of(const BankWatchState& state, const Connection& c) {
   ConnectorView view{
       .name = c.of.name, .type = c.of.type, .banks = c.of.banks, .room = c.of.room, .text = {}};
   view.hold = state.settings.hold(c.of.name);
-  view.state = state_of(c, view.hold);
+  auto condition = condition_with(c, view.hold);
+  view.state = condition.state;
+  view.since = condition.since;
+  view.text = std::move(condition.text);
   view.rail = c.rail.value_or(RailStatus{});
-  view.since = view.hold.held() ? view.hold.at : view.rail.since;
   if (const auto* money = state.money.find(c.of.name)) view.money = *money;
   view.money.in_doubt.more = view.money.in_doubt.more || state.money_old;
   view.money.waiting.more = view.money.waiting.more || state.money_old;
@@ -53,7 +49,6 @@ ConnectorView view_of(const BankWatchState& state, const Connection& c) {
   if (view.first_fails_at != 0 && view.hold.released_at != 0)
     view.first_fails_at = std::max(view.first_fails_at, view.hold.released_at + micros(state.settings.grace));
   view.incident = c.incident.id;
-  view.text = text_of(view);
   return view;
 }
 
@@ -62,8 +57,7 @@ ConnectorView view_of(const BankWatchState& state, const Connection& c) {
 /// Is the bank of an open incident back?
 bool over(const BankWatchState& state, const Connection& c) {
   const bool held = state.settings.hold(c.of.name).held();
-  if (held || c.rail->breaker == BreakerState::OPEN || c.rail->last_answer_at <= c.incident.opened_at)
-    return false;
+  if (held || condition_of(*c.rail).outage() || c.rail->last_answer_at <= c.incident.opened_at) return false;
   if (state.money_at == 0 || state.money_old) return false;
   const bool closed = c.rail->breaker == BreakerState::CLOSED;
   const bool nothing_left = state.money.find(c.of.name) == nullptr;
@@ -78,16 +72,17 @@ void report(WatchSelf self, std::size_t n) {
   Connection& c = state.connections[n];
   if (c.telling) return;
   using Outage = ReportConnector::Outage;
-  const auto now = state_of(c, state.settings.hold(c.of.name));
-  ReportConnector news{.connector = c.of.name, .state = {}};
+  const auto condition = condition_with(c, state.settings.hold(c.of.name));
+  const auto now = condition.state;
+  ReportConnector news{.connector = c.of.name, .state = {}, .cause = condition.cause};
   // After a start, a connection that works is no news. But the ledger writer knows whether an incident is
   // open.
   const bool first = !c.told;
   if (now != c.told.value_or(ConnectorState::working)) {
     news.state = to_string(now);
-    news.since = now == ConnectorState::held ? state.settings.hold(c.of.name).at : c.rail->since;
+    news.since = condition.since;
   }
-  if (!c.incident.id && c.rail->breaker == BreakerState::OPEN) news.outage = Outage::begins;
+  if (!c.incident.id && condition.outage()) news.outage = Outage::begins;
   if (c.incident.id && over(state, c)) news.outage = Outage::ends;
   if (!first && news.state.empty() && news.outage == Outage::no_change) return;
   c.telling = true;
@@ -114,9 +109,8 @@ void ask_bank(WatchSelf self, std::size_t n, Then then) {
       .then(
           [=](const SettlementFound& found) {
             // A bank that never had a payment of ours is asked about one that does not exist.
-            Settlement one = found.settlement;
-            if (!found.found) one.reference = reference_text(one.id.uuid);
-            self->request(self->state.connections[n].of.breaker, bank_patience, CheckRail{std::move(one)})
+            const auto one = found.found ? found.settlement : SettlementPtr(no_payment());
+            self->request(self->state.connections[n].of.breaker, bank_patience, CheckRail{one})
                 .then([=](const RailAnswer&) { then(); }, [=](const caf::error&) { then(); });
           },
           [=](const caf::error&) { then(); });
@@ -133,7 +127,9 @@ void watch(WatchSelf self) {
     const bool unheard =
         c.rail->breaker != BreakerState::CLOSED || c.rail->last_answer_at <= c.incident.opened_at;
     const bool nobody_asks = state.money_at != 0 && state.money.find(c.of.name) == nullptr;
-    if (c.incident.id && unheard && nobody_asks &&
+    // Without payments, only another inquiry can show that a failed check or a refused key is mended.
+    const bool unproven = c.rail->unreached_since != 0 || c.rail->locked_out_since != 0;
+    if ((unproven || (c.incident.id && unheard && nobody_asks)) &&
         state.settings.clock() - c.asked_at >= micros(state.settings.ask_every))
       ask_bank(self, n, [] {});
   }

@@ -1,8 +1,10 @@
 #include "actors/circuit_breaker.hpp"
 
+#include "actors/rail_condition.hpp"
 #include "telemetry/mutant.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace settled {
@@ -15,6 +17,8 @@ using BreakerSelf = BreakerActor::stateful_pointer<CircuitBreakerState>;
 constexpr std::chrono::microseconds place_is_kept = 10s;
 /// For the answer times that people see.
 constexpr std::chrono::microseconds answers_count_for = 5min, failures_count_for = 1min;
+/// A check that has no answer for this long is shown as failed.
+constexpr std::chrono::microseconds check_patience = 1s;
 constexpr std::size_t answers_max = 1'000;
 constexpr std::chrono::microseconds shortest_look = 10ms, stopped_look = 100ms, usual_look = 1s;
 
@@ -30,8 +34,9 @@ void tell(CircuitBreakerState& state) {
 }
 
 /// True if the bank is working. A refusal counts as healthy, and so does an answer that we can read but not
-/// accept. No answer, 5xx and 429 do not.
+/// accept. No answer, 5xx, 429 and an error about our own account do not.
 bool healthy(const RailAnswer& answer) {
+  if (answer.about_us) return false;
   switch (answer.outcome) {
     case Outcome::accepted:
     case Outcome::completed:
@@ -46,18 +51,55 @@ bool healthy(const RailAnswer& answer) {
   return false;
 }
 
-void judge(CircuitBreakerState& state, BreakerTicket ticket, const RailAnswer& answer) {
-  const bool answered = healthy(answer);
-  if (answer.pause_s > 0) state.next_inquiry = state.settings.clock() + answer.pause_s * one_second;
-  if (answered)
-    state.breaker.succeeded(ticket, now(state));
-  else if (answer.reached == Reached::held_back)
-    state.breaker.abandoned(ticket);  // held back by our own queues: this says nothing about the bank
-  else
-    state.breaker.failed(ticket, now(state));
-  if (mutant("health_closes_breaker") && answered && ticket.kind == CallKind::question)
+void count_answer(CircuitBreakerState& state, BreakerTicket ticket, const Settlement& payment) {
+  state.breaker.succeeded(ticket, now(state));
+  if (ticket.kind == CallKind::payment) return state.suspects.payment_answered(payment);
+  state.suspects.inquiry_answered(payment);
+  if (mutant("health_closes_breaker")) {
     state.breaker = Breaker(state.settings.breaker);
-  tell(state);
+    state.suspects.acquit_banks();
+  }
+}
+
+Blame blame_for(CircuitBreakerState& state, CallKind kind, const Settlement& payment,
+                const RailAnswer& answer) {
+  if (answer.reached == Reached::nowhere || !payment.id) return Blame::bank;  // it has not seen a payment
+  if (kind == CallKind::question) return state.suspects.inquiry_failed(payment, now(state));
+  return answer.about_us ? state.suspects.access_refused(payment, now(state))
+                         : state.suspects.payment_failed(payment, now(state));
+}
+
+Blame count_failure(CircuitBreakerState& state, BreakerTicket ticket, const Settlement& payment,
+                    const RailAnswer& answer) {
+  // Calls that were in progress when the breaker opened fail together. They say nothing about their payees.
+  if (!state.breaker.heeds(ticket)) return Blame::bank;
+  const Blame blame = blame_for(state, ticket.kind, payment, answer);
+  state.breaker.failed(ticket, now(state), blame);
+  if (state.breaker.state() != BreakerState::OPEN || state.breaker.heeds(ticket)) return blame;
+  // This failure has opened the breaker, or kept it open.
+  const auto blameless = [&](const auto& one) { return !state.suspects.suspected(one.second.settlement); };
+  if (ticket.kind == CallKind::question && !payment.id)
+    state.suspects.acquit_banks();
+  else if (blame != Blame::bank && std::any_of(state.line.begin(), state.line.end(), blameless))
+    state.breaker.try_another(now(state));
+  return blame;
+}
+
+/// For people: whether the bank lets us in. It may answer inquiries and still refuse our payments.
+void note_access(CircuitBreakerState& state, const RailAnswer& answer, CallKind kind,
+                 const Settlement& payment) {
+  const bool question = kind == CallKind::question;
+  auto& lock_out =
+      question ? state.inquiries_locked_out : state.payments_locked_out.at(direction_of(payment.order));
+  if (answer.about_us) {
+    lock_out.last = state.settings.wall();
+    if (lock_out.since == 0) lock_out.since = lock_out.last;
+    state.status.lock_out = answer.detail.empty() ? answer.code : answer.detail;
+  } else if (lock_out.since != 0 && healthy(answer)) {
+    lock_out = {};
+    // What had stopped the inquiries is mended. The payments probably failed for the same reason.
+    if (question) state.payments_locked_out = {};
+  }
 }
 
 /// For people: what the bank has answered, and how fast.
@@ -65,15 +107,42 @@ void note(CircuitBreakerState& state, const RailAnswer& answer, CallKind kind, M
   const Micros at = state.settings.wall();
   if (healthy(answer)) {
     state.status.last_answer_at = at;
+    state.checked_at = 0;
+    state.check_failed = false;
     if (kind == CallKind::question) return;
     state.answered.push_back({at, took});
     if (state.answered.size() > answers_max) state.answered.pop_front();
   } else if (answer.reached != Reached::held_back) {
     state.status.failed_at = at;
     state.status.failure = answer.detail.empty() ? answer.code : answer.detail;
+    state.check_failed = state.checked_at != 0;
     state.failures.push_back(at);
     while (state.failures.front() < at - failures_count_for.count()) state.failures.pop_front();
   }
+}
+
+Micros locked_out_since(const CircuitBreakerState& state, Micros wall) {
+  Micros since = 0;
+  for (const auto& one :
+       {state.payments_locked_out[0], state.payments_locked_out[1], state.inquiries_locked_out})
+    if (one.since != 0 && wall - one.last < micros(state.settings.breaker.remembers()))
+      since = since == 0 ? one.since : std::min(since, one.since);
+  return since;
+}
+
+/// Since when the bank takes no payment although it answers, on the steady clock. Adds the banks concerned.
+std::optional<Breaker::Time> unpaid_since(const CircuitBreakerState& state, std::vector<std::string>& banks) {
+  const bool takes_none = state.breaker.takes_no_payment();
+  if (state.breaker.state() == BreakerState::OPEN && !takes_none) return std::nullopt;  // it is silent
+  std::optional<Breaker::Time> since;
+  for (auto& bank : state.suspects.failing_banks()) {
+    if (!bank.stalled && !takes_none) continue;
+    since = std::min(since.value_or(bank.since), bank.since);
+    banks.push_back(std::move(bank.name));
+  }
+  const bool tried_lately =
+      state.settings.wall() - state.status.failed_at < micros(state.settings.breaker.remembers());
+  return !since && takes_none && tried_lately ? state.breaker.opened_at() : since;
 }
 
 RailStatus status_of(const CircuitBreakerState& state) {
@@ -87,6 +156,10 @@ RailStatus status_of(const CircuitBreakerState& state) {
     status.since = wall - ago(state.breaker.opened_at());
     status.next_check_at = std::max(wall, wall - ago(state.breaker.next_question()));
   }
+  status.locked_out_since = locked_out_since(state, wall);
+  if (const auto since = unpaid_since(state, status.unpaid_banks)) status.unpaid_since = wall - ago(*since);
+  if (state.check_failed || wall - state.checked_at >= check_patience.count())
+    status.unreached_since = state.checked_at;
   status.failed_calls = std::count_if(state.failures.begin(), state.failures.end(),
                                       [&](Micros at) { return at >= wall - failures_count_for.count(); });
   std::vector<Micros> took;
@@ -113,15 +186,101 @@ std::string seconds_since(const CircuitBreakerState& state) {
   return std::to_string((now(state) - state.breaker.opened_at()) / 1s) + " s";
 }
 
-RailAnswer bank_is_away(const CircuitBreakerState& state) {
+/// The answer to a payment that the breaker does not let through.
+RailAnswer paused(const CircuitBreakerState& state, const Settlement& payment) {
   // These words are recorded and shown later, so they name no duration.
-  return held_back("breaker_open", state.settings.connector + " did not answer");
+  const auto& connector = state.settings.connector;
+  if (locked_out_since(state, state.settings.wall()) != 0)
+    return held_back("breaker_open", "our access to " + connector + " failed: " + state.status.lock_out);
+  const bool answers = state.breaker.state() != BreakerState::OPEN || state.breaker.takes_no_payment();
+  if (answers && state.suspects.stalled(payment))
+    return held_back("breaker_open", connector + " took no payment for " + far_bank(payment.order));
+  return held_back("breaker_open",
+                   connector + (state.breaker.takes_no_payment() ? " took no payment" : " did not answer"));
 }
 
 void go_on(BreakerSelf self);
 
 std::int64_t& in_progress(CircuitBreakerState& state, CallKind kind) {
   return kind == CallKind::payment ? state.status.in_progress : state.asking;
+}
+
+/// Counts an inquiry against the bank's limit. Those of one second may go at once.
+bool may_inquire(CircuitBreakerState& state) {
+  const Micros time = state.settings.clock();
+  if (time < state.next_inquiry) return false;
+  if (const auto limit = static_cast<Micros>(state.settings.inquiries_per_s); limit > 0)
+    state.next_inquiry = std::max(state.next_inquiry, time - one_second + 1) + one_second / limit;
+  return true;
+}
+
+CircuitBreakerState::Place place_of(const Settlement& payment) {
+  return {-static_cast<int>(payment.order.priority), payment.id};
+}
+
+/// Gives the answer to an inquiry to the settlement that waits here, if it is a verdict.
+void hand_over(CircuitBreakerState& state, const Settlement& asked, const RailAnswer& answer) {
+  if (answer.outcome != Outcome::completed && answer.outcome != Outcome::rejected &&
+      answer.outcome != Outcome::accepted)
+    return;
+  // A refusal of what never left us is about an order of a restored backup, which its settlement has asked
+  // about.
+  if (answer.outcome == Outcome::rejected && asked.sent_at == 0) return;
+  for (auto* line : {&state.line, &state.aside, &state.doubts}) {
+    const auto at = line->find(place_of(asked));
+    if (at == line->end()) continue;
+    // After another send, the answer may be about an earlier transfer.
+    const Settlement& waiting = at->second.settlement;
+    if (waiting.attempts != asked.attempts || waiting.bank_reference != asked.bank_reference) continue;
+    RailAnswer verdict = answer;
+    verdict.overheard = true;
+    at->second.promise.deliver(std::move(verdict));
+    line->erase(at);
+  }
+}
+
+void hear(BreakerSelf self, BreakerTicket ticket, const Settlement& payment, const RailAnswer& answer,
+          Micros took);
+
+/// An inquiry of the breaker's own.
+void ask_about(BreakerSelf self, BreakerTicket ticket, const SettlementPtr& payment) {
+  const bool probe = !payment->id;
+  if (probe) self->state.probing = true;
+  self->request(self->state.connector, self->state.settings.answer_max, InquirePayment{payment})
+      .then(
+          [=](const RailAnswer& answer) {
+            if (probe) self->state.probing = false;
+            self->state.asked_in_vain = !probe && !healthy(answer);
+            hear(self, ticket, payment, answer, 0);
+            go_on(self);
+          },
+          [=](const caf::error&) {
+            if (probe) self->state.probing = false;
+          });
+}
+
+/// Takes the connector's answer to a call about this payment.
+void hear(BreakerSelf self, BreakerTicket ticket, const Settlement& payment, const RailAnswer& answer,
+          Micros took) {
+  auto& state = self->state;
+  note(state, answer, ticket.kind, took);
+  note_access(state, answer, ticket.kind, payment);
+  if (answer.pause_s > 0) state.next_inquiry = state.settings.clock() + answer.pause_s * one_second;
+  const bool question = ticket.kind == CallKind::question;
+  if (healthy(answer)) {
+    count_answer(state, ticket, payment);
+    if (question) hand_over(state, payment, answer);
+  } else if (answer.reached == Reached::held_back) {
+    // Our own queues held it back. That says nothing about the bank, and was no trial.
+    state.breaker.abandoned(ticket);
+    if (!question) state.suspects.next_trial_at(payment, now(state));
+  } else if (count_failure(state, ticket, payment, answer) == Blame::payment && question && !state.probing &&
+             state.breaker.state() != BreakerState::OPEN && may_inquire(state)) {
+    // The bank may fail on this one payment, or on all. An inquiry about no payment shows which.
+    if (const auto probe = state.breaker.may_call(now(state), CallKind::question))
+      ask_about(self, *probe, no_payment());
+  }
+  tell(state);
 }
 
 template <class Call>
@@ -132,8 +291,9 @@ void pass_on(BreakerSelf self, BreakerTicket ticket, const Call& call, CircuitBr
       .then(
           [=](RailAnswer& answer) mutable {
             --in_progress(self->state, ticket.kind);
-            note(self->state, answer, ticket.kind, self->state.settings.clock() - began);
-            judge(self->state, ticket, answer);
+            if (answer.about_us && ticket.kind == CallKind::payment && answer.reached == Reached::bank)
+              answer.about_us = !self->state.suspects.refused_alone(call.settlement);
+            hear(self, ticket, call.settlement, answer, self->state.settings.clock() - began);
             promise.deliver(std::move(answer));
             go_on(self);
           },
@@ -171,21 +331,12 @@ void begin_sends(BreakerSelf self) {
                                        : std::nullopt) {
       pass_on(self, *ticket, payment, promise);
     } else if (state.breaker.state() != BreakerState::CLOSED) {
-      promise.deliver(bank_is_away(state));
+      promise.deliver(paused(state, payment.settlement));
     } else {
       return;
     }
     state.sends.pop_front();
   }
-}
-
-/// Counts an inquiry against the bank's limit. Those of one second may go at once.
-bool may_inquire(CircuitBreakerState& state) {
-  const Micros time = state.settings.clock();
-  if (time < state.next_inquiry) return false;
-  if (const auto limit = static_cast<Micros>(state.settings.inquiries_per_s); limit > 0)
-    state.next_inquiry = std::max(state.next_inquiry, time - one_second + 1) + one_second / limit;
-  return true;
 }
 
 void begin_inquiries(BreakerSelf self) {
@@ -199,12 +350,14 @@ void begin_inquiries(BreakerSelf self) {
     else if (const auto ticket = state.breaker.may_call(now(state), CallKind::question))
       pass_on(self, *ticket, InquirePayment{waiter.settlement}, waiter.promise);
     else
-      waiter.promise.deliver(RailAnswer{
-          .outcome = Outcome::unknown,
-          .code = "breaker_open",
-          .detail =
-              state.settings.connector + " was not asked: it has not answered for " + seconds_since(state),
-          .reached = Reached::held_back});
+      waiter.promise.deliver(
+          RailAnswer{.outcome = Outcome::unknown,
+                     .code = "breaker_open",
+                     .detail = state.settings.connector + " was not asked: " +
+                               (state.inquiries_locked_out.since != 0 ? "our access has failed for "
+                                                                      : "it has not answered for ") +
+                               seconds_since(state),
+                     .reached = Reached::held_back});
   }
 }
 
@@ -212,31 +365,27 @@ void let_go(CircuitBreakerState::Waiter& waiter) {
   waiter.promise.deliver(RailAnswer{.outcome = Outcome::completed});
 }
 
-/// Asks the bank about one payment in doubt or, if there is none, about one that waits. It takes a different
-/// payment each time, because a bank may fail on a single one of them.
+/// Asks the bank about one payment in doubt or, if there is none, about one that waits. A bank may fail on
+/// some payments only. So it takes a different one each time, and after a failure it asks about no payment.
 void ask_the_bank(BreakerSelf self) {
   auto& state = self->state;
-  auto& whom = state.doubts.empty() ? state.line : state.doubts;
+  const auto& whom = !state.doubts.empty() ? state.doubts : !state.line.empty() ? state.line : state.aside;
   if (whom.empty() || !state.settings.breaker.answers_questions) return;
   const auto ticket = state.breaker.may_call(now(state), CallKind::question);
   if (!ticket) return;
+  if (std::exchange(state.asked_in_vain, false)) return ask_about(self, *ticket, no_payment());
   auto next = whom.upper_bound(state.last_asked);
   if (next == whom.end()) next = whom.begin();
   state.last_asked = next->first;
-  self->request(state.connector, state.settings.answer_max, InquirePayment{next->second.settlement})
-      .then(
-          [=](const RailAnswer& answer) {
-            note(self->state, answer, CallKind::question, 0);
-            judge(self->state, *ticket, answer);
-            go_on(self);
-          },
-          [=](const caf::error&) { self->state.breaker.abandoned(*ticket); });
+  ask_about(self, *ticket, next->second.settlement);
 }
 
 void look_soon(BreakerSelf self) {
   auto& state = self->state;
   if (state.looks) return;
-  if (state.line.empty() && state.doubts.empty() && state.expected.empty() && state.sends.empty()) return;
+  if (state.line.empty() && state.aside.empty() && state.doubts.empty() && state.expected.empty() &&
+      state.sends.empty())
+    return;
   state.looks = true;
   auto pause = usual_look;
   if (state.breaker.state() == BreakerState::OPEN)
@@ -255,18 +404,41 @@ bool has_ended(CircuitBreakerState::Waiter waiter) {
   return settlement && settlement->getf(caf::abstract_actor::is_terminated_flag);
 }
 
+/// The settlement that gets the next place. A trial goes to the payment that is most likely to pass it.
+CircuitBreakerState::Line::iterator next_in_line(CircuitBreakerState& state) {
+  auto& line = state.line;
+  const auto time = now(state);
+  const Suspects& suspects = state.suspects;
+  while (!line.empty() && !suspects.may_send(line.begin()->second.settlement, time))
+    state.aside.insert(line.extract(line.begin()));
+  if (line.empty()) return line.end();
+  const Settlement& first = line.begin()->second.settlement;
+  const bool closed = state.breaker.state() == BreakerState::CLOSED;
+  if (closed && !suspects.stalled(first)) return line.begin();
+  const auto doubts = [&](const Settlement& one) {
+    // In CLOSED the trial is that of the first payment's bank. Else it is the connector's.
+    const bool unfit = closed ? far_bank(one.order) != far_bank(first.order) : !suspects.may_send(one, time);
+    return std::tuple(unfit, suspects.stalled(one), suspects.failures_of(one));
+  };
+  return std::min_element(line.begin(), line.end(), [&](const auto& a, const auto& b) {
+    return doubts(a.second.settlement) < doubts(b.second.settlement);
+  });
+}
+
 /// Gives free places to the settlements in the line. They go before newer payments.
 void call_the_line(BreakerSelf self) {
   auto& state = self->state;
   if (state.line.empty() || !state.settings.sends_stopped().empty()) return;
-  for (int places = free_places(state); places > 0 && !state.line.empty();) {
-    const auto first = state.line.begin();
-    if (!has_ended(first->second)) {
-      state.expected[first->first.id] = state.settings.clock() + place_is_kept.count();
-      let_go(first->second);
+  for (int places = free_places(state); places > 0;) {
+    const auto next = next_in_line(state);
+    if (next == state.line.end()) return;
+    if (!has_ended(next->second)) {
+      state.expected[next->first.id] = state.settings.clock() + place_is_kept.count();
+      state.suspects.next_trial_at(next->second.settlement, now(state) + state.settings.breaker.timeout);
+      let_go(next->second);
       --places;
     }
-    state.line.erase(first);
+    state.line.erase(next);
   }
 }
 
@@ -285,17 +457,21 @@ void go_on(BreakerSelf self) {
   look_soon(self);
 }
 
-std::string words_for_operators(const CircuitBreakerState& state) {
-  auto waiting = std::to_string(state.line.size() + state.sends.size()) + " payments wait for it";
-  switch (state.breaker.state()) {
-    case BreakerState::CLOSED:
-      return "answers; " + waiting;
-    case BreakerState::OPEN:
-      return "no answer for " + seconds_since(state) + ": payments are paused; " + waiting;
-    case BreakerState::HALF_OPEN:
-      return "answers again after " + seconds_since(state) + ", and gets payments one by one; " + waiting;
-  }
-  return waiting;
+HealthReport health_of(const CircuitBreakerState& state) {
+  const auto condition = condition_of(status_of(state));
+  std::string words;
+  if (condition.state == ConnectorState::working)
+    words = "answers;";
+  else if (condition.state == ConnectorState::recovering)
+    words = "answers again after " + seconds_since(state) + ", and gets payments one by one;";
+  else if (condition.state == ConnectorState::silent && condition.outage())
+    words = "no answer for " + seconds_since(state) + ": payments are paused;";
+  else
+    words = (condition.outage() ? condition.cause : condition.text).in(Lang::en);
+  words += ' ' + std::to_string(state.line.size() + state.aside.size() + state.sends.size()) +
+           " payments wait for it";
+  return {.ready = true,
+          .items = {{"rail:" + state.settings.connector, condition.state == ConnectorState::working, words}}};
 }
 }  // namespace
 
@@ -304,12 +480,14 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
   auto& state = self->state;
   state.connector = std::move(connector);
   state.breaker = Breaker(settings.breaker);
+  state.suspects = Suspects(settings.breaker);
   state.settings = std::move(settings);
   return {
       [=](const SendPayment& payment) -> caf::result<RailAnswer> {
         auto& s = self->state;
-        auto promise = self->make_response_promise<RailAnswer>();
         const bool promised = !s.expected.empty() && s.expected.erase(payment.settlement->id) > 0;
+        if (!promised && s.suspects.stalled(payment.settlement)) return paused(s, payment.settlement);
+        auto promise = self->make_response_promise<RailAnswer>();
         if (promised)
           s.sends.emplace_front(payment, promise);
         else
@@ -333,29 +511,36 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
         const Settlement& one = wish.settlement;
         auto& queue = wish.to_ask ? s.doubts : s.line;
         // Replaces an earlier request of the same settlement: nothing waits for that one any more.
-        const CircuitBreakerState::Place place{-static_cast<int>(one.order.priority), one.id};
+        const auto place = place_of(one);
+        s.aside.erase(place);
+        if (!wish.to_ask && !s.suspects.suspected(one)) s.breaker.try_another(now(s));
         queue.insert_or_assign(place, CircuitBreakerState::Waiter{wish.settlement, promise});
         go_on(self);
         return promise;
       },
       [=](const ReadHealth&) {
         auto& s = self->state;
-        std::erase_if(s.line, [](const auto& one) { return has_ended(one.second); });
-        return HealthReport{.ready = true,
-                            .items = {{"rail:" + s.settings.connector,
-                                       s.breaker.state() == BreakerState::CLOSED, words_for_operators(s)}}};
+        for (auto* line : {&s.line, &s.aside})
+          std::erase_if(*line, [](const auto& one) { return has_ended(one.second); });
+        return health_of(s);
       },
       [=](const LookAtRail&) {
-        self->state.looks = false;
+        auto& s = self->state;
+        s.looks = false;
+        s.line.merge(s.aside);
         go_on(self);
       },
-      [=](const ReadRail&) { return status_of(self->state); },
+      [=](const ReadRail&) {
+        self->state.suspects.forget_old(now(self->state));  // actors/bank_watch asks once a second
+        return status_of(self->state);
+      },
       [=](const CheckRail& check) -> caf::result<RailAnswer> {
         auto& s = self->state;
         if (!s.settings.breaker.answers_questions)
           return RailAnswer{.code = "cannot_ask",
                             .detail = s.settings.connector + " cannot be asked about payments",
                             .reached = Reached::held_back};
+        if (s.checked_at == 0) s.checked_at = s.settings.wall();
         s.breaker.ask_at_once(now(s));
         const auto ticket = s.breaker.may_call(now(s), CallKind::question);
         ensure(ticket.has_value(), "an inquiry that need not wait may go");

@@ -10,6 +10,10 @@
 // Inquiries    have places of their own, so a bank that is full of payments can still be asked.
 // OPEN         A payment is answered with not_sent at once, an inquiry with unknown. From time to time the
 //              breaker asks the bank about one payment. If the bank answers, one payment may go.
+// Suspects     One bad payment does not open the breaker, and one payee's bank does not keep it open
+//              (domain/suspects). A trial goes to the payment that has failed least. Payments to a stalled
+//              bank wait aside, and the others go past them.
+// Verdicts     that it hears about a waiting payment go to that payment's settlement.
 // Sends stop   in quarantine, while the ledger is wrong or not checked yet, and while people hold the
 //              connector. Payments then wait in the same line. Inquiries go on.
 // On failure   the supervisor restarts it. Settlements whose answer was lost treat the outcome as unknown and
@@ -17,11 +21,13 @@
 #pragma once
 #include "domain/breaker.hpp"
 #include "domain/clock.hpp"
+#include "domain/suspects.hpp"
 #include "messages/actors.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>
 
+#include <array>
 #include <deque>
 #include <map>
 #include <string>
@@ -65,23 +71,36 @@ struct CircuitBreakerState {
     SettlementId id;
     auto operator<=>(const Place&) const = default;
   };
+  using Line = std::map<Place, Waiter>;
   CircuitBreakerSettings settings;
   ConnectorActor connector;
   Breaker breaker;
+  Suspects suspects;
   BreakerState told = BreakerState::CLOSED;
   std::deque<std::pair<SendPayment, Promise>> sends;  // recorded intents, in order of arrival
-  std::map<Place, Waiter> line;                       // settlements that wait to send
-  std::map<Place, Waiter> doubts;                     // settlements in doubt that wait to ask
+  Line line;                                          // settlements that wait to send
+  Line aside;   // those of the line whose bank is stalled, until the next look
+  Line doubts;  // settlements in doubt that wait to ask
   /// Settlements that have a place, and the time until which it is kept. Their payment comes as soon as its
   /// intent is recorded.
   std::unordered_map<SettlementId, Micros> expected;
   std::deque<Inquiry> inquiries;  // in order of arrival
   std::int64_t asking = 0;        // inquiries at the connector
   Place last_asked;
-  Micros next_inquiry = 0;  // none before this time
-  bool looks = false;       // a LookAtRail is on its way
+  bool asked_in_vain = false;  // the breaker's own last inquiry about a payment had no answer
+  bool probing = false;        // an inquiry about no payment is in progress
+  Micros next_inquiry = 0;     // none before this time
+  bool looks = false;          // a LookAtRail is on its way
   /// What people want to know. The times are of the wall clock.
   RailStatus status;
+  /// The last calls of one kind failed because of our account or our certificate.
+  struct LockOut {
+    Micros since = 0, last = 0;  // 0: they did not
+  };
+  std::array<LockOut, directions> payments_locked_out;
+  LockOut inquiries_locked_out;
+  Micros checked_at = 0;  // the first CheckRail since the bank's last answer
+  bool check_failed = false;
   struct Answered {
     Micros at = 0, took = 0;
   };

@@ -5,6 +5,7 @@
 #include "telemetry/mutant.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_payments.hpp"
+#include "text/catalogue_rails.hpp"
 #include "text/time.hpp"
 
 namespace settled {
@@ -16,11 +17,10 @@ void inquire(SettlementSelf self);
 
 void stand_in_line(SettlementSelf self, bool to_ask);
 
-/// The time that a customer has left to approve a collection; negative if it is over. After a restart, the
-/// customer has the whole time again.
+/// The time that a customer has left to approve a collection; negative if it is over.
 std::chrono::microseconds left_to_approve(const SettlementState& state) {
-  const Micros since = state.send_ended_at > 0 ? state.send_ended_at : state.began_at;
-  return state.context->settings.approval_max - std::chrono::microseconds(state.context->steady() - since);
+  return state.context->settings.approval_max -
+         std::chrono::microseconds(state.context->steady() - state.approval_began_at);
 }
 
 /// Plans the next try after a back-off. If our own queues held the last call back, the settlement waits in
@@ -55,6 +55,7 @@ void go_on(SettlementSelf self) {
     case Status::FUNDS_LOCKED:
       return wait(self, state.context->settings.resend);
     case Status::CONFIRMING:
+      if (state.called_back) return next_step(self);
       return wait(self, state.context->settings.inquiry);
     default:
       throw std::logic_error("a settlement in flight has its funds locked");
@@ -76,10 +77,11 @@ void record(SettlementSelf self, AdvanceSettlement step) {
             s.unrecorded.reset();
             ensure(recorded.found, "a settlement in flight is recorded");
             s.record_failures = 0;
+            s.contradicted = s.contradicted || (step.contradicts && recorded.advanced);
             // The pause before the first inquiry is short again. After a send that did not leave, the pause
             // goes on growing.
             if (recorded.settlement->status == Status::CONFIRMING &&
-                s.settlement->status == Status::EXECUTING && !step.accepted)
+                s.settlement->status == Status::EXECUTING)
               s.tries = 0;
             // Another request has recorded this state, so the payment may already have been sent. Ask the
             // bank first.
@@ -121,9 +123,8 @@ std::string proof_of_absence(const SettlementState& state, Micros asked_at) {
          std::to_string(state.context->capability.not_found_final_after.count()) + " ms)";
 }
 
-/// True for a 'not found' that proves that the bank never had the payment. For this, the bank must have been
-/// asked late enough after the last send.
-bool final_absence(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
+/// True for a 'not found' of a bank that was asked late enough after the last send.
+bool final_not_found(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
   const auto& bank = state.context->capability;
   // After a restored backup such a connector is held, and we may be asking about the wrong id.
   if (bank.names_payments_itself && state.context->hold().held()) return false;
@@ -132,13 +133,18 @@ bool final_absence(const SettlementState& state, const Attempt& attempt, Micros 
          asked_at - last_send_over(state) >= std::chrono::microseconds(bank.not_found_final_after).count();
 }
 
+/// True for a 'not found' that proves that the bank never had the payment.
+bool final_absence(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
+  return state.settlement->accepted_at == 0 && final_not_found(state, attempt, asked_at);
+}
+
 /// True if the bank has not executed the payment and never will.
 bool last_word(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
   return attempt.answer.outcome == Outcome::rejected || final_absence(state, attempt, asked_at);
 }
 
 void expire(AdvanceSettlement& step, const Text& why) {
-  step.path = {Event::expire};
+  step.path.push_back(Event::expire);
   step.failure_code = to_string(Errc::expired);
   step.failure_detail = say("expired", why);
 }
@@ -185,30 +191,74 @@ std::int64_t minutes_of(std::chrono::milliseconds time) {
   return std::chrono::ceil<std::chrono::minutes>(time).count();
 }
 
+/// A customer must not be asked hours after leaving the shop.
+bool customer_has_left(const SettlementState& state) {
+  return needs_approval(state.settlement->order) &&
+         state.context->clock() - state.settlement->locked_at >= micros(state.context->settings.approval_max);
+}
+
+/// The cut-off of the order. If people held the connector while the order waited, it has at least
+/// `warns_before` after their release. 0: it has no cut-off.
+Micros cut_off_of(const SettlementState& state, const ConnectorHold& hold) {
+  const Settlement& s = state.settlement;
+  if (s.next_cut_off == 0 || hold.released_at < s.locked_at) return s.next_cut_off;
+  const auto grace = std::chrono::microseconds(state.context->settings.warns_before).count();
+  return std::max(s.next_cut_off, hold.released_at + grace);
+}
+
+/// REQUIRES: the last send has proved absent, and `absences` does not count it yet.
+bool lost_too_often(const SettlementState& state) {
+  const auto& settings = state.context->settings;
+  // One long doubt is no reason: the bank may have been away for all that time.
+  const bool timed_out = state.absences > 0 && state.context->clock() - state.settlement->sent_at >=
+                                                   micros(settings.transaction_timeout);
+  return timed_out || state.absences + 1 >= settings.absences_max;
+}
+
+/// The bank never had the payment. It is sent again, unless it has had its tries or its time.
+void after_absence(AdvanceSettlement& step, const SettlementState& state) {
+  if (state.refusal) return reject(step, *state.refusal);
+  step.path.push_back(Event::absent);
+  const auto hold = state.context->hold();
+  if (!hold.held() && lost_too_often(state))
+    return expire(step, say_rail("lost_too_often", state.settlement->connector, state.absences + 1));
+  const Micros cut_off = cut_off_of(state, hold);
+  // `wait_for_bank` decides about an order whose time is over.
+  const bool overdue = customer_has_left(state) || (cut_off != 0 && state.context->clock() >= cut_off);
+  if (!overdue) step.path.push_back(Event::send);
+}
+
+/// True if this answer about a payment in FUNDS_LOCKED shows that the bank has it, or had it, after all.
+bool bank_has_it(const SettlementState& state, Outcome outcome) {
+  const Settlement& s = state.settlement;
+  return outcome == Outcome::completed || outcome == Outcome::accepted || s.accepted_at != 0 ||
+         (outcome == Outcome::rejected && s.sent_at != 0 && state.gives_up.empty());
+}
+
 /// The transitions that follow from an answer in the settlement's current state.
 AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
   AdvanceSettlement step{.attempt = attempt};
   if (state.settlement->status == Status::FUNDS_LOCKED) {
-    // The bank was asked in quarantine, or before the order was given up, and it has the payment after all.
-    if (attempt.answer.outcome == Outcome::completed)
-      step.path = {Event::send, Event::confirm, Event::confirm};
-    if (attempt.answer.outcome == Outcome::accepted) step.path = {Event::send, Event::accept};
-    if (!state.gives_up.empty() && last_word(state, attempt, asked_at)) {
+    // The bank was asked in quarantine, before the order was given up, or by the circuit breaker.
+    if (!bank_has_it(state, attempt.answer.outcome)) {
+      if (state.gives_up.empty() || !last_word(state, attempt, asked_at)) return step;
       expire(step, state.gives_up);
       if (attempt.answer.outcome == Outcome::not_found) step.proof = proof_of_absence(state, asked_at);
+      return step;
     }
-    return step;
+    step.path = {Event::send};
   }
-  const bool executing = state.settlement->status == Status::EXECUTING;
+  const bool executing = state.settlement->status != Status::CONFIRMING;
   switch (attempt.answer.outcome) {
     case Outcome::completed:
       if (executing) step.path.push_back(Event::confirm);
       step.path.push_back(Event::confirm);
       break;
     case Outcome::accepted:
-      step.path = {Event::accept};
-      if (!executing && approval_missed(state)) {
-        step.path = {Event::abandon};
+      step.path.push_back(Event::accept);
+      if (attempt.kind == Attempt::Kind::inquiry && approval_missed(state)) {
+        if (!executing) step.path.clear();
+        step.path.push_back(Event::abandon);
         step.decline = Decline::not_approved_in_time;
         step.failure_code = to_string(Errc::expired);
         step.failure_detail = say_payment("not_approved_within",
@@ -219,22 +269,20 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
       reject(step, attempt.answer);
       break;
     case Outcome::not_sent:
-      step.path = {attempt.kind == Attempt::Kind::send ? Event::not_sent : Event::doubt};
+      step.path.push_back(attempt.kind == Attempt::Kind::send ? Event::not_sent : Event::doubt);
       break;
     case Outcome::not_found:
-      if (executing) step.path.push_back(Event::doubt);
-      if (final_absence(state, attempt, asked_at)) {
-        if (state.refusal)
-          reject(step, *state.refusal);
-        else
-          step.path.insert(step.path.end(), {Event::absent, Event::send});
-        step.proof = proof_of_absence(state, asked_at);
-      } else if (!executing) {
+      if (!final_absence(state, attempt, asked_at)) {
         step.path.push_back(Event::doubt);
+        step.contradicts = final_not_found(state, attempt, asked_at);
+        break;
       }
+      if (executing) step.path.push_back(Event::doubt);
+      after_absence(step, state);
+      step.proof = proof_of_absence(state, asked_at);
       break;
     case Outcome::unknown:
-      step.path = {Event::doubt};
+      step.path.push_back(Event::doubt);
       break;
   }
   return step;
@@ -243,17 +291,40 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
 bool nothing_new(const SettlementState& state, const AdvanceSettlement& step) {
   return state.settlement->status == Status::CONFIRMING && step.path.size() == 1 &&
          (step.path[0] == Event::doubt || step.path[0] == Event::accept) &&
-         state.settlement->last_outcome == to_string(step.attempt.answer.outcome);
+         state.settlement->last_outcome == to_string(step.attempt.answer.outcome) &&
+         (!step.contradicts || state.contradicted);
 }
 
-/// An operator's "accepted" moves no money, and a restart asks again without it. So it needs no commit of its
-/// own if the first inquiry follows soon.
-bool waits_for_inquiry(const SettlementState& state, const Attempt& attempt) {
-  const SettlementContext& context = *state.context;
-  return attempt.kind == Attempt::Kind::send && attempt.answer.outcome == Outcome::accepted &&
-         state.settlement->status == Status::EXECUTING && context.capability.answers_later &&
-         !context.capability.names_payments_itself &&
-         context.settings.inquiry.initial <= std::chrono::seconds(1);
+/// Remembers what later steps need to know of a send.
+void note_send(SettlementState& state, const RailAnswer& answer) {
+  state.send_ended_at = state.approval_began_at = state.context->steady();
+  state.refusal = answer.resend_refused ? std::make_unique<RailAnswer>(answer) : nullptr;
+  // A fault of our own account or certificate is not held against the payment.
+  const bool turned_away = answer.outcome == Outcome::not_sent && !state.held_back && !answer.about_us;
+  if (!turned_away) state.refused_since = 0;
+  state.refusal_counts = turned_away && answer.reached > Reached::nowhere && !answer.busy();
+}
+
+/// Records the step that follows from an answer of the rail. `asked_at` is a time of the steady clock.
+void take_attempt(SettlementSelf self, const Attempt& attempt, Micros asked_at) {
+  auto& s = self->state;
+  auto step = step_for(s, attempt, asked_at);
+  const bool word = last_word(s, attempt, asked_at);
+  if (s.settlement->status == Status::FUNDS_LOCKED && step.path.empty() && !word) {  // ask again
+    self->send(s.intake, AskedOnce{s.settlement->id, false});
+    return wait(self, s.context->settings.inquiry);
+  }
+  if (!s.asked) {
+    s.asked = true;
+    self->send(s.intake, AskedOnce{s.settlement->id});
+  }
+  if (step.path.empty()) return next_step(self);
+  if (!step.proof.empty()) ++s.absences;
+  // The ledger already has the same answer, so it is not written again. If the settlement has ended in the
+  // meantime, it is written all the same, because the ledger compares the answer with that end.
+  if (!final_status(s.settlement->status) && nothing_new(s, step))
+    return wait(self, s.context->settings.inquiry);
+  record(self, std::move(step));
 }
 
 /// Calls the rail, and records the step that follows from the answer. No answer counts as `unknown`.
@@ -261,48 +332,23 @@ template <class Call>
 void call_rail(SettlementSelf self, Attempt::Kind kind, std::chrono::milliseconds limit, Call call) {
   auto& state = self->state;
   state.busy = true;
+  state.called_back = false;
   const Micros started = state.context->clock();
   const Micros asked_at = state.context->steady();
   const auto answered = [=](RailAnswer answer) {
     auto& s = self->state;
     s.busy = false;
-    auto accepted = std::exchange(s.accepted, nullptr);
-    if (answer.not_asked() && accepted) return record(self, {.path = {Event::accept}, .attempt = *accepted});
     if (answer.not_asked())
       return final_status(s.settlement->status) ? finish(self) : wait(self, s.context->settings.inquiry);
     hide_numbers(answer, s.settlement->order);
     s.held_back = answer.reached == Reached::held_back;
     if (kind == Attempt::Kind::send) {
-      s.send_ended_at = s.context->steady();
-      s.refusal = answer.resend_refused ? std::make_unique<RailAnswer>(answer) : nullptr;
-      if (answer.outcome != Outcome::not_sent || s.held_back) s.refused_since = 0;
+      note_send(s, answer);
       failpoint_of("answer_read_before_record", s.settlement->order.obligation_id);
     } else {
       failpoint_of("inquiry_answer_before_record", s.settlement->order.obligation_id);
     }
-    const Attempt attempt{kind, std::move(answer), started, s.context->clock()};
-    if (waits_for_inquiry(s, attempt)) {
-      s.accepted = std::make_shared<const Attempt>(attempt);
-      s.tries = 0;
-      return wait(self, s.context->settings.inquiry);
-    }
-    auto step = step_for(s, attempt, asked_at);
-    step.accepted = std::move(accepted);
-    const bool word = last_word(s, attempt, asked_at);
-    if (s.settlement->status == Status::FUNDS_LOCKED && step.path.empty() && !word) {  // ask again
-      self->send(s.intake, AskedOnce{s.settlement->id, false});
-      return wait(self, s.context->settings.inquiry);
-    }
-    if (!s.asked) {
-      s.asked = true;
-      self->send(s.intake, AskedOnce{s.settlement->id});
-    }
-    if (step.path.empty()) return next_step(self);
-    // The ledger already has the same answer, so it is not written again. If the settlement has ended in the
-    // meantime, it is written all the same, because the ledger compares the answer with that end.
-    if (!final_status(s.settlement->status) && nothing_new(s, step))
-      return wait(self, s.context->settings.inquiry);
-    record(self, std::move(step));
+    take_attempt(self, {kind, std::move(answer), started, s.context->clock()}, asked_at);
   };
   self->request(state.context->rail, limit, std::move(call))
       .then([=](RailAnswer& answer) { answered(std::move(answer)); },
@@ -357,20 +403,30 @@ void stand_in_line(SettlementSelf self, bool to_ask) {
     // refused.
     const auto refused_since = std::exchange(s.refused_since, 0);
     constexpr Micros at_once = 1'000'000;
-    if (its_turn && refused_since != 0 && s.context->steady() - began < at_once)
+    if (its_turn && refused_since != 0 && s.context->steady() - began < at_once) {
       s.refused_for += began - refused_since;
+      s.refusals += s.refusal_counts ? 1 : 0;
+    }
     if (its_turn && s.settlement->status == Status::FUNDS_LOCKED && s.asked)
       record(self, {.path = {Event::send}});
     else
       next_step(self);
   };
+  const auto answered = [=](RailAnswer& answer) {
+    if (!answer.overheard) return go(true);
+    auto& s = self->state;
+    s.in_line = false;
+    s.refused_since = 0;
+    hide_numbers(answer, s.settlement->order);
+    const Micros now = s.context->clock();
+    take_attempt(self, {Attempt::Kind::inquiry, std::move(answer), now, now}, s.context->steady());
+  };
   self->request(state.context->rail, longest, AwaitRail{state.settlement, to_ask})
-      .then([=](const RailAnswer&) { go(true); },
-            [=](const caf::error& why) {
-              if (why == caf::sec::request_timeout) return go(false);
-              self->state.in_line = false;  // the breaker has failed and comes back
-              wait(self, self->state.context->settings.resend);
-            });
+      .then(answered, [=](const caf::error& why) {
+        if (why == caf::sec::request_timeout) return go(false);
+        self->state.in_line = false;  // the breaker has failed and comes back
+        wait(self, self->state.context->settings.resend);
+      });
 }
 
 /// Reports that the order may fail. The order goes on waiting.
@@ -393,15 +449,6 @@ void give_up(SettlementSelf self, Text why) {
   AdvanceSettlement step;
   expire(step, state.gives_up);
   record(self, std::move(step));
-}
-
-/// The cut-off of the order. If people held the connector while the order waited, it has at least
-/// `warns_before` after their release. 0: it has no cut-off.
-Micros cut_off_of(const SettlementState& state, const ConnectorHold& hold) {
-  const Settlement& s = state.settlement;
-  if (s.next_cut_off == 0 || hold.released_at < s.locked_at) return s.next_cut_off;
-  const auto grace = std::chrono::microseconds(state.context->settings.warns_before).count();
-  return std::max(s.next_cut_off, hold.released_at + grace);
 }
 
 /// Called before the cut-off and again after it. If a session is open at the time of the cut-off, the order
@@ -444,12 +491,12 @@ void wait_for_bank(SettlementSelf self) {
   const auto& connector = state.settlement->connector;
   const auto hold = state.context->hold();
   if (hold.held()) return stand_in_line(self, false);
-  // A customer must not be asked hours after leaving the shop.
-  if (needs_approval(state.settlement->order) && state.context->clock() - state.settlement->locked_at >=
-                                                     std::chrono::microseconds(settings.approval_max).count())
+  if (customer_has_left(state))
     return give_up(self, say_payment("customer_not_reached", connector, minutes_of(settings.approval_max)));
   if (state.refused_for >= most)
     return give_up(self, say("turned_away", connector, state.refused_for / 1'000'000));
+  if (state.refusals >= settings.refusals_max)
+    return give_up(self, say_rail("turned_away_too_often", connector, state.refusals));
   if (state.refused_for >= most / 2 && !std::exchange(state.warned, true))
     return warn(self, say("will_be_turned_away", connector, (most - state.refused_for) / 1'000'000));
   const Micros cut_off = cut_off_of(state, hold), now = state.context->clock();
@@ -464,7 +511,6 @@ void next_step(SettlementSelf self) {
   if (state.busy || state.in_line) return;
   if (std::exchange(state.untold, false)) self->send(state.intake, AskedOnce{state.settlement->id});
   if (state.unrecorded) return record(self, *state.unrecorded);
-  if (state.accepted) return inquire(self);
   const Status status = state.settlement->status;
   if (status == Status::FUNDS_LOCKED && state.asked) return wait_for_bank(self);
   // For a payment that may have left before a restart, the bank is asked first (below).
@@ -483,7 +529,12 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   state.settlement = std::move(row);
   state.began_at = state.context->steady();
   const bool quarantined = state.context->quarantined();
-  const bool left = state.settlement->status != Status::FUNDS_LOCKED || quarantined;  // may have left us
+  const Settlement& recorded = state.settlement;
+  // Only the wall clock lasts over a restart. If it was set back, the customer gets the whole time at most.
+  const Micros since_send = recorded.last_sent_at == 0 ? 0 : state.context->clock() - recorded.last_sent_at;
+  state.approval_began_at = state.began_at - std::max<Micros>(0, since_send);
+  const bool left = recorded.status != Status::FUNDS_LOCKED || recorded.accepted_at != 0 ||
+                    quarantined;  // may have left us
   // In quarantine the bank may know even a new order: the restored database lost it, and the client sent it
   // again.
   state.asked = start == Start::fresh ? !quarantined : !left;
@@ -499,7 +550,9 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
         return promise;
       },
       [=](const NextStep& due) {
-        if (due.pause == 0 || due.pause == self->state.pauses) next_step(self);
+        auto& s = self->state;
+        if (due.pause == 0 && s.busy) s.called_back = true;
+        if (due.pause == 0 || due.pause == s.pauses) next_step(self);
       },
       [=](const SettlementMoved& moved) {
         self->state.settlement = moved.settlement;

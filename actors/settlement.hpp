@@ -3,15 +3,16 @@
 // Spawned by   actors/intake, when commit 1 (hold and intent) is durable. It is started again from its row
 //              after a restart of the process, of the ledger writer, of the intake or of this actor.
 // Remembers    nothing that its row does not have. Each step is recorded before the next one is taken.
-//              Only an operator's "accepted" waits for the first inquiry, and is recorded with its answer.
 // Waits for    the rail, at most `answer_max`. Then the outcome is unknown, and it asks the bank.
 // The rule     It sends only when the state machine allows it: once after the intent, and again only after
 //              `not_sent` (nothing was paid) or after a final 'not found' of the bank. It also needs a recent
 //              commit as proof that this process still owns the ledger. After a suspension it asks the bank
 //              first.
-// Gives up     an order that the bank did not take before the cut-off, or turned away for
-//              `transaction_timeout`. If a payment may ever have left, the bank must first confirm once more
-//              that it has no such payment.
+// Accepted     Once the bank has said `accepted`, 'not found' is a contradiction and proves nothing. The
+//              payment stays in doubt until the bank gives a verdict, or two people decide.
+// Gives up     an order that the bank did not take before the cut-off, turned away for `transaction_timeout`
+//              or `refusals_max` times, or lost `absences_max` times. If a payment may ever have left, the
+//              bank must first confirm once more that it has no such payment.
 //              Also a collection that its customer has not approved for `approval_max`. It holds no money. If
 //              the customer approves it later, the ledger sends the money back.
 // Held         While people hold the connector, the order waits, and no time counts against it.
@@ -37,6 +38,11 @@ struct SettlementSettings {
   /// behind our open breaker or in our own queue does not count, because the bank could not have taken the
   /// order then.
   std::chrono::milliseconds transaction_timeout{300'000};
+  /// It is given up earlier if the bank has turned it away this often, and not because the bank was busy.
+  int refusals_max = 8;
+  /// An order is given up when this many of its sends ended in doubt and proved absent. After
+  /// `transaction_timeout`, two are enough.
+  int absences_max = 4;
   /// This long before its cut-off, an order that will fail is announced. After people release a connector,
   /// its orders have at least this time, even if their cut-off has passed.
   std::chrono::milliseconds warns_before{900'000};
@@ -84,24 +90,29 @@ struct SettlementState {
   std::shared_ptr<const SettlementContext> context;
   IntakeActor intake;
   SettlementPtr settlement;
-  bool asked = true;         // false: may have been sent before a restart, and the bank was not asked yet
-  bool untold = false;       // the intake must still learn that there is nothing to ask about
-  int tries = 0;             // since the last progress; determines the back-off
-  bool busy = false;         // a call or a step is in progress
-  bool in_line = false;      // waits for a place at the breaker
-  bool held_back = false;    // our own queues held the last call back: wait in line, without a pause
-  Micros refused_since = 0;  // steady: start of the first send that the bank turned away; 0: none
-  Micros refused_for = 0;    // for how long, while it could take other payments
-  bool warned = false;       // about refused_for
-  Micros cut_off_seen = 0;   // the last cut-off that look_at_window has asked about
-  Text gives_up;             // the reason for it; the bank must be asked once more
-  Micros began_at = 0;       // steady: start of this actor
-  Micros send_ended_at = 0;  // steady: end of the last send that this actor made
-  int record_failures = 0;   // in a row
-  std::uint32_t pauses = 0;  // only the end of the last one counts
+  bool asked = true;             // false: may have been sent before a restart, and the bank was not asked yet
+  bool untold = false;           // the intake must still learn that there is nothing to ask about
+  int tries = 0;                 // since the last progress; determines the back-off
+  bool busy = false;             // a call or a step is in progress
+  bool in_line = false;          // waits for a place at the breaker
+  bool called_back = false;      // the operator called back while this actor was busy
+  bool contradicted = false;     // the ledger knows that the bank does not find what it has accepted
+  bool held_back = false;        // our own queues held the last call back: wait in line, without a pause
+  Micros refused_since = 0;      // steady: start of the first send that the bank turned away; 0: none
+  Micros refused_for = 0;        // for how long, while it could take other payments
+  bool refusal_counts = false;   // the last send was turned away for a reason that may be its own
+  int refusals = 0;              // such sends
+  int absences = 0;              // sends that ended in doubt and proved absent
+  bool warned = false;           // about refused_for
+  Micros cut_off_seen = 0;       // the last cut-off that look_at_window has asked about
+  Text gives_up;                 // the reason for it; the bank must be asked once more
+  Micros began_at = 0;           // steady: start of this actor
+  Micros send_ended_at = 0;      // steady: end of the last send that this actor made
+  Micros approval_began_at = 0;  // steady: the last send, also if it was before the start of this actor
+  int record_failures = 0;       // in a row
+  std::uint32_t pauses = 0;      // only the end of the last one counts
   std::unique_ptr<RailAnswer> refusal;            // of the last send; it holds if no earlier send has paid
   std::unique_ptr<AdvanceSettlement> unrecorded;  // a step that could not be recorded; it goes first
-  std::shared_ptr<const Attempt> accepted;        // a send that is recorded with the next inquiry
   std::uint64_t next_waiter = 0;
   std::map<std::uint64_t, caf::typed_response_promise<SettlementFound>> waiters;
   static inline const char* name = "settlement";

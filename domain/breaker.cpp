@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace settled {
 std::string_view to_string(BreakerState state) {
@@ -11,6 +12,10 @@ std::string_view to_string(BreakerState state) {
 
 std::chrono::milliseconds BreakerSettings::question_pause() const {
   return std::max(std::chrono::milliseconds(1), timeout / 6);
+}
+
+std::chrono::milliseconds BreakerSettings::remembers() const {
+  return std::max<std::chrono::milliseconds>(std::chrono::minutes(10), 3 * timeout);
 }
 
 std::vector<std::string> BreakerSettings::problems() const {
@@ -70,6 +75,7 @@ void Breaker::succeeded(BreakerTicket ticket, Time now) {
   if (ticket.kind == CallKind::question) {
     if (state_ != BreakerState::OPEN) return;
     answers_ = true;
+    takes_no_payment_ = !was_away_;
     const auto payments_from = payment_failed_at_ + settings_.timeout;
     if (was_away_ || now >= payments_from)
       half_open();
@@ -80,16 +86,22 @@ void Breaker::succeeded(BreakerTicket ticket, Time now) {
   --under_way_;
   heard_at_ = now;
   failures_ = 0;
+  takes_no_payment_ = false;
   window_ = std::min(window_ + 1, settings_.payments_max);
   if (state_ == BreakerState::HALF_OPEN && ++verdicts_ >= settings_.success_threshold)
     state_ = BreakerState::CLOSED;
 }
 
-void Breaker::failed(BreakerTicket ticket, Time now) {
+void Breaker::failed(BreakerTicket ticket, Time now, Blame blame) {
   if (ticket.generation != generation_) return;
+  // Without an answered payment in HALF_OPEN, nothing shows that the bank is better than this payment.
+  const bool first_trial =
+      ticket.kind == CallKind::payment && state_ == BreakerState::HALF_OPEN && verdicts_ == 0;
+  if (blame == Blame::payment && !first_trial) return abandoned(ticket);
   if (ticket.kind == CallKind::question) {
     if (state_ != BreakerState::OPEN && ++silences_ < settings_.failure_threshold) return;
     was_away_ = true;
+    excusable_ = takes_no_payment_ = false;
     return open(now);
   }
   --under_way_;
@@ -97,7 +109,14 @@ void Breaker::failed(BreakerTicket ticket, Time now) {
   if (state_ == BreakerState::CLOSED && ++failures_ < settings_.failure_threshold) return;
   payment_failed_at_ = now;
   was_away_ = false;
+  excusable_ = blame != Blame::bank;
   open(now);
+}
+
+void Breaker::try_another(Time now) {
+  if (state_ != BreakerState::OPEN || !std::exchange(excusable_, false)) return;
+  payment_failed_at_ = now - settings_.timeout;
+  ask_at_once(now);
 }
 
 void Breaker::abandoned(BreakerTicket ticket) {

@@ -37,11 +37,20 @@ struct BreakerSettings {
   /// False if this bank cannot answer inquiries. Then a payment is the first call after `timeout`.
   bool answers_questions = true;
   std::chrono::milliseconds question_pause() const;
+  /// A failure that has not come again for this long is forgotten.
+  std::chrono::milliseconds remembers() const;
   /// All errors in these settings, one sentence each.
   std::vector<std::string> problems() const;
 };
 
 enum class CallKind : std::uint8_t { question, payment };
+
+/// What a failed call says about the bank.
+enum class Blame : std::uint8_t {
+  bank,     // it counts against the bank
+  unclear,  // it counts, but the cause may lie in this payment: another one may try without a pause
+  payment,  // this payment has failed before, or its payee's bank takes none: it does not count
+};
 
 /// Permission for one call. Pass it back with the result. The breaker ignores the result of a call that began
 /// before the last change to OPEN or HALF_OPEN.
@@ -59,7 +68,12 @@ class Breaker {
   /// Returns nullopt if the call must not be made.
   std::optional<BreakerTicket> may_call(Time now, CallKind kind);
   void succeeded(BreakerTicket ticket, Time now);
-  void failed(BreakerTicket ticket, Time now);
+  void failed(BreakerTicket ticket, Time now, Blame blame = Blame::bank);
+  /// A payment waits against which nothing is known. If another payment may be to blame for OPEN, this one
+  /// need not wait for `timeout`.
+  void try_another(Time now);
+  /// False if the breaker ignores the result of this call.
+  bool heeds(BreakerTicket ticket) const { return ticket.generation == generation_; }
   /// The next inquiry need not wait.
   void ask_at_once(Time now) { next_question_ = std::min(next_question_, now); }
   /// The call was not made, or its result says nothing about the bank.
@@ -70,6 +84,8 @@ class Breaker {
   BreakerState state() const { return state_; }
   /// True if all inquiries may go. False if only one may go per `question_pause()`.
   bool answers_questions() const { return state_ != BreakerState::OPEN || answers_; }
+  /// True if the bank answers inquiries, and has answered no payment since payments opened the breaker.
+  bool takes_no_payment() const { return takes_no_payment_; }
   /// When the next inquiry may go. Valid only when OPEN.
   Time next_question() const { return next_question_; }
   /// When the breaker left CLOSED. Valid only when OPEN or HALF_OPEN.
@@ -88,9 +104,11 @@ class Breaker {
   int silences_ = 0;              // inquiries in a row without an answer
   int verdicts_ = 0;              // answered payments in HALF_OPEN
   Time opened_at_{}, payment_failed_at_{}, next_question_{};
-  Time heard_at_{};        // last answered payment, or the start of the first one in progress
-  bool was_away_ = false;  // when OPEN: an inquiry had no answer since the last payment failed
-  bool answers_ = false;   // when OPEN: the last inquiry was answered
+  Time heard_at_{};         // last answered payment, or the start of the first one in progress
+  bool was_away_ = false;   // when OPEN: an inquiry had no answer since the last payment failed
+  bool excusable_ = false;  // when OPEN: the payment that failed last may be to blame
+  bool takes_no_payment_ = false;
+  bool answers_ = false;  // when OPEN: the last inquiry was answered
 };
 
 }  // namespace settled

@@ -1,8 +1,10 @@
-// An incident: one outage of a bank, from the moment in which our circuit breaker opens until the bank works
-// again. It has an owner and notes, so that a shift can hand it over. The program opens and closes it.
+// An incident: one outage of a bank, from the moment in which our circuit breaker pauses payments until the
+// bank works again. It has an owner and notes, so that a shift can hand it over. The program opens and closes
+// it.
 #pragma once
 #include "domain/ids.hpp"
 #include "domain/sums.hpp"
+#include "text/text.hpp"
 #include "text/time.hpp"
 
 #include <cstdint>
@@ -29,6 +31,7 @@ struct Incident {
   std::int64_t most_in_doubt = 0;       // the most payments that were in doubt at once
   Sums failed;                          // orders of this connector that expired while it was open
   std::vector<IncidentNote> notes;      // the oldest first
+  Text cause = {};                      // the latest one
 };
 
 }  // namespace settled

@@ -14,6 +14,12 @@ std::string_view to_string(Reached reached) {
   return names.at(static_cast<std::size_t>(reached));
 }
 
+Settlement no_payment() {
+  Settlement none;
+  none.reference = reference_text(none.id.uuid);
+  return none;
+}
+
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order) {
   for (const PhoneNumber phone : {order.payer_phone, order.payee_phone}) {
     if (!phone || answer.detail.empty()) continue;

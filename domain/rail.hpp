@@ -50,10 +50,16 @@ struct RailAnswer {
   std::optional<std::int64_t> payee_fee = {};
   /// The fault is with our own account, key or certificate, and says nothing about this payment.
   bool about_us = false;
+  /// The circuit breaker has heard this verdict while the settlement waited in its line.
+  bool overheard = false;
 
   /// We did not ask, because the bank has had as many inquiries as it takes.
   bool not_asked() const { return reached == Reached::held_back && pause_s > 0; }
+  /// The bank asks us to come back later.
+  bool busy() const { return pause_s > 0 || code == "http_429"; }
 };
+/// A payment that no bank has. An inquiry about it shows whether the bank answers at all.
+Settlement no_payment();
 /// An operator may quote a phone number, and its words go into events that are never erased.
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order);
 

@@ -19,18 +19,23 @@ void append_object_or_null(std::string& out, std::string_view name, bool there, 
   out += '}';
 }
 
-void append_connector(std::string& out, const ConnectorView& c, Lang lang) {
-  out += '{';
-  append_json_member(out, "name", c.name);
-  append_json_member(out, "type", c.type);
-  append_json_name(out, "banks");
+void append_bank_names(std::string& out, std::string_view name, const std::vector<std::string>& banks) {
+  append_json_name(out, name);
   out += '[';
-  for (const auto& bank : c.banks) {
+  for (const auto& bank : banks) {
     if (out.back() != '[') out += ',';
     append_json_string(out, bank);
   }
   out += ']';
+}
+
+void append_connector(std::string& out, const ConnectorView& c, Lang lang) {
+  out += '{';
+  append_json_member(out, "name", c.name);
+  append_json_member(out, "type", c.type);
+  append_bank_names(out, "banks", c.banks);
   append_json_member(out, "state", to_string(c.state));
+  append_bank_names(out, "unpaid_banks", c.rail.unpaid_banks);
   append_json_time(out, "since", c.since);
   append_json_member(out, "text", c.text.in(lang));
   append_json_member(out, "breaker", to_string(c.rail.breaker));
@@ -110,8 +115,11 @@ Resource connector_resource() {
   return {.schemas = R"json({
 "Connector": {"type": "object", "required": ["name", "type", "banks", "state", "since", "text", "breaker", "in_progress", "room", "failed_calls", "in_doubt", "waiting", "hold", "incident"], "properties": {
   "name": {"type": "string", "examples": ["DAKAR"]}, "type": {"type": "string"},
-  "banks": {"type": "array", "items": {"$ref": "#/components/schemas/Bic"}, "description": "Who is paid over it. Empty: all others."},
-  "state": {"enum": ["working", "silent", "recovering", "held"]}, "since": {"$ref": "#/components/schemas/Time", "description": "Null: since the start."},
+  "banks": {"type": "array", "items": {"type": "string", "examples": ["DAKRSNDA", "MTN-GH"]}, "description": "Who is paid over it: BICs of banks, or codes of operators. Empty: all others."},
+  "state": {"enum": ["working", "silent", "recovering", "held", "not_paying", "locked_out"],
+    "description": "not_paying: the bank answers inquiries, but takes no payment. locked_out: it refuses our account, or the TLS handshake fails."},
+  "unpaid_banks": {"type": "array", "items": {"type": "string"}, "description": "With not_paying: the banks or operators for which it takes no payment."},
+  "since": {"$ref": "#/components/schemas/Time", "description": "Null: since the start."},
   "text": {"type": "string", "description": "What people should know, in their language. Empty if it works."},
   "breaker": {"enum": ["CLOSED", "OPEN", "HALF_OPEN"]}, "last_answer_at": {"$ref": "#/components/schemas/Time"},
   "last_error": {"type": ["object", "null"], "required": ["at", "text"], "properties": {"at": {"$ref": "#/components/schemas/Time"}, "text": {"type": "string"}}},

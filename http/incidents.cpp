@@ -7,7 +7,7 @@
 
 namespace settled {
 namespace {
-void append_incident(std::string& out, const IncidentView& view) {
+void append_incident(std::string& out, const IncidentView& view, Lang lang) {
   const Incident& i = view.incident;
   const auto sums = [&](std::string_view name, const Sums& some) {
     append_json_name(out, name);
@@ -18,6 +18,7 @@ void append_incident(std::string& out, const IncidentView& view) {
   append_json_member(out, "id", i.id.text());
   append_json_member(out, "connector", i.connector);
   append_json_member(out, "state", i.closed_at == 0 ? "open" : "closed");
+  append_json_member(out, "cause", i.cause.in(lang));
   append_json_time(out, "opened_at", i.opened_at);
   append_json_time(out, "closed_at", i.closed_at);
   append_json_nullable(out, "owner", i.owner);
@@ -50,13 +51,16 @@ Task list_incidents(Call& call) {
   question.before = cursor_of(call, *query);
   return ask<IncidentPage>(
       &FrontActors::reader, std::move(question), [](Ticket& ticket, const IncidentPage& page) {
-        answer_page(ticket, page.incidents, page.next ? base32(page.next) : "", append_incident);
+        answer_page(
+            ticket, page.incidents, page.next ? base32(page.next) : "",
+            [&](std::string& out, const IncidentView& view) { append_incident(out, view, ticket.lang); });
       });
 }
 
 void show_one(Ticket& ticket, const IncidentPage& page, IncidentId id) {
   if (page.incidents.empty()) return ticket.refuse(nothing_here(say("no_incident", id.text())));
-  answer_json(ticket, 200, [&](std::string& out) { append_incident(out, page.incidents.front()); });
+  answer_json(ticket, 200,
+              [&](std::string& out) { append_incident(out, page.incidents.front(), ticket.lang); });
 }
 
 Task show_incident(Call& call) {
@@ -105,6 +109,7 @@ Resource incident_resource() {
 "Incident": {"type": "object", "required": ["id", "connector", "state", "opened_at", "in_doubt", "waiting", "failed", "most_in_doubt", "notes"], "properties": {
   "id": {"type": "string", "examples": ["inc_01m7z0wybfez7rnh5fkc1w62v9"]}, "connector": {"type": "string"}, "state": {"enum": ["open", "closed"]},
   "opened_at": {"$ref": "#/components/schemas/Time"}, "closed_at": {"$ref": "#/components/schemas/Time"},
+  "cause": {"type": "string", "description": "What was last wrong with the bank, in the reader's language. Empty: not recorded."},
   "owner": {"type": ["string", "null"]},
   "in_doubt": {"$ref": "#/components/schemas/Sums"}, "waiting": {"$ref": "#/components/schemas/Sums"},
   "failed": {"$ref": "#/components/schemas/Sums", "description": "Orders that expired while it was open."},

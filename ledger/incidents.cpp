@@ -24,9 +24,10 @@ IncidentFound Incidents::report(const ReportConnector& report, const Ids& id, st
     core.event(batch, now, "connector.changed", Uuid{}, changed.done());
   }
   const auto tell = [&](std::string_view kind, const Incident& incident) {
-    core.event(
-        batch, now, kind, Uuid{},
-        JsonObject{}.text("incident", incident.id.text()).text("connector", incident.connector).done());
+    JsonObject told;
+    told.text("incident", incident.id.text()).text("connector", incident.connector);
+    if (!incident.cause.empty()) told.text("cause", incident.cause.in(Lang::en));
+    core.event(batch, now, kind, Uuid{}, told.done());
     batch.incidents.insert_or_assign(incident.id, incident);
   };
   const auto known = open_.find(report.connector);
@@ -40,9 +41,15 @@ IncidentFound Incidents::report(const ReportConnector& report, const Ids& id, st
                        .owner = {},
                        .most_in_doubt = in_doubt,
                        .failed = {},
-                       .notes = {}};
+                       .notes = {},
+                       .cause = report.cause};
     tell("incident.opened", opened.incident);
     return {.incident = opened.incident, .refusal = {}};
+  }
+  // A new cause comes with a new state, whose event is in the batch.
+  if (!report.cause.empty() && !report.state.empty()) {
+    known->second.incident.cause = report.cause;
+    batch.incidents.insert_or_assign(known->second.incident.id, known->second.incident);
   }
   if (report.outage != Outage::ends) return {.incident = known->second.incident, .refusal = {}};
   known->second.incident.closed_at = now;

@@ -26,6 +26,14 @@ struct RailStatus {
     std::int64_t p50_ms = 0, p95_ms = 0;
   };
   std::optional<AnswerTimes> answer_times;  // nothing: there was no answer
+  /// Since then the bank refuses our account, or the TLS handshake fails. 0: it does not.
+  Micros locked_out_since = 0;
+  std::string lock_out;  // the cause, in the words of the connector
+  /// Since then the bank answers inquiries, and takes no payment for `unpaid_banks`. 0: it takes them.
+  Micros unpaid_since = 0;
+  std::vector<std::string> unpaid_banks;
+  /// A CheckRail of that time has no answer, and the bank has answered nothing since. 0: there is none.
+  Micros unreached_since = 0;
 };
 /// Asks the bank about this payment now, even if the breaker would wait. Answered by actors/circuit_breaker
 /// with RailAnswer.
@@ -83,6 +91,7 @@ struct ReportConnector {
   std::string state;  // the new one; empty: no change
   Micros since = 0;
   Outage outage = Outage::no_change;
+  Text cause;  // for the incident; empty: no change
 };
 inline std::string to_string(ReportConnector::Outage outage) {
   return outage == ReportConnector::Outage::begins ? "begins"
@@ -102,7 +111,14 @@ struct IncidentFound {
   Refusal refusal;
 };
 
-enum class ConnectorState : std::uint8_t { working, silent, recovering, held };
+enum class ConnectorState : std::uint8_t {
+  working,
+  silent,      // the bank does not answer
+  recovering,  // it answers again, and gets payments one by one
+  held,        // by people
+  not_paying,  // it answers inquiries, but takes no payment: at all, or for some banks behind it
+  locked_out,  // it refuses our account, or the TLS handshake fails
+};
 std::string_view to_string(ConnectorState state);
 /// A connection to a bank, as the API shows it.
 struct ConnectorView {

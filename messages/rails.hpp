@@ -26,7 +26,8 @@ struct CallDone {
 };
 /// Waits until the bank can take this payment or, with `to_ask`, an inquiry about it. The circuit breaker
 /// then answers with a RailAnswer (completed), however long that takes. It keeps the place for the payment
-/// for some seconds.
+/// for some seconds. If the breaker hears the bank's verdict on this payment meanwhile, it answers with that
+/// verdict instead (`overheard`).
 struct AwaitRail {
   SettlementPtr settlement;
   bool to_ask = false;

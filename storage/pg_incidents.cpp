@@ -28,8 +28,8 @@ Currency recorded_currency(const std::string& code) {
 
 const std::string columns =
     "select id, connector, (extract(epoch from opened_at) * 1000000)::bigint, "
-    "coalesce((extract(epoch from closed_at) * 1000000)::bigint, 0), owner, most_in_doubt, failed, notes "
-    "from incidents ";
+    "coalesce((extract(epoch from closed_at) * 1000000)::bigint, 0), owner, most_in_doubt, failed, notes, "
+    "cause, phrase from incidents ";
 
 Incident incident_from(const pqxx::row& row) {
   Incident incident{.id = {uuid_from(row[0].c_str()).value()},
@@ -39,7 +39,8 @@ Incident incident_from(const pqxx::row& row) {
                     .owner = row[4].c_str(),
                     .most_in_doubt = row[5].as<std::int64_t>(),
                     .failed = {},
-                    .notes = {}};
+                    .notes = {},
+                    .cause = Text::from_stored(row[9].c_str()).value_or(verbatim(row[8].c_str()))};
   const auto failed = json_value_from(row[6].c_str()), notes = json_value_from(row[7].c_str());
   ensure(failed && notes, "a recorded incident has its JSON");
   for (const JsonValue& sum : failed->below)
@@ -63,13 +64,16 @@ void write_incident(pqxx::transaction_base& tx, const Incident& i) {
     return JsonObject{}.number("at", note.at).text("by", note.by).text("text", note.text).done();
   });
   tx.exec_params0(
-      "insert into incidents(id, connector, opened_at, closed_at, owner, most_in_doubt, failed, notes) "
+      "insert into incidents(id, connector, opened_at, closed_at, owner, most_in_doubt, failed, notes, "
+      "cause, phrase) "
       "values ($1, $2, " +
           time_param(3) + ", " + time_param(4) +
-          ", $5, $6, $7, $8) on conflict (id) do update set closed_at = excluded.closed_at, owner = "
+          ", $5, $6, $7, $8, $9, $10) on conflict (id) do update set closed_at = excluded.closed_at, owner = "
           "excluded.owner, "
-          "most_in_doubt = excluded.most_in_doubt, failed = excluded.failed, notes = excluded.notes",
-      to_string(i.id.uuid), i.connector, i.opened_at, i.closed_at, i.owner, i.most_in_doubt, failed, notes);
+          "most_in_doubt = excluded.most_in_doubt, failed = excluded.failed, notes = excluded.notes, "
+          "cause = excluded.cause, phrase = excluded.phrase",
+      to_string(i.id.uuid), i.connector, i.opened_at, i.closed_at, i.owner, i.most_in_doubt, failed, notes,
+      i.cause.in(Lang::en), i.cause.stored());
 }
 
 std::vector<Incident> read_open_incidents(pqxx::transaction_base& tx) {

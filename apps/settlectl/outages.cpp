@@ -4,6 +4,7 @@
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue_ctl.hpp"
+#include "text/catalogue_rails.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -57,12 +58,16 @@ std::string clock_of(const json& object, const char* key) {
 }
 
 Colour colour_of_bank(const std::string& state) {
-  return state == "working" ? Colour::green : state == "silent" ? Colour::red : Colour::yellow;
+  if (state == "working") return Colour::green;
+  return state == "recovering" || state == "held" ? Colour::yellow : Colour::red;
 }
 
 void print_connector(const json& c) {
   const auto state = text(c, "state"), since = clock_of(c, "since");
-  const auto head = text(c, "name") + "  " + coloured(state, colour_of_bank(state));
+  // Nothing has failed, but nothing shows that it works.
+  const bool untried = state == "working" && text(c, "last_answer_at").empty();
+  const auto head = text(c, "name") + "  " +
+                    (untried ? in_own(say_rail("not_reached_yet")) : coloured(state, colour_of_bank(state)));
   print(since.empty() ? verbatim(head) : say_ctl("ctl_state_since", head, since));
   print_below(text(c, "text"));
   print_sums(say_ctl("ctl_in_doubt"), c.at("in_doubt"), say_ctl("ctl_do_not_resend"));
@@ -106,6 +111,7 @@ void print_incident(const json& i) {
   const auto who = owner.empty() ? say_ctl("ctl_no_owner") : say_ctl("ctl_owner", owner);
   print(open ? say_ctl("ctl_incident_open", from, who)
              : say_ctl("ctl_incident_closed", from, clock_of(i, "closed_at"), who));
+  print_below(text(i, "cause"));
   print_sums(say_ctl("ctl_in_doubt"), i.at("in_doubt"));
   print_sums(say_ctl("ctl_waiting"), i.at("waiting"));
   print_sums(say_ctl("ctl_failed"), i.at("failed"));

@@ -1,6 +1,7 @@
 #include "connectors/rest_bank/rest_bank.hpp"
 
 #include "connectors/bank_url.hpp"
+#include "connectors/failed_call.hpp"
 #include "connectors/rest_bank/bank_answer.hpp"
 #include "security/hmac.hpp"
 #include "text/hex.hpp"
@@ -55,20 +56,6 @@ RailAnswer verdict(const HttpResponse& response, const Settlement& settlement, b
 
 RailAnswer no_verdict(const HttpResponse& response) {
   return no_word(http_code(response.status), "the bank answered HTTP " + std::to_string(response.status));
-}
-
-RailAnswer turned_away(const HttpResponse& response) {
-  std::string detail = "turned away before the order was looked at: HTTP " + std::to_string(response.status);
-  if (response.retry_after) detail += ", retry after " + std::to_string(response.retry_after->count()) + " s";
-  return answer(Outcome::not_sent, http_code(response.status), std::move(detail));
-}
-
-RailAnswer no_answer(const HttpResponse& response) {
-  if (response.kind != Kind::not_sent) return no_word(response.code, response.detail);
-  const bool own_queue =
-      response.code == "queue_full" || response.code == "queue_timeout" || response.code == "shutting_down";
-  return {Outcome::not_sent, "", response.code, response.detail,
-          own_queue ? Reached::held_back : Reached::nowhere};
 }
 
 // The trace that led to this call, with a new parent for it; without one, a new trace.
@@ -190,7 +177,8 @@ std::string RestBank::encode_order(const Settlement& settlement) {
 }
 
 RailAnswer RestBank::read_send(const HttpResponse& response, const Settlement& settlement, int attempt) {
-  if (response.kind != Kind::answered) return no_answer(response);
+  if (response.kind != Kind::answered) return unanswered(response);
+  if (is_turned_away(response)) return turned_away(response);
   switch (response.status) {
     case 200:
     case 201:
@@ -203,10 +191,6 @@ RailAnswer RestBank::read_send(const HttpResponse& response, const Settlement& s
       if (!said || said->code.empty() || attempt > 1) return no_verdict(response);
       return answer(Outcome::rejected, said->code, "the bank refused the form of the order: " + said->detail);
     }
-    case 401:
-    case 403:
-    case 429:
-      return turned_away(response);
     case 409: {
       const auto said = BankAnswer::read(response.body);
       const bool reused = said && said->code == "reference_reused";
@@ -219,8 +203,8 @@ RailAnswer RestBank::read_send(const HttpResponse& response, const Settlement& s
 }
 
 RailAnswer RestBank::read_inquiry(const HttpResponse& response, const Settlement& settlement) {
-  // An inquiry has no effect that could be "not sent": without an answer we know what we knew.
-  if (response.kind != Kind::answered) return no_word(response.code, response.detail);
+  if (response.kind != Kind::answered) return as_inquiry(unanswered(response));
+  if (is_about_us(response)) return as_inquiry(turned_away(response));
   if (response.status == 200) return verdict(response, settlement);
   if (response.status != 404) return no_verdict(response);
   const auto said = BankAnswer::read(response.body);

@@ -111,6 +111,38 @@ BOOST_AUTO_TEST_CASE(a_held_connector_says_who_holds_it_and_keeps_its_incident) 
   BOOST_TEST(open_incidents() == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(an_incident_has_the_latest_cause_and_lasts_while_one_bank_takes_no_payment) {
+  status.locked_out_since = world.wall()();
+  status.lock_out = "HTTP 401";
+  world.advance(5s);
+  BOOST_CHECK(view().state == ConnectorState::locked_out);
+  BOOST_REQUIRE(open_incidents() == 1U);
+  const auto cause = [this] { return books->incidents.begin()->second.cause.in(Lang::en); };
+  BOOST_TEST(cause().ends_with("HTTP 401."));
+  answers();
+  status.unpaid_since = world.wall()();
+  status.unpaid_banks = {"DAKRSNDA"};
+  world.advance(1h);
+  BOOST_CHECK(view().state == ConnectorState::not_paying);
+  BOOST_TEST(books->incidents.size() == 1U);
+  BOOST_TEST(open_incidents() == 1U);
+  BOOST_TEST(cause().find("no payment for DAKRSNDA") != std::string::npos);
+  answers();
+  world.advance(5s);
+  BOOST_TEST(open_incidents() == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(a_bank_that_has_failed_a_check_is_asked_until_it_answers) {
+  status.unreached_since = world.wall()();
+  world.advance(1min);
+  BOOST_CHECK(view().state == ConnectorState::silent);
+  BOOST_TEST(checks >= 4);
+  answers();
+  const int asked = checks;
+  world.advance(1min);
+  BOOST_TEST(checks == asked);
+}
+
 BOOST_AUTO_TEST_CASE(a_connector_is_held_once_and_released_once) {
   const HoldConnector request{.caller = Caller::a_person("awa"), .name = "bank", .reason = "new servers"};
   auto release = request;

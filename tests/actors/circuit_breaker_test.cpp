@@ -1,8 +1,12 @@
 #include "actors/circuit_breaker.hpp"
 
+#include "actors/rail_condition.hpp"
 #include "tests/actors/scripted_rail.hpp"
 
 #include <boost/test/unit_test.hpp>
+#include <caf/send.hpp>
+
+#include <set>
 
 namespace settled {
 BOOST_AUTO_TEST_SUITE(circuit_breaker_test)
@@ -19,6 +23,7 @@ struct Fixture {
   RailActor breaker;
   std::vector<std::string>
       may_go;  // settlements that waited for the bank, in the order in which they may go on
+  std::vector<std::string> verdicts;  // settlements that got the bank's verdict while they waited
   int answers = 0;
 
   Fixture() {
@@ -42,6 +47,8 @@ struct Fixture {
   static Settlement row(int n, Priority priority = Priority::NORMAL) {
     Settlement s;
     s.id.uuid.bytes[0] = static_cast<std::uint8_t>(n);
+    s.id.uuid.bytes[1] = 1;
+    s.order.to_bank = n < 200 ? "DAKRSNDA" : "LOMETGLO";
     s.reference = std::to_string(n);
     s.order.priority = priority;
     return s;
@@ -59,8 +66,8 @@ struct Fixture {
   }
   caf::actor wait_for_bank(const Settlement& s, bool to_ask = false) {
     caf::actor waits = world.system().spawn([=, this](caf::event_based_actor* self) {
-      self->request(breaker, 60min, AwaitRail{s, to_ask}).then([this, s](const RailAnswer&) {
-        may_go.push_back(s.reference);
+      self->request(breaker, 60min, AwaitRail{s, to_ask}).then([this, s](const RailAnswer& answer) {
+        (answer.overheard ? verdicts : may_go).push_back(s.reference);
       });
     });
     world.settle();
@@ -69,9 +76,11 @@ struct Fixture {
   RailStatus status() {
     return world.ask<RailStatus>(caf::actor_cast<WatchedRailActor>(breaker), ReadRail{});
   }
+  RailCondition condition() { return condition_of(status()); }
+  HealthItem health() { return world.ask<HealthReport>(breaker, ReadHealth{}).items.at(0); }
   void open() {
     rail->on_send = [] { return reply(Outcome::unknown); };
-    for (int i = 0; i < 3; ++i) send();
+    for (int n = 101; n <= 103; ++n) send(n);
     rail->on_send = [] { return reply(Outcome::completed); };
   }
 };
@@ -148,7 +157,7 @@ BOOST_AUTO_TEST_CASE(when_the_bank_is_back_those_who_wait_go_step_by_step_the_mo
   wait_for_bank(row(1), true);
   world.advance(30s);
   BOOST_TEST(may_go.empty());
-  rail->on_inquiry = [] { return reply(Outcome::completed); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
   world.advance(10s);  // the next question is answered
   BOOST_TEST(may_go == (std::vector<std::string>{"10", "1"}), boost::test_tools::per_element());
   send(10);
@@ -168,7 +177,7 @@ BOOST_AUTO_TEST_CASE(the_bank_is_asked_about_one_payment_after_the_other) {
   world.advance(1min);
   std::set<std::string> asked;
   for (const auto& inquiry : rail->inquiries) asked.insert(inquiry.reference);
-  BOOST_TEST(asked.size() == 3U);
+  BOOST_CHECK((asked == std::set<std::string>{"1", "2", "3", no_payment().reference}));
 }
 
 BOOST_AUTO_TEST_CASE(
@@ -293,6 +302,158 @@ BOOST_AUTO_TEST_CASE(a_connector_that_does_not_answer_leaves_a_doubt_and_never_s
 BOOST_AUTO_TEST_CASE(a_connector_that_died_leaves_a_doubt_and_never_says_not_sent) {
   world.kill(connector);
   BOOST_CHECK(send().outcome == Outcome::unknown);
+}
+
+BOOST_AUTO_TEST_CASE(one_payment_that_fails_again_and_again_does_not_open_it) {
+  for (const Outcome failure : {Outcome::unknown, Outcome::not_sent}) {
+    rail->on_send = [=] { return reply(failure); };
+    for (int i = 0; i < 20; ++i) send(1);
+    BOOST_CHECK(condition().state == ConnectorState::working);
+  }
+  BOOST_TEST(rail->sends.size() == 40U);
+}
+
+BOOST_AUTO_TEST_CASE(one_payment_is_enough_to_find_a_bank_that_takes_no_connection) {
+  rail->on_send = [] { return Reply{RailAnswer{.outcome = Outcome::not_sent, .reached = Reached::nowhere}}; };
+  for (int i = 0; i < 3; ++i) send(1);
+  BOOST_CHECK(condition().state == ConnectorState::silent);
+}
+
+BOOST_AUTO_TEST_CASE(inquiries_about_one_payment_open_it_only_if_the_bank_answers_no_other_inquiry) {
+  const auto ask_often = [this] {
+    for (int i = 0; i < 10; ++i) {
+      inquire(1);
+      world.settle();
+    }
+    return status().breaker;
+  };
+  rail->on_inquiry = [this] {
+    return reply(rail->inquiries.back().reference == "1" ? Outcome::unknown : Outcome::not_found);
+  };
+  BOOST_CHECK(ask_often() == BreakerState::CLOSED);
+  rail->on_inquiry = [] { return reply(Outcome::unknown); };
+  BOOST_CHECK(ask_often() == BreakerState::OPEN);
+}
+
+BOOST_AUTO_TEST_CASE(a_doubt_about_which_the_bank_never_answers_does_not_keep_it_open) {
+  open();
+  rail->on_inquiry = [this] {
+    return reply(rail->inquiries.back().reference == "101" ? Outcome::unknown : Outcome::not_found);
+  };
+  wait_for_bank(row(101), true);
+  wait_for_bank(row(1));
+  world.advance(62s);
+  BOOST_TEST(std::count(may_go.begin(), may_go.end(), "1") == 1);
+}
+
+BOOST_AUTO_TEST_CASE(a_payment_that_has_failed_goes_last_for_a_trial_even_if_it_is_urgent) {
+  open();
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  wait_for_bank(row(101, Priority::URGENT));
+  wait_for_bank(row(150));
+  world.advance(61s);
+  BOOST_TEST(may_go == (std::vector<std::string>{"150"}), boost::test_tools::per_element());
+  send(150);
+  world.advance(1s);
+  BOOST_TEST(may_go.back() == "101");
+}
+
+BOOST_AUTO_TEST_CASE(a_bank_that_takes_no_payment_is_named_steadily_and_holds_up_no_other_bank) {
+  open();
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  rail->on_send = [this] {
+    return reply(std::stoi(rail->sends.back().reference) < 200 ? Outcome::unknown : Outcome::completed);
+  };
+  for (int n = 1; n <= 30; ++n) wait_for_bank(row(n));
+  world.advance(11s);
+  const auto words = condition().text.in(Lang::en);
+  BOOST_TEST(words.starts_with("The bank answers questions, but has taken no payment for DAKRSNDA since"));
+  int trials = 0, others = 0;
+  for (int second = 0; second < 600; ++second) {
+    const bool another = second >= 200 && second % 50 == 0;
+    if (another) wait_for_bank(row(200 + second / 50));
+    world.advance(1s);
+    const int before = others;
+    for (const auto& reference : std::exchange(may_go, {})) {
+      BOOST_REQUIRE(condition().text.in(Lang::en) == words);
+      ++(send(std::stoi(reference)).outcome == Outcome::completed ? others : trials);
+    }
+    BOOST_REQUIRE(others - before == (another ? 1 : 0));
+    BOOST_REQUIRE(condition().text.in(Lang::en) == words);
+  }
+  BOOST_TEST(trials >= 9);
+  BOOST_TEST(trials <= 10);
+  BOOST_TEST(!health().ok);
+  BOOST_TEST(send(99).detail == "bank took no payment for DAKRSNDA");
+
+  rail->on_send = [] { return reply(Outcome::completed); };
+  while (may_go.empty()) world.advance(1s);
+  send(std::stoi(may_go.back()));
+  world.advance(1s);
+  BOOST_CHECK(condition().state == ConnectorState::working);
+  BOOST_TEST(may_go.size() > 2U);
+}
+
+BOOST_AUTO_TEST_CASE(a_verdict_that_it_hears_goes_to_the_settlement_that_waits) {
+  open();
+  wait_for_bank(row(1));
+  world.advance(11s);
+  BOOST_TEST(verdicts == (std::vector<std::string>{"1"}), boost::test_tools::per_element());
+  wait_for_bank(row(2));
+  world.ask<RailAnswer>(caf::actor_cast<WatchedRailActor>(breaker), CheckRail{row(2)});
+  world.advance(2min);
+  BOOST_TEST(verdicts.size() == 2U);
+  BOOST_TEST(may_go.empty());
+}
+
+BOOST_AUTO_TEST_CASE(an_error_about_our_account_pauses_payments_and_is_shown_with_its_cause) {
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  rail->on_send = [] {
+    RailAnswer refusal{.outcome = Outcome::not_sent, .detail = "wrong environment", .reached = Reached::bank};
+    refusal.about_us = true;
+    return Reply{refusal};
+  };
+  for (int i = 0; i < 3; ++i) send(1);
+  BOOST_TEST(send(2).detail == "our access to bank failed: wrong environment");
+  BOOST_TEST(rail->sends.size() == 3U);
+  wait_for_bank(row(1));
+  world.advance(61s);  // answered inquiries do not show that it takes our payments
+  BOOST_CHECK(condition().state == ConnectorState::locked_out);
+  BOOST_TEST(!health().ok);
+  BOOST_TEST(health().detail.find("wrong environment") != std::string::npos);
+  rail->on_send = [] { return reply(Outcome::completed); };
+  send(1);
+  send(2);
+  BOOST_CHECK(condition().state == ConnectorState::working);
+}
+
+BOOST_AUTO_TEST_CASE(an_error_about_our_account_is_the_payments_own_once_the_bank_has_taken_a_like_payment) {
+  rail->on_send = [this] {
+    if (rail->sends.back().reference != "1") return reply(Outcome::completed);
+    return Reply{RailAnswer{.outcome = Outcome::not_sent, .reached = Reached::bank, .about_us = true}};
+  };
+  BOOST_TEST(send(1).about_us);
+  auto collection = row(2);
+  collection.order.kind = OrderKind::collection;
+  world.ask<RailAnswer>(breaker, SendPayment{collection, payment().not_after});
+  BOOST_CHECK(condition().state == ConnectorState::locked_out);
+  BOOST_TEST(send(1).about_us);
+  send(3);
+  for (int i = 0; i < 10; ++i) BOOST_TEST(!send(1).about_us);
+  BOOST_CHECK(condition().state == ConnectorState::working);
+}
+
+BOOST_AUTO_TEST_CASE(a_bank_that_does_not_answer_a_check_is_not_working) {
+  for (const Reply& failure : {reply(Outcome::unknown), Reply{}}) {
+    rail->on_inquiry = [=] { return failure; };
+    caf::anon_send(caf::actor_cast<caf::actor>(breaker), CheckRail{row(1)});
+    world.advance(2s);
+    BOOST_CHECK(condition().state == ConnectorState::silent);
+    BOOST_TEST(condition().text.in(Lang::en).starts_with("The bank did not answer the check at"));
+    rail->on_inquiry = [] { return reply(Outcome::not_found); };
+    inquire(2);
+    BOOST_CHECK(condition().state == ConnectorState::working);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(our_own_full_queue_says_nothing_about_the_bank) {

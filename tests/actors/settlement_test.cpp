@@ -17,6 +17,7 @@ struct Fixture : tests::ActorFixture {
   WindowAnswer at_the_cut_off;  // what the intake says of the windows then
   std::vector<std::string> warnings;
   ConnectorHold hold;
+  std::vector<Event> steps;  // of `collect`
 
   SettlementActor start(const Settlement& row, Start how = Start::fresh) {
     intake = world.system().spawn([this](caf::event_based_actor* self) -> caf::behavior {
@@ -34,6 +35,29 @@ struct Fixture : tests::ActorFixture {
         world.system().spawn(settlement, with_warnings, caf::actor_cast<IntakeActor>(intake), row, how);
     if (how == Start::recovered) caf::anon_send(begun, NextStep{});  // as the intake does when it is its turn
     return begun;
+  }
+  /// Starts a collection whose customer has 10 s and never approves. This fixture has no operators, so an
+  /// actor that notes the steps stands in for the ledger.
+  void collect(Start how, std::chrono::seconds since_send = 0s) {
+    settings.approval_max = 10s;
+    settings.inquiry.initial = settings.inquiry.max = 30s;
+    rail->on_send = rail->on_inquiry = [] { return reply(Outcome::accepted); };
+    const auto s = std::make_shared<Settlement>(row());
+    s->order.kind = OrderKind::collection;
+    s->order.payer_phone = PhoneNumber(233'241'234'567);
+    world.advance(since_send);
+    const auto ledger = world.system().spawn([this, s](caf::event_based_actor*) -> caf::behavior {
+      return {[this, s](const AdvanceSettlement& step) {
+        for (const Event event : step.path) {
+          steps.push_back(event);
+          s->status = *next(s->status, event);
+        }
+        return SettlementFound{true, *s, true};
+      }};
+    });
+    const auto real = std::exchange(writer, caf::actor_cast<LedgerActor>(ledger));
+    start(*s, how);
+    writer = real;
   }
   /// Its last send did not leave, as far as the books go.
   Settlement locked_only() {
@@ -134,29 +158,148 @@ BOOST_AUTO_TEST_CASE(an_inquiry_beyond_the_limit_of_the_bank_puts_no_payment_in_
   BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
 }
 
-BOOST_AUTO_TEST_CASE(accepted_by_an_operator_is_recorded_with_whatever_the_first_inquiry_brings) {
+BOOST_AUTO_TEST_CASE(accepted_is_recorded_before_the_first_inquiry) {
   capability.answers_later = true;
   rail->on_send = [] { return Reply{RailAnswer{.outcome = Outcome::accepted, .bank_reference = "T1"}}; };
-  const std::pair<RailAnswer, Status> cases[] = {
-      {{.outcome = Outcome::completed}, Status::COMPLETED},
-      {{.outcome = Outcome::rejected}, Status::ROLLED_BACK},
-      {{.outcome = Outcome::accepted}, Status::CONFIRMING},
-      {{.outcome = Outcome::unknown}, Status::CONFIRMING},
-      {{.outcome = Outcome::not_found}, Status::CONFIRMING},
-      {{.reached = Reached::held_back, .pause_s = 1}, Status::CONFIRMING}};
-  for (int n = 0; const auto& [answer, status] : cases) {
+  const auto s = row();
+  start(s);
+  world.advance(1ms);
+  BOOST_TEST(rail->inquiries.empty());
+  BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
+  BOOST_TEST(recorded(s.id).accepted_at != 0);
+  BOOST_TEST(recorded(s.id).bank_reference == "T1");
+}
+
+BOOST_AUTO_TEST_CASE(not_found_after_accepted_is_a_contradiction_and_never_a_proof) {
+  for (const bool restarts : {false, true}) {
     rail->sends.clear();
-    rail->on_inquiry = [said = answer] { return Reply{said}; };
-    const auto s = row("k" + std::to_string(++n));
+    rail->on_send = [] { return reply(Outcome::accepted); };
+    rail->on_inquiry = [] { return reply(Outcome::not_found); };
+    const auto s = row(restarts ? "restarted" : "k");
+    const auto breaks = books->breaks.size(), attempts = books->attempts.size();
     const auto actor = start(s);
-    world.advance(settings.inquiry.initial / 2);
-    BOOST_TEST(recorded(s.id).status == Status::EXECUTING);
-    world.advance(settings.inquiry.initial);
-    BOOST_TEST(recorded(s.id).status == status);
-    BOOST_TEST(recorded(s.id).bank_reference == "T1");
+    world.advance(restarts ? 1ms : 1s);
+    BOOST_TEST(books->breaks.size() == breaks);  // the bank still has time to find it
+    if (restarts) {
+      world.kill(actor);
+      start(recorded(s.id), Start::recovered);
+    }
+    world.advance(1h);
+    BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
+    BOOST_TEST(recorded(s.id).unknown_since != 0);
+    BOOST_TEST(!books->holds.at(s.id).ended);
+    BOOST_TEST(books->breaks.size() == breaks + 1);
+    BOOST_TEST(books->attempts.size() == attempts + 3);  // the send, the doubt, the contradiction
+    rail->on_inquiry = [] { return reply(Outcome::completed); };
+    world.advance(1min);
+    BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
     BOOST_TEST(rail->sends.size() == 1U);
-    world.kill(actor);
   }
+}
+
+BOOST_AUTO_TEST_CASE(accepted_in_the_answer_to_an_inquiry_counts_as_well) {
+  const auto s = row();
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  rail->on_inquiry = [this] {
+    return reply(rail->inquiries.size() == 1 ? Outcome::accepted : Outcome::not_found);
+  };
+  start(s);
+  world.advance(1h);
+  BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
+  BOOST_TEST(rail->sends.size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(a_verdict_that_the_breaker_has_heard_is_recorded_without_another_send) {
+  const std::pair<Outcome, Status> cases[] = {{Outcome::completed, Status::COMPLETED},
+                                              {Outcome::rejected, Status::ROLLED_BACK},
+                                              {Outcome::accepted, Status::CONFIRMING}};
+  rail->on_send = [] { return reply(Outcome::not_sent); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  for (const auto& [verdict, status] : cases) {
+    rail->sends.clear();
+    rail->on_wait = [said = verdict] { return Reply{RailAnswer{.outcome = said, .overheard = true}}; };
+    const auto s = row(std::string(to_string(verdict)));
+    start(s);
+    world.advance(5min);
+    BOOST_TEST(recorded(s.id).status == status);
+    BOOST_TEST(rail->sends.size() == 1U);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_payment_that_never_arrives_ends_with_the_last_proof) {
+  const auto s = row();
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(1h);
+  BOOST_TEST(rail->sends.size() == 4U);
+  BOOST_TEST(recorded(s.id).failure_code == "expired");
+  BOOST_TEST(recorded(s.id).failure_detail.starts_with("The payment was sent to bank 4 times"));
+  BOOST_TEST(books->holds.at(s.id).ended);
+  BOOST_TEST(!books->attempts.back().row.proof.empty());
+}
+
+BOOST_AUTO_TEST_CASE(after_the_timeout_a_payment_that_never_arrives_is_sent_again_only_once) {
+  capability.not_found_final_after = 2 * settings.transaction_timeout;
+  const auto s = row();
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(1h);
+  BOOST_TEST(rail->sends.size() == 2U);
+  BOOST_TEST(recorded(s.id).failure_code == "expired");
+}
+
+BOOST_AUTO_TEST_CASE(a_payment_that_proves_absent_after_its_cut_off_is_not_sent_again) {
+  const auto s = row("k", until(1s));
+  at_the_cut_off.state = WindowState::closed;
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(1h);
+  BOOST_TEST(rail->sends.size() == 1U);
+  BOOST_TEST(recorded(s.id).failure_code == "expired");
+}
+
+BOOST_AUTO_TEST_CASE(a_payment_that_the_bank_turns_away_again_and_again_ends_after_a_few_tries) {
+  settings.transaction_timeout = 1h;
+  const auto s = row();
+  rail->on_send = [] {
+    return Reply{RailAnswer{.outcome = Outcome::not_sent, .code = "2004", .reached = Reached::bank}};
+  };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(5min);
+  BOOST_TEST(rail->sends.size() <= 9U);
+  BOOST_TEST(recorded(s.id).failure_detail.starts_with("bank turned the payment away"));
+}
+
+BOOST_AUTO_TEST_CASE(an_error_about_our_own_account_fails_no_payment) {
+  const auto s = row();
+  rail->on_send = [] {
+    RailAnswer refusal{.outcome = Outcome::not_sent, .code = "http_401", .reached = Reached::bank};
+    refusal.about_us = true;
+    return Reply{refusal};
+  };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(10min);
+  BOOST_TEST(!final_status(recorded(s.id).status));
+  BOOST_TEST(warnings.empty());
+  rail->on_send = [] { return reply(Outcome::completed); };
+  world.advance(1min);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
+}
+
+BOOST_AUTO_TEST_CASE(a_call_back_during_the_send_has_the_operator_asked_at_once) {
+  settings.inquiry.initial = 20s;
+  rail->on_send = [] { return reply(Outcome::accepted, 1s); };
+  const auto s = row();
+  const auto actor = start(s);
+  world.advance(500ms);
+  caf::anon_send(actor, NextStep{});
+  world.advance(1s);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
 }
 
 BOOST_AUTO_TEST_CASE(a_call_back_before_accepted_is_recorded_sends_nothing_again) {
@@ -170,40 +313,26 @@ BOOST_AUTO_TEST_CASE(a_call_back_before_accepted_is_recorded_sends_nothing_again
   BOOST_TEST(rail->sends.size() == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(accepted_is_recorded_at_once_if_the_first_inquiry_is_far_off) {
-  capability.answers_later = true;
-  settings.inquiry.initial = 20s;
-  rail->on_send = [] { return reply(Outcome::accepted); };
-  const auto s = row();
-  start(s);
-  world.advance(1s);
-  BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
-}
-
 BOOST_AUTO_TEST_CASE(the_operator_is_asked_when_the_time_for_an_approval_ends) {
-  settings.approval_max = 10s;
-  settings.inquiry.initial = settings.inquiry.max = 30s;
-  rail->on_send = rail->on_inquiry = [] { return reply(Outcome::accepted); };
-  auto s = row();
-  s.order.kind = OrderKind::collection;
-  s.order.payer_phone = PhoneNumber(233'241'234'567);
-  // In the ledger's place, because this fixture has no operators.
-  std::vector<Event> steps;
-  const auto ledger = world.system().spawn([&](caf::event_based_actor*) -> caf::behavior {
-    return {[&](const AdvanceSettlement& step) {
-      steps.push_back(step.path.back());
-      s.status = *next(s.status, step.path.back());
-      return SettlementFound{true, s, true};
-    }};
-  });
-  const auto real = std::exchange(writer, caf::actor_cast<LedgerActor>(ledger));
-  start(s);
-  writer = real;
+  collect(Start::fresh);
   world.advance(9s);
   BOOST_TEST(rail->inquiries.empty());
   world.advance(2s);
   BOOST_CHECK((steps == std::vector{Event::accept, Event::abandon}));
-  world.kill(ledger);
+}
+
+BOOST_AUTO_TEST_CASE(a_restart_gives_a_customer_no_more_time_to_approve) {
+  collect(Start::recovered, 8s);
+  world.advance(1s);
+  BOOST_CHECK((steps == std::vector{Event::accept}));
+  world.advance(2s);
+  BOOST_CHECK((steps == std::vector{Event::accept, Event::abandon}));
+}
+
+BOOST_AUTO_TEST_CASE(a_collection_whose_time_ended_before_a_restart_is_given_up_at_the_first_answer) {
+  collect(Start::recovered, 11s);
+  world.advance(1ms);
+  BOOST_CHECK((steps == std::vector{Event::accept, Event::abandon}));
 }
 
 BOOST_AUTO_TEST_CASE(an_ended_settlement_leaves_nothing_behind) {
@@ -395,9 +524,9 @@ BOOST_AUTO_TEST_CASE(what_did_not_leave_is_free_to_go_again_and_its_next_intent_
   BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
 }
 
-BOOST_AUTO_TEST_CASE(an_order_that_its_bank_turns_away_expires_after_the_timeout_and_a_last_question) {
+BOOST_AUTO_TEST_CASE(an_order_that_a_busy_bank_turns_away_expires_after_the_timeout_and_a_last_question) {
   const auto s = row();
-  rail->on_send = [] { return reply(Outcome::not_sent); };
+  rail->on_send = [] { return Reply{RailAnswer{.outcome = Outcome::not_sent, .code = "http_429"}}; };
   rail->on_inquiry = [] { return reply(Outcome::not_found); };
   start(s);
   world.advance(58s);

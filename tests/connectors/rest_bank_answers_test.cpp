@@ -155,4 +155,19 @@ BOOST_AUTO_TEST_CASE(settings_that_cannot_work_are_refused) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_refused_key_and_a_failed_handshake_are_about_us) {
+  HttpResponse handshake;
+  handshake.kind = HttpResponse::Kind::not_sent;
+  handshake.code = "tls";
+  handshake.detail = "self-signed certificate";
+  for (const auto& response : {said(401, R"({"code":"key_unknown"})"), said(403, "<html>"), handshake}) {
+    const auto sent = RestBank::read_send(response, order(), 1),
+               asked = RestBank::read_inquiry(response, order());
+    BOOST_TEST((sent.about_us && sent.outcome == Outcome::not_sent), sent.detail);
+    BOOST_TEST((asked.about_us && asked.outcome == Outcome::unknown), asked.detail);
+  }
+  BOOST_TEST(RestBank::read_inquiry(handshake, order()).detail.starts_with("self-signed certificate"));
+  BOOST_TEST(!RestBank::read_send(said(429, ""), order(), 1).about_us);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -71,6 +71,9 @@ BOOST_AUTO_TEST_CASE(a_payment_that_comes_late_is_not_sent_again_before_not_foun
 BOOST_AUTO_TEST_CASE(a_payment_that_is_pending_is_followed) {
   settle_under("pending", {{"pending", R"("rate":0.5,"seed":8,"ms":800)"}});
 }
+BOOST_AUTO_TEST_CASE(a_payment_that_is_accepted_and_then_hidden_is_waited_for) {
+  settle_under("hidden", {{"hide", R"("count":3,"ms":3000)"}}, 10);
+}
 BOOST_AUTO_TEST_CASE(inquiries_that_fail_leave_the_doubt_open_until_one_succeeds) {
   settle_under("doubt", {{"drop_answer", R"("rate":0.2,"seed":9)"},
                          {"error", R"("rate":0.5,"count":8,"seed":10,"op":"INQUIRY")"}});

@@ -108,6 +108,42 @@ BOOST_FIXTURE_TEST_CASE(an_outage_is_seen_held_over_a_restart_and_ends_with_ever
   settled.end_in_order();
 }
 
+BOOST_FIXTURE_TEST_CASE(a_bank_that_refuses_our_key_is_shown_as_that_and_no_payment_fails, Night) {
+  BOOST_TEST(ctl("bank").find("working") == std::string::npos);  // it has not been asked yet
+  settled.fault("error", R"("rate":1,"op":"ANY","status":401)");
+  const auto checked = ctl("bank check sandbox");
+  BOOST_TEST(checked.find("locked_out") != std::string::npos, checked);
+  BOOST_TEST(checked.find("401") != std::string::npos, checked);
+  send("refused", 8);
+  BOOST_REQUIRE(
+      eventually([&] { return bank().at("incident").is_string() && bank().at("breaker") == "OPEN"; }));
+  BOOST_TEST(state_is("locked_out"));
+  BOOST_TEST(ctl("incidents").find("401") != std::string::npos);
+  BOOST_TEST(run_settlectl(settled, "status").out.find("401") != std::string::npos);
+  BOOST_TEST(settled.http().get("/api/v1/health/detailed").body.find("HTTP 401") != std::string::npos);
+  settled.clear_faults();
+  await_all_final(settled);
+  for (const Sent& order : history)
+    BOOST_TEST(settled.http().get("/api/v1/settlements/" + order.id).text("status") == "COMPLETED");
+  BOOST_TEST(eventually([&] { return state_is("working"); }));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_bank_that_takes_no_payment_is_named_and_other_banks_are_paid, Night) {
+  open_account(settled, "nostro", "LOMETGLO", "XOF", "1000000");
+  settled.fault("error", R"("rate":1,"status":429,"bank":"DAKRSNDA")");
+  send("stalled", 12);
+  BOOST_REQUIRE(eventually([&] { return state_is("not_paying"); }));
+  Load other(settled, orders("other", 5, "ABIDCIAB", "LOMETGLO", "1000"), 1);
+  for (const Sent& order : other.finish())
+    BOOST_TEST(eventually(
+        [&] { return settled.http().get("/api/v1/settlements/" + order.id).text("status") == "COMPLETED"; }));
+  BOOST_TEST(state_is("not_paying"));
+  BOOST_TEST(bank().at("unpaid_banks") == json::array({"DAKRSNDA"}));
+  settled.clear_faults();
+  await_all_final(settled);
+  BOOST_TEST(eventually([&] { return state_is("working"); }));
+}
+
 BOOST_FIXTURE_TEST_CASE(two_people_end_the_doubts_of_a_bank_with_one_list, Night) {
   settled.fault("drop_answer", R"("rate":1,"op":"ANY")");
   send("lost", 4);

@@ -2,6 +2,7 @@
 #include "storage/pg_connect.hpp"
 #include "storage/pg_incidents.hpp"
 #include "tests/storage/house_impl.hpp"
+#include "text/catalogue_rails.hpp"
 
 namespace settled {
 BOOST_AUTO_TEST_SUITE(incidents_test)
@@ -28,7 +29,9 @@ struct Outage : House {
 
 BOOST_FIXTURE_TEST_CASE(an_incident_is_the_same_after_a_restart, Outage) {
   step(sent("1", 100), Event::doubt);
-  const auto begins = ReportConnector{.connector = "bank", .outage = ReportConnector::Outage::begins};
+  const auto begins = ReportConnector{.connector = "bank",
+                                      .outage = ReportConnector::Outage::begins,
+                                      .cause = say_rail("cause_silent", "timeout")};
   const auto incident = ask<IncidentFound>(begins).incident;
   step(sent("2", 50), Event::doubt);
   const auto waits = sent("3", 30), expires = sent("4", 20);
@@ -45,6 +48,7 @@ BOOST_FIXTURE_TEST_CASE(an_incident_is_the_same_after_a_restart, Outage) {
   BOOST_REQUIRE(open.incidents.size() == 1U);
   const auto& [found, in_doubt, waiting] = open.incidents[0];
   BOOST_TEST(found.owner == "kofi");
+  BOOST_TEST(found.cause.in(Lang::fr) == "Pas de réponse de la banque : timeout.");
   BOOST_TEST(found.most_in_doubt == 2);
   BOOST_TEST(found.notes.at(0).text == "case \"7\"");
   BOOST_TEST(found.failed.amounts.at(0).minor == 20);

@@ -1,0 +1,37 @@
+// Texts about connections to banks, and about payments that a bank does not take. text/catalogue.hpp says how
+// one is written.
+#pragma once
+#include "text/say.hpp"
+
+namespace settled {
+
+inline constexpr auto rail_catalogue = std::to_array<Phrase>({
+    // Why a payment has ended.
+    {"lost_too_often", "The payment was sent to {connector} {times} times, and never arrived there.",
+     "Le paiement a été envoyé {times} fois à {connector}, et n'y est jamais arrivé."},
+    {"turned_away_too_often", "{connector} turned the payment away {times} times.",
+     "{connector} a renvoyé le paiement {times} fois."},
+
+    // What is wrong with a connection.
+    {"cause_silent", "No answer from the bank: {failure}.", "Pas de réponse de la banque : {failure}."},
+    {"cause_locked_out", "Our access to the bank has failed since {time}: {failure}.",
+     "Notre accès à la banque échoue depuis {time} : {failure}."},
+    {"cause_not_paying", "The bank answers questions, but has taken no payment since {time}.",
+     "La banque répond aux questions, mais n'a pris aucun paiement depuis {time}."},
+    {"cause_not_paying_for", "The bank answers questions, but has taken no payment for {banks} since {time}.",
+     "La banque répond aux questions, mais n'a pris aucun paiement pour {banks} depuis {time}."},
+    {"bank_locked_out", "{cause} Payments wait.", "{cause} Les paiements attendent."},
+    {"bank_not_paying", "{cause} These payments wait, and one is tried from time to time. Call the bank.",
+     "{cause} Ces paiements attendent, et l'un d'eux est essayé de temps en temps. Appelez la banque."},
+    {"bank_unreached",
+     "The bank did not answer the check at {time}: {failure}. Check its address and the network.",
+     "La banque n'a pas répondu au contrôle de {time} : {failure}. Vérifiez son adresse et le réseau."},
+    {"bank_held_and", "{held} Besides: {cause}", "{held} De plus : {cause}"},
+    {"still_waiting", "we are still waiting", "nous attendons toujours"},
+    {"not_reached_yet", "not reached since the start", "pas jointe depuis le démarrage"},
+});
+
+/// say_rail("id", values…)
+inline constexpr Says<rail_catalogue> say_rail{};
+
+}  // namespace settled
