@@ -33,6 +33,7 @@ struct Weather {
   int wall_jump = 0;     // the wall clock is set, per step, in 1/10 of a thousandth
   int pause = 0;         // an actor gets no turn for a while: per step, the same
   int interrupt = 0;     // a person pauses or stops the file of payments: the same
+  int standby = 0;       // the database's address leads to a standby for a while: the same
   BankTrouble bank;
   microseconds lasts{0};
 };
@@ -61,6 +62,9 @@ class Scenario {
   void storm();
   void trouble_actors();
   void trouble_bank();
+  void lead_to_standby();
+  bool on_standby() const { return stormy_ && world_.now() < standby_until_; }
+  bool knows_accepted(SettlementId id) const;
   void usurp();
   void crash();
   caf::strong_actor_ptr any_actor();
@@ -86,6 +90,7 @@ class Scenario {
   VirtualActors world_;
   Weather weather_;
   bool stormy_ = false;
+  Micros standby_until_ = 0;
   std::size_t faults_ = 0;
   std::shared_ptr<MemoryBooks> books_ = std::make_shared<MemoryBooks>();
   std::shared_ptr<SimBank> bank_;
@@ -113,7 +118,10 @@ Scenario::Scenario(std::uint64_t seed, Verdict& verdict)
                               .status_by_reference = true,
                               .not_found_final_after = milliseconds(chance.one_of(200, 2'000, 2'000, 30'000)),
                               .answers_later = chance.per_mille(500)};
-  bank_ = std::make_shared<SimBank>(world_, verdict_, SimBankSettings{.capability = capability});
+  bank_ = std::make_shared<SimBank>(
+      world_, verdict_, SimBankSettings{.capability = capability, .knows_accepted = [this](SettlementId id) {
+                                          return knows_accepted(id);
+                                        }});
   process_ = std::make_unique<SimProcess>(world_, verdict_, process_settings());
   clients_ = std::make_unique<SimClients>(
       world_, verdict_,
@@ -144,6 +152,9 @@ void Scenario::draw_weather() {
        {&bank.request_lost, &bank.answer_lost, &bank.effect_late, &bank.server_error, &bank.not_sent,
         &bank.refused, &bank.accepted, &bank.delivered_twice, &bank.slow, &bank.inquiry_lost})
     *rate = level();
+  bank.hidden = chance.one_of(0, 500);
+  bank.poisoned = chance.one_of(0, 0, 150);
+  weather_.standby = chance.one_of(0, 0, 50);
   weather_.lasts = milliseconds(chance.between(1'000, 60'000));
 }
 
@@ -154,6 +165,7 @@ SimProcessSettings Scenario::process_settings() {
   settings.store.fault = [this](const LedgerBatch&) { return commit_fault(); };
   settings.store.on_durable = [this] { durable(); };
   settings.store.on_read = [this] {
+    if (on_standby()) throw std::runtime_error("the server is a standby");
     if (!stormy_ || !world_.chance().per_mille(weather_.commit_fault / 4)) return;
     fault("read refused");
     throw std::runtime_error("the database refused the question");
@@ -177,6 +189,7 @@ SimProcessSettings Scenario::process_settings() {
 }
 
 CommitFault Scenario::commit_fault() {
+  if (on_standby()) return CommitFault::refused;
   auto& chance = world_.chance();
   if (!stormy_ || !chance.per_mille(weather_.commit_fault)) return CommitFault::none;
   if (chance.per_mille(100)) {
@@ -293,6 +306,11 @@ void Scenario::plan_orders() {
     // The same key again: with the same order, with another order, or from another client.
     if (chance.per_mille(300)) wishes.push_back(clients_->wish("alice", order));
     if (chance.per_mille(100)) wishes.push_back(clients_->wish("bob", order));
+    if (chance.per_mille(200)) {  // the same obligation under another key
+      auto twin = order;
+      twin.idempotency_key += " again";
+      wishes.push_back(clients_->wish("alice", twin));
+    }
     if (chance.per_mille(100)) {
       order.order.amount.minor += 1;
       order.request_digest[1] = 1;
@@ -358,6 +376,7 @@ void Scenario::trouble_actors() {
   if (rarely(weather_.kill)) kill_one();
   if (rarely(weather_.crash) && process_->runs()) crash();
   if (rarely(weather_.usurp) && process_->runs()) usurp();
+  if (rarely(weather_.standby)) lead_to_standby();
   if (rarely(weather_.pause)) pause_one();
   if (rarely(weather_.interrupt) && !payroll_->ended())
     change_payroll(world_.chance().one_of(BulkStep::pause, BulkStep::stop));
@@ -366,6 +385,21 @@ void Scenario::trouble_actors() {
     world_.set_wall(std::chrono::seconds(world_.chance().between(-3'600, 3'600)));
   }
   if (rarely(weather_.bank.not_sent / 10)) trouble_bank();
+}
+
+/// A standby has old data, so the store refuses each session with it. The model begins there: look-ups and
+/// commits fail, and no order may pass without its look-up. That the PostgreSQL store does refuse such a
+/// session is tested against PostgreSQL.
+void Scenario::lead_to_standby() {
+  fault("the database's address leads to a standby");
+  standby_until_ = world_.now() + world_.chance().between(100'000, 5'000'000);
+}
+
+/// By the recorded answers, and not by what the ledger has made of them.
+bool Scenario::knows_accepted(SettlementId id) const {
+  return std::any_of(books_->attempts.begin(), books_->attempts.end(), [id](const auto& one) {
+    return one.row.settlement == id && one.row.attempt.answer.outcome == Outcome::accepted;
+  });
 }
 
 void Scenario::trouble_bank() {

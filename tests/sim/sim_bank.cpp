@@ -17,13 +17,13 @@ SimBank::SimBank(VirtualActors& world, Verdict& verdict, SimBankSettings setting
 
 /// The course of one send, drawn before it begins. Times are in microseconds from now.
 struct SimBank::Plan {
-  enum class Heard : std::uint8_t { truth, silence, error, not_sent };
+  enum class Heard : std::uint8_t { truth, silence, error, not_sent, turned_away };
   std::int64_t begins = 0, arrives = 0, ends = 0;
   bool arrival = true, refuse = false, work_first = false, twice = false;
   Heard heard = Heard::truth;
 };
 
-SimBank::Plan SimBank::plan_send() {
+SimBank::Plan SimBank::plan_send(Record::Poison poison) {
   auto& chance = world_.chance();
   const std::int64_t longest = microseconds(settings_.send_lasts_max).count();
   const std::int64_t final_after = microseconds(settings_.capability.not_found_final_after).count();
@@ -39,6 +39,11 @@ SimBank::Plan SimBank::plan_send() {
   const bool slow = chance.per_mille(trouble.slow);
   plan.ends = plan.begins + (slow ? chance.between(longest - longest / 8, longest)
                                   : chance.between(millisecond, 200 * millisecond));
+  if (poison != Record::Poison::none) {
+    plan.arrival = false;
+    plan.heard = poison == Record::Poison::error ? Plan::Heard::error : Plan::Heard::turned_away;
+    return plan;
+  }
   plan.arrives = chance.between(plan.begins, plan.ends);
   plan.refuse = chance.per_mille(trouble.refused);
   plan.work_first = chance.per_mille(trouble.accepted);
@@ -68,7 +73,10 @@ void SimBank::send(const SettlementPtr& order, int attempt, std::int64_t, Done d
     verdict_.fail("sent on a doubt: " + order->reference + " leaves again while its send " +
                   std::to_string(record.sends) + " may still be executed");
   record.doubtful_until = for_ever;
-  const Plan plan = plan_send();
+  if (settings_.knows_accepted(order->id)) verdict_.fail("sent again after 'accepted': " + order->reference);
+  if (record.sends == 0 && world_.chance().per_mille(trouble.poisoned))
+    record.poison = world_.chance().one_of(Record::Poison::error, Record::Poison::turned_away);
+  const Plan plan = plan_send(record.poison);
   if (plan.heard != Plan::Heard::not_sent) ++record.sends;
   if (plan.arrival) {
     ++on_the_way;
@@ -93,6 +101,9 @@ void SimBank::send(const SettlementPtr& order, int attempt, std::int64_t, Done d
         break;
       case Plan::Heard::not_sent:
         answer = {.outcome = Outcome::not_sent, .code = "connection_refused", .reached = Reached::nowhere};
+        break;
+      case Plan::Heard::turned_away:
+        answer = {.outcome = Outcome::not_sent, .code = "lookup_failed", .reached = Reached::bank};
         break;
     }
     if (answer.outcome == Outcome::not_sent)
@@ -125,6 +136,8 @@ void SimBank::arrive(const SettlementPtr& order, bool refuse, bool work_first) {
   };
   if (!work_first) return decide();
   record.state = State::working;
+  if (world_.chance().per_mille(trouble.hidden))
+    record.hidden_until = world_.now() + world_.chance().between(1, 600'000 * millisecond);
   ++on_the_way;
   world_.after(microseconds(world_.chance().between(10 * millisecond, 20'000 * millisecond)), [=, this] {
     --on_the_way;
@@ -160,7 +173,9 @@ void SimBank::inquire(const SettlementPtr& order, Done done) {
   }
   world_.after(microseconds(looked), [=, this, done = std::move(done)]() mutable {
     const auto known = records_.find(order->reference);
-    RailAnswer answer = answer_of(known == records_.end() ? Record{} : known->second);
+    const bool shown = known != records_.end() &&
+                       (world_.now() >= known->second.hidden_until || !settings_.knows_accepted(order->id));
+    RailAnswer answer = answer_of(shown ? known->second : Record{});
     if (verdict_.keeps())
       verdict_.note("bank: asked for " + order->reference + ": " + std::string(to_string(answer.outcome)));
     world_.after(microseconds(takes - looked),

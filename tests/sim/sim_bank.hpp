@@ -1,11 +1,13 @@
 // A simulated bank with its own records, and an unreliable connection to it. Requests and answers may be lost
 // or late, but only within the limits of the bank's Capability. Code that relies on no more than the
-// Capability promises is safe. Code that relies on more fails in some runs.
+// Capability promises is safe. Code that relies on more fails in some runs. One fault goes beyond these
+// limits: the bank may hide a payment that it has accepted.
 #pragma once
 #include "connectors/connector.hpp"
 #include "tests/sim/verdict.hpp"
 #include "tests/sim/virtual_actors.hpp"
 
+#include <functional>
 #include <map>
 #include <string>
 
@@ -23,12 +25,18 @@ struct BankTrouble {
   int delivered_twice = 0;  // only if the bank is idempotent
   int slow = 0;             // the answer comes shortly before our time limit
   int inquiry_lost = 0;
+  int hidden = 0;  // of the accepted ones: inquiries do not find it, for up to ten minutes
+  int poisoned =
+      0;  // of the payments: each send of it fails and pays nothing, also after the trouble is over
   bool down = false;  // every connection is refused
 };
 
 struct SimBankSettings {
   Capability capability;
   std::chrono::milliseconds send_begins_max{5'000}, send_lasts_max{5'000};
+  /// True if the ledger has recorded that the bank accepted this settlement. Only then the bank hides it. An
+  /// `accepted` that got lost on its way is no answer, and then the bank's promise must hold.
+  std::function<bool(SettlementId)> knows_accepted = [](SettlementId) { return false; };
 };
 
 class SimBank final : public Connector {
@@ -50,6 +58,9 @@ class SimBank final : public Connector {
     int sends = 0;
     /// Until this time, an earlier send may still take effect.
     Micros doubtful_until = 0;
+    Micros hidden_until = 0;
+    enum class Poison : std::uint8_t { none, error, turned_away };
+    Poison poison = Poison::none;
   };
   const std::map<std::string, Record>& records() const { return records_; }
   BankTrouble trouble;
@@ -58,7 +69,7 @@ class SimBank final : public Connector {
 
  private:
   struct Plan;
-  Plan plan_send();
+  Plan plan_send(Record::Poison poison);
   void arrive(const SettlementPtr& order, bool refuse, bool work_first);
   RailAnswer answer_of(const Record& record) const;
 

@@ -6,6 +6,7 @@
 #include "security/digest.hpp"
 
 #include <map>
+#include <set>
 
 namespace settled::tests {
 namespace {
@@ -136,6 +137,18 @@ std::string wrong_with_attempts(const MemoryBooks& books) {
       return "a resend of " + id.text() + " without proof or not_sent before it";
   return {};
 }
+
+/// No order of the simulation has `allow_repeat`.
+std::string wrong_with_obligations(const MemoryBooks& books) {
+  std::set<std::pair<std::string, std::string>> paid;
+  for (const auto& [id, row] : books.settlements) {
+    const Settlement& s = row.settlement;
+    if (s.order.kind != OrderKind::settlement || s.status != Status::COMPLETED) continue;
+    if (!paid.emplace(s.order.from_bank, s.order.obligation_id).second)
+      return "the obligation " + s.order.obligation_id + " was paid twice";
+  }
+  return {};
+}
 }  // namespace
 
 std::string wrong_in_books(const MemoryBooks& books) {
@@ -166,6 +179,7 @@ std::string wrong_in_history(const MemoryBooks& books) {
   }
   if (seq != books.last_seq || (seq > 0 && hash != books.last_hash)) return "the event chain's end is wrong";
   if (auto why = wrong_with_commits(books); !why.empty()) return why;
+  if (auto why = wrong_with_obligations(books); !why.empty()) return why;
   return wrong_with_attempts(books);
 }
 

@@ -1,4 +1,4 @@
-// Rows F42 to F44: a bank that fails in the ways in which real banks fail. The bank is a process of its own
+// Rows F42 to F46: a bank that fails in the ways in which real banks fail. The bank is a process of its own
 // here, so it can be dead for as long as the row needs.
 #include "apps/tools/drill/matrix.hpp"
 #include "postgres/child_process.hpp"
@@ -118,14 +118,14 @@ std::string outage(const RowSettings& settings) {
 }
 
 /// One bank executes payments late, after its "not found" was final, and then refuses all later ones.
-/// Payments to other banks go on, so the breaker stays closed, and the orders expire.
+/// The breaker is set not to pause this bank's payments, so the orders expire.
 std::string late_and_turned_away(const RowSettings& settings) {
   BankApart bank(settings, free_port());
   bank.start();
   Drill drill(
       site_with(settings, bank, "send_timeout_ms = 500\nnot_found_final_after_ms = 300\n",
                 "[settlement]\ntransaction_timeout_s = 4\ninquiry_first_ms = 50\ninquiry_max_ms = 250\n"
-                "[breaker]\ntimeout_ms = 1000\n"));
+                "[breaker]\ntimeout_ms = 1000\nfailure_threshold = 1000\n"));
   drill.open();
   const auto& site = drill.site();
   for (const char* script : {R"({"kind":"late_effect","ms":3500,"count":10,"bank":"DAKRSNDA"})",
@@ -173,6 +173,73 @@ std::string slower_than_we_wait(const RowSettings& settings) {
          " orders at a bank that takes 10 s for each: none was given back, each was "
          "executed once";
 }
+
+/// The bank accepts some payments, and then does not find them for much longer than it has promised.
+std::string hidden_after_accepted(const RowSettings& settings) {
+  constexpr int hidden = 5;
+  BankApart bank(settings, free_port());
+  bank.start();
+  Drill drill(site_with(settings, bank, "send_timeout_ms = 1000\nnot_found_final_after_ms = 300\n",
+                        "[settlement]\ntransaction_timeout_s = 4\nsend_begins_max_ms = 2000\n"
+                        "inquiry_first_ms = 50\ninquiry_max_ms = 250\n"));
+  drill.open();
+  Site& site = drill.site();
+  const auto script = R"({"kind":"hide","count":)" + std::to_string(hidden) + R"(,"ms":)" +
+                      std::to_string(settings.length(25'000, 3'600'000)) + '}';
+  must(site.bank("POST", "/sandbox/faults", script).status == 201, script);
+  const auto contradictions = [&] {
+    return count(site,
+                 "exists (select from breaks b where b.settlement_id = settlement_transactions.id and b.kind "
+                 "= 'contradiction')");
+  };
+  drill.under_load(
+      1,
+      [&] {
+        seconds_until([&] { return contradictions() == hidden; }, 20s, "each hidden payment is a break");
+        site.end(SIGKILL);
+        site.start();
+        seconds_until([&] { return count(site, "accepted_at is not null and finalized_at is null") == 0; },
+                      settings.length(60s, 3'700s), "the hidden payments end when the bank shows them");
+      },
+      {.orders = 400, .batch_max = 1, .connections = 2, .pause = 150ms});
+  drill.settle_up(1);
+  const auto paid_once = count(site, "accepted_at is not null and status = 'COMPLETED' and attempts = 1");
+  drill.close();
+  must(paid_once == hidden, "only " + std::to_string(paid_once) + " hidden payments were paid with one send");
+  return std::to_string(hidden) + " hidden payments: each was a break, was sent once, and was paid";
+}
+
+/// The bank answers each send of one payment with an error, and takes all others.
+std::string one_poisoned_payment(const RowSettings& settings) {
+  BankApart bank(settings, free_port());
+  bank.start();
+  // Two failures in a row would open the breaker for a minute.
+  Drill drill(site_with(settings, bank, "send_timeout_ms = 2000\nnot_found_final_after_ms = 300\n",
+                        "[settlement]\ninquiry_first_ms = 50\ninquiry_max_ms = 250\n"
+                        "[breaker]\nfailure_threshold = 2\n"));
+  drill.open();
+  const Site& site = drill.site();
+  const char* script = R"({"kind":"poison","count":1})";
+  must(site.bank("POST", "/sandbox/faults", script).status == 201, script);
+  double took = 0;
+  drill.under_load(1,
+                   [&] {
+                     took = seconds_until([&] { return count(site, "failure_code = 'expired'") == 1; }, 40s,
+                                          "the poisoned payment ends");
+                     const auto before = count(site, "status = 'COMPLETED'");
+                     seconds_until([&] { return count(site, "status = 'COMPLETED'") >= before + 3; }, 30s,
+                                   "the other payments go on");
+                   },
+                   {.orders = 400, .batch_max = 1, .connections = 1, .pause = 1000ms});
+  drill.settle_up(1);
+  const auto opened = count_of(site.log(), R"("state":"OPEN")");
+  const auto expired = count(site, "failure_code = 'expired'"), paid = count(site, "status = 'COMPLETED'");
+  drill.close();
+  must(opened == 0, "one payment has opened the breaker");
+  must(expired == 1, std::to_string(expired) + " payments expired");
+  return "it ended after " + in_seconds(took) + "; the breaker stayed closed; " + std::to_string(paid) +
+         " others were paid";
+}
 }  // namespace
 
 std::vector<Row> rows_of_outages() {
@@ -184,6 +251,10 @@ std::vector<Row> rows_of_outages() {
        late_and_turned_away},
       {"F44", "a burst at a bank slower than we wait for", "no accepted order is given back",
        slower_than_we_wait},
+      {"F45", "a rail that hides an accepted payment",
+       "it is a break; it is neither sent again nor given back, also after kill -9", hidden_after_accepted},
+      {"F46", "one poisoned payment among good ones", "it ends after a few tries; the breaker stays closed",
+       one_poisoned_payment},
   };
 }
 }  // namespace settled::drill
