@@ -302,7 +302,7 @@ void note_send(SettlementState& state, const RailAnswer& answer) {
   // A fault of our own account or certificate is not held against the payment.
   const bool turned_away = answer.outcome == Outcome::not_sent && !state.held_back && !answer.about_us;
   if (!turned_away) state.refused_since = 0;
-  state.refusal_counts = turned_away && answer.reached > Reached::nowhere && !answer.busy();
+  if (turned_away && answer.reached > Reached::nowhere && !answer.busy()) ++state.refusals;
 }
 
 /// Records the step that follows from an answer of the rail. `asked_at` is a time of the steady clock.
@@ -403,10 +403,8 @@ void stand_in_line(SettlementSelf self, bool to_ask) {
     // refused.
     const auto refused_since = std::exchange(s.refused_since, 0);
     constexpr Micros at_once = 1'000'000;
-    if (its_turn && refused_since != 0 && s.context->steady() - began < at_once) {
+    if (its_turn && refused_since != 0 && s.context->steady() - began < at_once)
       s.refused_for += began - refused_since;
-      s.refusals += s.refusal_counts ? 1 : 0;
-    }
     if (its_turn && s.settlement->status == Status::FUNDS_LOCKED && s.asked)
       record(self, {.path = {Event::send}});
     else

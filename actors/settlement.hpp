@@ -100,8 +100,7 @@ struct SettlementState {
   bool held_back = false;        // our own queues held the last call back: wait in line, without a pause
   Micros refused_since = 0;      // steady: start of the first send that the bank turned away; 0: none
   Micros refused_for = 0;        // for how long, while it could take other payments
-  bool refusal_counts = false;   // the last send was turned away for a reason that may be its own
-  int refusals = 0;              // such sends
+  int refusals = 0;              // sends that the bank turned away for a reason that may be their own
   int absences = 0;              // sends that ended in doubt and proved absent
   bool warned = false;           // about refused_for
   Micros cut_off_seen = 0;       // the last cut-off that look_at_window has asked about

@@ -268,9 +268,10 @@ BOOST_AUTO_TEST_CASE(a_payment_that_the_bank_turns_away_again_and_again_ends_aft
     return Reply{RailAnswer{.outcome = Outcome::not_sent, .code = "2004", .reached = Reached::bank}};
   };
   rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  rail->on_wait = [] { return reply(Outcome::completed, 20s); };  // each send is a trial of the breaker
   start(s);
   world.advance(5min);
-  BOOST_TEST(rail->sends.size() <= 9U);
+  BOOST_TEST(rail->sends.size() == 8U);
   BOOST_TEST(recorded(s.id).failure_detail.starts_with("bank turned the payment away"));
 }
 
