@@ -1,10 +1,15 @@
 #include "text/utf8.hpp"
 
+#include "text/plain_text.hpp"
+
 #include <algorithm>
 
 namespace settled {
 namespace {
 bool control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }
+
+/// A letter goes before it, because hidden_in refuses a text of blanks only.
+bool cannot_be_shown(std::string_view character) { return !hidden_in('x' + std::string(character)).empty(); }
 }  // namespace
 
 std::size_t utf8_length(std::string_view bytes, std::size_t at) {
@@ -84,7 +89,7 @@ std::string excerpt(std::string_view value) {
   while (at < value.size()) {
     const auto length = utf8_length(value, at);
     if (at + std::max<std::size_t>(length, 1) > longest) break;
-    if (length == 0 || control(value[at]))
+    if (length == 0 || cannot_be_shown(value.substr(at, length)))
       out += '?';
     else
       out += value.substr(at, length);
