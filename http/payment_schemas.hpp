@@ -23,14 +23,18 @@ inline constexpr char payment_schemas[] = R"json({
   "payer_msisdn": {"type": ["string", "null"]}, "payee_msisdn": {"type": ["string", "null"]}, "reference": {"type": ["string", "null"]},
   "description": {"type": ["string", "null"]}, "metadata": {"type": "object"}, "created_at": {"$ref": "#/components/schemas/Time"},
   "failure": {"$ref": "#/components/schemas/Failure"}, "links": {"$ref": "#/components/schemas/PaymentLinks"}}},
-"PaymentLinks": {"type": "object", "properties": {"self": {"type": "string"}, "status": {"type": "string"}, "timeline": {"type": "string"}, "routing": {"type": "string"}}},
+"PaymentLinks": {"type": "object", "properties": {"self": {"type": "string"}, "status": {"type": "string"}, "timeline": {"type": "string"}, "routing": {"type": "string"},
+  "refund": {"type": "string", "description": "Only in the receipt of a refund, whose self is the payment."}}},
 "PaymentStatus": {"type": "object", "required": ["id", "status", "in_doubt", "waiting", "failure", "final"], "properties": {
   "id": {"type": "string"}, "status": {"$ref": "#/components/schemas/PaymentState"},
   "in_doubt": {"type": "boolean", "description": "An operator has given no verdict: it may have paid. We keep asking; do not send a new payment."},
-  "waiting": {"type": ["string", "null"], "description": "What it waits for."}, "failure": {"$ref": "#/components/schemas/Failure"}, "final": {"type": "boolean"}}},
-"Payment": {"type": "object", "required": ["id", "status", "in_doubt", "type", "amount", "currency", "fee", "refunded", "created_at", "legs", "links"], "properties": {
+  "waiting": {"type": ["string", "null"], "description": "What it waits for."}, "failure": {"$ref": "#/components/schemas/Failure"}, "final": {"type": "boolean"},
+  "refund_of": {"type": "string", "description": "Only of a refund: its payment."}}},
+"Payment": {"type": "object", "description": "A payment or a refund. The members refunded and legs of a refund are those of its payment.",
+  "required": ["id", "status", "in_doubt", "type", "amount", "currency", "fee", "refunded", "created_at", "legs", "links"], "properties": {
   "id": {"type": "string"}, "status": {"$ref": "#/components/schemas/PaymentState"}, "in_doubt": {"type": "boolean"},
-  "waiting": {"type": ["string", "null"]}, "failure": {"$ref": "#/components/schemas/Failure"}, "type": {"enum": ["collect", "disburse", "transfer"]},
+  "waiting": {"type": ["string", "null"]}, "failure": {"$ref": "#/components/schemas/Failure"}, "type": {"enum": ["collect", "disburse", "transfer", "refund"]},
+  "refund_of": {"type": "string", "description": "Only of a refund: its payment."}, "reason": {"type": ["string", "null"], "description": "Only of a refund."},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "payer_msisdn": {"type": ["string", "null"]}, "payee_msisdn": {"type": ["string", "null"]}, "reference": {"type": ["string", "null"]},
   "description": {"type": ["string", "null"]}, "metadata": {"type": "object"},

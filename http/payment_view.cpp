@@ -48,6 +48,10 @@ const Settlement* newest_leg(const PaymentView& payment, OrderKind kind) {
 
 bool in_doubt(const Settlement& leg) { return leg.unknown_since != 0 && !final_status(leg.status); }
 
+std::string waits_for(const Settlement& leg, Lang lang) {
+  return leg.waiting == Waiting::no ? "" : detail_in(lang, leg, leg.waiting_detail);
+}
+
 /// Why the payment was not made; null if it was, or still may be.
 void append_failure(std::string& out, const PaymentView& payment, Lang lang) {
   append_json_name(out, "failure");
@@ -66,14 +70,51 @@ void append_state(std::string& out, const PaymentView& payment, Lang lang) {
   const Settlement& last = last_leg(payment);
   append_json_member(out, "status", payment_state(payment.legs));
   append_json_bool(out, "in_doubt", std::any_of(payment.legs.begin(), payment.legs.end(), in_doubt));
-  append_json_nullable(out, "waiting",
-                       last.waiting == Waiting::no ? "" : detail_in(lang, last, last.waiting_detail));
+  append_json_nullable(out, "waiting", waits_for(last, lang));
   append_failure(out, payment, lang);
+}
+
+/// The same of one settlement.
+void append_state(std::string& out, const Settlement& leg, Lang lang) {
+  append_json_member(out, "status", public_state(leg));
+  append_json_bool(out, "in_doubt", in_doubt(leg));
+  append_json_nullable(out, "waiting", waits_for(leg, lang));
+  append_json_name(out, "failure");
+  if (leg.failure_code.empty())
+    out += "null";
+  else
+    append_failure_object(out, leg, lang);
+}
+
+/// What was posted, or will be. It is negative for a refund, which gives a share of the fee back.
+void append_fee(std::string& out, const Settlement& s, bool payee_pays) {
+  const bool unpaid = (final_status(s.status) && s.status != Status::COMPLETED) || s.compensated_by;
+  append_amount(out, "fee", s, unpaid ? 0 : s.fee);
+  append_json_member(out, "fee_paid_by", payee_pays ? "receiver" : "sender");
+}
+
+/// The settlement that has the fee and the refunds.
+const Settlement& own_leg(const PaymentView& payment) {
+  return *newest_leg(payment, payment.legs.at(0).order.kind);
+}
+
+void append_refunded_and_legs(std::string& out, const PaymentView& payment, Lang lang) {
+  const Settlement& own = own_leg(payment);
+  append_amount(out, "refunded", own,
+                payment_state(payment.legs) == "REFUNDED" ? own.order.amount.minor : own.refunded);
+  append_json_name(out, "legs");
+  out += '[';
+  for (const Settlement& leg : payment.legs) {
+    if (out.back() != '[') out += ',';
+    append_leg(out, leg, lang);
+  }
+  out += ']';
 }
 }  // namespace
 
 std::string_view payment_type(const SettlementOrder& order) {
   if (order.kind == OrderKind::payout) return "disburse";
+  if (order.kind == OrderKind::repayment) return "refund";
   return order.payee_phone ? "transfer" : "collect";
 }
 
@@ -106,7 +147,7 @@ void append_payment_receipt(std::string& out, const Settlement& first, Lang lang
 
 void append_payment(std::string& out, const PaymentView& payment, Lang lang) {
   const Settlement& first = payment.legs.at(0);
-  const Settlement& own = *newest_leg(payment, first.order.kind);  // it has the fee and the refunds
+  const Settlement& own = own_leg(payment);
   const Settlement *in = newest_leg(payment, OrderKind::collection),
                    *on = newest_leg(payment, OrderKind::payout);
   out += '{';
@@ -116,20 +157,10 @@ void append_payment(std::string& out, const PaymentView& payment, Lang lang) {
   append_json_nullable(out, "payer_operator", in ? in->order.from_bank : "");
   append_json_nullable(out, "payee_operator", on ? on->order.to_bank : first.order.to_bank);
   append_json_nullable(out, "account", first.order.account ? first.order.account.text() : "");
-  const bool unpaid = final_status(own.status) && own.status != Status::COMPLETED;
-  append_amount(out, "fee", own, unpaid ? 0 : own.fee);
-  append_json_member(out, "fee_paid_by", own.payee_pays_fee ? "receiver" : "sender");
-  append_amount(out, "refunded", own,
-                payment_state(payment.legs) == "REFUNDED" ? own.order.amount.minor : own.refunded);
+  append_fee(out, own, own.payee_pays_fee);
   append_json_time(out, "created_at", first.created_at);
   append_json_time(out, "ended_at", payment_ended(payment) ? last_leg(payment).finalized_at : 0);
-  append_json_name(out, "legs");
-  out += '[';
-  for (const Settlement& leg : payment.legs) {
-    if (out.back() != '[') out += ',';
-    append_leg(out, leg, lang);
-  }
-  out += ']';
+  append_refunded_and_legs(out, payment, lang);
   append_links(out, first.id);
   out += '}';
 }
@@ -142,12 +173,67 @@ void append_payment_status(std::string& out, const PaymentView& payment, Lang la
   out += '}';
 }
 
+const Settlement* refund_in(const PaymentView& payment, SettlementId id) {
+  const auto at = std::find_if(payment.legs.begin(), payment.legs.end(), [&](const Settlement& leg) {
+    return leg.id == id && leg.order.kind == OrderKind::repayment;
+  });
+  return at == payment.legs.end() ? nullptr : &*at;
+}
+
+void append_refund_receipt(std::string& out, SettlementId payment, const Settlement& refund, Lang lang) {
+  const SettlementOrder& order = refund.order;
+  const auto own_path = std::string(payments_path) + refund.id.text();
+  out += '{';
+  append_json_member(out, "id", refund.id.text());
+  append_json_member(out, "refund_of", payment.text());
+  append_json_member(out, "status", "INITIATED");
+  append_amount(out, "amount", refund, order.amount.minor);
+  append_json_member(out, "currency", order.amount.currency.code());
+  append_json_member(out, "payee_msisdn", order.payee_phone.text());
+  append_json_nullable(out, "reason", order.purpose);
+  append_json_nullable(out, "waiting", waits_for(refund, lang));
+  append_json_time(out, "created_at", refund.created_at);
+  append_json_name(out, "links");
+  out += '{';
+  append_json_member(out, "self", std::string(payments_path) + payment.text());
+  append_json_member(out, "refund", own_path);
+  append_json_member(out, "status", own_path + "/status");
+  out += "}}";
+}
+
+void append_refund(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang) {
+  out += '{';
+  append_json_member(out, "id", refund.id.text());
+  append_json_member(out, "refund_of", payment.legs.at(0).id.text());
+  append_state(out, refund, lang);
+  append_order(out, refund);
+  append_json_nullable(out, "reason", refund.order.purpose);
+  append_json_nullable(out, "payer_operator", "");
+  append_json_nullable(out, "payee_operator", refund.order.to_bank);
+  append_json_nullable(out, "account", refund.order.account.text());
+  append_fee(out, refund, own_leg(payment).payee_pays_fee);
+  append_json_time(out, "created_at", refund.created_at);
+  append_json_time(out, "ended_at", refund.finalized_at);
+  append_refunded_and_legs(out, payment, lang);
+  append_links(out, refund.id);
+  out += '}';
+}
+
+void append_refund_status(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang) {
+  out += '{';
+  append_json_member(out, "id", refund.id.text());
+  append_json_member(out, "refund_of", payment.legs.at(0).id.text());
+  append_state(out, refund, lang);
+  append_json_bool(out, "final", final_status(refund.status));
+  out += '}';
+}
+
 void append_leg(std::string& out, const Settlement& leg, Lang lang) {
   const SettlementOrder& order = leg.order;
   out += '{';
   append_json_member(out, "id", leg.id.text());
   append_json_member(out, "kind", to_string(order.kind));
-  append_json_member(out, "status", public_state(leg));
+  append_state(out, leg, lang);
   append_json_nullable(out, "operator",
                        order.kind == OrderKind::collection ? order.from_bank : order.to_bank);
   append_json_nullable(out, "connector", leg.connector);
@@ -156,14 +242,6 @@ void append_leg(std::string& out, const Settlement& leg, Lang lang) {
   append_json_member(out, "reference", leg.reference);
   append_json_nullable(out, "operator_reference", leg.bank_reference);
   append_json_number(out, "attempts", leg.attempts);
-  append_json_bool(out, "in_doubt", in_doubt(leg));
-  append_json_nullable(out, "waiting",
-                       leg.waiting == Waiting::no ? "" : detail_in(lang, leg, leg.waiting_detail));
-  append_json_name(out, "failure");
-  if (leg.failure_code.empty())
-    out += "null";
-  else
-    append_failure_object(out, leg, lang);
   append_json_time(out, "created_at", leg.created_at);
   append_json_time(out, "ended_at", leg.finalized_at);
   out += '}';

@@ -9,7 +9,7 @@
 
 namespace settled {
 
-/// "collect", "disburse" or "transfer": what the client ordered.
+/// "collect", "disburse", "transfer" or "refund": what the client ordered.
 std::string_view payment_type(const SettlementOrder& order);
 /// True if nothing more happens to the payment by itself.
 bool payment_ended(const PaymentView& payment);
@@ -23,6 +23,15 @@ void append_payment_receipt(std::string& out, const Settlement& first, Lang lang
 void append_payment(std::string& out, const PaymentView& payment, Lang lang);
 /// The state and what belongs to it, for clients that ask often.
 void append_payment_status(std::string& out, const PaymentView& payment, Lang lang);
+
+/// The refund with this id; null if the id is that of the payment or of another of its settlements.
+const Settlement* refund_in(const PaymentView& payment, SettlementId id);
+/// The answer to a new refund: a function of the first commit and the language.
+void append_refund_receipt(std::string& out, SettlementId payment, const Settlement& refund, Lang lang);
+/// A refund has the members of a payment. Only `refunded` and `legs` are about the whole payment.
+void append_refund(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang);
+void append_refund_status(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang);
+
 /// A settlement of a payment.
 void append_leg(std::string& out, const Settlement& leg, Lang lang);
 

@@ -131,14 +131,19 @@ void find_payment(Desk desk, const TicketPtr& ticket, SettlementId id, Then then
       });
 }
 
-template <void (*append)(std::string&, const PaymentView&, Lang)>
+template <auto of_payment, auto of_refund>
 Task show_payment(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
   return [id = *id](Desk desk, const TicketPtr& ticket) {
-    find_payment(desk, ticket, id, [](Ticket& t, const PaymentView& payment) {
-      answer_json(t, 200, [&](std::string& out) { append(out, payment, t.lang); });
+    find_payment(desk, ticket, id, [id](Ticket& t, const PaymentView& payment) {
+      answer_json(t, 200, [&](std::string& out) {
+        if (const Settlement* refund = refund_in(payment, id))
+          of_refund(out, payment, *refund, t.lang);
+        else
+          of_payment(out, payment, t.lang);
+      });
     });
   };
 }
@@ -158,7 +163,7 @@ Task timeline(Call& call) {
 // ---- Cancel.
 
 /// Only what has never left can be cancelled. The ledger decides; the client learns the state of its payment.
-void answer_cancelled(Ticket& ticket, PaymentView payment, const ActionAnswered& answered) {
+void answer_cancelled(Ticket& ticket, SettlementId id, PaymentView payment, const ActionAnswered& answered) {
   const Refusal& refusal = answered.refusal;
   const Settlement& now = answered.settlement;
   for (Settlement& leg : payment.legs)
@@ -166,15 +171,21 @@ void answer_cancelled(Ticket& ticket, PaymentView payment, const ActionAnswered&
   for (const SettlementPtr& next : answered.successors) payment.legs.push_back(as_seen(ticket, next));
   const bool too_late = refusal.code == Errc::already_resolved || now.status == Status::EXECUTING ||
                         now.status == Status::CONFIRMING;
+  const Settlement* refund = refund_in(payment, id);
   if (refusal.code != Errc::ok && too_late) {
-    refused(ticket,
-            {refusal.code, "path:id",
-             say_payment("too_late_to_cancel", payment.legs[0].id.text(), payment_state(payment.legs)),
-             say_payment("not_sent_yet_payment")});
+    refused(ticket, {refusal.code, "path:id",
+                     say_payment("too_late_to_cancel", (refund ? id : payment.legs[0].id).text(),
+                                 refund ? public_state(*refund) : payment_state(payment.legs)),
+                     say_payment("not_sent_yet_payment")});
     return;
   }
   if (refused(ticket, refusal)) return;
-  answer_json(ticket, 200, [&](std::string& out) { append_payment(out, payment, ticket.lang); });
+  answer_json(ticket, 200, [&](std::string& out) {
+    if (refund)
+      append_refund(out, payment, *refund, ticket.lang);
+    else
+      append_payment(out, payment, ticket.lang);
+  });
 }
 
 Task cancel_payment(Call& call) {
@@ -184,8 +195,11 @@ Task cancel_payment(Call& call) {
   return [id = *id, caller = call.acting(), reason = *reason](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, id, [=](Ticket&, const PaymentView& payment) {
       desk.ask<ActionAnswered>(
-          &FrontActors::intake, CancelSettlement{caller, last_leg(payment).id, reason}, ticket,
-          [payment](Ticket& t, const ActionAnswered& answered) { answer_cancelled(t, payment, answered); });
+          &FrontActors::intake,
+          CancelSettlement{caller, refund_in(payment, id) ? id : last_leg(payment).id, reason}, ticket,
+          [id, payment](Ticket& t, const ActionAnswered& answered) {
+            answer_cancelled(t, id, payment, answered);
+          });
     });
   };
 }
@@ -199,40 +213,56 @@ SettlementId collected(const PaymentView& payment) {
   return payment.legs.at(0).id;  // the ledger says why it cannot be refunded
 }
 
-/// A function of the first commit and the language.
-void append_refund(std::string& out, const Settlement& refund, Lang lang) {
-  const SettlementOrder& order = refund.order;
-  out += '{';
-  append_json_member(out, "id", refund.id.text());
-  append_json_member(out, "refund_of", order.parent.text());
-  append_json_member(out, "status", "INITIATED");
-  append_json_member(out, "amount", format_amount(order.amount.minor, order.amount.currency));
-  append_json_member(out, "currency", order.amount.currency.code());
-  append_json_member(out, "payee_msisdn", order.payee_phone.text());
-  append_json_nullable(out, "reason", order.purpose);
-  append_json_nullable(out, "waiting",
-                       refund.waiting == Waiting::no ? "" : detail_in(lang, refund, refund.waiting_detail));
-  append_json_time(out, "created_at", refund.created_at);
-  append_json_name(out, "links");
-  out += '{';
-  append_json_member(out, "self", payment_location(order.parent));
-  out += "}}";
+/// A refund that the ledger has recorded.
+struct NewRefund {
+  SettlementId payment;
+  SettlementPtr refund;
+  bool replayed = false;
+
+  Response response(int status) const {
+    auto head = json_response(status);
+    head.headers.emplace_back("Location", payment_location(payment));
+    if (replayed) mark_replayed(head);
+    return head;
+  }
+};
+
+void answer_refund_receipt(Ticket& ticket, const NewRefund& made) {
+  auto response = made.response(202);
+  append_refund_receipt(response.body, made.payment, made.refund, ticket.lang);
+  ticket.answer(std::move(response));
 }
 
-void answer_refund(Ticket& ticket, const Submission& submission) {
+/// The refund is durable, so the answer is a success whatever happens to the waiting.
+void await_refund(Desk desk, const TicketPtr& ticket, const NewRefund& made, std::chrono::seconds patience) {
+  const auto self = desk.self;
+  const auto answer_max = self->state.limits.answer_max;
+  const auto show = [=](const PaymentPage& found) {
+    const PaymentView payment = as_seen(*ticket, found.payments.at(0));
+    const Settlement* now = refund_in(payment, made.refund->id);
+    if (!now) return answer_refund_receipt(*ticket, made);
+    auto response = made.response(final_status(now->status) ? 200 : 202);
+    response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(patience.count()));
+    append_refund(response.body, payment, *now, ticket->lang);
+    ticket->answer(std::move(response));
+  };
+  const auto look = [=] {
+    self->request(self->state.actors.reader, answer_max, ReadPayment{made.payment})
+        .then([=](const PaymentPage& found) { guarded(ticket, [&] { show(found); }); },
+              [=](caf::error&) { answer_refund_receipt(*ticket, made); });
+  };
+  self->request(self->state.actors.intake, patience + answer_max, AwaitSettlement{made.refund->id, patience})
+      .then([=](const SettlementFound&) { look(); }, [=](caf::error&) { look(); });
+}
+
+/// Answers the client if no refund is on its way.
+bool refund_refused(Ticket& ticket, const Submission& submission) {
   const auto seen = as_seen(ticket, submission.settlement);
-  const Settlement& refund = seen;
-  if (submission.kind == Submission::Kind::refused) {
-    auto problem = problem_of(submission.refusal, money_after(submission.refusal));
-    if (refund.id) problem.existing_id = refund.id.text();
-    return ticket.refuse(problem);
-  }
-  if (failed_at_once(ticket, refund)) return;
-  auto response = json_response(202);
-  response.headers.emplace_back("Location", payment_location(refund.order.parent));
-  if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
-  append_refund(response.body, refund, ticket.lang);
-  ticket.answer(std::move(response));
+  if (submission.kind != Submission::Kind::refused) return failed_at_once(ticket, seen);
+  auto problem = problem_of(submission.refusal, money_after(submission.refusal));
+  if (seen->id) problem.existing_id = seen->id.text();
+  ticket.refuse(problem);
+  return true;
 }
 
 Task refund(Call& call) {
@@ -242,13 +272,21 @@ Task refund(Call& call) {
   in->owner = call.client().only_owner();
   NewSettlement order{*idempotency_key_of(call.request), digest_of_payment(*in, id->text()), std::move(*in),
                       call.request.trace_id};
-  return [id = *id, caller = call.acting(), order = std::move(order)](Desk desk, const TicketPtr& ticket) {
+  return [id = *id, caller = call.acting(), order = std::move(order),
+          patience = preferred_wait(call.request)](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, id, [=](Ticket&, const PaymentView& payment) {
       SubmitSettlements question{caller, {order}};
-      question.orders[0].order.parent = collected(payment);
+      // The ledger refuses the refund of a refund.
+      question.orders[0].order.parent = refund_in(payment, id) ? id : collected(payment);
       desk.ask<Submissions>(
           &FrontActors::intake, std::move(question), ticket,
-          [](Ticket& t, const Submissions& answer) { answer_refund(t, answer.results.at(0)); });
+          [desk, ticket, patience, first = payment.legs.at(0).id](Ticket& t, const Submissions& answer) {
+            const Submission& one = answer.results.at(0);
+            if (refund_refused(t, one)) return;
+            const NewRefund made{first, as_seen(t, one.settlement), one.kind == Submission::Kind::replayed};
+            if (patience) return await_refund(desk, ticket, made, *patience);
+            answer_refund_receipt(t, made);
+          });
     });
   };
 }
@@ -333,18 +371,18 @@ Resource payment_resource() {
            .read = list_payments},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}",
-           .summary = "One payment, with each settlement that it is made of",
+           .summary = "One payment or one refund, with each settlement of the payment",
            .needs = Scope::transfers_read,
            .answer = "Payment",
            .refusals = {Errc::not_found},
-           .read = show_payment<append_payment>},
+           .read = show_payment<append_payment, append_refund>},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/status",
-           .summary = "The state of a payment",
+           .summary = "The state of a payment or of a refund",
            .needs = Scope::transfers_read,
            .answer = "PaymentStatus",
            .refusals = {Errc::not_found},
-           .read = show_payment<append_payment_status>},
+           .read = show_payment<append_payment_status, append_refund_status>},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/timeline",
            .summary = "Everything that happened to a payment",
@@ -354,7 +392,7 @@ Resource payment_resource() {
            .read = timeline},
           {.method = "POST",
            .pattern = "/api/v1/payments/{id}/cancel",
-           .summary = "Cancel a payment of which nothing has left",
+           .summary = "Cancel a payment or a refund of which nothing has left",
            .needs = Scope::transfers_write,
            .control = Control::free,
            .body = "Reason",
@@ -370,9 +408,13 @@ Resource payment_resource() {
            .body = "Refund",
            .status = 202,
            .answer = "PaymentRefund",
+           .parameters = {"Prefer", "traceparent"},
            .refusals = with_amount(with_key(
                {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::amount_above_max,
                 Errc::currency_mismatch, Errc::insufficient_funds, Errc::no_operator, Errc::blocked_party})),
+           .other_answers = {{202, "Recorded, and on its way. With Prefer: wait, the refund as it stands",
+                              "PaymentRefund|Payment"},
+                             {200, "With Prefer: wait, the final state of the refund", "Payment"}},
            .read = refund},
       }};
 }

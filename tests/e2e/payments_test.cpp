@@ -136,6 +136,50 @@ BOOST_AUTO_TEST_CASE(a_payment_is_given_back_in_parts_up_to_its_amount) {
   BOOST_TEST(refund("{}", "back-4").status == 409);
 }
 
+BOOST_AUTO_TEST_CASE(a_refund_has_its_own_id_and_state_and_a_client_can_wait_for_it) {
+  const auto id = collect("30", "to-be-refunded").text("id");
+  const auto refund = [](const std::string& of, const std::string& key, const std::string& wait = "wait=30") {
+    return Http(Running::it->url())
+        .send("POST", "/api/v1/payments/" + of + "/refund",
+              {{"X-API-Key", Running::it->api_key()},
+               {"Idempotency-Key", key},
+               {"Prefer", wait},
+               {"Content-Type", "application/json"}},
+              R"({"amount":"10","currency":"GHS"})");
+  };
+  Running::it->fault("refuse", R"("bank":"MTN-GH","code":"NOT_ALLOWED","count":1)");
+  const auto failed = refund(id, "own-1");
+  BOOST_TEST(failed.status == 200, failed.body);
+  BOOST_TEST(failed.header("preference-applied") == "wait=30");
+  BOOST_TEST(failed.text("id") != id);
+  const auto path = "payments/" + failed.text("id");
+  for (const Reply& shown : {failed, get(path), get(path + "/status")}) {
+    BOOST_TEST(shown.text("id") == failed.text("id"));
+    BOOST_TEST(shown.text("refund_of") == id);
+    BOOST_TEST(shown.text("status") == "FAILED");
+    BOOST_TEST(!shown.text("failure/code").empty());
+  }
+  BOOST_TEST(state_of(id) == "CONFIRMED");
+
+  const auto paid = refund(id, "own-2");
+  check_confirmed(paid);
+  BOOST_TEST(paid.text("amount") == "10.00");
+  BOOST_TEST(paid.text("type") == "refund");
+  BOOST_TEST(refund(id, "own-2").replayed());
+  BOOST_TEST(refund(paid.text("id"), "own-3").text("code") == "illegal_transition");
+
+  auto http = Running::it->http();
+  const std::string reason = R"({"reason":"a test"})";
+  BOOST_REQUIRE(http.post("/api/v1/connectors/mtn_momo/hold", reason).status == 200);
+  const auto waiting = refund(id, "own-4", "wait=1");
+  BOOST_TEST(waiting.status == 202, waiting.body);
+  BOOST_TEST(get("payments/" + waiting.text("id") + "/status").text("final") == "false");
+  const auto cancelled = http.post("/api/v1/payments/" + waiting.text("id") + "/cancel", reason);
+  BOOST_TEST(cancelled.text("status") == "CANCELLED", cancelled.body);
+  BOOST_TEST(http.post("/api/v1/connectors/mtn_momo/release", reason).status == 200);
+  BOOST_TEST(get("payments/" + id).text("refunded") == "10.00");
+}
+
 BOOST_AUTO_TEST_CASE(a_payment_that_the_operator_has_cannot_be_cancelled) {
   const auto id =
       collect("5", "late-cancel", "+233241299001", "wait=0").text("id");  // approves after a second
