@@ -1,5 +1,6 @@
 #include "actors/bulk_desk.hpp"
 
+#include "actors/bulk_trial.hpp"
 #include "text/catalogue_bulk.hpp"
 
 #include <caf/send.hpp>
@@ -23,24 +24,38 @@ void tell_followers(BulkDeskSelf self, const BulkView& now) {
 }
 
 using Promise = caf::typed_response_promise<BulkFound>;
-using Then = std::function<void(const BulkView&)>;
+using Then = std::function<void()>;
 
-/// Passes a request on, and completes the answer.
-template <class Handle, class Question>
-void pass_on(BulkDeskSelf self, Promise promise, const Handle& to, const Question& question,
-             const Then& then = {}) {
-  self->request(to, caf::infinite, question)
+void show_job(BulkDeskSelf self, Promise promise, BulkId id) {
+  self->request(self->state.settings.answers, caf::infinite, ReadBulk{id})
       .then(
           [=](BulkFound& found) mutable {
             complete(self, found);
-            if (found.found && then) then(*found.found);
             promise.deliver(std::move(found));
           },
-          [=](caf::error& why) mutable {
-            // The store may have recorded an approval or a resume, although its answer is lost.
-            if constexpr (std::is_same_v<Question, ChangeBulk>) self->send(self, TakeUpBulks{});
-            promise.deliver(std::move(why));
-          });
+          [=](caf::error& why) mutable { promise.deliver(std::move(why)); });
+}
+
+/// Has the stored events put into the hash chain. `then` is called also if that takes too long.
+void record_events(
+    BulkDeskSelf self, const Then& then = [] {}) {
+  const auto& settings = self->state.settings;
+  if (!settings.recorder) return then();
+  self->request(settings.recorder, settings.follow_up_max, RecordBulkEvents{})
+      .then([=](const EventNoted&) { then(); }, [=](const caf::error&) { then(); });
+}
+
+void answer_when_recorded(BulkDeskSelf self, Promise promise, BulkFound found) {
+  complete(self, found);
+  record_events(self, [=]() mutable { promise.deliver(found); });
+}
+
+/// The store may have recorded a change, although its answer is lost.
+auto answer_lost(BulkDeskSelf self, Promise promise) {
+  return [=](caf::error& why) mutable {
+    self->send(self, TakeUpBulks{});
+    promise.deliver(std::move(why));
+  };
 }
 
 /// Gives a file, or the failed rows of a job, to an actor of its own.
@@ -54,7 +69,9 @@ caf::result<BulkFound> read_file(BulkDeskSelf self, const Question& question) {
   self->monitor(reader);
   state.readers.insert(reader.address());
   auto promise = self->make_response_promise<BulkFound>();
-  pass_on(self, promise, reader, question);
+  self->request(reader, caf::infinite, question)
+      .then([=](BulkFound& found) { answer_when_recorded(self, promise, std::move(found)); },
+            answer_lost(self, promise));
   return promise;
 }
 
@@ -65,6 +82,15 @@ void start(BulkDeskSelf self, BulkId id) {
   state.jobs.emplace(id, job);
 }
 
+BulkStopActor stop_actor_of(BulkDeskSelf self, BulkId id) {
+  auto& stop = self->state.stops[id];
+  if (!stop) {
+    stop = self->spawn(bulk_stop, self->state.settings.job, id);
+    self->monitor(stop);
+  }
+  return stop;
+}
+
 void take_up(BulkDeskSelf self, const TakeUpBulks& wish) {
   self->request(self->state.settings.store, caf::infinite,
                 ReadRunningBulks{wish.at_start, wish.at_start && self->state.settings.quarantined(),
@@ -72,7 +98,11 @@ void take_up(BulkDeskSelf self, const TakeUpBulks& wish) {
       .then(
           [self](const BulkPage& running) {
             for (const BulkView& one : running.jobs)
-              if (!self->state.jobs.contains(one.job.id)) start(self, one.job.id);
+              if (one.job.state == BulkState::STOPPED)
+                stop_actor_of(self, one.job.id);
+              else if (!self->state.jobs.contains(one.job.id))
+                start(self, one.job.id);
+            record_events(self);
           },
           [=](const caf::error&) { self->delayed_send(self, self->state.settings.restart_after, wish); });
 }
@@ -93,21 +123,56 @@ void carry_out(BulkDeskSelf self, const BulkView& now) {
   }
 }
 
+void answer_when_cancelled(BulkDeskSelf self, const Promise& promise, BulkId id) {
+  const Then show = [=] { record_events(self, [=] { show_job(self, promise, id); }); };
+  self->request(stop_actor_of(self, id), self->state.settings.follow_up_max, AwaitBulkCancels{})
+      .then([=](const BulkCancelled&) { show(); }, [=](const caf::error&) { show(); });
+}
+
+void store_change(BulkDeskSelf self, const Promise& promise, const ChangeBulk& wish) {
+  self->request(self->state.settings.store, caf::infinite, wish)
+      .then(
+          [=](BulkFound& found) {
+            complete(self, found);
+            if (found.found) carry_out(self, *found.found);
+            if (found.found && wish.step == BulkStep::stop)
+              return answer_when_cancelled(self, promise, wish.job);
+            answer_when_recorded(self, promise, std::move(found));
+          },
+          answer_lost(self, promise));
+}
+
+/// With another policy, a row that the rules refuse since the check fails by itself.
+void approve_if_whole(BulkDeskSelf self, Promise promise, const ChangeBulk& wish, const BulkJob& job) {
+  if (job.state != BulkState::CHECKED || job.policy != BulkPolicy::all_or_nothing)
+    return store_change(self, promise, wish);
+  const auto& settings = self->state.settings;
+  self->request(self->spawn(bulk_trial, BulkTrialSettings{settings.answers, settings.reader.ledger}),
+                caf::infinite, TryBulk{job})
+      .then(
+          [=](const BulkTried& tried) mutable {
+            if (!tried.refusal) return store_change(self, promise, wish);
+            promise.deliver(BulkFound{.found = {}, .refusals = {*tried.refusal}});
+          },
+          [=](caf::error& why) mutable { promise.deliver(std::move(why)); });
+}
+
 caf::result<BulkFound> change(BulkDeskSelf self, const ChangeBulk& wish) {
-  const auto& store = self->state.settings.store;
-  const Then then = [self](const BulkView& now) { carry_out(self, now); };
   auto promise = self->make_response_promise<BulkFound>();
   if (wish.step != BulkStep::approve) {
-    pass_on(self, promise, store, wish, then);
+    store_change(self, promise, wish);
     return promise;
   }
-  // The limit for one person depends on the currency of the file.
-  self->request(store, caf::infinite, ReadBulk{wish.job})
+  self->request(self->state.settings.answers, caf::infinite, ReadBulk{wish.job})
       .then(
           [=](BulkFound& found) mutable {
+            if (!found.found) {
+              promise.deliver(std::move(found));
+              return;
+            }
             ChangeBulk approval = wish;
-            if (found.found) approval.alone_max = self->state.settings.alone_max(found.found->job.currency);
-            pass_on(self, promise, self->state.settings.store, approval, then);
+            approval.alone_max = self->state.settings.alone_max(found.found->job.currency);
+            approve_if_whole(self, promise, approval, found.found->job);
           },
           [=](caf::error& why) mutable { promise.deliver(std::move(why)); });
   return promise;
@@ -116,13 +181,18 @@ caf::result<BulkFound> change(BulkDeskSelf self, const ChangeBulk& wish) {
 void actor_ended(BulkDeskSelf self, const caf::down_msg& down) {
   auto& state = self->state;
   if (state.readers.erase(down.source) > 0) return;
+  const bool failed = down.reason && down.reason != caf::exit_reason::normal;
+  if (std::erase_if(state.stops, [&](const auto& one) { return one.second.address() == down.source; }) > 0) {
+    if (failed) self->delayed_send(self, state.settings.restart_after, TakeUpBulks{});
+    return;
+  }
   const auto job = std::find_if(state.jobs.begin(), state.jobs.end(),
                                 [&](const auto& one) { return one.second.address() == down.source; });
   if (job == state.jobs.end()) return;
   const BulkId id = job->first;
   state.jobs.erase(job);
   // It may have been resumed while its actor was ending.
-  if (!down.reason || down.reason == caf::exit_reason::normal) return take_up(self, {});
+  if (!failed) return take_up(self, {});
   const auto why = self->system().render(down.reason);
   state.settings.on_failure(id, why);
   if (++state.failures[id] <= state.settings.restarts_max)
@@ -135,6 +205,7 @@ void actor_ended(BulkDeskSelf self, const caf::down_msg& down) {
       .then(
           [self](const BulkFound& paused) {
             if (paused.found) tell_followers(self, *paused.found);
+            record_events(self);
           },
           [self](const caf::error&) { self->delayed_send(self, std::chrono::seconds(10), TakeUpBulks{}); });
 }
@@ -152,6 +223,7 @@ void follow(BulkDeskSelf self, const FollowBulk& wish) {
 
 BulkDeskState::~BulkDeskState() {
   for (const auto& [id, job] : jobs) caf::anon_send_exit(job, caf::exit_reason::user_shutdown);
+  for (const auto& [id, stop] : stops) caf::anon_send_exit(stop, caf::exit_reason::user_shutdown);
 }
 
 BulkDeskWithTimers::behavior_type bulk_desk(BulkDeskSelf self, BulkDeskSettings settings) {
@@ -165,7 +237,7 @@ BulkDeskWithTimers::behavior_type bulk_desk(BulkDeskSelf self, BulkDeskSettings 
       [=](const RerunBulk& q) { return read_file(self, q); },
       [=](const ReadBulk& q) {
         auto promise = self->make_response_promise<BulkFound>();
-        pass_on(self, promise, self->state.settings.answers, q);
+        show_job(self, promise, q.job);
         return promise;
       },
       [=](const ListBulks& q) { return self->delegate(self->state.settings.answers, q); },

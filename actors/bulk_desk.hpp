@@ -2,15 +2,19 @@
 // run.
 //
 // Spawned by   runtime/, one per process.
-// Remembers    the actors of the running jobs, and the readers that follow them. After a start it asks the
-// store which
-//              jobs go on.
+// Remembers    the actors of the jobs that run or are being stopped, and the readers that follow them. After
+// a
+//              start it asks the store which jobs go on.
+// Answers      a change when its event is in the hash chain, and a stop when its payments are cancelled. It
+//              waits `follow_up_max` for each. The change is durable before, and both go on afterwards.
 // Supervises   A job whose actor fails is started again. After `restarts_max` failures it is paused, with the
-// reason. On failure   the supervisor spawns it again. The actors of its jobs end with it, and are started
-// again.
+//              reason.
+// On failure   the supervisor spawns it again. The actors of its jobs end with it, and are started again.
 #pragma once
 #include "actors/bulk_job.hpp"
 #include "actors/bulk_reader.hpp"
+#include "actors/bulk_recorder.hpp"
+#include "actors/bulk_stop.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -23,8 +27,9 @@
 namespace settled {
 
 struct BulkDeskSettings {
-  BulkStoreActor store;    // changes jobs and rows
-  BulkStoreActor answers;  // the same, for questions
+  BulkStoreActor store;        // changes jobs and rows
+  BulkStoreActor answers;      // the same, for questions
+  BulkRecorderActor recorder;  // null: the store keeps no events
   BulkReaderSettings reader;
   BulkJobSettings job;
   /// The largest sum, in minor units, that the person who has uploaded a file may approve alone.
@@ -35,6 +40,7 @@ struct BulkDeskSettings {
   std::size_t files_max = 4;
   int restarts_max = 5;
   std::chrono::milliseconds restart_after{1'000};
+  std::chrono::milliseconds follow_up_max{10'000};
   /// For the log.
   std::function<void(BulkId, const std::string& why)> on_failure = [](BulkId, const std::string&) {};
 };
@@ -48,13 +54,14 @@ struct BulkDeskState {
 
   BulkDeskSettings settings;
   std::unordered_map<BulkId, BulkJobActor> jobs;
+  std::unordered_map<BulkId, BulkStopActor> stops;
   std::unordered_map<BulkId, int> failures;     // of the actors of a job
   std::unordered_set<caf::actor_addr> readers;  // files that are being read
   std::vector<FollowBulk> followers;
   static inline const char* name = "bulk_desk";
 };
 
-/// Desk to itself: look for jobs that run and have no actor.
+/// Desk to itself: look for jobs that run or are being stopped, and have no actor.
 struct TakeUpBulks {
   bool at_start = false;
 };

@@ -96,6 +96,7 @@ void send(JobSelf self, std::int64_t portion) {
   auto rows = std::move(state.ready.front());
   state.ready.pop_front();
   SubmitSettlements question{.caller = state.job.approved_by, .orders = {}};
+  question.caller.seconded = state.job.seconded;
   question.orders.reserve(rows.size());
   for (const BulkRow& row : rows)
     question.orders.push_back({bulk_key(state.job.id, row.number), bulk_digest(state.job.id, row),

@@ -42,13 +42,44 @@ void finish(ReaderSelf self) {
   else if (job.wrong > 0 && job.policy == BulkPolicy::all_or_nothing)
     job.note = say_bulk("bulk_one_wrong", job.wrong);
   if (!job.note.empty()) job.state = BulkState::REFUSED;
-  self->request(state.settings.store, caf::infinite, EndBulkCheck{job})
+  self->request(state.settings.store, caf::infinite, EndBulkCheck{job, state.caller})
       .then([self](BulkFound& stored) { end_with(self, std::move(stored)); }, gave_up(self));
 }
 
 void read_on(ReaderSelf self);
 
-void store(ReaderSelf self, std::vector<BulkRow> rows) {
+void keep_rows(ReaderSelf self, std::vector<BulkRow> rows) {
+  auto& state = self->state;
+  for (BulkRow& row : rows) state.check->count(row);
+  self->request(state.settings.store, caf::infinite, KeepBulkRows{state.job.id, std::move(rows)})
+      .then([self](const Count&) { read_on(self); }, gave_up(self));
+}
+
+void ask_the_rules(ReaderSelf self, std::vector<BulkRow> rows) {
+  auto& state = self->state;
+  TryOrders question{.orders = {}, .tried = state.tried};
+  question.orders.reserve(rows.size());
+  for (const BulkRow& row : rows)
+    if (row.errors.empty()) question.orders.push_back(order_of(state.job, row));
+  self->request(state.settings.ledger, caf::infinite, std::move(question))
+      .then(
+          [self, rows = std::move(rows)](const OrdersTried& answer) mutable {
+            self->state.tried = answer.tried;
+            std::size_t next = 0;
+            for (BulkRow& row : rows) {
+              if (!row.errors.empty()) continue;
+              const auto& verdict = answer.verdicts.at(next++);
+              if (verdict.refusal.code != Errc::ok)
+                row.errors.push_back(cell_error("", "", verdict.refusal));
+              else if (!verdict.held.empty())
+                ++self->state.job.to_be_held;
+            }
+            keep_rows(self, std::move(rows));
+          },
+          gave_up(self));
+}
+
+void find_payees(ReaderSelf self, std::vector<BulkRow> rows) {
   auto& state = self->state;
   FindPayees question{.payer = state.job.account, .currency = state.job.currency, .phones = {}};
   question.phones.reserve(rows.size());
@@ -58,8 +89,7 @@ void store(ReaderSelf self, std::vector<BulkRow> rows) {
           [self, rows = std::move(rows)](const PayeesFound& found) mutable {
             auto& s = self->state;
             for (std::size_t i = 0; i < rows.size(); ++i) s.check->place(rows[i], found.wallets.at(i));
-            self->request(s.settings.store, caf::infinite, KeepBulkRows{s.job.id, std::move(rows)})
-                .then([self](const Count&) { read_on(self); }, gave_up(self));
+            ask_the_rules(self, std::move(rows));
           },
           gave_up(self));
 }
@@ -88,7 +118,7 @@ void read_failed_rows(ReaderSelf self) {
             std::vector<BulkRow> rows;
             for (const BulkRow& row : failed.rows)
               rows.push_back(s.check->read(cells_of(row, s.job.currency)));
-            store(self, std::move(rows));
+            find_payees(self, std::move(rows));
           },
           gave_up(self));
 }
@@ -107,12 +137,14 @@ void read_on(ReaderSelf self) {
   }
   if (state.file->refusal()) return refuse(self, *state.file->refusal());
   if (rows.empty()) return finish(self);
-  store(self, std::move(rows));
+  find_payees(self, std::move(rows));
 }
 
 void begin(ReaderSelf self) {
   auto& state = self->state;
   state.job.id = {state.settings.ids()};
+  state.job.uploaded_by = state.caller.client;
+  if (state.caller.person) state.job.first_person = state.caller.client;
   state.job.uploaded_at = state.settings.clock();
   self->request(state.settings.store, caf::infinite, BeginBulk{state.job})
       .then(
@@ -141,8 +173,8 @@ caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
   state.job.file_name = q.file_name;
   state.job.digest = state.settings.digest(q.content);
   state.job.account = q.account;
-  state.job.uploaded_by = q.caller;
-  if (q.by_person) state.job.first_person = q.caller;
+  state.job.replaces = q.replaces;
+  state.caller = q.caller;
   state.asked = self->make_response_promise<BulkFound>();
   begin(self);
   return state.asked;
@@ -151,8 +183,7 @@ caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
 caf::result<BulkFound> rerun(ReaderSelf self, const RerunBulk& q) {
   auto& state = self->state;
   state.asked = self->make_response_promise<BulkFound>();
-  state.job.uploaded_by = q.caller;
-  if (q.by_person) state.job.first_person = q.caller;
+  state.caller = q.caller;
   self->request(state.settings.store, caf::infinite, ReadBulk{q.job})
       .then(
           [self](BulkFound& found) {

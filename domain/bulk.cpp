@@ -49,6 +49,19 @@ std::string_view public_status(BulkState state) {
   return "";
 }
 
+std::string_view event_kind(BulkStep step) {
+  constexpr std::array<std::string_view, 6> kinds{
+      "bulk.approved", "", "bulk.paused", "bulk.resumed", "bulk.stopped", "bulk.finished"};
+  static_assert(kinds.size() == static_cast<std::size_t>(BulkStep::finish) + 1);
+  return kinds.at(static_cast<std::size_t>(step));
+}
+
+Money BulkJob::amount() const {
+  Money all{0, currency};
+  for (const BulkTotal& total : totals) all.minor = must_add(all.minor, total.amount);
+  return all;
+}
+
 Money BulkJob::needed() const {
   Money all{0, currency};
   for (const BulkTotal& total : totals) all.minor = must_add(all.minor, must_add(total.amount, total.fee));

@@ -22,7 +22,7 @@ enum class BulkState : std::uint8_t {
   APPROVED,
   RUNNING,
   PAUSED,   // no row is sent until a person resumes it
-  STOPPED,  // no further row will be sent
+  STOPPED,  // no further row will be sent, and payments that have not left are cancelled
   DONE,     // each row has ended
 };
 std::string_view to_string(BulkState state);
@@ -31,6 +31,8 @@ std::optional<BulkState> bulk_state_from(std::string_view text);
 std::string_view public_status(BulkState state);
 
 enum class BulkStep : std::uint8_t { approve, begin, pause, resume, stop, finish };
+/// "bulk.approved". Empty for `begin`, which only follows the approval.
+std::string_view event_kind(BulkStep step);
 
 struct BulkTransition {
   BulkState from;
@@ -123,26 +125,32 @@ struct BulkJob {
   AccountId account;
   Currency currency;
   std::int64_t rows = 0, wrong = 0;
-  std::int64_t repeated = 0;          // rows with `same_as`
-  std::vector<BulkTotal> totals;      // of the good rows
+  std::int64_t repeated = 0;      // rows with `same_as`
+  std::int64_t to_be_held = 0;    // good rows that would have waited for two people, at the time of the check
+  std::vector<BulkTotal> totals;  // of the good rows
   std::int64_t expected_seconds = 0;  // about how long it will take
-  /// Files of the last days whose rows pay the same as rows of this one.
+  /// An approved file that pays the same as so many rows of this one.
   struct Twin {
     BulkId job;
     std::int64_t rows = 0;
   };
-  std::vector<Twin> twins;
-  BulkId rerun_of;            // it sends again what failed in that job
-  std::int64_t last_row = 0;  // all rows up to this one have their settlement, or were refused
-  std::int64_t refused = 0;   // rows that the ledger refused
-  Text note;                  // why it is paused or refused
+  std::vector<Twin> twins;       // of a draft: as they are now. Later: as they were at its approval
+  BulkId rerun_of;               // it sends again what failed in that job
+  BulkId replaces, replaced_by;  // a corrected file and its draft name each other
+  std::int64_t last_row = 0;     // all rows up to this one have their settlement, or were refused
+  std::int64_t refused = 0;      // rows that the ledger refused
+  Text note;                     // why it is paused or refused
   std::string uploaded_by, approved_by;
+  std::string stopped_by, stopped_with;  // a client and its key
   /// Of the two that a large file needs: who has uploaded it or, if that was a system, who approved it first.
   std::string first_person;
+  bool seconded = false;           // that person and the one who has approved it are two
   std::int64_t failures_seen = 0;  // when a person last resumed it
   Micros uploaded_at = 0, approved_at = 0, started_at = 0, ended_at = 0;
 
   std::int64_t payments() const { return rows - wrong; }
+  /// What the payees are sent.
+  Money amount() const;
   /// What the payer needs: amounts and fees.
   Money needed() const;
 };
@@ -152,6 +160,8 @@ struct BulkCounts {
   std::int64_t open = 0;      // on their way
   std::int64_t in_doubt = 0;  // of these: the operator has not told us whether it has paid
   std::int64_t paid = 0, failed = 0;
+  std::int64_t cancelled = 0;             // of the failed ones
+  std::int64_t had_left = 0;              // of all: paid in this ledger, or handed to an operator
   std::int64_t paid_amount = 0, fee = 0;  // minor units
   std::int64_t all() const { return open + paid + failed; }
   friend bool operator==(const BulkCounts&, const BulkCounts&) = default;

@@ -142,7 +142,6 @@ void BulkCheck::check_payee_tier(BulkRow& row, const BulkPayee& payee) {
 }
 
 void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
-  ++rows_;
   check_payer_tier(row);
   if (row.payee && payee.wallet == PayeeWallet::payer) {
     refuse(row, "msisdn", row.payee.text(),
@@ -176,6 +175,10 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
              {Errc::no_operator, "", say_bulk("bulk_not_reached", row.payee.text(), facts_.currency.code()),
               names.empty() ? say("number_with_wallet") : say_bulk("bulk_wallet_or_operator", names)});
   }
+}
+
+void BulkCheck::count(BulkRow& row) {
+  ++rows_;
   if (row.errors.empty()) add(row);
   if (!row.errors.empty()) {
     ++wrong_;

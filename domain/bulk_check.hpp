@@ -46,8 +46,10 @@ class BulkCheck {
 
   /// Reads the cells. Call `place` next: only the database knows where the payee has a wallet.
   BulkRow read(BulkCells cells) const;
-  /// Finds the way to the payee, and counts the row. REQUIRES: each row once, in their order.
+  /// Finds the way to the payee. The ledger's rules are asked next. REQUIRES: each row once, in their order.
   void place(BulkRow& row, const BulkPayee& payee);
+  /// Adds the row to the totals, or to the wrong ones. REQUIRES: each row once, in their order.
+  void count(BulkRow& row);
 
   /// Sets rows, totals and the expected time of the job.
   void sum_up(BulkJob& job) const;

@@ -40,6 +40,7 @@ Task list_files(Call& call) {
                   append_json_member(out, "uploaded_by", job.uploaded_by);
                   append_json_time(out, "uploaded_at", job.uploaded_at);
                   append_json_time(out, "ended_at", job.ended_at);
+                  append_json_nullable(out, "replaced_by", job.replaced_by ? job.replaced_by.text() : "");
                   out += '}';
                 });
   });
@@ -111,35 +112,44 @@ Task result(Call& call) {
   };
 }
 
-struct Approval {
-  Digest digest{};
-  bool allow_repeat = false;
-};
+std::optional<std::vector<BulkId>> read_repeat_of(JsonFields& fields, const JsonTree& tree) {
+  const auto list = read_array(fields, "repeat_of", false, say_bulk("bulk_ids"));
+  if (!list) return std::nullopt;
+  std::vector<BulkId> ids;
+  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end) {
+    const auto id = BulkId::from(tree[i].text);
+    if (!id) {
+      fields.refuse("repeat_of", {Errc::invalid_value, "", say("not_allowed", excerpt(tree[i].text)),
+                                  say_bulk("bulk_ids")});
+      break;
+    }
+    ids.push_back(*id);
+  }
+  return ids;
+}
+
+ChangeBulk read_file_approval(JsonFields& fields, const JsonTree& tree, std::vector<Refusal>&) {
+  ChangeBulk wish{.step = BulkStep::approve};
+  if (const auto text = fields.text("digest", true)) {
+    if (const auto digest = digest_from(*text))
+      wish.digest = *digest;
+    else
+      fields.refuse("digest", {Errc::invalid_value, "", say("not_a_digest"), say_bulk("bulk_digest_form")});
+  }
+  wish.allow_repeat = fields.boolean("allow_repeat").value_or(false);
+  wish.repeat_of = read_repeat_of(fields, tree);
+  return wish;
+}
 
 Task approve_file(Call& call) {
   const auto id = id_in_path<BulkId>(call);
-  const auto approval =
-      body_of(call, parse_object<Approval>(call.request.body, {"digest", "allow_repeat"},
-                                           [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-                                             Approval in;
-                                             if (const auto text = fields.text("digest", true)) {
-                                               if (const auto digest = digest_from(*text))
-                                                 in.digest = *digest;
-                                               else
-                                                 fields.refuse("digest",
-                                                               {Errc::invalid_value, "", say("not_a_digest"),
-                                                                say_bulk("bulk_digest_form")});
-                                             }
-                                             in.allow_repeat = fields.boolean("allow_repeat").value_or(false);
-                                             return in;
-                                           }));
-  if (!id || !approval) return {};
-  ChangeBulk wish{.job = *id,
-                  .step = BulkStep::approve,
-                  .caller = call.caller(),
-                  .digest = approval->digest,
-                  .allow_repeat = approval->allow_repeat};
-  return ask<BulkFound>(&FrontActors::bulk, std::move(wish), show_now);
+  auto wish =
+      body_of(call, parse_object<ChangeBulk>(call.request.body, {"digest", "allow_repeat", "repeat_of"},
+                                             read_file_approval));
+  if (!id || !wish) return {};
+  wish->job = *id;
+  wish->caller = call.acting();
+  return ask<BulkFound>(&FrontActors::bulk, std::move(*wish), show_now, &FrontLimits::job_max);
 }
 
 template <BulkStep step>
@@ -147,16 +157,15 @@ Task change(Call& call) {
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
-  return ask<BulkFound>(&FrontActors::bulk, ChangeBulk{.job = *id, .step = step, .caller = call.caller()},
-                        show_now);
+  return ask<BulkFound>(&FrontActors::bulk, ChangeBulk{.job = *id, .step = step, .caller = call.acting()},
+                        show_now, &FrontLimits::job_max);
 }
 
 Task rerun(Call& call) {
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
-  return ask<BulkFound>(&FrontActors::bulk, RerunBulk{*id, call.caller(), call.client().person}, show_new,
-                        &FrontLimits::job_max);
+  return ask<BulkFound>(&FrontActors::bulk, RerunBulk{*id, call.acting()}, show_new, &FrontLimits::job_max);
 }
 
 /// Writes each change of the job to a stream, until the job or the client's right to see it has ended.
@@ -220,7 +229,8 @@ constexpr std::string_view schemas = R"json({
   "file": {"type": "string", "format": "binary", "description": "CSV as a spreadsheet writes it, or pain.001."},
   "account": {"type": "string", "description": "Pays all rows: a wallet or a vostro, acc_…."},
   "policy": {"$ref": "#/components/schemas/BulkPolicy"},
-  "country": {"type": "string", "examples": ["221"], "description": "The country code of numbers that have none."}}},
+  "country": {"type": "string", "examples": ["221"], "description": "The country code of numbers that have none."},
+  "file_name": {"type": "string"}, "replaces": {"type": "string", "description": "The draft that this file corrects, blk_…. It is stopped."}}},
 "BulkPolicy": {"enum": ["continue", "stop_on_error", "all_or_nothing"], "default": "continue"},
 "BulkState": {"enum": ["CHECKED", "REFUSED", "APPROVED", "RUNNING", "PAUSED", "STOPPED", "DONE"]},
 "BulkStatus": {"enum": ["PENDING", "PROCESSING", "COMPLETED", "FAILED"]},
@@ -231,21 +241,26 @@ constexpr std::string_view schemas = R"json({
   "account": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "rows": {"type": "integer"}, "wrong": {"type": "integer", "description": "Rows with errors, which are not paid."},
   "repeated": {"type": "integer", "description": "Rows that pay the same as an earlier row."}, "payments": {"type": "integer"},
+  "to_be_held": {"type": "integer", "description": "Payments that a rule would hold for two people, as the check has found."},
   "needed": {"$ref": "#/components/schemas/AmountText", "description": "Amounts and our fees."}, "available": {"$ref": "#/components/schemas/AmountText"},
   "operators": {"type": "array", "items": {"type": "object", "properties": {"operator": {"type": "string", "examples": ["house", "MTN-GH"]},
     "payments": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "fee": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"}}}},
-  "pays_again": {"type": "array", "description": "Approved files of the last ten days that pay the same.", "items": {"type": "object", "properties": {"job": {"type": "string"}, "rows": {"type": "integer"}}}},
+  "pays_again": {"type": "array", "description": "Approved files that pay the same, or have in the last ten days: as they are now, or were at the approval.", "items": {"type": "object", "properties": {"job": {"type": "string"}, "rows": {"type": "integer"}}}},
   "expected_seconds": {"type": "integer"}, "needs_second_person": {"type": "boolean"},
   "paid": {"type": "integer"}, "paid_amount": {"$ref": "#/components/schemas/AmountText"}, "fee": {"$ref": "#/components/schemas/AmountText"},
   "failed": {"type": "integer"}, "in_progress": {"type": "integer"}, "in_doubt": {"type": "integer"}, "not_sent": {"type": "integer"},
+  "cancelled": {"type": "integer", "description": "Of the failed rows: cancelled before they had left."},
+  "had_left": {"type": ["integer", "null"], "description": "If it was stopped after its approval: rows that were paid or at an operator already."},
+  "replaces": {"type": ["string", "null"]}, "replaced_by": {"type": ["string", "null"]}, "stopped_by": {"type": ["string", "null"]},
   "note": {"type": ["string", "null"], "description": "Why it is paused or refused."}, "rerun_of": {"type": ["string", "null"]},
   "uploaded_by": {"type": "string"}, "uploaded_at": {"$ref": "#/components/schemas/Time"}, "approved_by": {"type": ["string", "null"]},
   "approved_at": {"$ref": "#/components/schemas/Time"}, "started_at": {"$ref": "#/components/schemas/Time"}, "ended_at": {"$ref": "#/components/schemas/Time"},
-  "links": {"$ref": "#/components/schemas/Links"}}},
+  "links": {"type": "object", "properties": {"self": {"type": "string"}, "rows": {"type": "string"}, "result": {"type": "string"}, "progress": {"type": "string"}}}}},
 "BulkSummary": {"type": "object", "required": ["id", "file_name", "status", "state"], "properties": {
   "id": {"type": "string"}, "file_name": {"type": "string"}, "status": {"$ref": "#/components/schemas/BulkStatus"}, "state": {"$ref": "#/components/schemas/BulkState"},
   "rows": {"type": "integer"}, "wrong": {"type": "integer"}, "needed": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "uploaded_by": {"type": "string"}, "uploaded_at": {"$ref": "#/components/schemas/Time"}, "ended_at": {"$ref": "#/components/schemas/Time"}}},
+  "uploaded_by": {"type": "string"}, "uploaded_at": {"$ref": "#/components/schemas/Time"}, "ended_at": {"$ref": "#/components/schemas/Time"},
+  "replaced_by": {"type": ["string", "null"]}}},
 "BulkRow": {"type": "object", "required": ["row", "msisdn", "amount", "currency", "status", "errors"], "properties": {
   "row": {"type": "integer", "description": "As a spreadsheet counts."}, "job": {"type": "string"},
   "msisdn": {"type": "string", "description": "As written, if it is wrong."}, "amount": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
@@ -257,7 +272,8 @@ constexpr std::string_view schemas = R"json({
   "errors": {"type": "array", "items": {"type": "object", "properties": {"column": {"type": "string"}, "value": {"type": "string"}, "code": {"type": "string"}, "reason": {"type": "string"}, "suggestion": {"type": "string"}}}},
   "failure": {"$ref": "#/components/schemas/Failure"}}},
 "BulkApproval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
-  "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$"}, "allow_repeat": {"type": "boolean", "description": "The same file was approved before, and is due once more."}}}
+  "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$"}, "allow_repeat": {"type": "boolean", "description": "What approved files pay, too, is due once more."},
+  "repeat_of": {"type": "array", "items": {"type": "string"}, "description": "The files of pays_again that the person has seen. allow_repeat then holds for no others."}}}
 })json";
 
 Route upload_route(std::string_view pattern) {
@@ -269,8 +285,9 @@ Route upload_route(std::string_view pattern) {
           .body = "BulkFile",
           .status = 202,
           .answer = "Bulk",
-          .parameters = {"paying_account", "bulk_policy", "country_code", "file_name"},
-          .refusals = {Errc::file_refused, Errc::unknown_account, Errc::account_closed},
+          .parameters = {"paying_account", "bulk_policy", "country_code", "file_name", "replaces"},
+          .refusals = {Errc::file_refused, Errc::not_found, Errc::illegal_transition, Errc::unknown_account,
+                       Errc::account_closed},
           .read = upload_bulk,
           .file_body = true};
 }
@@ -322,13 +339,16 @@ Resource bulk_resource() {
            .body = "BulkApproval",
            .answer = "Bulk",
            .refusals = {Errc::not_found, Errc::illegal_transition, Errc::digest_mismatch, Errc::same_person,
-                        Errc::obligation_exists, Errc::insufficient_funds},
+                        Errc::obligation_exists, Errc::insufficient_funds, Errc::risk_refused,
+                        Errc::bank_suspended},
            .read = approve_file,
            .by_person = true},
           change_route("/api/v1/bulk/{id}/pause", "Send no further row until it is resumed",
                        change<BulkStep::pause>),
           change_route("/api/v1/bulk/{id}/resume", "Go on after a pause", change<BulkStep::resume>),
-          change_route("/api/v1/bulk/{id}/stop", "Send no further row, for good", change<BulkStep::stop>),
+          change_route("/api/v1/bulk/{id}/stop",
+                       "Send no further row, for good, and cancel those that have not left",
+                       change<BulkStep::stop>),
           change_route("/api/v1/bulk/{id}/rerun",
                        "Make a new job of the rows that have provably paid nothing", rerun, 202),
       }};

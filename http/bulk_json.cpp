@@ -59,6 +59,10 @@ void append_progress(std::string& out, const BulkView& view) {
   append_money(out, "paid_amount", counts.paid_amount, job.currency);
   append_money(out, "fee", counts.fee, job.currency);
   append_json_number(out, "failed", counts.failed);
+  append_json_number(out, "cancelled", counts.cancelled);
+  append_json_name(out, "had_left");
+  out +=
+      job.state == BulkState::STOPPED && !job.approved_by.empty() ? std::to_string(counts.had_left) : "null";
   append_json_number(out, "in_progress", counts.open);
   append_json_number(out, "in_doubt", counts.in_doubt);
   append_json_number(out, "not_sent", std::max<std::int64_t>(0, job.payments() - counts.all()));
@@ -82,6 +86,7 @@ void append_bulk(std::string& out, const BulkView& view, Lang lang) {
   append_json_number(out, "rows", job.rows);
   append_json_number(out, "wrong", job.wrong);
   append_json_number(out, "repeated", job.repeated);
+  append_json_number(out, "to_be_held", job.to_be_held);
   append_json_number(out, "payments", job.payments());
   append_money(out, "needed", needed.minor, job.currency);
   append_money(out, "available", view.available.minor, job.currency);
@@ -92,11 +97,14 @@ void append_bulk(std::string& out, const BulkView& view, Lang lang) {
   append_progress(out, view);
   append_json_nullable(out, "note", job.note.in(lang));
   append_json_nullable(out, "rerun_of", job.rerun_of ? job.rerun_of.text() : "");
+  append_json_nullable(out, "replaces", job.replaces ? job.replaces.text() : "");
+  append_json_nullable(out, "replaced_by", job.replaced_by ? job.replaced_by.text() : "");
   append_json_member(out, "uploaded_by", job.uploaded_by);
   append_json_time(out, "uploaded_at", job.uploaded_at);
   append_json_nullable(out, "approved_by", job.approved_by);
   append_json_time(out, "approved_at", job.approved_at);
   append_json_time(out, "started_at", job.started_at);
+  append_json_nullable(out, "stopped_by", job.stopped_by);
   append_json_time(out, "ended_at", job.ended_at);
   append_json_name(out, "links");
   out += '{';

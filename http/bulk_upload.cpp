@@ -14,7 +14,7 @@
 namespace settled {
 namespace {
 /// What a client says about its file: in the query, or in the fields of a form.
-const std::vector<std::string_view> settings{"account", "policy", "country", "file_name"};
+const std::vector<std::string_view> settings{"account", "policy", "country", "file_name", "replaces"};
 
 void set(UploadBulk& upload, std::string_view name, const std::string& value, std::vector<Refusal>& errors) {
   const auto refuse = [&](Text allowed) {
@@ -26,6 +26,11 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, st
       upload.account = *id;
     else
       refuse(say("account_id"));
+  } else if (name == "replaces") {
+    if (const auto id = BulkId::from(value))
+      upload.replaces = *id;
+    else
+      refuse(say_bulk("bulk_an_id"));
   } else if (name == "policy") {
     if (const auto policy = bulk_policy_from(value))
       upload.policy = *policy;
@@ -81,8 +86,7 @@ Task upload_bulk(Call& call) {
   const auto query = query_of(call, settings);
   if (!query) return {};
   UploadBulk wish;
-  wish.caller = call.caller();
-  wish.by_person = call.client().person;
+  wish.caller = call.acting();
   for (const auto name : settings)
     if (const auto& value = (*query)[name]; !value.empty()) set(wish, name, value, call.errors);
   const auto* type = call.request.header("content-type");

@@ -127,6 +127,8 @@ Json parameters() {
       {"country_code",
        parameter("query", "country", text, "The country code of numbers that have none, such as 221.")},
       {"file_name", parameter("query", "file_name", text, "What people call the file.")},
+      {"replaces",
+       parameter("query", "replaces", text, "The draft that this file corrects, blk_…. It is stopped.")},
       {"lock_state", states({"held", "posted", "released", "expired", "all"})},
       {"break_state", states({"open", "closed", "all"})},
       {"incident_state", states({"open", "closed", "all"})},

@@ -3,7 +3,9 @@
 // their rows.
 #pragma once
 #include "domain/bulk.hpp"
+#include "domain/caller.hpp"
 #include "domain/file_bytes.hpp"
+#include "messages/hub.hpp"
 #include "messages/operating.hpp"
 
 #include <caf/typed_actor.hpp>
@@ -34,22 +36,24 @@ struct BulkFound {
 /// Reads and checks a file, and stores it with everything that is wrong with it. Answer: BulkFound, with
 /// refusals if the file as a whole cannot be used: then nothing is stored.
 struct UploadBulk {
-  std::string caller;
+  Caller caller;
   std::string file_name;
   FileBytes content;
   AccountId account;
   BulkPolicy policy = BulkPolicy::go_on;
   std::string country;  // see BulkFacts::country
-  bool by_person = false;
+  BulkId replaces;      // a draft that is stopped when this file is stored
 };
 
 /// Approves, pauses, resumes or stops a job. Answer: BulkFound.
 struct ChangeBulk {
   BulkId job;
   BulkStep step = BulkStep::approve;
-  std::string caller;
-  Digest digest{};             // to approve: of the file that the person has seen
-  bool allow_repeat = false;   // to approve: the same file was approved before, and is due once more
+  Caller caller;
+  Digest digest{};            // to approve: of the file that the person has seen
+  bool allow_repeat = false;  // to approve: what other files have paid is due once more
+  /// The files that `allow_repeat` is meant for: those that the person has seen. Nothing: any.
+  std::optional<std::vector<BulkId>> repeat_of = {};
   std::int64_t alone_max = 0;  // see BulkView; set by the desk
   Text note = {};              // why the program itself pauses the job
 };
@@ -58,8 +62,7 @@ struct ChangeBulk {
 /// to approve it, as any other. A row in doubt is never in it. Answer: BulkFound, with the new job.
 struct RerunBulk {
   BulkId job;
-  std::string caller;
-  bool by_person = false;
+  Caller caller;
 };
 
 struct ReadBulk {
@@ -135,14 +138,15 @@ struct KeepBulkRows {
 /// BulkFound, with the files that pay the same.
 struct EndBulkCheck {
   BulkJob job;
+  Caller caller;
 };
 /// The file cannot be used after all. Answer: Count.
 struct DropBulk {
   BulkId job;
 };
 
-/// The jobs that are approved and go on. With `at_start`, deletes the files that were not read to their end.
-/// Answer: BulkPage.
+/// The jobs that are approved and go on, and the stopped ones that may have open payments. With `at_start`,
+/// deletes the files that were not read to their end. Answer: BulkPage.
 struct ReadRunningBulks {
   bool at_start = false;
   bool restored = false;  // the database is an older backup: pause them all
@@ -183,6 +187,22 @@ struct KeepBulkPortion {
   std::int64_t portion = 0;
 };
 
+/// Answer: OpenBulkPayments.
+struct ReadOpenBulkPayments {
+  BulkId job;
+};
+struct OpenBulkPayments {
+  std::vector<SettlementId> payments;  // the oldest first
+  bool more_may_come = false;          // a portion is on its way to the ledger
+  Caller stopped_by;
+};
+
+/// The oldest events of files that are not in the hash chain yet. Answer: BulkEvents.
+struct ReadBulkEvents {};
+struct BulkEvents {
+  std::vector<NoteEvent> events;
+};
+
 /// storage/pg_bulk: the jobs and their rows in the database.
 using BulkStoreActor = caf::typed_actor<
     caf::replies_to<BeginBulk>::with<BulkFound>, caf::replies_to<FindPayees>::with<PayeesFound>,
@@ -192,6 +212,8 @@ using BulkStoreActor = caf::typed_actor<
     caf::replies_to<ReadFailedRows>::with<BulkRows>, caf::replies_to<ChangeBulk>::with<BulkFound>,
     caf::replies_to<ReadBulk>::with<BulkFound>, caf::replies_to<ListBulks>::with<BulkPage>,
     caf::replies_to<ReadBulkItems>::with<BulkItemPage>,
-    caf::replies_to<BeginBulkPortion>::with<BulkPortionBegun>>;
+    caf::replies_to<BeginBulkPortion>::with<BulkPortionBegun>,
+    caf::replies_to<ReadOpenBulkPayments>::with<OpenBulkPayments>,
+    caf::replies_to<ReadBulkEvents>::with<BulkEvents>>;
 
 }  // namespace settled

@@ -52,10 +52,16 @@ BulkDeskActor System::Impl::start_bulk() {
         }));
   };
   const auto store = start_store("bulk_store");
+  const auto recorder = caf::actor_cast<BulkRecorderActor>(supervised(
+      "bulk_recorder", [settings = BulkRecorderSettings{store, ledger}](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(bulk_recorder, settings));
+      }));
   const bool production = config.environment == Environment::production;
   BulkDeskSettings settings{.store = store,
                             .answers = start_store("bulk_answers"),
+                            .recorder = recorder,
                             .reader = {.store = store,
+                                       .ledger = ledger,
                                        .clock = clock,
                                        .ids = system_ids(),
                                        .facts = [this](Currency currency) { return bulk_facts(currency); },

@@ -1,7 +1,10 @@
 #include "storage/pg_bulk.hpp"
 
 #include "security/digest.hpp"
+#include "storage/pg_bulk_decisions.hpp"
+#include "storage/pg_bulk_events.hpp"
 #include "storage/pg_bulk_rows.hpp"
+#include "storage/pg_bulk_twins.hpp"
 #include "storage/pg_connect.hpp"
 #include "storage/pg_settlement_row.hpp"
 #include "text/catalogue.hpp"
@@ -10,46 +13,25 @@
 
 #include <pqxx/pqxx>
 
-#include <chrono>
-
 namespace settled {
 namespace {
 using PgBulkSelf = BulkStoreActor::stateful_pointer<PgBulkState>;
-
-/// Salaries are the same each month, so older files say nothing.
-constexpr const char* twins_within = "10 days";
-constexpr int twins_max = 5;
-
-Micros now() {
-  using namespace std::chrono;
-  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-}
-
-BulkFound refused(Refusal why) { return {.found = {}, .refusals = {std::move(why)}}; }
-BulkFound no_job(BulkId id) {
-  return refused({Errc::not_found, "path:id", say_bulk("bulk_no_job", id.text()), say("id_form")});
-}
-
-std::optional<Account> account(pqxx::work& tx, AccountId id) {
-  const auto rows =
-      tx.exec_params("select " + account_columns + " from accounts where id = $1::uuid", to_string(id.uuid));
-  return rows.empty() ? std::nullopt : std::optional(account_from_row(rows[0]));
-}
 
 // The file is read.
 
 BulkFound answer(pqxx::work& tx, const BeginBulk& q) {
   BulkJob job = q.job;
-  const auto payer = account(tx, job.account);
+  const auto payer = read_paying_account(tx, job);
   if (!payer)
-    return refused({Errc::unknown_account, "account",
-                    say_payment("no_such_payment_account", job.account.text()), say("account_id")});
+    return bulk_refused({Errc::unknown_account, "account",
+                         say_payment("no_such_payment_account", job.account.text()), say("account_id")});
   if (payer->kind != AccountKind::wallet && payer->kind != AccountKind::vostro)
-    return refused({Errc::invalid_value, "account",
-                    say_payment("not_for_payments", job.account.text(), to_string(payer->kind)),
-                    say_payment("wallet_or_vostro")});
+    return bulk_refused({Errc::invalid_value, "account",
+                         say_payment("not_for_payments", job.account.text(), to_string(payer->kind)),
+                         say_payment("wallet_or_vostro")});
   if (payer->status != AccountStatus::open)
-    return refused({Errc::account_closed, "account", say("this_account_closed", job.account.text())});
+    return bulk_refused({Errc::account_closed, "account", say("this_account_closed", job.account.text())});
+  if (auto refusal = refuse_replacement(tx, job)) return bulk_refused(std::move(*refusal));
   job.currency = payer->currency;
   write_bulk_job(tx, job);
   BulkView view{.job = std::move(job), .counts = {}, .available = {}};
@@ -83,28 +65,6 @@ Count answer(pqxx::work& tx, const KeepBulkRows& q) {
   return {static_cast<std::int64_t>(q.rows.size())};
 }
 
-/// Approved files of the last days whose rows pay the same as rows of this one.
-std::vector<BulkJob::Twin> twins_of(pqxx::work& tx, const BulkJob& job) {
-  PgArray earlier(PgArray::Of::uuid);
-  for (const BulkJob& other : read_bulk_jobs(tx, "account = '" + to_string(job.account.uuid) +
-                                                     "' and approved_by <> '' and approved_at > now() - "
-                                                     "interval '" +
-                                                     twins_within + "' order by approved_at desc limit " +
-                                                     std::to_string(twins_max)))
-    earlier.uuid(other.id.uuid);
-  std::vector<BulkJob::Twin> twins;
-  // The server has no statistics of the new rows yet, and would take them for a few.
-  tx.exec0("set local enable_nestloop = off");
-  for (const auto& row : tx.exec_params(R"(
-         select old.job, count(distinct fresh.n)
-         from bulk_rows fresh join bulk_rows old on old.msisdn = fresh.msisdn and old.amount = fresh.amount
-         where fresh.job = $1::uuid and fresh.errors = '' and old.job = any($2::uuid[]) and old.errors = ''
-         group by old.job order by 2 desc)",
-                                        to_string(job.id.uuid), pqxx::binarystring(earlier.bytes())))
-    twins.push_back({{uuid_from(row[0].c_str()).value()}, row[1].as<std::int64_t>()});
-  return twins;
-}
-
 /// Marks the rows that this job sends again, and makes its digest of them. False: another job has one of
 /// them.
 bool take_failed_rows(pqxx::work& tx, BulkJob& job) {
@@ -133,7 +93,7 @@ Count answer(pqxx::work& tx, const DropBulk& q) {
 
 BulkFound answer(pqxx::work& tx, const EndBulkCheck& q) {
   const auto kept = read_bulk_job(tx, q.job.id, true);
-  if (!kept) return no_job(q.job.id);
+  if (!kept) return no_bulk_job(q.job.id);
   if (kept->state != BulkState::CHECKING) return {.found = view_bulk_job(tx, *kept), .refusals = {}};
   BulkJob job = q.job;
   // The rows were not flushed, so a restart of the database may have lost some.
@@ -142,104 +102,22 @@ BulkFound answer(pqxx::work& tx, const EndBulkCheck& q) {
   ensure(stored[0].as<std::int64_t>() == job.rows, "all rows of the file are stored");
   if (job.rerun_of && job.state == BulkState::CHECKED && !take_failed_rows(tx, job)) {
     answer(tx, DropBulk{job.id});
-    return refused({Errc::already_resolved, "path:id", say_bulk("bulk_nothing_failed", job.rerun_of.text()),
-                    say_bulk("bulk_rerun_when")});
+    return bulk_refused({Errc::already_resolved, "path:id",
+                         say_bulk("bulk_nothing_failed", job.rerun_of.text()), say_bulk("bulk_rerun_when")});
   }
-  if (!job.rerun_of) job.twins = twins_of(tx, job);
+  // The draft may have been approved while this file was read.
+  if (auto refusal = refuse_replacement(tx, job)) {
+    answer(tx, DropBulk{job.id});
+    return bulk_refused(std::move(*refusal));
+  }
+  job.twins = twins_of(tx, job);
   write_bulk_job(tx, job);
+  keep_bulk_event(tx, job.rerun_of ? "bulk.rerun" : "bulk.uploaded", job, q.caller);
+  if (job.replaces) replace_draft(tx, read_bulk_job(tx, job.replaces).value(), job.id, q.caller);
   return {.found = view_bulk_job(tx, std::move(job)), .refusals = {}};
 }
 
-// People decide.
-
-/// A file that was approved, and is the same byte for byte.
-std::optional<BulkId> paid_before(pqxx::work& tx, const BulkJob& job) {
-  const auto rows = tx.exec_params(
-      "select id from bulk_jobs where account = $1::uuid and digest = $2 and approved_by <> '' order by id "
-      "limit 1",
-      to_string(job.account.uuid), pqxx::binarystring(job.digest.data(), job.digest.size()));
-  return rows.empty() ? std::nullopt : std::optional(BulkId{uuid_from(rows[0][0].c_str()).value()});
-}
-
-std::optional<Refusal> refuse_approval(pqxx::work& tx, const BulkJob& job, const ChangeBulk& q) {
-  const auto needed = job.needed();
-  const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
-  if (!same_digest(job.digest, q.digest))
-    return Refusal{Errc::digest_mismatch, "/digest", say_bulk("bulk_digest", job.id.text()),
-                   say_bulk("bulk_shown_digest", job.id.text())};
-  if (q.caller == job.first_person && needed.minor > q.alone_max)
-    return Refusal{Errc::same_person, "",
-                   say_bulk("bulk_second_person", shown(needed.minor), shown(q.alone_max)),
-                   say_bulk("bulk_another_person")};
-  if (!q.allow_repeat)
-    if (const auto before = paid_before(tx, job))
-      return Refusal{Errc::obligation_exists, "/allow_repeat", say_bulk("bulk_paid_before", before->text()),
-                     say_bulk("bulk_allow_repeat")};
-  const auto payer = account(tx, job.account);
-  const auto has = payer ? available(*payer) : 0;
-  if (has < needed.minor)
-    return Refusal{Errc::insufficient_funds, "",
-                   say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
-                   say_bulk("bulk_fund")};
-  if (job.policy != BulkPolicy::all_or_nothing) return std::nullopt;
-  for (const BulkTotal& total : job.totals) {
-    if (total.operator_code == in_house) continue;
-    std::int64_t there = 0;
-    for (const auto& row : tx.exec_params(
-             "select " + account_columns +
-                 " from accounts where kind = 'nostro' and status = 'open' and bank = $1 and currency = $2",
-             total.operator_code, std::string(job.currency.code())))
-      there = must_add(there, available(account_from_row(row)));
-    if (there < total.amount)
-      return Refusal{Errc::insufficient_funds, "",
-                     say_bulk("bulk_short", shown(total.amount), total.operator_code, shown(there)),
-                     say_bulk("bulk_fund")};
-  }
-  return std::nullopt;
-}
-
-/// The same request has been carried out before, and its answer was lost.
-bool done_before(const BulkJob& job, const ChangeBulk& q) {
-  if (q.step == BulkStep::approve) return job.approved_by == q.caller && same_digest(job.digest, q.digest);
-  const bool is_target =
-      std::any_of(bulk_transitions.begin(), bulk_transitions.end(),
-                  [&](const BulkTransition& t) { return t.on == q.step && t.to == job.state; });
-  return is_target;
-}
-
-BulkFound answer(pqxx::work& tx, const ChangeBulk& q) {
-  auto job = read_bulk_job(tx, q.job, true);
-  if (!job || job->state == BulkState::CHECKING) return no_job(q.job);
-  const auto to = next(job->state, q.step);
-  if (!to) {
-    if (done_before(*job, q)) return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
-    return refused({Errc::illegal_transition, "path:id",
-                    say_bulk("bulk_wrong_state", q.job.text(), to_string(job->state)),
-                    say_bulk("bulk_verbs")});
-  }
-  if (q.step == BulkStep::approve) {
-    if (auto refusal = refuse_approval(tx, *job, q)) return refused(std::move(*refusal));
-    if (job->first_person.empty() && job->needed().minor > q.alone_max) {
-      job->first_person = q.caller;
-      job->note = say_bulk("bulk_one_of_two", q.caller);
-      write_bulk_job(tx, *job);
-      return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
-    }
-    job->approved_by = q.caller;
-    job->approved_at = now();
-  }
-  if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
-  // Nothing of it was sent, so its rows can go into another job.
-  if (q.step == BulkStep::stop && job->rerun_of && job->approved_by.empty())
-    tx.exec_params0("update bulk_rows set rerun_in = null where job = $1::uuid and rerun_in = $2::uuid",
-                    to_string(job->rerun_of.uuid), to_string(job->id.uuid));
-  job->state = *to;
-  job->note = q.note;
-  if (*to == BulkState::RUNNING && job->started_at == 0) job->started_at = now();
-  if (*to == BulkState::STOPPED || *to == BulkState::DONE) job->ended_at = now();
-  write_bulk_job(tx, *job);
-  return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
-}
+BulkFound answer(pqxx::work& tx, const ChangeBulk& q) { return change_bulk_job(tx, q); }
 
 // The job is paid.
 
@@ -259,6 +137,8 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
       answer(tx, ChangeBulk{.job = job.id, .step = BulkStep::pause, .note = say_bulk("bulk_restored")});
     else
       page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+  for (BulkJob& job : read_stopping_bulk_jobs(tx))
+    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
   return page;
 }
 
@@ -306,7 +186,7 @@ BulkPortionBegun answer(pqxx::work& tx, const BeginBulkPortion& q) {
 
 BulkFound answer(pqxx::work& tx, const KeepBulkPortion& q) {
   auto job = read_bulk_job(tx, q.job, true);
-  if (!job) return no_job(q.job);
+  if (!job) return no_bulk_job(q.job);
   tx.exec_params0("delete from bulk_portions where id = $1", q.portion);
   job->refused += refuse_bulk_rows(tx, q.job, q.refused);
   job->last_row = std::max(job->last_row, q.last_row);
@@ -314,11 +194,18 @@ BulkFound answer(pqxx::work& tx, const KeepBulkPortion& q) {
   return {.found = BulkView{.job = std::move(*job), .counts = {}, .available = {}}, .refusals = {}};
 }
 
+OpenBulkPayments answer(pqxx::work& tx, const ReadOpenBulkPayments& q) {
+  return read_open_bulk_payments(tx, q.job);
+}
+
+BulkEvents answer(pqxx::work& tx, const ReadBulkEvents&) { return read_bulk_events(tx); }
+
 // Questions.
 
 BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
   auto job = read_bulk_job(tx, q.job);
-  if (!job || job->state == BulkState::CHECKING) return no_job(q.job);
+  if (!job || job->state == BulkState::CHECKING) return no_bulk_job(q.job);
+  if (job->state == BulkState::CHECKED) job->twins = twins_of(tx, *job);
   return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
 }
 
@@ -374,6 +261,8 @@ BulkStoreActor::behavior_type pg_bulk(PgBulkSelf self, std::string database_url)
       [=](const BeginBulkPortion& q) { return ask(self, q); },
       [=](const KeepBulkPortion& q) { return ask(self, q); },
       [=](const ChangeBulk& q) { return ask(self, q); },
+      [=](const ReadOpenBulkPayments& q) { return ask(self, q); },
+      [=](const ReadBulkEvents& q) { return ask(self, q); },
       [=](const ReadBulk& q) { return ask(self, q); },
       [=](const ListBulks& q) { return ask(self, q); },
       [=](const ReadBulkItems& q) { return ask(self, q); },

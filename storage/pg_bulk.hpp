@@ -1,8 +1,7 @@
 // BULK STORE: the files of payments in the database.
 //
 // Spawned by   runtime/, detached, because it blocks on the database. One changes jobs and rows, a second one
-// answers
-//              questions, so that a long result delays no payment.
+//              answers questions, so that a long result delays no payment.
 // Remembers    its connection.
 // Decides      whether a person may approve, pause, resume or stop a job: in one transaction with the change.
 // Repeats      a request whose connection broke. Each one leaves the same rows when it comes twice,

@@ -22,6 +22,11 @@ const std::string with_trouble = R"(
     select substr(idem_key, $2)::bigint from settlement_transactions
     where job = $1::uuid and parent is null
       and (status in ('FAILED','ROLLED_BACK') or unknown_since is not null)) )";
+/// As the index open_settlements has it.
+const std::string payment_is_open =
+    "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
+/// A portion without a process only records a doubt: nothing of it will reach the ledger.
+const std::string portions_on_their_way = "select job from bulk_portions where process_start is not null";
 /// Cursors from here on are of rows without a problem.
 constexpr std::int64_t second_part = 1'000'000'000'000;
 }  // namespace
@@ -29,9 +34,7 @@ constexpr std::int64_t second_part = 1'000'000'000'000;
 BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   BulkView view{.job = std::move(job), .counts = {}, .available = {}};
   view.available.currency = view.job.currency;
-  for (const auto& row : tx.exec_params("select " + account_columns + " from accounts where id = $1::uuid",
-                                        to_string(view.job.account.uuid)))
-    view.available.minor = available(account_from_row(row));
+  if (const auto payer = read_paying_account(tx, view.job)) view.available.minor = available(*payer);
   if (view.job.approved_by.empty()) return view;
   // A payment that goes on over another operator has a parent, which was rolled back and does not count.
   const auto row = tx.exec_params1(R"(
@@ -40,16 +43,44 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
              count(*) filter (where status = 'COMPLETED' and compensated_by is null),
              count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent) + count(compensated_by),
              coalesce(sum(amount) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
-             coalesce(sum(fee) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint
+             coalesce(sum(fee) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
+             count(*) filter (where failure_code = 'cancelled'),
+             count(*) filter (where parent is null and failure_code <> 'cancelled'
+                                and (attempts > 0 or status in ('EXECUTING','CONFIRMING','COMPLETED')))
       from settlement_transactions where job = $1::uuid)",
                                    to_string(view.job.id.uuid));
   view.counts = {.open = row[0].as<std::int64_t>(),
                  .in_doubt = row[1].as<std::int64_t>(),
                  .paid = row[2].as<std::int64_t>(),
                  .failed = row[3].as<std::int64_t>() + view.job.refused,
+                 .cancelled = row[6].as<std::int64_t>(),
+                 .had_left = row[7].as<std::int64_t>(),
                  .paid_amount = row[4].as<std::int64_t>(),
                  .fee = row[5].as<std::int64_t>()};
   return view;
+}
+
+// The portions first: a portion is deleted after its settlements are committed.
+OpenBulkPayments read_open_bulk_payments(pqxx::transaction_base& tx, BulkId id) {
+  OpenBulkPayments open;
+  const auto job = read_bulk_job(tx, id);
+  if (!job) return open;
+  // Earlier versions did not record who has stopped a job.
+  open.stopped_by.client = job->stopped_by.empty() ? std::string(runtime_client) : job->stopped_by;
+  open.stopped_by.key = job->stopped_with;
+  open.more_may_come =
+      !tx.exec_params(portions_on_their_way + " and job = $1::uuid", to_string(id.uuid)).empty();
+  for (const auto& row : tx.exec_params("select id from settlement_transactions where job = $1::uuid and " +
+                                            payment_is_open + " order by id",
+                                        to_string(id.uuid)))
+    open.payments.push_back({uuid_from(row[0].c_str()).value()});
+  return open;
+}
+
+std::vector<BulkJob> read_stopping_bulk_jobs(pqxx::transaction_base& tx) {
+  return read_bulk_jobs(tx, "state = 'STOPPED' and id in (" + portions_on_their_way +
+                                " union select job from settlement_transactions where " + payment_is_open +
+                                ')');
 }
 
 namespace {

@@ -1,6 +1,9 @@
 #include "storage/pg_bulk_rows.hpp"
 
 #include "storage/pg_columns.hpp"
+#include "storage/pg_settlement_row.hpp"
+#include "text/catalogue.hpp"
+#include "text/catalogue_bulk.hpp"
 #include "text/hex.hpp"
 #include "text/json_text.hpp"
 #include "text/json_value.hpp"
@@ -110,17 +113,23 @@ const std::array job_columns{
     column::of<J, &J::rows>("row_count"),
     column::of<J, &J::wrong>("wrong"),
     column::of<J, &J::repeated>("repeated"),
+    column::of<J, &J::to_be_held>("to_be_held"),
     totals_column,
     column::of<J, &J::expected_seconds>("expected_seconds"),
     twins_column,
     column::optional_id<J, &J::rerun_of>("rerun_of"),
+    column::optional_id<J, &J::replaces>("replaces"),
+    column::optional_id<J, &J::replaced_by>("replaced_by"),
     column::of<J, &J::last_row>("last_row"),
     column::of<J, &J::refused>("refused"),
     note_column,
     column::of<J, &J::uploaded_by>("uploaded_by"),
     column::time<J, &J::uploaded_at>("uploaded_at"),
     column::of<J, &J::approved_by>("approved_by"),
+    column::of<J, &J::stopped_by>("stopped_by"),
+    column::of<J, &J::stopped_with>("stopped_with"),
     column::of<J, &J::first_person>("first_person"),
+    column::of<J, &J::seconded>("seconded"),
     column::of<J, &J::failures_seen>("failures_seen"),
     column::time<J, &J::approved_at>("approved_at"),
     column::time<J, &J::started_at>("started_at"),
@@ -225,6 +234,17 @@ std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool
   return jobs.empty() ? std::nullopt : std::optional(std::move(jobs.front()));
 }
 
+BulkFound bulk_refused(Refusal why) { return {.found = {}, .refusals = {std::move(why)}}; }
+BulkFound no_bulk_job(BulkId id) {
+  return bulk_refused({Errc::not_found, "path:id", say_bulk("bulk_no_job", id.text()), say("id_form")});
+}
+
+std::optional<Account> read_paying_account(pqxx::transaction_base& tx, const BulkJob& job) {
+  const auto rows = tx.exec_params("select " + account_columns + " from accounts where id = $1::uuid",
+                                   to_string(job.account.uuid));
+  return rows.empty() ? std::nullopt : std::optional(account_from_row(rows[0]));
+}
+
 void insert_bulk_rows(pqxx::transaction_base& tx, const KeepBulkRows& all) {
   std::vector<pqxx::binarystring> arrays;
   const auto table = as_table(of_rows, all.rows, arrays);
@@ -240,20 +260,22 @@ BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadUnsentRows& q) {
                                        to_string(q.job.uuid), q.after, q.limit));
 }
 
-// A payment may have been tried over several operators: each of these settlements must have failed. A break
-// says that somebody claims the opposite.
-//
-// A row was never sent if it has neither a settlement nor an open portion. One statement looks at both,
-// because a portion is deleted after its settlements are committed.
-BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
-  const auto job = read_bulk_job(tx, q.job);
-  if (!job) return {};
-  const bool stopped_after_approval = job->state == BulkState::STOPPED && !job->approved_by.empty();
-  const auto start = bulk_key_start(q.job);
-  return bulk_rows_from(tx.exec_params(
+namespace {
+/// Selects `columns` of the rows that have provably paid nothing. `more` goes on after the last condition.
+///
+/// A payment may have been tried over several operators: each of these settlements must have failed. A break
+/// says that somebody claims the opposite.
+///
+/// A row was never sent if it has neither a settlement nor an open portion. One statement looks at both,
+/// because a portion is deleted after its settlements are committed.
+pqxx::result select_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const std::string& columns,
+                           const std::string& more) {
+  const bool stopped_after_approval = job.state == BulkState::STOPPED && !job.approved_by.empty();
+  const auto start = bulk_key_start(job.id);
+  return tx.exec_params(
       R"(
       with ended as (
-        select id, substr(idem_key, $4)::bigint as n from settlement_transactions
+        select id, substr(idem_key, $2)::bigint as n from settlement_transactions
         where job = $1::uuid and parent is null and status in ('FAILED','ROLLED_BACK')),
       failed as (
         select n from ended where not exists (
@@ -265,19 +287,33 @@ BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
             or exists (select from breaks b where b.settlement_id = s.id
                                                   and (b.state = 'open' or b.kind = 'late_success'))))
       select )" +
-          bulk_row_columns + R"( from bulk_rows r
-      where job = $1::uuid and n > $2 and rerun_in is null
+          columns + R"( from bulk_rows r
+      where job = $1::uuid
         and not exists (select from bulk_portions p where p.job = r.job and p.last_row is null and r.n >= p.first_row)
         and (n in (select n from failed)
-             or ((refused or ($7 and errors = '' and not exists (
+             or ((refused or ($5 and errors = '' and not exists (
                     select from bulk_portions p
                     where p.job = r.job and r.n between p.first_row and coalesce(p.last_row, r.n))))
                  and not exists (select from settlement_transactions s
-                                 where s.caller = $5 and s.idem_key = $6::text || r.n
-                                 offset 0)))
-      order by n limit $3)",
-      to_string(q.job.uuid), q.after, q.limit, start.size() + 1, job->approved_by, start,
-      stopped_after_approval));
+                                 where s.caller = $3 and s.idem_key = $4::text || r.n
+                                 offset 0))) )" +
+          more,
+      to_string(job.id.uuid), start.size() + 1, job.approved_by, start, stopped_after_approval);
+}
+}  // namespace
+
+BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
+  const auto job = read_bulk_job(tx, q.job);
+  if (!job) return {};
+  return bulk_rows_from(select_unpaid(tx, *job, bulk_row_columns,
+                                      "and rerun_in is null and n > " + std::to_string(q.after) +
+                                          " order by n limit " + std::to_string(q.limit)));
+}
+
+std::vector<std::int64_t> unpaid_bulk_rows(pqxx::transaction_base& tx, const BulkJob& job) {
+  std::vector<std::int64_t> numbers;
+  for (const auto& row : select_unpaid(tx, job, "n", "")) numbers.push_back(row[0].as<std::int64_t>());
+  return numbers;
 }
 
 std::int64_t refuse_bulk_rows(pqxx::transaction_base& tx, BulkId job, const std::vector<BulkRow>& refused) {

@@ -24,7 +24,7 @@ const std::string path = "/api/v1/bulk";
 constexpr std::size_t problems_shown = 20;
 
 struct BulkFlags {
-  std::string file, account, policy, country, out;
+  std::string file, account, policy, country, replaces, out;
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
        rerun = false;
 };
@@ -49,7 +49,7 @@ json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
   content << in.rdbuf();
   const auto name = std::filesystem::path(o.file).filename().string();
   const auto query = filter("file_name", name) + filter("account", o.account) + filter("policy", o.policy) +
-                     filter("country", o.country);
+                     filter("country", o.country) + filter("replaces", o.replaces);
   const auto body = std::move(content).str();
   // The server closes the connection when it refuses a very large body, and its answer is lost. So the size
   // and the key are checked first.
@@ -76,6 +76,8 @@ void print_job(const json& job) {
          2);
   if (const auto count = number(job, "repeated"); count > 0)
     tell(say_bulk("bulk_ctl_repeated", grouped(count)));
+  if (const auto count = number(job, "to_be_held"); count > 0)
+    tell(say_bulk("bulk_ctl_held", grouped(count)));
   for (const auto& twin : job.value("pays_again", json::array()))
     tell(say_bulk("bulk_ctl_twin", text(twin, "job"), grouped(number(twin, "rows"))));
   if (const auto note = text(job, "note"); !note.empty()) print_line(note);
@@ -144,7 +146,11 @@ int bulk(const Context& context, const BulkFlags& o) {
   if (!context.json) print_job(job);
   if (o.approve) {
     json approval{{"digest", text(job, "digest")}};
-    if (o.allow_repeat) approval["allow_repeat"] = true;
+    if (o.allow_repeat) {
+      approval["allow_repeat"] = true;
+      approval["repeat_of"] = json::array();
+      for (const auto& twin : job.at("pays_again")) approval["repeat_of"].push_back(text(twin, "job"));
+    }
     job = change(client, job, "approve", approval);
     if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
   }
@@ -160,6 +166,8 @@ int bulk(const Context& context, const BulkFlags& o) {
     else if (state != "REFUSED")
       tell(say_bulk("bulk_ctl_result", grouped(number(job, "paid")), grouped(number(job, "failed")),
                     grouped(number(job, "in_doubt")), grouped(number(job, "not_sent")), state));
+    if (job.value("had_left", json()).is_number())
+      tell(say_bulk("bulk_ctl_stopped", grouped(number(job, "had_left")), grouped(number(job, "cancelled"))));
   }
   if (state == "REFUSED") return exit_data;
   return state == "CHECKED" ? (number(job, "wrong") > 0 ? exit_failed : exit_ok) : exit_code(job);
@@ -180,12 +188,13 @@ void add_bulk(CLI::App& app, Line& line) {
   c->add_option("--account", o->account, "The account that pays: acc_…");
   c->add_option("--policy", o->policy, "If a row cannot be paid: continue, stop_on_error or all_or_nothing");
   c->add_option("--country", o->country, "The country code of numbers that have none, such as 221");
+  c->add_option("--replaces", o->replaces, "The file that this one corrects: blk_…. It is stopped");
   c->add_flag("--approve", o->approve, "Have it paid. You approve exactly the file that is shown");
-  c->add_flag("--allow-repeat", o->allow_repeat, "Although the same file was approved before");
+  c->add_flag("--allow-repeat", o->allow_repeat, "Although approved files pay the same");
   c->add_flag("--watch", o->watch, "Follow it to the end");
   c->add_flag("--pause", o->pause, "Send no further row until --resume");
   c->add_flag("--resume", o->resume);
-  c->add_flag("--stop", o->stop, "Send no further row, for good");
+  c->add_flag("--stop", o->stop, "Send no further row, for good, and cancel those that have not left");
   c->add_flag("--rerun", o->rerun, "Make a new job of the rows that have provably paid nothing");
   c->add_option("--out", o->out, "Write the result: all rows in their order, as CSV");
   c->callback([&line, o] { line.run = [&line, o] { return bulk(line.context, *o); }; });

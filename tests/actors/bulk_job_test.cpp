@@ -80,6 +80,8 @@ BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, BooksPtr 
         return found();
       },
       [=](const ReadBulk&) { return found(); },
+      [](const ReadOpenBulkPayments&) { return OpenBulkPayments{}; },
+      [](const ReadBulkEvents&) { return BulkEvents{}; },
       [](const ListBulks&) { return BulkPage{}; },
       [](const ReadBulkItems&) { return BulkItemPage{}; },
   };

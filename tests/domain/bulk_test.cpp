@@ -30,6 +30,7 @@ struct Checked {
   BulkRow add(BulkCells row, PayeeWallet wallet = PayeeWallet::here) {
     auto read = check.read(std::move(row));
     check.place(read, {wallet});
+    check.count(read);
     return read;
   }
   BulkJob job() const {
@@ -113,6 +114,7 @@ BOOST_AUTO_TEST_CASE(fees_that_the_payer_pays_are_part_of_what_a_file_needs) {
                    .in_house_fees = FeeSchedule{.currency = xof, .bands = {{.flat = 7}}}}};
   auto row = check.read(cells(2, "+221771234567", "100"));
   check.place(row, {PayeeWallet::here});
+  check.count(row);
   BulkJob job;
   check.sum_up(job);
   BOOST_TEST(job.needed().minor == 107);

@@ -12,6 +12,7 @@
 #include <array>
 #include <csignal>
 #include <fstream>
+#include <future>
 #include <sstream>
 
 using namespace settled;
@@ -111,6 +112,62 @@ std::string pain001(int rows) {
             "</InstdAmt></Amt><Cdtr><Nm>Awa Diop</Nm></Cdtr><CdtrAcct><Id><Othr><Id>" + phone(i) +
             "</Id></Othr></Id></CdtrAcct></CdtTrfTxInf>" + std::string(400, ' ') + '\n';
   return text + "</PmtInf></CstmrCdtTrfInitn></Document>";
+}
+
+const std::string repeat = R"(,"allow_repeat":true)";
+
+/// Rows that pay `first`, `first` + 1, … to the wallets here.
+std::string salaries(int first, int rows, const std::string& line_end = "\n") {
+  std::string text = "msisdn,amount,reference" + line_end;
+  for (int i = 0; i < rows; ++i)
+    text += phone(i) + ',' + std::to_string(first + i) + ",S-" + std::to_string(i) + line_end;
+  return text;
+}
+void pay(const Reply& job, const std::string& more = "") {
+  const auto approved = approve(job, more, second_key());
+  BOOST_REQUIRE_MESSAGE(approved.status == 200, approved.body);
+  BOOST_REQUIRE(has_state(job, "DONE"));
+}
+Reply now_of(const Reply& job) { return http().get(path_of(job)); }
+
+/// An approved file whose rows all wait, because the connector of their operator is held.
+struct HeldPayroll {
+  HeldPayroll(int first, int rows) {
+    open_account(*Running::it, "nostro", "MTN-CI", "XOF", "10000000");
+    BOOST_REQUIRE(http().post("/api/v1/connectors/mtn_momo/hold", R"({"reason":"a test"})").status == 200);
+    for (int i = 0; i < rows; ++i)
+      text += "22505010" + std::to_string(10'000 + i) + ',' + std::to_string(first + i) + '\n';
+    job = upload(text);
+    BOOST_REQUIRE(approve(job, "", second_key()).status == 200);
+    BOOST_REQUIRE(eventually([&] { return now_of(job).json()["in_progress"] == rows; }));
+  }
+  void release() {
+    BOOST_TEST(http().post("/api/v1/connectors/mtn_momo/release", R"({"reason":"a test"})").status == 200);
+  }
+
+  std::string text = "msisdn,amount\n";
+  Reply job;
+};
+
+void in_database(const std::string& statement) {
+  pqxx::connection db(Running::it->database_url());
+  pqxx::nontransaction(db).exec(statement);
+}
+/// The payloads of the events about a job, each with its kind.
+std::vector<json> events_of(const Reply& job) {
+  pqxx::connection db(Running::it->database_url());
+  std::vector<json> events;
+  for (const auto& row :
+       pqxx::nontransaction(db).exec_params("select kind, payload from events where kind like 'bulk.%' and "
+                                            "payload::json ->> 'job' = $1 order by seq",
+                                            job.text("id")))
+    events.emplace_back(json::parse(row[1].c_str()))["kind"] = row[0].c_str();
+  return events;
+}
+std::string kinds_of_events(const Reply& job) {
+  std::string kinds;
+  for (const json& event : events_of(job)) kinds += event.at("kind").get<std::string>() + ' ';
+  return kinds;
 }
 
 /// A file of the server's process in /proc.
@@ -388,7 +445,7 @@ BOOST_AUTO_TEST_CASE(a_stopped_job_and_its_re_run_pay_each_row_once) {
   const auto file = payroll(12'000);
   const auto before = paid_to_wallets();
   const auto job = upload(file.text, "&policy=stop_on_error");
-  approve(job, "", second_key());
+  approve(job, repeat, second_key());  // its first rows are those of an earlier test
   BOOST_REQUIRE(eventually([&] { return http().get(path_of(job)).text("paid") != "0"; }));
   BOOST_REQUIRE(http().post(path_of(job) + "/stop", "").text("state") == "STOPPED");
   const auto rest = http().post(path_of(job) + "/rerun", "");
@@ -449,6 +506,223 @@ BOOST_AUTO_TEST_CASE(the_check_knows_what_the_tiers_of_payer_and_payee_allow) {
   approve(job, "", second_key());
   BOOST_REQUIRE(has_state(job, "DONE"));
   BOOST_TEST(http().get(path_of(job)).text("paid") == "2");
+}
+
+BOOST_AUTO_TEST_CASE(rows_that_were_paid_since_the_check_are_shown_and_need_a_persons_word) {
+  const auto first = upload(salaries(20'000, 5)), second = upload(salaries(20'000, 5, "\r\n")),
+             third = upload(salaries(20'000, 2));
+  BOOST_TEST(second.json()["pays_again"].empty());
+  pay(first);
+  BOOST_TEST(now_of(second).json()["pays_again"] == json::array({{{"job", first.text("id")}, {"rows", 5}}}));
+  const auto refused = approve(second, "", second_key());
+  BOOST_TEST(refused.text("code") == "obligation_exists");
+  BOOST_TEST(refused.text("detail").find(first.text("id")) != std::string::npos, refused.body);
+
+  const auto seen = repeat + R"(,"repeat_of":[")" + first.text("id") + "\"]";
+  pay(second, seen);
+  BOOST_TEST(now_of(second).text("pays_again/0/job") == first.text("id"));
+  BOOST_TEST(approve(third, seen, second_key()).text("errors/0/pointer") == "/repeat_of");
+  BOOST_TEST(approve(third, repeat + R"(,"repeat_of":[7])", second_key()).status == 422);
+
+  // From another account, only a reference makes it the same payment.
+  const auto other =
+      "/api/v1/bulk?account=" + open_account(*Running::it, "vostro", "DAKRSNDA", "XOF", "1000000");
+  BOOST_TEST(http().post(other, salaries(20'000, 5)).text("pays_again/0/rows") == "5");
+  BOOST_TEST(http().post(other, "msisdn,amount\n" + phone(0) + ",20000\n").json()["pays_again"].empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_twin_is_found_behind_many_other_files) {
+  pay(upload(salaries(21'000, 1)));
+  for (int i = 1; i <= 6; ++i)
+    BOOST_TEST(approve(upload(salaries(21'000 + i, 1)), "", second_key()).status == 200);
+  BOOST_TEST(approve(upload(salaries(21'000, 2)), "", second_key()).text("code") == "obligation_exists");
+}
+
+BOOST_AUTO_TEST_CASE(of_approvals_at_once_of_files_that_pay_the_same_one_passes) {
+  std::vector<Reply> jobs;
+  for (int i = 0; i < 4; ++i)
+    jobs.push_back(upload(salaries(22'000, 1) + std::string(static_cast<std::size_t>(i), '\n')));
+  std::vector<std::future<Reply>> approvals;
+  for (const Reply& job : jobs)
+    approvals.push_back(
+        std::async(std::launch::async, [&job, key = second_key()] { return approve(job, "", key); }));
+  int passed = 0;
+  for (std::size_t i = 0; i < jobs.size(); ++i) {
+    const auto answer = approvals[i].get();
+    if (answer.status == 200)
+      passed += has_state(jobs[i], "DONE");
+    else
+      BOOST_TEST(answer.text("code") == "obligation_exists");
+  }
+  BOOST_TEST(passed == 1);
+}
+
+BOOST_AUTO_TEST_CASE(a_corrected_file_replaces_the_draft_that_it_names) {
+  const auto draft = upload(salaries(23'000, 2));
+  BOOST_TEST(upload("msisdn,amount\n", "&replaces=" + draft.text("id")).text("code") == "file_refused");
+  BOOST_TEST(now_of(draft).text("state") == "CHECKED");
+  const auto corrected = upload(salaries(23'100, 2), "&replaces=" + draft.text("id"));
+  BOOST_TEST(corrected.text("replaces") == draft.text("id"));
+  BOOST_TEST(now_of(draft).text("state") == "STOPPED");
+  BOOST_TEST(now_of(draft).text("replaced_by") == corrected.text("id"));
+  BOOST_TEST(approve(draft, repeat, second_key()).text("detail").find(corrected.text("id")) !=
+             std::string::npos);
+  BOOST_TEST(kinds_of_events(draft) == "bulk.uploaded bulk.replaced ");
+  pay(corrected);
+  for (const Reply& no_draft : {draft, corrected})
+    BOOST_TEST(upload(salaries(23'200, 2), "&replaces=" + no_draft.text("id")).text("code") ==
+               "illegal_transition");
+  BOOST_TEST(upload(salaries(23'200, 2), "&replaces=blk_01m7z0srmefht84rpzfx6trkvh").status == 404);
+  BOOST_TEST(upload(salaries(23'200, 2), "&replaces=draft").text("errors/0/pointer") == "replaces");
+}
+
+BOOST_AUTO_TEST_CASE(the_approval_of_a_corrected_file_ends_its_drafts_and_no_other_file) {
+  const auto with_error = upload(salaries(24'000, 3) + "77,24003,S-3\n");
+  const auto other_amounts = upload(salaries(24'100, 4), "&file_name=june.csv");
+  const auto bonus = upload(salaries(24'200, 4), "&file_name=bonus.csv");
+  const auto next_week = upload(salaries(24'000, 4), "&file_name=next.csv");
+  const auto corrected = upload(salaries(24'000, 4), "&file_name=june.csv");
+  pay(corrected);
+  for (const Reply& draft : {with_error, other_amounts})
+    BOOST_TEST(now_of(draft).text("replaced_by") == corrected.text("id"));
+  for (const Reply& other : {bonus, next_week}) BOOST_TEST(now_of(other).text("state") == "CHECKED");
+}
+
+BOOST_AUTO_TEST_CASE(a_stop_cancels_each_row_that_has_not_left) {
+  HeldPayroll held(25'000, 40);
+  const auto again = upload(held.text + '\n');
+  BOOST_TEST(approve(again, "", second_key()).text("code") == "obligation_exists");  // nothing is paid yet
+  const auto stopped = http().post(path_of(held.job) + "/stop", "");
+  BOOST_TEST(stopped.text("cancelled") == "40", stopped.body);
+  BOOST_TEST(stopped.text("had_left") == "0");
+  BOOST_TEST(stopped.text("in_progress") == "0");
+  held.release();
+
+  // What was cancelled can be paid by another file, and then a re-run would pay it twice.
+  const auto rerun = http().post(path_of(held.job) + "/rerun", "");
+  BOOST_TEST(rerun.text("payments") == "40");
+  pay(again);
+  BOOST_TEST(approve(rerun, "", second_key()).text("code") == "obligation_exists");
+  BOOST_TEST(now_of(held.job).text("paid") == "0");
+}
+
+BOOST_AUTO_TEST_CASE(a_stop_while_rows_are_leaving_says_how_many_had_left) {
+  HeldPayroll held(26'000, 150);
+  held.release();
+  BOOST_REQUIRE(eventually([&] { return now_of(held.job).text("paid") != "0"; }));
+  const auto stopped = http().post(path_of(held.job) + "/stop", "");
+  await_all_final(*Running::it);
+  const auto end = now_of(held.job).json();
+  BOOST_TEST_MESSAGE(stopped.body);
+  if (stopped.status == 200) {
+    BOOST_TEST(end["paid"] == stopped.json()["had_left"]);
+    BOOST_TEST(end["cancelled"] == stopped.json()["cancelled"]);
+  }
+  BOOST_TEST(end["paid"].get<int>() + end["cancelled"].get<int>() == 150);
+  BOOST_TEST(Running::it->verify({}).ok());
+}
+
+BOOST_AUTO_TEST_CASE(a_stop_that_a_crash_has_interrupted_is_finished_after_the_start) {
+  HeldPayroll held(27'000, 10);
+  in_database("update bulk_jobs set state = 'STOPPED', ended_at = now(), stopped_by = 'awa' where id = '" +
+              to_string(BulkId::from(held.job.text("id"))->uuid) + "'");
+  Running::it->end(SIGKILL);
+  Running::it->start();
+  BOOST_TEST(eventually([&] { return now_of(held.job).text("cancelled") == "10"; }));
+  held.release();
+}
+
+BOOST_AUTO_TEST_CASE(each_decision_is_one_event_with_its_client_and_without_the_payees) {
+  HeldPayroll held(28'000, 2);
+  for (const char* verb : {"/pause", "/pause", "/resume", "/stop", "/stop"})
+    BOOST_TEST(http().post(path_of(held.job) + verb, "").status == 200);
+  held.release();
+  BOOST_TEST(kinds_of_events(held.job) ==
+             "bulk.uploaded bulk.approved bulk.paused bulk.resumed bulk.stopped ");
+  const auto rerun = http().post(path_of(held.job) + "/rerun", "");
+  BOOST_TEST(events_of(rerun).at(0).at("rerun_of") == held.job.text("id"));
+  const auto job = now_of(held.job);
+  for (const json& event : events_of(job)) {
+    BOOST_TEST(event.at("client") ==
+               job.text(event.at("kind") == "bulk.approved" ? "approved_by" : "uploaded_by"));
+    BOOST_TEST(event.contains("key"));
+    BOOST_TEST(event.at("digest") == job.text("digest"));
+    BOOST_TEST(event.at("payments") == 2);
+    BOOST_TEST(event.at("amount") == "56001");
+    BOOST_TEST(event.dump().find("22505010") == std::string::npos);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_crash_between_an_approval_and_its_event_neither_loses_nor_doubles_the_event) {
+  // A trigger holds the event on its way into the chain, and then on its way out of the store. It does so
+  // only until the database ends with the process.
+  int amount = 29'000;
+  for (const std::string step : {"insert on events", "delete on bulk_events"}) {
+    const auto job = upload(salaries(++amount, 1));
+    {
+      pqxx::connection db(Running::it->database_url());
+      pqxx::nontransaction tx(db);
+      const auto now = tx.quote(tx.exec1("select now()")[0].c_str());
+      tx.exec(
+          "create function waits() returns trigger language plpgsql as $$ begin "
+          "if pg_postmaster_start_time() < " +
+          now +
+          " then perform pg_sleep(600); end if; "
+          "return coalesce(new, old); end $$; create trigger waits before " +
+          step + " for each row execute function waits()");
+      const auto approval =
+          std::async(std::launch::async, [&job, key = second_key()] { return approve(job, "", key); });
+      BOOST_TEST(eventually(
+          [&] { return !tx.exec("select from pg_stat_activity where wait_event = 'PgSleep'").empty(); }));
+      Running::it->end(SIGKILL);
+    }
+    Running::it->start();
+    in_database("drop function waits cascade");
+    BOOST_TEST(eventually([&] { return kinds_of_events(job).ends_with("bulk.finished "); }));
+    BOOST_TEST(kinds_of_events(job) == "bulk.uploaded bulk.approved bulk.finished ");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_check_and_the_approval_know_the_rules_against_fraud) {
+  const std::string rule = "/api/v1/records/risk_rule/daily";
+  const auto change =
+      http().send("PUT", rule, {{"X-API-Key", Running::it->api_key()}, {"Content-Type", "application/json"}},
+                  R"({"reason":"test","value":{"check":"total","by":"payer","window_s":86400,)"
+                  R"("currency":"XOF","above":"1500","action":"refuse","text":"a day"}})");
+  BOOST_REQUIRE_MESSAGE(change.status == 202, change.body);
+  Http(Running::it->url(), second_key())
+      .post(rule + "/approve", json{{"digest", change.text("proposal/digest")}}.dump());
+  const auto payer = Running::wallet("+221770000083");
+  http().post("/api/v1/accounts/" + payer + "/fund", R"({"amount":"9000","currency":"XOF"})", payer);
+  const auto file_of = [&](int rows, int amount, const std::string& policy) {
+    std::string text = "msisdn,amount\n";
+    for (int i = 0; i < rows; ++i) text += phone(i) + ',' + std::to_string(amount) + '\n';
+    return http().post("/api/v1/bulk?policy=" + policy + "&account=" + payer, text);
+  };
+  const auto whole = file_of(20, 100, "all_or_nothing");
+  BOOST_TEST(whole.text("state") == "REFUSED");
+  BOOST_TEST(whole.text("wrong") == "5");
+  BOOST_TEST(http().get(path_of(whole) + "/rows").text("data/0/errors/0/code") == "risk_refused");
+  BOOST_TEST(file_of(2'500, 1, "continue").text("payments") == "1500");  // counted over its portions
+
+  const auto fitted = file_of(10, 100, "all_or_nothing");
+  BOOST_TEST(fitted.text("state") == "CHECKED");
+  pay(file_of(10, 101, "continue"));
+  const auto refused = approve(fitted, "", second_key());
+  BOOST_TEST(refused.text("code") == "risk_refused");
+  BOOST_TEST(refused.text("detail").find("row 6") != std::string::npos, refused.body);
+  BOOST_TEST(now_of(fitted).text("state") == "CHECKED");
+}
+
+BOOST_AUTO_TEST_CASE(a_refused_cell_comes_back_without_its_invisible_characters) {
+  const std::string turns_the_text = "\xE2\x80\xAE";
+  const auto job = upload("msisdn,amount,name\n7" + turns_the_text + "7,1" + turns_the_text + "0,A" +
+                          turns_the_text + "\n");
+  for (const char* part : {"/result", "/rows"}) {
+    const auto shown = http().get(path_of(job) + part).body;
+    BOOST_TEST(shown.find("7?7") != std::string::npos, shown);
+    BOOST_TEST(shown.find(turns_the_text) == std::string::npos, shown);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -53,19 +53,31 @@ BulkStoreActor SimPayroll::spawn_store() {
   return world_.system().spawn([this](BulkStoreActor::pointer) -> BulkStoreActor::behavior_type {
     return {handler<ReadRunningBulks>(), handler<ReadUnsentRows>(), handler<BeginBulkPortion>(),
             handler<KeepBulkPortion>(), handler<ChangeBulk>(), handler<ReadBulk>(),
+            handler<ReadOpenBulkPayments>(),
             // A job that runs does not ask these.
             [](const BeginBulk&) { return BulkFound{}; }, [](const FindPayees&) { return PayeesFound{}; },
             [](const KeepBulkRows&) { return Count{}; }, [](const EndBulkCheck&) { return BulkFound{}; },
             [](const DropBulk&) { return Count{}; }, [](const ReadFailedRows&) { return BulkRows{}; },
-            [](const ListBulks&) { return BulkPage{}; }, [](const ReadBulkItems&) { return BulkItemPage{}; }};
+            [](const ReadBulkEvents&) { return BulkEvents{}; }, [](const ListBulks&) { return BulkPage{}; },
+            [](const ReadBulkItems&) { return BulkItemPage{}; }};
   });
 }
 
 BulkPage SimPayroll::answer(const ReadRunningBulks& q) {
   if (q.at_start)
     std::erase_if(portions_, [&](const auto& one) { return one.second.process_start < q.process_start; });
-  if (job_.state != BulkState::APPROVED && job_.state != BulkState::RUNNING) return {};
+  const auto open = answer(ReadOpenBulkPayments{});
+  const bool stopping = job_.state == BulkState::STOPPED && (open.more_may_come || !open.payments.empty());
+  if (job_.state != BulkState::APPROVED && job_.state != BulkState::RUNNING && !stopping) return {};
   return {.jobs = {view()}};
+}
+
+OpenBulkPayments SimPayroll::answer(const ReadOpenBulkPayments&) const {
+  OpenBulkPayments open{.more_may_come = !portions_.empty()};
+  for (const BulkRow& row : rows_)
+    for (const auto& s : payments_of(row))
+      if (!final_status(s->status)) open.payments.push_back(s->id);
+  return open;
 }
 
 BulkRows SimPayroll::answer(const ReadUnsentRows& q) const {

@@ -33,6 +33,7 @@ class SimPayroll {
   BulkFound answer(const KeepBulkPortion& q);
   BulkFound answer(const ChangeBulk& q);
   BulkFound answer(const ReadBulk&) const { return {.found = view()}; }
+  OpenBulkPayments answer(const ReadOpenBulkPayments&) const;
   BulkView view() const;
   std::vector<SettlementPtr> payments_of(const BulkRow& row) const;
   void note_rows_for_rerun();

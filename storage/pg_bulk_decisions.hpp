@@ -1,0 +1,19 @@
+// Decides whether a file may be approved, paused, resumed, stopped or replaced, and records it with its
+// event.
+#pragma once
+#include "messages/bulk.hpp"
+
+#include <pqxx/transaction_base>
+
+#include <optional>
+
+namespace settled {
+
+BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& wish);
+
+/// Why `job` cannot take the place of the draft `job.replaces`. Locks the draft.
+std::optional<Refusal> refuse_replacement(pqxx::transaction_base& tx, const BulkJob& job);
+/// Stops the draft for good. REQUIRES: it was never approved, and is locked.
+void replace_draft(pqxx::transaction_base& tx, BulkJob draft, BulkId by, const Caller& caller);
+
+}  // namespace settled
