@@ -321,6 +321,22 @@ void add_order_fields(Json& schemas) {
   }
 }
 
+/// A settlement may be a leg of any kind of payment, so it has values that no order between banks has.
+void widen_settlement(Json& schemas) {
+  Json& members = schemas.at("Settlement").at("properties");
+  const auto text = [](const char* description) {
+    return Json{{"type", "string"}, {"description", description}};
+  };
+  members["from_bank"] = members["to_bank"] =
+      text("A BIC. In a payment of wallets: the code of an operator, a phone number, or empty.");
+  members["obligation_id"] = text("In a payment of wallets it may be empty.");
+  members["parent"] = text("The settlement that this one follows or refunds.");
+  Json kinds = Json::array();
+  for (int kind = 0; kind <= static_cast<int>(OrderKind::repayment); ++kind)
+    kinds.push_back(to_string(static_cast<OrderKind>(kind)));
+  members["kind"] = {{"enum", kinds}, {"description", "Left out: settlement."}};
+}
+
 void add_account_fields(Json& schemas) {
   for (const AccountField& field : account_fields()) {
     const auto add = [&](Json& schema, std::string_view of_field) {
@@ -371,6 +387,7 @@ std::string make_document() {
   auto schemas = Json::parse(common_schemas);
   for (const Resource& resource : resources()) schemas.update(Json::parse(resource.schemas));
   add_order_fields(schemas);
+  widen_settlement(schemas);
   add_account_fields(schemas);
   for (auto& [name, schema] : schemas.items()) describe_defaults(schema);
   document["components"] = {{"securitySchemes",

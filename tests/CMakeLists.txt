@@ -49,7 +49,9 @@ settled_tests(postgres LINK settled_postgres PkgConfig::PQXX)
 settled_tests(connectors LINK settled_connectors settled_sandbox PROGRAMS settled-sandbox)
 settled_tests(sandbox LINK settled_sandbox PkgConfig::HTTPLIB PROGRAMS settled-sandbox)
 settled_tests(port LINK settled_http)
-settled_tests(http LINK settled_http PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
+add_library(settled_json_schema STATIC json_schema.cpp)
+target_link_libraries(settled_json_schema PUBLIC settled_text nlohmann_json::nlohmann_json PRIVATE settled_test_options)
+settled_tests(http LINK settled_http settled_json_schema PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 settled_tests(tree LINK settled_domain settled_http)
 # A TypeScript client of the API's document. Needs npm; the first run fetches three packages.
 add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/http_tests $<TARGET_FILE:http_tests>
@@ -86,8 +88,9 @@ settled_tests(runtime
 
 # The whole program with its children, driven over its port.
 settled_tests(e2e LABELS e2e
-              LINK settled_harness settled_storage settled_http PROGRAMS settled settled-sandbox settlectl)
-target_sources(e2e_tests PRIVATE e2e/process_fixture.cpp e2e/load.cpp)
+              LINK settled_harness settled_storage settled_http settled_json_schema
+              PROGRAMS settled settled-sandbox settlectl)
+target_sources(e2e_tests PRIVATE e2e/process_fixture.cpp e2e/documented_answers.cpp e2e/load.cpp)
 
 set(bench ${CMAKE_SOURCE_DIR}/apps/tools/bench)
 settled_tests(bench LINK settled_domain nlohmann_json::nlohmann_json)

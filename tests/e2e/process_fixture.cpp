@@ -2,6 +2,7 @@
 
 #include "postgres/child_process.hpp"
 #include "postgres/postgres_cluster.hpp"
+#include "tests/e2e/documented_answers.hpp"
 
 #include <boost/test/results_collector.hpp>
 #include <boost/test/unit_test.hpp>
@@ -54,7 +55,23 @@ bool test_failed() {
   const auto id = framework::current_test_case_id();
   return id != INV_TEST_UNIT_ID && !results_collector.results(id).passed();
 }
+
+Reply compared(const std::string& method, const std::string& path, Reply reply) {
+  compare_with_document(method, path, reply);
+  report_undocumented_answers();
+  return reply;
+}
 }  // namespace
+
+Reply Http::get(const std::string& path) { return compared("GET", path, Web::get(path)); }
+Reply Http::remove(const std::string& path) { return compared("DELETE", path, Web::remove(path)); }
+Reply Http::post(const std::string& path, const std::string& body, const std::string& idempotency_key) {
+  return compared("POST", path, Web::post(path, body, idempotency_key));
+}
+Reply Http::send(const std::string& method, const std::string& path, const Headers& headers,
+                 const std::string& body) {
+  return compared(method, path, Web::send(method, path, headers, body));
+}
 
 struct EventStream::Client {
   std::unique_ptr<httplib::Client> http;
@@ -85,6 +102,7 @@ std::string EventStream::seen() const {
 Settled::Settled(std::vector<std::string> flags)
     : folder_(fresh_folder()), flags_(std::move(flags)), process_(folder_, folder_ / "settled.log") {}
 Settled::~Settled() {
+  report_undocumented_answers();  // of other threads
   if (test_failed()) {
     const auto all = log();
     BOOST_TEST_MESSAGE("settled said: " << all.substr(all.size() - std::min<std::size_t>(all.size(), 6'000)));

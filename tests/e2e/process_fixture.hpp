@@ -22,10 +22,19 @@ using tools::eventually;
 using tools::Headers;
 using tools::Reply;
 
-/// A client that is patient enough for a build with sanitizers.
-struct Http : tools::Web {
+/// A client that is patient enough for a build with sanitizers. It compares each answer with /openapi.json.
+class Http : private tools::Web {
+ public:
   explicit Http(const std::string& url, std::string api_key = {})
       : Web(url, std::move(api_key), std::chrono::seconds(90)) {}
+
+  Reply get(const std::string& path);
+  Reply post(const std::string& path, const std::string& body, const std::string& idempotency_key = {});
+  Reply remove(const std::string& path);
+  /// With these headers only, without the API key.
+  Reply send(const std::string& method, const std::string& path, const Headers& headers,
+             const std::string& body);
+  using Web::url;
 };
 
 /// Collects what an event stream says, until it goes.

@@ -1,6 +1,10 @@
 // The OpenAPI document must be one that generators of clients accept.
 #include "http/openapi.hpp"
 
+#include "http/openapi_schemas.hpp"
+#include "http/routes.hpp"
+#include "tests/json_schema.hpp"
+
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
 
@@ -60,6 +64,37 @@ BOOST_AUTO_TEST_CASE(everything_that_is_named_is_there) {
   const auto text = document().dump();
   for (std::sregex_iterator at(text.begin(), text.end(), name), end; at != end; ++at)
     BOOST_TEST(document().contains(Json::json_pointer((*at)[1].str())), (*at)[1].str());
+}
+
+BOOST_AUTO_TEST_CASE(no_two_resources_describe_a_schema_of_the_same_name) {
+  std::set<std::string> names;
+  const auto add = [&](std::string_view text) {
+    const auto schemas = Json::parse(text);
+    for (const auto& one : schemas.items()) BOOST_TEST(names.insert(one.key()).second, one.key());
+  };
+  add(common_schemas);
+  for (const Resource& resource : resources()) add(resource.schemas);
+}
+
+BOOST_AUTO_TEST_CASE(the_comparison_of_answers_finds_each_kind_of_mismatch) {
+  const auto schemas = Json::parse(R"({
+    "Id": {"type": "string", "pattern": "^a", "maxLength": 2},
+    "One": {"type": "object", "required": ["id"], "properties": {
+      "id": {"$ref": "#/Id"}, "day": {"type": ["string", "null"], "format": "date"}, "kind": {"enum": ["x"]},
+      "list": {"items": {"type": "integer", "minimum": 1}}, "free": {"type": "object"}, "new": {"contains": 1},
+      "either": {"oneOf": [{"type": "number"}, {"type": "integer"}]},
+      "both": {"allOf": [{"properties": {"a": true}}, {"properties": {"b": true}}]}}}})");
+  const auto found = [&](const char* value) {
+    return tests::mismatches(Json::parse(value), schemas.at("One"), schemas).size();
+  };
+  BOOST_TEST(found(R"({"id":"aé","day":null,"kind":"x","list":[1],"free":{"z":1},"either":1.5,
+                       "both":{"a":1,"b":2}})") == 0U);
+  for (const char* wrong :
+       {"[]", "{}", R"({"id":7})", R"({"id":"b"})", R"({"id":"abc"})", R"({"id":"a","other":1})",
+        R"({"id":"a","day":"today"})", R"({"id":"a","kind":"y"})", R"({"id":"a","list":[1,0]})",
+        R"({"id":"a","list":[1.5]})", R"({"id":"a","new":[]})", R"({"id":"a","either":1})",
+        R"({"id":"a","either":"1"})", R"({"id":"a","both":{"c":1}})"})
+    BOOST_TEST(found(wrong) == 1U, wrong);
 }
 
 // tests/api_client compiles a client from it.
