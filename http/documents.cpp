@@ -54,7 +54,7 @@ std::optional<Response> problem_page(const Request& request, const FrontStatus&)
 
 Resource document_resource() {
   return {.schemas = R"json({
-"Links": {"type": "object", "additionalProperties": {"type": "string"}},
+"Places": {"type": "object", "additionalProperties": {"type": "string"}},
 "ProblemType": {"type": "object", "properties": {"type": {"type": "string"}, "code": {"type": "string"}, "status": {"type": "integer"},
   "title": {"type": "string"}, "title_fr": {"type": "string"}, "retryable": {"type": "boolean"}}}
 })json",
@@ -63,7 +63,7 @@ Resource document_resource() {
                .pattern = "/",
                .summary = "Where things are",
                .needs = Scope::open,
-               .answer = "Links",
+               .answer = "Places",
                .other_answers = {{302, "To the console, for a browser", ""}},
                .answer_at_once = root},
               {.method = "GET",

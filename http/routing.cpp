@@ -20,6 +20,12 @@ std::string chosen(const WayChoice& choice) {
   return way.connector + ' ' + way.operator_code;
 }
 
+/// The choice that an event has recorded, without the client and the key that caused it.
+std::string choice_in(const std::string& payload) {
+  const auto cause = payload.rfind(R"(,"client":)");
+  return cause == std::string::npos ? payload : payload.substr(0, cause) + '}';
+}
+
 /// True if the recorded facts lead to the recorded choice again.
 bool confirmed(const std::string& recorded) {
   auto choice = way_choice_from(recorded);
@@ -43,9 +49,9 @@ Task explain(Call& call) {
         answer_list(ticket, "choices", found.choices, [](std::string& out, const WaysFound::Choice& one) {
           out += '{';
           append_json_member(out, "settlement", one.settlement.text());
-          append_json_bool(out, "confirmed", confirmed(one.choice));
+          append_json_bool(out, "confirmed", confirmed(choice_in(one.choice)));
           append_json_name(out, "choice");
-          out += one.choice;
+          out += choice_in(one.choice);
           out += '}';
         });
       },
@@ -71,7 +77,7 @@ struct Comparison {
     before->choose();
     if (!before->chosen) return;
     ++payments;
-    unconfirmed += !confirmed(one.choice);
+    unconfirmed += !confirmed(choice_in(one.choice));
     WayChoice after = *before;
     after.weights = weights;
     after.choose();

@@ -261,7 +261,7 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
   const Status from = found->second->status;
   // These steps were recorded before. The settlement's actor continues from the recorded state.
   if (!possible(from, step.path)) return SettlementFound{true, found->second, false};
-  ensure((found->second->accepted_at == 0 && !step.accepted) || step.proof.empty(),
+  ensure(found->second->accepted_at == 0 || step.proof.empty(),
          "what a rail has accepted is never proved absent");
   ensure(step.path.back() != Event::abandon || needs_approval(found->second->order),
          "only what holds no money of ours is abandoned");
@@ -275,10 +275,6 @@ std::optional<SettlementFound> LedgerBook::advance(const AdvanceSettlement& step
     steps += (steps.size() > 1 ? ",\"" : "\"") + std::string(to_string(s.status)) + '"';
   }
   steps += ']';
-  if (step.accepted) {
-    take_answer(s, *step.accepted);
-    batch.attempts.push_back({s.id, *step.accepted, {}});
-  }
   take_answer(s, step.attempt);
   if (final_status(s.status)) finish(s, step, now, batch);
   // In the good case (the first send was executed at once) the settlement's own row has all of the attempt.

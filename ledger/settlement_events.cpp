@@ -61,7 +61,6 @@ std::string opened_payload(const Settlement& s) {
 std::string advanced_payload(const Settlement& s, const AdvanceSettlement& step, const std::string& steps) {
   JsonObject json;
   json.text("status", to_string(s.status)).raw("steps", steps);
-  if (step.accepted) json.text("sent", to_string(step.accepted->answer.outcome));
   if (step.attempt.kind != Attempt::Kind::none) {
     json.text(step.attempt.kind == Attempt::Kind::send ? "sent" : "asked",
               to_string(step.attempt.answer.outcome));

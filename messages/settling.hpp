@@ -111,8 +111,6 @@ struct AdvanceSettlement {
   SettlementId id;
   std::vector<Event> path;
   Attempt attempt;
-  /// With an inquiry: the send before it, if the bank has accepted it and this is not recorded yet.
-  std::shared_ptr<const Attempt> accepted;
   std::string proof;         // with `absent`: why a resend cannot pay twice
   std::string failure_code;  // with `reject` and `expire`
   Text failure_detail;

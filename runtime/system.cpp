@@ -1,3 +1,4 @@
+#include "config/collector.hpp"
 #include "config/load.hpp"
 #include "runtime/endpoint.hpp"
 #include "runtime/sandbox_connectors.hpp"
@@ -44,7 +45,9 @@ void System::Impl::start_traces() {
   traces = std::make_unique<TraceExport>(
       TraceExportSettings{.endpoint = endpoint.substr(0, endpoint.find_last_not_of('/') + 1),
                           .clock = clock,
-                          .on_dropped = [this](std::size_t spans) { metrics.spans_dropped(spans); }});
+                          .on_dropped = [this](std::size_t spans) { metrics.spans_dropped(spans); },
+                          .headers = collector_headers_from(config.telemetry.otlp_headers.reveal())
+                                         .value_or(std::vector<std::string>{})});
 }
 
 void System::Impl::start_database() {

@@ -77,6 +77,9 @@ BOOST_FIXTURE_TEST_CASE(the_clients_of_the_configuration_are_persons_until_two_o
   set("client", "sena", R"({"participant":"house","role":"operator","person":true})");
   BOOST_TEST(is_person());  // she would have to approve what she has asked for
   set("client", "abla", R"({"participant":"house","role":"approver","person":true})");
+  key("sena");
+  BOOST_TEST(is_person());  // abla has no key yet
+  key("abla");
   BOOST_TEST(!is_person());
   BOOST_TEST(ring.find(sha256("first"), now).client->scopes.has(Scope::clients_write));
 }
