@@ -60,6 +60,15 @@ groups:
           console: "{{ $externalLabels.settled_url }}/console/doubt"
           runbook: docs/runbook.md#bank-silent
 
+      - alert: SettledMoneyNeedsPeople
+        expr: settled_open_breaks{kind=~"stuck_in_transit|late_success|late_refusal|contradiction|no_verdict"} > 0
+        labels: {severity: page}
+        annotations:
+          summary: "Open breaks of the kind {{ $labels.kind }}: {{ $value }}. Money is stuck, or the books and a bank disagree."
+          summary_fr: "Désaccords ouverts de la sorte {{ $labels.kind }} : {{ $value }}. De l'argent est bloqué, ou les comptes et une banque ne sont pas d'accord."
+          console: "{{ $externalLabels.settled_url }}/console/breaks"
+          runbook: docs/runbook.md#breaks
+
       - alert: SettledPaymentsWillFail
         expr: increase(settled_failures_ahead_total[10m]) > 0
         labels: {severity: page}

@@ -226,3 +226,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="SettledOperatorRefuses",operator="AT-GH"}', value: 1}
           - {labels: '{alertname="SettledFloatRunsOut",bank="MTN-GH"}', value: 1}
+
+  - name: Breaks about money call a person until they are closed, and other breaks do not
+    interval: 1m
+    input_series:
+      - {series: 'settled_open_breaks{job="settled",kind="stuck_in_transit"}', values: '1+0x10 0+0x10'}
+      - {series: 'settled_open_breaks{job="settled",kind="late_success"}', values: '0+0x21'}
+      - {series: 'settled_open_breaks{job="settled",kind="failure_ahead"}', values: '3+0x21'}
+      - {series: 'up{job="settled"}', values: '1+0x21'}
+    promql_expr_test:
+      - expr: count by (alertname, kind) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="SettledMoneyNeedsPeople",kind="stuck_in_transit"}', value: 1}
+      - expr: count by (alertname, kind) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
