@@ -17,7 +17,8 @@ export interface Connector {
   name: string;
   type: string;
   banks: string[];
-  state: "working" | "silent" | "recovering" | "held";
+  state: "working" | "silent" | "recovering" | "held" | "not_paying" | "locked_out";
+  unpaid_banks: string[];
   since: string | null;
   text: string;
   last_answer_at: string | null;
@@ -34,9 +35,12 @@ export interface Connector {
 }
 /** The last call was answered. The state of a bank on hold does not say this. */
 export const answers = ({ last_answer_at, last_error }: Connector): boolean => !last_error || (last_answer_at ?? "") > last_error.at;
+/** Payments do not get through, and nobody has decided so. */
+export const isDown = ({ state }: Connector): boolean => state === "silent" || state === "not_paying" || state === "locked_out";
 export interface Incident {
   id: string;
   connector: string;
+  cause: string;
   state: "open" | "closed";
   opened_at: string;
   closed_at: string | null;
@@ -127,6 +131,8 @@ export const paymentsOf = (action: Action): string[] => action.settlements ?? (a
 /** A setting with its versions, the newest first. */
 export interface RecordStory {
   proposal: { shown: string; digest: string } | null;
+  /** Only in the answer to the approval of a key. */
+  second_half?: string;
   history: { state: "in_force" | "proposed" | "rejected"; value: Record<string, unknown> | null; changed_by: string; approved_by: string | null; reason: string | null; at: string }[];
 }
 /** What became of each payment of a list, right after its approval. */
@@ -214,7 +220,8 @@ export interface WalletPayment {
   in_doubt: boolean;
   waiting: string | null;
   failure: { code: string; detail: string } | null;
-  type: "collect" | "disburse" | "transfer";
+  type: "collect" | "disburse" | "transfer" | "refund";
+  refund_of?: string;
   amount: string;
   currency: string;
   payer_msisdn: string | null;

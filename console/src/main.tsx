@@ -2,7 +2,7 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { answers, type Action, type Break, call, type Page, post, type Session, session, signedOut, whoAmI } from "./api";
+import { answers, type Action, type Break, call, isDown, type Page, post, type Session, session, signedOut, whoAmI } from "./api";
 import { at, clockTime, count, lasting, longDay, zone } from "./format";
 import { Field, Mark, toneOfBank } from "./parts";
 import { go, Link, place, to } from "./route";
@@ -41,7 +41,7 @@ function Strip() {
   return (
     <div class="strip" role="region" aria-label={t("banks")}>
       {bad.map((bank) => (
-        <Link key={bank.name} class={bank.state} href={to("banks", bank.name)}>
+        <Link key={bank.name} class={isDown(bank) ? "down" : bank.state} href={to("banks", bank.name)}>
           <Mark tone={toneOfBank[bank.state]} />
           <b>{bank.name}</b> {t(bank.since ? `strip_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}
           {bank.since && <small>{lasting(now.value - Date.parse(bank.since))}</small>}
@@ -271,7 +271,7 @@ void whoAmI().then(() =>
 );
 effect(() => {
   const view = names.includes(place.value.view as View) ? t(`view_${place.value.view as View}`) : "";
-  const silent = troubled.value.filter((bank) => bank.state === "silent").map((bank) => bank.name);
-  document.title = [silent.length ? `■ ${silent.join(", ")}` : "", view, "settled"].filter(Boolean).join(" · ");
+  const down = troubled.value.filter(isDown).map((bank) => bank.name);
+  document.title = [down.length ? `■ ${down.join(", ")}` : "", view, "settled"].filter(Boolean).join(" · ");
 });
 render(<Console />, document.getElementById("page")!);

@@ -25,7 +25,9 @@ export function Mark({ tone }: { tone: Tone }) {
   );
 }
 
-export const toneOfBank: Record<Connector["state"], Tone> = { working: "good", silent: "act", recovering: "wait", held: "held" };
+export const toneOfBank: Record<Connector["state"], Tone> = {
+  working: "good", silent: "act", not_paying: "act", locked_out: "act", recovering: "wait", held: "held",
+};
 
 export function toneOf(status: string, unknown = false): Tone {
   if (unknown) return "doubt";

@@ -1,6 +1,6 @@
 // Who does not answer, since when? What have we paused? When do we ask again?
 import { useState } from "preact/hooks";
-import { answers, type Break, type Connector, type Incident, isDispute, type Page, post } from "../api";
+import { answers, type Break, type Connector, type Incident, isDispute, isDown, type Page, post } from "../api";
 import { MoneyInDoubt, Night, Times } from "../charts";
 import { at, count, countdown, listed, milliseconds } from "../format";
 import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../parts";
@@ -17,8 +17,14 @@ export function Banks() {
   return <All all={banks.value} />;
 }
 
+const stateInWords = ({ state, since }: Connector): string =>
+  t(since && state !== "working" ? `bank_is_${state}` : `now_${state}`, { since: at(since) });
+/** Down for another reason than silence. Only the server's text says which. */
+const turnsUsAway = (bank: Connector): boolean => isDown(bank) && bank.state !== "silent";
+
 /** The situation in a sentence. */
 function situation(all: Connector[]): string {
+  if (all.some(turnsUsAway)) return all.filter(isDown).map((bank) => `${bank.name} ${stateInWords(bank)}`).join(". ");
   const silent = all.filter((bank) => bank.state === "silent");
   const [first] = silent;
   if (silent.length === 1 && first) return t(first.since ? "bank_silent_since" : "bank_silent", { name: first.name, since: at(first.since) });
@@ -39,20 +45,21 @@ export const bankInWords = (bank: Connector): string =>
   bank.state === "silent" && bank.since && bank.next_check_at ? t("silent_in_words", { since: at(bank.since, true), next: nextCheck(bank) }) : bank.text;
 
 const withoutTrouble = (bank: Connector): string =>
-  t(!answers(bank) ? "held_silent" : bank.last_answer_at || bank.in_progress ? "works" : "not_called_yet");
+  t(!answers(bank) ? "held_silent" : bank.last_answer_at ? "works" : "not_called_yet");
 
 function All({ all }: { all: Connector[] }) {
   const incidents = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]);
   const disputes = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data.filter(({ kind }) => isDispute(kind)).length ?? 0;
   const doubt = all.reduce((sum, bank) => sum + bank.in_doubt.count, 0);
   const waiting = all.reduce((sum, bank) => sum + bank.waiting.count, 0);
-  const order = { silent: 0, held: 1, recovering: 2, working: 3 };
+  const causes = all.filter(turnsUsAway).map((bank) => t("bank_cause", { name: bank.name, text: bank.text }));
+  const order = { silent: 0, locked_out: 0, not_paying: 0, held: 1, recovering: 2, working: 3 };
   const sorted = all.toSorted((a, b) => order[a.state] - order[b.state] || a.name.localeCompare(b.name));
   return (
     <>
       <Answer
-        tone={all.some((bank) => bank.state === "silent") ? "act" : undefined}
-        note={doubt + waiting ? t("situation_note", { doubt, waiting }) : t("nothing_in_doubt")}
+        tone={all.some(isDown) ? "act" : undefined}
+        note={[...causes, doubt + waiting ? t("situation_note", { doubt, waiting }) : t("nothing_in_doubt")].join(" ")}
       >
         {situation(all)}
       </Answer>
@@ -75,7 +82,7 @@ function Row({ bank, outage }: { bank: Connector; outage?: Incident }) {
   const address = to("banks", bank.name);
   const first = bank.waiting.first_fails_at;
   return (
-    <li class={bank.state} onClick={(event) => !(event.target as HTMLElement).closest("a") && go(address)}>
+    <li class={isDown(bank) ? "down" : bank.state} onClick={(event) => !(event.target as HTMLElement).closest("a") && go(address)}>
       <div class="who">
         <Mark tone={toneOfBank[bank.state]} />
         <Link href={address}>{bank.name}</Link>
@@ -83,7 +90,7 @@ function Row({ bank, outage }: { bank: Connector; outage?: Incident }) {
       </div>
       <p>{bankInWords(bank) || withoutTrouble(bank)}</p>
       <div class="figure answers">
-        {bank.answer_ms && bank.state !== "silent" && answers(bank) && (
+        {bank.answer_ms && !isDown(bank) && answers(bank) && (
           <>
             <b>{milliseconds(bank.answer_ms.p95)}</b>
             <small>{t("answer_time")}</small>
@@ -98,7 +105,7 @@ function Row({ bank, outage }: { bank: Connector; outage?: Incident }) {
         <b>{count(bank.waiting.count)}</b> <span>{t("wait")}</span>
         <small>{listed(bank.waiting.amounts)}</small>
       </div>
-      {bank.state === "silent" && (
+      {isDown(bank) && (
         <div class="next">
           <span class="act">{first ? t("if_nothing", { time: countdown(Date.parse(first) - now.value) }) : ""}</span>
           <Link class="button" href={address}>
@@ -139,9 +146,9 @@ function Bank({ bank }: { bank: Connector }) {
   const allowed = may("operations:write");
   return (
     <>
-      <Answer tone={bank.state === "silent" ? "act" : undefined} note={bankInWords(bank) || withoutTrouble(bank)}>
+      <Answer tone={isDown(bank) ? "act" : undefined} note={bankInWords(bank) || withoutTrouble(bank)}>
         <Mark tone={toneOfBank[bank.state]} /> {bank.name}
-        {bank.state !== "working" && <> {t(bank.since ? `bank_is_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}</>}
+        {bank.state !== "working" && <> {stateInWords(bank)}</>}
       </Answer>
       <div class="actions">
         <button type="button" disabled={!allowed} onClick={() => void check()}>
@@ -152,7 +159,7 @@ function Bank({ bank }: { bank: Connector }) {
             {t("release", { name: bank.name })}…
           </button>
         ) : (
-          <button type="button" class={bank.state === "silent" ? "primary" : ""} disabled={!allowed} onClick={() => setOpen("hold")}>
+          <button type="button" class={isDown(bank) ? "primary" : ""} disabled={!allowed} onClick={() => setOpen("hold")}>
             {t("hold", { name: bank.name })}…
           </button>
         )}
@@ -162,6 +169,7 @@ function Bank({ bank }: { bank: Connector }) {
         <Facts
           rows={[
             [t("pays_to"), bank.banks.join(", ") || t("all_other_banks")],
+            bank.unpaid_banks.length > 0 && [t("unpaid_banks"), bank.unpaid_banks.join(", ")],
             bank.hold && [t("held_by"), `${bank.hold.by}, ${at(bank.hold.at)}: ${bank.hold.reason}`],
             [t("last_answer"), <When when={bank.last_answer_at} seconds />],
             bank.last_error && [t("last_error"), <>{at(bank.last_error.at, true)} {bank.last_error.text}</>],
@@ -274,6 +282,7 @@ export function Outage({ incident, again }: { incident: Incident; again: () => v
           <Facts
             rows={[
               (bank?.state === "working" || bank?.state === "recovering") && [t("state"), t("outage_ends_soon")],
+              incident.cause && [t("why"), incident.cause],
               [t("most_in_doubt"), t("payments", { count: Math.max(incident.most_in_doubt, bank?.in_doubt.count ?? 0) })],
               [t("failed_in_it"), incident.failed.count ? t("payments", { count: incident.failed.count }) : t("none")],
               ["", <Link href={to("failed", "", { outage: incident.id })}>{t("unpaid_of_outage")}</Link>],

@@ -56,8 +56,8 @@ export function Books() {
           <Loaded asked={health}>
             {(found) => (
               <ul class="checks">
-                {[...bad, ...found.items.filter((item) => item.ok)].map((item) => (
-                  <li key={item.name}>
+                {[...bad, ...found.items.filter((item) => item.ok)].map((item, index) => (
+                  <li key={index}>
                     <Mark tone={item.ok ? "good" : "act"} /> <b>{known(`health_${item.name}`, item.name.replace(/^rail:/, ""))}</b> · <span title={item.detail}>{healthInWords(item)}</span>
                   </li>
                 ))}

@@ -1,12 +1,15 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
-import { answers, type Break, type Jobs, type Page, post } from "../api";
+import { answers, type Break, type Jobs, type Page, post, type RecordStory, session } from "../api";
 import { at, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
-import { filter, Link, place, to } from "../route";
+import { filter, go, Link, place, to } from "../route";
 import { may, troubled, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, t } from "../text";
+import { useProposals } from "./proposal";
+
+const closingOf = (row: Break): string => `break_closing:${row.id}`;
 
 export function Breaks() {
   const state = place.value.filters.get("state") ?? "open";
@@ -20,6 +23,7 @@ export function Breaks() {
   const passing = list.rows.length - urgent;
   const names = troubled.value.filter((bank) => !answers(bank)).map((bank) => bank.name).join(", ");
   const note = [urgent && t("breaks_note", { count: urgent }), passing && t("breaks_passing", { count: passing }), names && t("breaks_unheard", { names })];
+  const closing = useProposals().open.find(({ id }) => one && id === closingOf(one));
   const advice = one && !one.closed_at && known(`advice_${one.kind}`, "");
   return (
     <>
@@ -46,6 +50,7 @@ export function Breaks() {
             <div class="actions">
               {one.settlement && <Link class="button" href={to("payments", one.settlement)}>{t("the_payment")}</Link>}
               <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>{t("take_break")}…</button>
+              {closing && <Link class="button" href={to("signatures", closing.id)}>{t("waits_for_signature")}</Link>}
               <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("close")}>{t("close_break")}…</button>
             </div>
           )}
@@ -72,7 +77,8 @@ export function Breaks() {
           { head: t(state === "open" ? "open_for" : "ended"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.closed_at ? <When when={row.closed_at} /> : <Since when={row.opened_at} />) },
         ]}
       />
-      {one && open && <Change row={one} kind={open} close={() => setOpen(null)} done={list.again} />}
+      {one && open === "note" && <Note row={one} close={() => setOpen(null)} done={list.again} />}
+      {one && open === "close" && <Close row={one} close={() => setOpen(null)} done={list.again} />}
     </>
   );
 }
@@ -90,20 +96,65 @@ function AskAgain() {
   );
 }
 
-function Change({ row, kind, close, done }: { row: Break; kind: "close" | "note"; close: () => void; done: () => void }) {
+interface ChangeProps {
+  row: Break;
+  close: () => void;
+  done: () => void;
+}
+function Note({ row, close, done }: ChangeProps) {
   const [text, setText] = useState("");
-  const dispute = (row.kind === "late_refusal" || row.kind === "late_success") && row.kind;
-  const warning = dispute ? [<span class="act">{t(`close_${dispute}`, { sum: money(row.amount ?? "", row.currency ?? "") })}</span>] : [];
   return (
     <Dialog
-      title={t(kind === "close" ? "close_break_title" : "add_note")} verb={t(kind === "close" ? "close_break" : "add_note")} close={close}
-      effects={kind === "close" ? [...warning, t("close_break_effect"), t("close_break_money")] : [t("break_note_effect")]} missing={text.trim() ? undefined : t("reason_missing")}
+      title={t("add_note")} verb={t("add_note")} close={close} effects={[t("break_note_effect")]} missing={text.trim() ? undefined : t("reason_missing")}
+      act={() => post(`/api/v1/breaks/${row.id}/notes`, { text: text.trim() }).then(done)}
+    >
+      <Field label={t("note")} value={text} change={setText} focus />
+    </Dialog>
+  );
+}
+
+type Place = "suspense" | "nothing" | "account";
+/** The breaks about money, and where the difference of each can go. In production, two people close them. */
+const places: Record<string, Place[]> = {
+  late_success: ["suspense", "nothing"], late_refusal: ["suspense", "nothing"], stuck_in_transit: ["suspense", "account"], no_verdict: [],
+};
+
+function effectsOfClosing({ kind, amount = "", currency = "" }: Break, where: Place) {
+  const sum = money(amount, currency);
+  if (kind === "stuck_in_transit") return [<span class="act">{t(where === "account" ? "close_transit_account" : "close_transit_suspense", { sum })}</span>];
+  if ((kind === "late_refusal" || kind === "late_success") && where === "suspense")
+    return [<span class="act">{t(`close_${kind}`, { sum })}</span>, t("close_break_suspense", { sum }), t("close_break_effect")];
+  return [t(kind === "unknown_outcome" || kind === "contradiction" ? "close_break_doubt" : "close_break_effect"), t("close_break_money")];
+}
+
+function Close({ row, close, done }: ChangeProps) {
+  const [reason, setReason] = useState("");
+  const [where, setWhere] = useState<Place>("suspense");
+  const [account, setAccount] = useState("");
+  const choices = places[row.kind];
+  const twoPeople = choices && session.value?.production;
+  const bookTo = where === "account" ? account.trim() : where;
+  return (
+    <Dialog
+      title={t("close_break_title")} verb={t(twoPeople ? "ask_second_person" : "close_break")} close={close}
+      effects={[...effectsOfClosing(row, where), ...(twoPeople ? [t("second_person")] : [])]}
+      missing={!reason.trim() ? t("reason_missing") : bookTo ? undefined : t("book_to_missing")}
       act={async () => {
-        await post(`/api/v1/breaks/${row.id}/${kind === "close" ? "close" : "notes"}`, kind === "close" ? { reason: text.trim() } : { text: text.trim() });
-        done();
+        const { proposal } = await post<Partial<RecordStory>>(`/api/v1/breaks/${row.id}/close`, { reason: reason.trim(), book_to: bookTo });
+        if (proposal) go(to("signatures", closingOf(row)));
+        else done();
       }}
     >
-      <Field label={t(kind === "close" ? "reason" : "note")} value={text} change={setText} focus />
+      <Field label={t("reason")} value={reason} change={setReason} focus />
+      {!!choices?.length && (
+        <label class="field">
+          <span>{t("book_to")}</span>
+          <select value={where} onChange={(event) => setWhere(event.currentTarget.value as Place)}>
+            {choices.map((each) => <option key={each} value={each}>{t(`book_to_${each}`)}</option>)}
+          </select>
+        </label>
+      )}
+      {where === "account" && <Field label={t("book_to_id")} value={account} change={setAccount} />}
     </Dialog>
   );
 }

@@ -1,6 +1,6 @@
 // Is this file of salaries right? Who has approved it? How far is it?
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { type Account, call, type Page, post, type Refusal, session } from "../api";
 import { count, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Loaded, Mark, Money, PaymentLink, Section, type Tone, Trouble, When } from "../parts";
@@ -26,6 +26,8 @@ interface Job extends Summary {
   account: string;
   payments: number;
   repeated: number;
+  to_be_held: number;
+  policy: string;
   available: string;
   operators: { operator: string; payments: number; amount: string; fee: string; currency: string }[];
   pays_again: { job: string; rows: number }[];
@@ -37,6 +39,11 @@ interface Job extends Summary {
   in_progress: number;
   in_doubt: number;
   not_sent: number;
+  cancelled: number;
+  had_left: number | null;
+  stopped_by: string | null;
+  replaces: string | null;
+  replaced_by: string | null;
   note: string | null;
   rerun_of: string | null;
   approved_by: string | null;
@@ -99,23 +106,27 @@ function All() {
 
 const nameOf = (account: Account): string => account.name || account.bank || account.msisdn || account.id;
 
-/** A file is dropped, or chosen. Nothing is paid before a person has approved it. */
-function Upload() {
-  const vostros = useAsked<Page<Account>>("/api/v1/accounts?kind=vostro&limit=200", 0);
-  const wallets = useAsked<Page<Account>>("/api/v1/accounts?kind=wallet&limit=200", 0);
+/** A file is dropped, or chosen. Nothing is paid before a person has approved it. A correction keeps the account and the policy of its draft. */
+function Upload({ draft }: { draft?: Job }) {
+  const vostros = useAsked<Page<Account>>(draft ? null : "/api/v1/accounts?kind=vostro&limit=200", 0);
+  const wallets = useAsked<Page<Account>>(draft ? null : "/api/v1/accounts?kind=wallet&limit=200", 0);
   const accounts = [...(vostros.data?.data ?? []), ...(wallets.data?.data ?? [])].filter((each) => each.status === "open");
   const [account, setAccount] = useState(localStorage.getItem("paying_account") ?? "");
   const [busy, setBusy] = useState(false);
   const [over, setOver] = useState(false);
   const [said, setSaid] = useState("");
-  const chosen = accounts.find((each) => each.id === account) ?? accounts[0];
+  const chosen = draft?.account ?? (accounts.find((each) => each.id === account) ?? accounts[0])?.id;
   const send = async (file: File | undefined) => {
     if (!file || busy) return;
     if (!chosen) return setSaid(t("file_no_account"));
     setBusy(true);
     setSaid("");
     const form = new FormData();
-    form.append("account", chosen.id);
+    form.append("account", chosen);
+    if (draft) {
+      form.append("replaces", draft.id);
+      form.append("policy", draft.policy);
+    }
     form.append("file", file);
     try {
       go(to("files", (await call<Job>("POST", path, form)).id));
@@ -139,7 +150,7 @@ function Upload() {
       }}
     >
       <label class="field">
-        <span>{t("file_choose")}</span>
+        <span>{t(draft ? "file_choose_corrected" : "file_choose")}</span>
         <input
           type="file" accept=".csv,.txt,.xml" disabled={busy}
           onChange={(event) => {
@@ -148,23 +159,25 @@ function Upload() {
           }}
         />
       </label>
-      <label class="field">
-        <span>{t("file_account")}</span>
-        <select
-          value={chosen?.id ?? ""}
-          onChange={(event) => {
-            setAccount(event.currentTarget.value);
-            localStorage.setItem("paying_account", event.currentTarget.value);
-          }}
-        >
-          {accounts.map((each) => (
-            <option key={each.id} value={each.id}>
-              {nameOf(each)} · {money(each.available, each.currency)}
-            </option>
-          ))}
-        </select>
-      </label>
-      <p class="hint">{busy ? t("file_reading") : t("file_hint")}</p>
+      {!draft && (
+        <label class="field">
+          <span>{t("file_account")}</span>
+          <select
+            value={chosen ?? ""}
+            onChange={(event) => {
+              setAccount(event.currentTarget.value);
+              localStorage.setItem("paying_account", event.currentTarget.value);
+            }}
+          >
+            {accounts.map((each) => (
+              <option key={each.id} value={each.id}>
+                {nameOf(each)} · {money(each.available, each.currency)}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <p class="hint">{t(busy ? "file_reading" : draft ? "file_replace_hint" : "file_hint")}</p>
       <p class="trouble" role="alert">{said}</p>
     </div>
   );
@@ -186,7 +199,7 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
   return (
     <>
       <Answer tone={job.state === "PAUSED" ? "act" : undefined} note={job.note ?? undefined}>
-        {t(`file_answer_${job.state}`, values)}
+        {t(job.replaced_by ? "file_answer_replaced" : `file_answer_${job.state}`, values)}
       </Answer>
       {job.started_at && (
         <progress max={Math.max(1, job.payments)} value={job.paid + job.failed} aria-label={t("file_progress")} />
@@ -200,6 +213,7 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
             [t("file_rows"), count(job.rows)],
             job.wrong > 0 && [t("file_wrong"), <span class="act">{count(job.wrong)}</span>],
             job.repeated > 0 && [t("file_repeated"), count(job.repeated)],
+            job.to_be_held > 0 && job.state === "CHECKED" && [t("file_to_be_held"), count(job.to_be_held)],
             ...job.pays_again.map((twin): [string, ComponentChildren] => [
               t("file_paid_before"), <Link href={to("files", twin.job)}>{t("file_same_rows", { count: twin.rows })}</Link>,
             ]),
@@ -209,6 +223,9 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
             job.state === "CHECKED" && [t("file_lasts"), lasting(job.expected_seconds * 1_000)],
             [t("file_by"), <>{job.uploaded_by}, <When when={job.uploaded_at} /></>],
             job.approved_by && [t("approved_by_head"), <>{job.approved_by}, <When when={job.approved_at} /></>],
+            job.stopped_by && [t("file_stopped_by"), <>{job.stopped_by}, <When when={job.ended_at} /></>],
+            job.replaces && [t("file_replaces"), <Link href={to("files", job.replaces)}>{job.replaces}</Link>],
+            job.replaced_by && [t("file_replaced_by"), <Link href={to("files", job.replaced_by)}>{job.replaced_by}</Link>],
             job.rerun_of && [t("file_rerun_of"), <Link href={to("files", job.rerun_of)}>{job.rerun_of}</Link>],
           ]}
         />
@@ -219,6 +236,8 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
             ]),
             job.approved_by && [t("file_paid"), <>{count(job.paid)}, <Money amount={job.paid_amount} currency={job.currency} /></>],
             job.approved_by && [t("file_failed"), count(job.failed)],
+            job.cancelled > 0 && [t("file_cancelled"), count(job.cancelled)],
+            job.had_left !== null && [t("file_had_left"), count(job.had_left)],
             job.approved_by && [t("in_doubt"), count(job.in_doubt)],
             job.approved_by && [t("file_not_sent"), count(job.not_sent)],
             job.state === "RUNNING" && [t("file_left"), left(job)],
@@ -258,9 +277,8 @@ function Problem({ row }: { row: Row }) {
 }
 
 function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => void }) {
-  const [open, setOpen] = useState<"approve" | "stop" | null>(null);
+  const [open, setOpen] = useState<"approve" | "stop" | "replace" | null>(null);
   const [said, setSaid] = useState("");
-  const repeat = useRef(false);
   const act = async (verb: string) => {
     try {
       const changed = await post<Job>(`${path}/${job.id}/${verb}`, {});
@@ -273,6 +291,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
   };
   const own = job.needs_second_person && job.uploaded_by === session.value?.client;
   const moves = job.state === "APPROVED" || job.state === "RUNNING";
+  const draft = (job.state === "CHECKED" || job.state === "REFUSED") && !job.replaced_by;
   const sum = money(job.needed, job.currency);
   return (
     <>
@@ -281,6 +300,11 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
           <button type="button" class="primary" disabled={own || !may("approve")} onClick={() => setOpen("approve")}>{t("file_approve", { sum })}…</button>
         )}
         {job.state === "CHECKED" && own && <span>{t("file_second_person")}</span>}
+        {draft && (
+          <button type="button" disabled={!may("transfers:write")} aria-expanded={open === "replace"} onClick={() => setOpen(open === "replace" ? null : "replace")}>
+            {t("file_replace")}…
+          </button>
+        )}
         {moves && <button type="button" disabled={!may("transfers:write")} onClick={() => void act("pause")}>{t("file_pause")}</button>}
         {job.state === "PAUSED" && <button type="button" class="primary" disabled={!may("transfers:write")} onClick={() => void act("resume")}>{t("file_resume")}</button>}
         {(moves || job.state === "PAUSED" || job.state === "CHECKED") && (
@@ -291,30 +315,8 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
         )}
       </div>
       <p class="trouble" role="alert">{said}</p>
-      {open === "approve" && (
-        <Dialog
-          title={t("file_approve_title", { name: job.file_name })} verb={t("file_approve", { sum })} close={() => setOpen(null)}
-          effects={[
-            t("file_pays", { count: job.payments, sum }),
-            t("file_payer", { payer }),
-            job.wrong > 0 && t("file_leaves_out", { count: job.wrong }),
-            job.repeated > 0 && t("file_pays_twice", { count: job.repeated }),
-            t("file_seal", { code: `${job.digest.slice(0, 4)} ${job.digest.slice(4, 8)}` }),
-          ].filter(Boolean)}
-          act={async () => {
-            // Somebody else may have approved the same file meanwhile. Then the refusal says so.
-            await post(`${path}/${job.id}/approve`, { digest: job.digest, ...(repeat.current ? { allow_repeat: true } : {}) });
-            again();
-          }}
-        >
-          {job.pays_again.length > 0 && (
-            <label class="check">
-              <input type="checkbox" onChange={(event) => (repeat.current = event.currentTarget.checked)} />
-              {t("file_due_again")}
-            </label>
-          )}
-        </Dialog>
-      )}
+      {draft && open === "replace" && <Upload draft={job} />}
+      {open === "approve" && <Approve job={job} payer={payer} close={() => setOpen(null)} again={again} />}
       {open === "stop" && (
         <Dialog
           title={t("file_stop_title", { name: job.file_name })} verb={t("file_stop")} danger close={() => setOpen(null)}
@@ -322,5 +324,47 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
         />
       )}
     </>
+  );
+}
+
+function Approve({ job, payer, close, again }: { job: Job; payer: string; close: () => void; again: () => void }) {
+  // The files that were shown when the box was ticked. One that comes later clears it.
+  const [seen, setSeen] = useState<string[] | null>(null);
+  // Only the refusal tells of the same file that was paid long ago.
+  const [refused, setRefused] = useState(false);
+  const repeats = refused || job.pays_again.length > 0;
+  const due = !!seen && job.pays_again.every((twin) => seen.includes(twin.job));
+  const sum = money(job.needed, job.currency);
+  return (
+    <Dialog
+      title={t("file_approve_title", { name: job.file_name })} verb={t("file_approve", { sum })} close={close}
+      missing={repeats && !due ? t("file_due_missing") : undefined}
+      effects={[
+        t("file_pays", { count: job.payments, sum }),
+        t("file_payer", { payer }),
+        job.wrong > 0 && t("file_leaves_out", { count: job.wrong }),
+        job.repeated > 0 && t("file_pays_twice", { count: job.repeated }),
+        job.to_be_held > 0 && t("file_holds", { count: job.to_be_held }),
+        ...job.pays_again.map((twin) => <span class="act">{t("file_pays_again", { job: twin.job, count: twin.rows })}</span>),
+        t("file_seal", { code: `${job.digest.slice(0, 4)} ${job.digest.slice(4, 8)}` }),
+      ].filter(Boolean)}
+      act={async () => {
+        try {
+          await post(`${path}/${job.id}/approve`, { digest: job.digest, ...(due ? { allow_repeat: true, repeat_of: seen } : {}) });
+        } catch (error) {
+          if ((error as Refusal).code === "obligation_exists") setRefused(true);
+          throw error;
+        } finally {
+          again();
+        }
+      }}
+    >
+      {repeats && (
+        <label class="check">
+          <input type="checkbox" checked={due} onChange={(event) => setSeen(event.currentTarget.checked ? job.pays_again.map((twin) => twin.job) : null)} />
+          {t("file_due_again")}
+        </label>
+      )}
+    </Dialog>
   );
 }

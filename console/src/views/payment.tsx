@@ -22,8 +22,9 @@ export function Payment({ id }: { id: string }) {
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
   const same = useAsked<Page<Settlement>>((payment?.failure || payment?.compensated_by) && payment.obligation_id ? sameOrders(payment) : null, 10).data;
-  const disputes = useAsked<Page<Break>>(`/api/v1/breaks?state=all&settlement=${id}`, 60, ["break."]).data?.data.filter(({ kind }) => isDispute(kind));
-  const dispute = disputes?.find(({ closed_at }) => !closed_at);
+  const breaks = useAsked<Page<Break>>(`/api/v1/breaks?state=all&settlement=${id}`, 60, ["break."]).data?.data;
+  const disputes = breaks?.filter(({ kind }) => isDispute(kind));
+  const dispute = breaks?.find(({ kind, closed_at }) => !closed_at && known(`advice_${kind}`, ""));
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
   const later = sentAgain(payment, same);
@@ -36,6 +37,7 @@ export function Payment({ id }: { id: string }) {
     timeline.again();
     lookAgain();
   };
+  const collects = isCollection(timeline.data?.data ?? []);
   const compliance = payment.waiting?.for === "compliance";
   const waits = !ended.includes(payment.status) && !payment.unknown && ["PENDING", "VALIDATING", "FUNDS_LOCKED"].includes(payment.status);
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
@@ -71,7 +73,7 @@ export function Payment({ id }: { id: string }) {
           <button type="button" disabled={!may("settlements:write")} onClick={() => setOpen("cancel")}>{t("cancel_verb", { count: 1 })}…</button>
         )}
         {payment.status === "COMPLETED" && !payment.compensated_by && !decision && (
-          <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("compensate")}>{t("compensate_verb")}…</button>
+          <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("compensate")}>{t(collects ? "uncollect_verb" : "compensate_verb")}…</button>
         )}
         {later && <Link class="button" href={to("payments", later.id)}>{t("the_new_order")}</Link>}
         {dispute && <Link class="button" href={to("breaks", dispute.id)}>{t("the_disagreement")}</Link>}
@@ -103,7 +105,7 @@ export function Payment({ id }: { id: string }) {
       </Section>
       {open === "resolve" && <Resolve payments={[row]} close={close} />}
       {open === "cancel" && <Cancel payments={[row]} close={close} done={again} />}
-      {(open === "book" || open === "compensate" || open === "release" || open === "reject") && <Ask payment={payment} kind={open} close={close} />}
+      {(open === "book" || open === "compensate" || open === "release" || open === "reject") && <Ask payment={payment} kind={open} collects={collects} close={close} />}
       {open === "retry" && <Retry payments={[payment]} close={close} done={again} />}
     </>
   );
@@ -135,6 +137,8 @@ function next(payment: Settlement, bank?: Connector): string {
   return t(payment.status === "FUNDS_LOCKED" ? "next_not_sent" : "next_at_bank");
 }
 
+const isCollection = (events: TimelineEvent[]): boolean => events[0]?.payload.kind === "collection";
+
 interface Line {
   tone: Tone;
   text: string;
@@ -148,7 +152,7 @@ type Told = Pick<Settlement, "amount" | "currency" | "from_bank" | "to_bank">;
 /** The events in sentences. Equal ones that follow each other are one line. */
 export function Story({ events, payment }: { events: TimelineEvent[]; payment: Told }) {
   const lines: Line[] = [];
-  const collects = events[0]?.payload.kind === "collection";
+  const collects = isCollection(events);
   for (const event of events) {
     const text = sentence(event, payment, collects);
     const last = lines.at(-1);
@@ -195,11 +199,12 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boo
   const text = (name: string) => (typeof payload[name] === "string" ? payload[name] : "");
   const values = {
     sum: money(payment.amount, payment.currency), bank: payment.to_bank, from: payment.from_bank, words: text("words"),
-    reference: text("bank_reference"), by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by"), text: text("why") || text("text") || text("reason"),
+    reference: text("bank_reference"), by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by") || text("client"), text: text("why") || text("text") || text("reason"),
   };
   if (kind === "settlement.confirming" && text("sent") === "unknown") return t("event_no_answer", values);
   const lastStepOnly = String(payload.steps) === "COMPLETED";
   if (kind === "settlement.completed" && lastStepOnly && !text("asked") && !text("sent") && !text("words")) return t("event_decided_paid");
+  if (text("code") === "booked_elsewhere") return t("event_booked_elsewhere");
   if (text("code") === "resolved_not_executed") return t("event_decided_unpaid", values);
   if (kind === "settlement.completed") return t(values.reference ? "event_paid_reference" : "event_paid", values);
   if (kind === "settlement.executing" && text("proof")) return t("event_sent_again");
@@ -210,12 +215,14 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boo
   return own ? t(`event_${kind.replace(".", "_")}` as "event_paid", values) : kind;
 }
 
-function Ask({ payment, kind, close }: { payment: Settlement; kind: Asking; close: () => void }) {
+function Ask({ payment, kind, collects, close }: { payment: Settlement; kind: Asking; collects: boolean; close: () => void }) {
   const [reason, setReason] = useState("");
   const values = { sum: money(payment.amount, payment.currency), from: payment.from_bank, to: payment.to_bank };
+  const deed = collects && kind === "compensate" ? "uncollect" : kind;
+  const effect = t(collects && kind === "book" ? "book_collection_effect" : `${deed}_effect`, values);
   return (
     <Dialog
-      title={t(`${kind}_payment_title`, values)} verb={t("ask_second_person")} close={close} effects={[t(`${kind}_effect`, values), t("second_person")]}
+      title={t(`${deed}_payment_title`, values)} verb={t("ask_second_person")} close={close} effects={[effect, t("second_person")]}
       missing={reason.trim() ? undefined : t("reason_missing")}
       act={async () => {
         const path = kind === "book" ? `unknowns/${payment.id}/resolve` : `settlements/${payment.id}/${kind === "compensate" ? "compensate" : "decide"}`;

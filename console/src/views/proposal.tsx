@@ -1,7 +1,8 @@
 // A change of a record that waits for a second person: a fee schedule, a rule against fraud, money that came in.
 import { type RecordStory, type TimelineEvent } from "../api";
 import { listed } from "../format";
-import { Facts, Trouble, When } from "../parts";
+import { Facts, PaymentLink, Trouble, When } from "../parts";
+import { Link, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
 import { Decide, SignedText } from "./signing";
@@ -22,14 +23,17 @@ export function useProposals() {
   return { open, answered: !!(data ?? refusal), refusal, again };
 }
 
-export function Proposal({ id, done }: { id: string; done: () => void }) {
+export function Proposal({ id, done }: { id: string; done: (approved?: RecordStory) => void }) {
   const [kind, name] = kindAndName(id);
   const path = `/api/v1/records/${kind}/${encodeURIComponent(name)}`;
   const { data, refusal, again } = useAsked<RecordStory>(path, 30, ["record."]);
   const newest = data?.history[0];
+  // A key can be read only while it waits.
+  if (kind === "key" && refusal?.status === 404) return <p>{t("action_gone")}</p>;
   if (!newest) return <Trouble refusal={refusal} />;
   const { proposal } = data;
   const sum = kind === "funding" && newest.value ? { amount: String(newest.value.amount), currency: String(newest.value.currency) } : undefined;
+  const closing = kind === "break_closing" && newest.value;
   const when = <When when={newest.at} seconds />;
   return (
     <article class="letter" aria-label={recordTitle(id)}>
@@ -40,16 +44,19 @@ export function Proposal({ id, done }: { id: string; done: () => void }) {
           [t("asked_for_by"), <>{newest.changed_by}{proposal && <>, {when}</>}</>],
           newest.approved_by && [t(newest.state === "rejected" ? "rejected_by_head" : "approved_by_head"), <>{newest.approved_by}, {when}</>],
           newest.reason && [t("reason"), newest.reason],
+          kind === "key" && newest.value && [t("record_client"), String(newest.value.client)],
+          closing && [t("what_it_is"), <Link href={to("breaks", name)}>{known(`break_${String(closing.kind)}`, name)}</Link>],
+          closing && [t("payment"), <PaymentLink id={String(closing.settlement)} />],
         ]}
       />
       {proposal && <SignedText {...proposal} />}
       {proposal && (
         // The key: what was typed for one proposal does not approve a newer one.
-        <Decide
+        <Decide<RecordStory>
           key={proposal.digest} title={recordTitle(id)} path={path} digest={proposal.digest} requester={newest.changed_by} sum={sum} mayReject={may("approve")}
-          done={() => {
+          done={(approved) => {
             again();
-            done();
+            done(approved);
           }}
         />
       )}

@@ -1,7 +1,7 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Account, type Action, type Break, type Incident, isDispute, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
+import { type Account, type Action, type Break, type Incident, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
 import { at, count, grouped, listed, longDay, money, sums } from "../format";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -119,8 +119,8 @@ function told(event: TimelineEvent): string {
   };
   const decision = `action_${text("kind")}${text("verdict") && "_" + text("verdict")}`;
   const values = {
-    name: text("connector", "name", "bank"), by: text("rejected_by", "approved_by", "by", "requested_by", "caller"), first: text("requested_by"),
-    text: text("why", "text", "reason", "owner", "detail"), record: recordTitle(recordId(event)),
+    name: text("connector", "name", "bank"), by: text("rejected_by", "approved_by", "by", "requested_by", "caller", "client"), first: text("requested_by"),
+    text: text("why", "text", "reason", "owner", "detail", "cause"), job: text("job"), record: recordTitle(recordId(event)),
     what: known(decision, "") ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) }) : known(`break_${text("kind")}`, text("kind")),
   };
   const id = kind === "incident.noted" && !text("text") ? "log_incident_owned" : `log_${kind.replace(".", "_")}`;
@@ -132,6 +132,9 @@ function Line({ event, actions, breaks }: { event: TimelineEvent; actions: Actio
   if (about) return <span><Link href={to("breaks", about.id)}>{told(event)}</Link> <b>{about.amount && money(about.amount, about.currency ?? "")}</b></span>;
   const action = actions.find(({ id }) => id === event.payload.action);
   if (action) return <span><Link href={to("signatures", action.id)}>{told(event)}</Link> <b>{listed(amounts(action.shown))}</b></span>;
+  const { job, amount, currency } = event.payload;
+  if (event.kind.startsWith("bulk.")) return <span><Link href={to("files", String(job))}>{told(event)}</Link> <b>{money(String(amount), String(currency))}</b></span>;
+  if (event.kind === "account.adjusted") return <span>{told(event)} <small>{String(event.payload.booking)}</small></span>;
   return event.kind === "record.proposed" ? <Link href={to("signatures", recordId(event))}>{told(event)}</Link> : <span>{told(event)}</span>;
 }
 
@@ -169,9 +172,10 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
   const approved = new Set(report.decisions.filter(({ kind }) => kind === "action.approved").map(({ payload }) => payload.action));
   const givenBack = actions.filter(({ id, kind }) => kind === "compensate" && approved.has(id)).flatMap(({ shown }) => amounts(shown));
   const notes = report.notes.filter(({ kind }) => kind === "shift.noted");
-  const disputes = report.others.filter(({ kind, payload }) => kind === "break.opened" && isDispute(String(payload.kind)));
+  const others = report.others.filter(({ kind, payload }) =>
+    kind === "break.opened" ? known(`advice_${String(payload.kind)}`, "") : kind.startsWith("bulk.") || kind === "job.run" || kind === "account.adjusted");
   // "connector.changed" says once more what the outage says.
-  const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...disputes]
+  const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...others]
     .map((event): Entry => ({ id: event.id, at: event.at, tone: tones[event.kind] ?? "quiet", line: <Line event={event} actions={actions} breaks={breaks} /> }))
     .concat(deeds.flatMap(({ entries }) => entries))
     .sort((a, b) => a.at.localeCompare(b.at) || a.id.localeCompare(b.id));

@@ -1,8 +1,8 @@
 // What must I approve? Who asked, and why? The second person sees exactly what the first one saw.
-import { useState } from "preact/hooks";
-import { type Action, type Outcome, type Page, paymentsOf, session } from "../api";
+import { useEffect, useState } from "preact/hooks";
+import { type Action, type Outcome, type Page, paymentsOf, type RecordStory, session, signedOut } from "../api";
 import { at, listed } from "../format";
-import { Answer, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
+import { Answer, Copied, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
 import { go, Link, place, to } from "../route";
 import { lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
@@ -13,6 +13,9 @@ export function Signatures() {
   const pending = useAsked<Page<Action>>("/api/v1/actions?limit=200", 20, ["action."]);
   const recent = useAsked<Page<Action>>("/api/v1/actions?state=all&limit=50", 60, ["action."]);
   const proposals = useProposals();
+  // Here, because the letter of a key goes with its approval.
+  const [halves, setHalves] = useState<{ holder: string; half: string }[]>([]);
+  useEffect(() => setHalves([]), [signedOut.value]);
   const past = recent.data?.data.filter((action) => action.state !== "pending") ?? [];
   const asked = pending.data?.data.filter((action) => !past.some(({ id }) => id === action.id)) ?? [];
   const waiting = [...asked.map((action) => ({ id: action.id, title: titleWithSum(action), by: action.requested_by, at: action.requested_at })), ...proposals.open];
@@ -24,7 +27,9 @@ export function Signatures() {
   // While only one of the two lists is new, the other one still has the action.
   const action = [...past, ...asked, ...(recent.data?.data ?? [])].find(({ id }) => id === open);
   const mine = waiting.filter(({ by }) => by === session.value?.client).length;
-  const done = () => {
+  const done = (approved?: RecordStory) => {
+    const half = approved?.second_half;
+    if (half) setHalves((before) => [...before, { holder: String(approved.history[0]?.value?.client), half }]);
     go(to("signatures", open), true);
     if (isRecordId(open)) return proposals.again();
     pending.again();
@@ -39,6 +44,14 @@ export function Signatures() {
       <Trouble refusal={pending.refusal} />
       <Trouble refusal={pending.refusal ? undefined : proposals.refusal} />
       {open && !isRecordId(open) && pending.data && recent.data && !action && <p class="trouble">{t("action_gone")}</p>}
+      <div role="status">
+        {halves.map(({ holder, half }) => (
+          <Section key={half} title={t("second_half", { holder })}>
+            <p><Copied text={half} /></p>
+            <p>{t("second_half_hint", { holder })}</p>
+          </Section>
+        ))}
+      </div>
       <div class="desk">
         <div>
           <ul class="letters" aria-label={t("view_signatures")}>

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { type Leg, type Page, post, type TimelineEvent, type WalletPayment, type WayChoice, wayTerms } from "../api";
 import { add, at, grouped, money } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, Trouble } from "../parts";
+import { Link, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
 import { Story } from "./payment";
@@ -14,7 +15,7 @@ export function OneWalletPayment({ id }: { id: string }) {
   const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/payments/${id}/timeline?limit=200`, 3);
   const routing = useAsked<{ choices: WayChoice[] }>(`/api/v1/payments/${id}/routing`, 10);
   const [open, setOpen] = useState<"cancel" | "refund" | null>(null);
-  const payment = asked.data;
+  const payment = asked.data && withOwnLegs(asked.data);
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const close = () => setOpen(null);
   const again = () => {
@@ -55,6 +56,7 @@ export function OneWalletPayment({ id }: { id: string }) {
         <Facts
           rows={[
             [t("payment"), <Copied text={payment.id} />],
+            payment.refund_of && [t("refund_of"), <Link href={to("wallets", payment.refund_of)}>{payment.refund_of}</Link>],
             payment.reference && [t("your_reference"), <Copied text={payment.reference} />],
             payment.account && [t("account"), <Copied text={payment.account} />],
             ...payment.legs.map((leg): [string, ComponentChildren] => [
@@ -62,7 +64,7 @@ export function OneWalletPayment({ id }: { id: string }) {
               <Copied text={leg.operator_reference ?? leg.reference} />,
             ]),
             [t("fee"), money(payment.fee, payment.currency)],
-            Number(payment.refunded) > 0 && [t("given_back"), money(payment.refunded, payment.currency)],
+            !payment.refund_of && Number(payment.refunded) > 0 && [t("given_back"), money(payment.refunded, payment.currency)],
             [t("came"), at(payment.created_at, true)],
             payment.ended_at && [t("ended"), at(payment.ended_at, true)],
           ]}
@@ -74,10 +76,13 @@ export function OneWalletPayment({ id }: { id: string }) {
   );
 }
 
+/** A refund comes with all the legs of its payment. */
+const withOwnLegs = (payment: WalletPayment): WalletPayment =>
+  payment.refund_of ? { ...payment, legs: payment.legs.filter(({ id }) => id === payment.id) } : payment;
 const goesBack = (leg: Leg): boolean => leg.kind === "reversal" || leg.kind === "repayment";
 /** Who pays whom in this leg, as the sentences name them. */
 function parties(payment: WalletPayment, leg: Leg) {
-  const [from, payee] = goesBack(leg) ? [t("our_ledger"), payerOf(payment)] : [payerOf(payment), payeeOf(payment)];
+  const [from, payee] = goesBack(leg) && !payment.refund_of ? [t("our_ledger"), payerOf(payment)] : [payerOf(payment), payeeOf(payment)];
   return { amount: leg.amount, currency: leg.currency, from_bank: from, to_bank: payee };
 }
 
@@ -86,9 +91,9 @@ function Way({ payment }: { payment: WalletPayment }) {
   return (
     <div class="way">
       <p>
-        <span>{payment.payer_msisdn ?? ""}</span>
+        <span>{payment.refund_of ? payment.payee_msisdn : payment.payer_msisdn}</span>
         <span>{payment.account ?? t("our_ledger")}</span>
-        <span>{payment.payee_msisdn ?? ""}</span>
+        <span>{payment.refund_of ? "" : payment.payee_msisdn}</span>
       </p>
       <ol>
         {payment.legs.map((leg) => (

@@ -136,7 +136,7 @@ function Operators({ accounts, report }: { accounts: Account[]; report?: DailyRe
             <tr key={account.id}>
               <td>
                 <Mark tone={connector ? toneOfBank[connector.state] : "quiet"} /> <b>{account.bank}</b>{" "}
-                {connector && <Link href={to("banks", connector.name)}>{t(`now_${connector.state}`)}</Link>}
+                {connector && <Link href={to("banks", connector.name)}>{t(connector.state === "working" && !connector.last_answer_at ? "now_unreached" : `now_${connector.state}`)}</Link>}
               </td>
               <td class="right"><Money amount={account.available} currency={account.currency} /></td>
               <td class="picture"><Balance account={account} most={most} /></td>
