@@ -37,7 +37,7 @@ std::int64_t rows_in_both(pqxx::transaction_base& tx, BulkId job, BulkId other, 
 }
 
 const std::string same_amount = "theirs.amount = ours.amount";
-const std::string same_reference = "theirs.reference = ours.reference and ours.reference <> ''";
+const std::string references_agree = "theirs.reference = ours.reference and ours.reference <> ''";
 
 bool has_references(pqxx::transaction_base& tx, BulkId job) {
   return !tx.exec_params("select from bulk_rows where job = $1::uuid and reference <> '' limit 1",
@@ -59,7 +59,7 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
     if (job.rerun_of &&
         (other.approved_at <= original.approved_at || original_of(tx, other).id == original.id))
       continue;
-    const auto same = other.account == job.account ? same_amount : same_amount + " and " + same_reference;
+    const auto same = other.account == job.account ? same_amount : same_amount + " and " + references_agree;
     auto rows = rows_in_both(tx, job.id, other.id, same);
     if (rows == 0) continue;
     if (const auto unpaid = unpaid_bulk_rows(tx, other); !unpaid.empty())
@@ -81,7 +81,7 @@ std::vector<BulkJob> drafts_corrected_by(pqxx::transaction_base& tx, const BulkJ
     auto shared = rows_in_both(tx, draft.id, job.id, same_amount);
     if (draft.wrong == 0 && shared == draft.payments() && shared == job.payments()) return true;
     if (!job.file_name.empty() && draft.file_name == job.file_name)
-      shared = std::max(shared, rows_in_both(tx, draft.id, job.id, same_reference));
+      shared = std::max(shared, rows_in_both(tx, draft.id, job.id, references_agree));
     return 2 * shared <= draft.payments();
   });
   return drafts;

@@ -1,7 +1,9 @@
 // settlectl unknowns, actions, held, decide, cancel, compensate: decisions, most of which need two people.
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue_controls.hpp"
 #include "text/catalogue_ctl.hpp"
 #include "text/catalogue_titles.hpp"
 
@@ -112,8 +114,15 @@ int list_actions(const Context& context, const std::string& state, const std::st
     print_json(actions);
     return exit_ok;
   }
+  const bool pending = state.empty() || state == "pending";
+  std::vector<Signature> others;
+  const bool sees_all = !pending || !settlement.empty() || ask_signatures(client, others);
+  std::erase_if(others, [](const Signature& one) { return one.type == "action"; });
+  if (!others.empty()) print(say_control("other_signatures"));
+  for (const Signature& one : others) print_signature(one);
+  if (!sees_all) print(say_ctl("ctl_signatures_hidden"));
   if (actions.empty()) {
-    print(state.empty() || state == "pending" ? say_ctl("ctl_no_actions") : say_ctl("ctl_empty_list"));
+    if (others.empty() && sees_all) print(pending ? say_ctl("ctl_no_actions") : say_ctl("ctl_empty_list"));
     return exit_ok;
   }
   Table table({heading("col_action"), heading("col_kind"), heading("col_verdict"), heading("col_settlement"),

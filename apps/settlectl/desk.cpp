@@ -2,6 +2,7 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
+#include "apps/settlectl/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue_ctl.hpp"
 #include "text/time.hpp"
@@ -55,13 +56,6 @@ std::string moment_of(const std::string& given) {
   return rfc3339(static_cast<Micros>(seconds) * 1'000'000);
 }
 
-/// The answer, or nothing if this server has no such route, or this key may not ask.
-json ask_if_there(ApiClient& client, const std::string& path) {
-  const auto answer = client.get(path);
-  if (answer.status == 403 || answer.status == 404) return json();
-  return parsed(answer, client.url());
-}
-
 std::string count_of(const json& sum) { return grouped(sum.value("count", 0LL)); }
 
 /// "in doubt  209 payments  58 425 175 XOF  may be paid: do not send again"
@@ -84,13 +78,6 @@ bool has_open(const json& payments, const std::string& connector) {
   });
 }
 
-/// Something that waits for a person's approval.
-struct Signature {
-  std::string type, id, what, asked_by;
-  std::string command;  // shows it
-};
-
-/// What the server says about itself, gathered.
 struct Situation {
   json health, invariants;
   json connectors = json::array(), payments = json::array();
@@ -116,26 +103,6 @@ struct Situation {
   }
 };
 
-void ask_signatures(ApiClient& client, Situation& now) {
-  for (const auto& action : all_pages(client, "/api/v1/actions?limit=200"))
-    now.signatures.push_back({"action", text(action, "id"), text(action, "kind") + ' ' + text(action, "id"),
-                              text(action, "requested_by"), "settlectl actions"});
-  const auto proposals = ask_if_there(client, "/api/v1/proposals");
-  if (proposals.is_object())
-    for (const auto& record : proposals.at("records")) {
-      const auto what = text(record, "kind") + ' ' + text(record, "name");
-      now.signatures.push_back({"proposal", text(record, "kind") + '/' + text(record, "name"), what,
-                                text(record, "changed_by"), "settlectl record approve " + what});
-    }
-  const bool sees_files = ask_if_there(client, "/api/v1/bulk?limit=1").is_object();
-  if (sees_files)
-    for (const auto& file : all_pages(client, "/api/v1/bulk?limit=200"))
-      if (text(file, "state") == "CHECKED")
-        now.signatures.push_back({"file", text(file, "id"), text(file, "file_name"),
-                                  text(file, "uploaded_by"), "settlectl bulk " + text(file, "id")});
-  now.sees_all_signatures = proposals.is_object() && sees_files;
-}
-
 void ask_the_books(ApiClient& client, Situation& now) {
   if (const auto connectors = ask_if_there(client, "/api/v1/connectors"); connectors.is_object())
     now.connectors = connectors.value("data", json::array());
@@ -146,7 +113,7 @@ void ask_the_books(ApiClient& client, Situation& now) {
       page.is_object())
     now.waiting = page.at("data");
   now.invariants = ask_if_there(client, "/api/v1/invariants");
-  ask_signatures(client, now);
+  now.sees_all_signatures = ask_signatures(client, now.signatures);
   now.breaks = fetch(client, "/api/v1/breaks/summary").value("count", 0LL);
 }
 
@@ -183,8 +150,7 @@ void print_health(const Situation& now) {
 void print_signatures(const Situation& now) {
   if (!now.signatures.empty())
     print_line(say_ctl("ctl_signatures", static_cast<long long>(now.signatures.size())));
-  for (const Signature& one : now.signatures)
-    print_line("  " + in_own(say_ctl("ctl_signature", one.what, one.asked_by, one.command)), 4);
+  for (const Signature& one : now.signatures) print_signature(one);
   if (!now.sees_all_signatures)
     print_line(say_ctl("ctl_signatures_hidden"));
   else if (now.signatures.empty())

@@ -84,6 +84,26 @@ BOOST_FIXTURE_TEST_CASE(the_clients_of_the_configuration_are_persons_until_two_o
   BOOST_TEST(ring.find(sha256("first"), now).client->scopes.has(Scope::clients_write));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_key_that_the_asking_person_has_made_is_no_second_person, Ring) {
+  for (const char* name : {"awa", "kofi", "sena"})
+    set("client", name, R"({"participant":"house","role":"admin","person":true})");
+  // As an older release has recorded it.
+  const auto old = make_access_key();
+  records.add({"key", old.id, 1, RecordState::in_force,
+               R"({"client":"kofi","digest":")" + hex_of(sha256(old.text)) + R"(","expires_at":0})", now,
+               "awa", "", "", now});
+  const auto awa = key("awa");
+  const auto refused = [&](const std::string& approves, const char* asks, Micros at = now) {
+    return cannot_be_second(ring.find(sha256(approves), now).client->acting, asks, at).has_value();
+  };
+  BOOST_TEST(refused(old.text, "awa"));
+  BOOST_TEST(refused(awa, "kofi"));
+  BOOST_TEST(!refused(old.text, "sena"));
+  set("key", old.id, "", now + 1);
+  BOOST_TEST(refused(awa, "kofi"));
+  BOOST_TEST(!refused(awa, "kofi", now + 2));
+}
+
 BOOST_FIXTURE_TEST_CASE(the_last_use_is_noted_to_the_minute, Ring) {
   client("erp");
   const auto used = key("erp");

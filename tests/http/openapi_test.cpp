@@ -59,6 +59,14 @@ BOOST_AUTO_TEST_CASE(no_schema_has_a_default_because_generators_make_such_a_fiel
     for_each_schema(schema, [](const Json& one) { BOOST_TEST(!one.contains("default"), one.dump()); });
 }
 
+BOOST_AUTO_TEST_CASE(each_route_that_changes_something_has_a_class) {
+  for (const Route& route : routes()) {
+    BOOST_TEST((route.control != Control::none) == route.changes(), route.method << ' ' << route.pattern);
+    if (route.moves_money || route.pattern.ends_with("/approve"))
+      BOOST_TEST((route.control != Control::free), route.pattern << " is not free");
+  }
+}
+
 BOOST_AUTO_TEST_CASE(everything_that_is_named_is_there) {
   const std::regex name("\"\\$ref\":\"#([^\"]+)\"");
   const auto text = document().dump();

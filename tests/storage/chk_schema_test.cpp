@@ -250,16 +250,16 @@ BOOST_AUTO_TEST_CASE(ids_are_those_of_the_interface) {
              "set_7zzzzzzzzzzzzzzzzzzzzzzzzz");
 }
 
-BOOST_AUTO_TEST_CASE(a_send_and_an_inquiry_in_one_commit_are_two_attempts) {
+BOOST_AUTO_TEST_CASE(a_send_and_its_inquiry_are_two_attempts) {
   open("wallet", 100);
   const Micros sent = now();
   bank_saw("wallet", "SEND", true, "201 COMPLETED");
-  const auto accepted = std::make_shared<const Attempt>(tried(Attempt::Kind::send, Outcome::accepted, sent));
+  advance("wallet",
+          {.path = {Event::accept}, .attempt = tried(Attempt::Kind::send, Outcome::accepted, sent)});
   const Micros asked = now();
   bank_saw("wallet", "INQUIRY", false, "200 COMPLETED");
-  advance("wallet", {.path = {Event::confirm, Event::confirm},
-                     .attempt = tried(Attempt::Kind::inquiry, Outcome::completed, asked),
-                     .accepted = accepted});
+  advance("wallet",
+          {.path = {Event::confirm}, .attempt = tried(Attempt::Kind::inquiry, Outcome::completed, asked)});
   deliver();
   BOOST_TEST(violated() == "");
   for (const std::string table : {"chk.attempt", "settlement_attempts"})
