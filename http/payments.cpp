@@ -266,6 +266,7 @@ bool refund_refused(Ticket& ticket, const Submission& submission) {
 }
 
 Task refund(Call& call) {
+  query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   auto in = body_of(call, parse_repayment(call.request.body));
   if (!id || !in) return {};

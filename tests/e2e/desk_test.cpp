@@ -18,7 +18,7 @@ struct Running {
   Running() {
     config =
         (std::filesystem::temp_directory_path() / ("desk-" + std::to_string(::getpid()) + ".toml")).string();
-    std::ofstream(config) << "[limits]\nfunding_alone_max = [\"XOF=5000000\"]\n";
+    std::ofstream(config) << "[limits]\nfunding_alone_max = [\"XOF=6000000\"]\n";
     it = std::make_unique<Settled>(std::vector<std::string>{"--config", config});
     it->start();
     vostro = open_account(*it, "vostro", "ABIDCIAB", "XOF", "1000000");

@@ -237,10 +237,15 @@ BOOST_AUTO_TEST_CASE(what_a_bank_paid_after_the_end_is_booked_by_two_people_wher
   BOOST_TEST(balance(a) == 1'000);
 }
 
-BOOST_AUTO_TEST_CASE(a_closed_break_lets_nobody_book_what_it_told) {
+BOOST_AUTO_TEST_CASE(a_closed_break_posts_its_loss_and_the_payment_can_still_be_booked) {
   const auto s = paid_late("k", 100);
+  const auto in_suspense = [&] { return query("select balance from accounts where kind = 'suspense'"); };
   close_break();
-  BOOST_TEST(to_string(propose(ActionKind::resolve, s, "executed").refusal.code) == "already_resolved");
+  BOOST_TEST(in_suspense() == -100);
+  BOOST_TEST(words(decided(ActionKind::resolve, s, "executed").refusal) == "ok  ");
+  BOOST_TEST(in_suspense() == 0);
+  BOOST_TEST(balance(a) == 900);
+  BOOST_TEST(query("select count(*) from journal_entries where kind = 'adjustment'") == 2);
 }
 
 BOOST_AUTO_TEST_CASE(a_suspended_bank_nets_nothing_and_a_blocked_one_neither) {

@@ -51,7 +51,8 @@ BOOST_FIXTURE_TEST_CASE(a_change_holds_at_once_and_names_its_client_in_an_event,
   BOOST_REQUIRE(batch.events.size() == 1U);
   BOOST_TEST(batch.events[0].kind == "record.changed");
   BOOST_TEST(batch.events[0].payload ==
-             R"({"kind":"colour","name":"a","version":1,"by":"default","reason":"because"})");
+             R"({"kind":"colour","name":"a","version":1,"by":"default","reason":"because",)"
+             R"("before":null,"value":{"percent":"1"},"client":"settled"})");
   BOOST_TEST(batch.records.size() == 1U);
 }
 
