@@ -60,7 +60,7 @@ void answer_unavailable(Ticket& ticket, bool timed_out) {
 
 void answer_failed(Ticket& ticket, const caf::error& why) {
   if (why != not_recorded) return answer_unavailable(ticket, why == caf::sec::request_timeout);
-  ticket.refuse(problem_of({Errc::internal, "", say_control("not_recorded")}, MoneyState::untouched));
+  ticket.refuse(problem_of({Errc::internal, "", say_control("not_recorded")}, doubt_of(ticket.route)));
 }
 
 void answer_search_too_long(Ticket& ticket, Text narrower) {

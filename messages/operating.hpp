@@ -296,7 +296,7 @@ struct CheckInvariants {
                          // time to payments
 };
 inline constexpr auto database_away = caf::sec::cannot_connect_to_node;
-/// An error of ledger/ledger_writer: the database refuses this request, and nothing of it is recorded.
+/// An error of ledger/ledger_writer: this request fails by itself, and the writer goes on.
 inline constexpr auto not_recorded = caf::sec::invalid_argument;
 /// Asks for the last check. Answered by actors/scheduler with InvariantReport.
 struct ReadInvariants {};

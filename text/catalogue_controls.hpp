@@ -81,10 +81,10 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
     {"close_with_difference", "close its break, which books the difference: POST /api/v1/breaks/ID/close",
      "clore son écart, ce qui comptabilise la différence : POST /api/v1/breaks/ID/close"},
     {"not_recorded",
-     "the database refuses this request, and nothing was recorded. The log has the reason. Sending it again "
-     "will not help",
-     "la base de données refuse cette requête, et rien n'a été enregistré. Le journal en donne la raison. La "
-     "renvoyer ne servira à rien"},
+     "the ledger could not record this request. The server's log has the reason, under "
+     "request_refused_by_database",
+     "le grand livre n'a pas pu enregistrer cette requête. Le journal du serveur en donne la raison, sous "
+     "request_refused_by_database"},
 
     // settlectl.
     {"first_half",

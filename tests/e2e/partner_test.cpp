@@ -345,7 +345,7 @@ BOOST_AUTO_TEST_CASE(a_merchant_moves_and_sees_the_money_of_its_own_wallets_only
                     {"amount", "900"},
                     {"currency", "GHS"}};
   const auto refused = till.post("/api/v1/payments/initiate", payout.dump(), "too-much");
-  BOOST_TEST(refused.text("code") == "insufficient_funds");
+  BOOST_TEST(refused.text("code") == "operator_funds");
   for (const auto& body : {refused.body, till.get("/api/v1/payments").body})
     BOOST_TEST(body.find("available") == std::string::npos, body);
 }
