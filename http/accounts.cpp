@@ -20,6 +20,7 @@ void answer_proposal(Ticket& ticket, const AccountChanged& changed, const Record
   answer_json(ticket, 202, [&](std::string& out) {
     const auto path = "/api/v1/records/" + std::string(type.name) + '/' + percent_encoded(changed.proposal);
     out += '{';
+    append_json_member(out, "id", changed.account.id.text());
     append_json_member(out, "waits_for", "approval");
     append_json_member(out, "record", changed.proposal);
     append_json_member(out, "shown", changed.shown);
@@ -221,7 +222,8 @@ Resource account_resource() {
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "reference": {"type": "string", "minLength": 1, "maxLength": 35, "description": "Of the payment, as in the bank's statement. An account gets the money of a reference once. Required in production."},
   "value_date": {"type": "string", "format": "date"}}},
-"FundingProposal": {"type": "object", "required": ["waits_for", "record", "shown", "digest", "approve"], "properties": {
+"FundingProposal": {"type": "object", "required": ["id", "waits_for", "record", "shown", "digest", "approve"], "properties": {
+  "id": {"type": "string", "description": "Of the account."},
   "waits_for": {"const": "approval"}, "record": {"type": "string"}, "shown": {"type": "string", "description": "What the second person approves."},
   "digest": {"type": "string"}, "approve": {"type": "string", "description": "Where to send the digest."},
   "account": {"$ref": "#/components/schemas/Account", "description": "As it is until the approval."}}},

@@ -120,6 +120,20 @@ void SimClients::maybe_refund(const std::string& caller, const Settlement& paid)
 void SimClients::check_recorded(const Wish& wish, const Submission& answer) {
   const auto& key = wish.order.idempotency_key;
   const auto recorded = settings_.books->settlement_keys.find({wish.caller, key});
+  const SettlementOrder& order = wish.order.order;
+  if (is_transfer(order)) {
+    // A wallet pays each transfer_id once, so the answer may be a transfer under another key.
+    std::vector<SettlementPtr> with_its_id;
+    for (const auto& [id, row] : settings_.books->settlements)
+      if (const auto& one = row.settlement->order;
+          is_transfer(one) && one.obligation_id == order.obligation_id && one.from_bank == order.from_bank)
+        with_its_id.push_back(row.settlement);
+    if (with_its_id.size() != 1) return verdict_.fail("a transfer_id is not recorded exactly once: " + key);
+    if (with_its_id[0]->id != answer.settlement->id || with_its_id[0]->order.amount != order.amount)
+      return verdict_.fail("acknowledged with another transfer than recorded: " + key);
+    if (recorded == settings_.books->settlement_keys.end() && answer.kind == Submission::Kind::replayed)
+      return;
+  }
   if (recorded == settings_.books->settlement_keys.end())
     return verdict_.fail("acknowledged and not recorded: " + key);
   if (recorded->second != answer.settlement->id)
