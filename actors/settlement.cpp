@@ -206,13 +206,10 @@ Micros cut_off_of(const SettlementState& state, const ConnectorHold& hold) {
   return std::max(s.next_cut_off, hold.released_at + grace);
 }
 
-/// REQUIRES: the last send has proved absent, and `absences` does not count it yet.
-bool lost_too_often(const SettlementState& state) {
-  const auto& settings = state.context->settings;
-  // One long doubt is no reason: the bank may have been away for all that time.
-  const bool timed_out = state.absences > 0 && state.context->clock() - state.settlement->sent_at >=
-                                                   micros(settings.transaction_timeout);
-  return timed_out || state.absences + 1 >= settings.absences_max;
+/// True if `transaction_timeout` has passed since the first send.
+bool timed_out(const SettlementState& state) {
+  return state.context->clock() - state.settlement->sent_at >=
+         micros(state.context->settings.transaction_timeout);
 }
 
 /// The bank never had the payment. It is sent again, unless it has had its tries or its time.
@@ -220,8 +217,11 @@ void after_absence(AdvanceSettlement& step, const SettlementState& state) {
   if (state.refusal) return reject(step, *state.refusal);
   step.path.push_back(Event::absent);
   const auto hold = state.context->hold();
-  if (!hold.held() && lost_too_often(state))
-    return expire(step, say_rail("lost_too_often", state.settlement->connector, state.absences + 1));
+  const int absences = state.absences + 1;
+  // One long doubt is no reason to give up: the bank may have been away for all that time.
+  if (!hold.held() && absences > 1 && timed_out(state))
+    return expire(step, say_rail("lost_too_often", state.settlement->connector, absences));
+  if (!hold.held() && absences >= state.context->settings.absences_max) return;  // see `wait_for_bank`
   const Micros cut_off = cut_off_of(state, hold);
   // `wait_for_bank` decides about an order whose time is over.
   const bool overdue = customer_has_left(state) || (cut_off != 0 && state.context->clock() >= cut_off);
@@ -493,8 +493,13 @@ void wait_for_bank(SettlementSelf self) {
     return give_up(self, say_payment("customer_not_reached", connector, minutes_of(settings.approval_max)));
   if (state.refused_for >= most)
     return give_up(self, say("turned_away", connector, state.refused_for / 1'000'000));
-  if (state.refusals >= settings.refusals_max)
-    return give_up(self, say_rail("turned_away_too_often", connector, state.refusals));
+  const bool lost = state.absences >= settings.absences_max;
+  const bool refused = state.refusals >= settings.refusals_max;
+  // A bank may execute a send later than it has promised. So the money stays held until the time-out.
+  if ((lost || refused) && state.absences > 0 && !timed_out(state))
+    return self->delayed_send(self, settings.resend.max, NextStep{++state.pauses});
+  if (lost) return give_up(self, say_rail("lost_too_often", connector, state.absences));
+  if (refused) return give_up(self, say_rail("turned_away_too_often", connector, state.refusals));
   if (state.refused_for >= most / 2 && !std::exchange(state.warned, true))
     return warn(self, say("will_be_turned_away", connector, (most - state.refused_for) / 1'000'000));
   const Micros cut_off = cut_off_of(state, hold), now = state.context->clock();

@@ -2,7 +2,8 @@
 //
 // Spawned by   actors/intake, when commit 1 (hold and intent) is durable. It is started again from its row
 //              after a restart of the process, of the ledger writer, of the intake or of this actor.
-// Remembers    nothing that its row does not have. Each step is recorded before the next one is taken.
+// Remembers    how often the bank has lost or turned away the payment; a new actor counts from 0. The row has
+//              all the rest: each step is recorded before the next one is taken.
 // Waits for    the rail, at most `answer_max`. Then the outcome is unknown, and it asks the bank.
 // The rule     It sends only when the state machine allows it: once after the intent, and again only after
 //              `not_sent` (nothing was paid) or after a final 'not found' of the bank. It also needs a recent
@@ -40,8 +41,8 @@ struct SettlementSettings {
   std::chrono::milliseconds transaction_timeout{300'000};
   /// It is given up earlier if the bank has turned it away this often, and not because the bank was busy.
   int refusals_max = 8;
-  /// An order is given up when this many of its sends ended in doubt and proved absent. After
-  /// `transaction_timeout`, two are enough.
+  /// An order is not sent again when this many of its sends ended in doubt and proved absent. It is given up
+  /// `transaction_timeout` after its first send. After that time, two are enough.
   int absences_max = 4;
   /// This long before its cut-off, an order that will fail is announced. After people release a connector,
   /// its orders have at least this time, even if their cut-off has passed.

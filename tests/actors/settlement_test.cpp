@@ -239,6 +239,21 @@ BOOST_AUTO_TEST_CASE(a_payment_that_never_arrives_ends_with_the_last_proof) {
   BOOST_TEST(!books->attempts.back().row.proof.empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_payment_that_has_had_its_tries_keeps_its_hold_until_the_timeout_and_a_last_inquiry) {
+  settings.transaction_timeout = 1h;
+  const auto s = row();
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(55min);
+  BOOST_TEST(rail->sends.size() == 4U);
+  BOOST_TEST(!books->holds.at(s.id).ended);
+  rail->on_inquiry = [] { return reply(Outcome::completed); };  // the bank has broken its promise
+  world.advance(10min);
+  BOOST_TEST(rail->sends.size() == 4U);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
+}
+
 BOOST_AUTO_TEST_CASE(after_the_timeout_a_payment_that_never_arrives_is_sent_again_only_once) {
   capability.not_found_final_after = 2 * settings.transaction_timeout;
   const auto s = row();

@@ -214,9 +214,10 @@ std::string one_poisoned_payment(const RowSettings& settings) {
   BankApart bank(settings, free_port());
   bank.start();
   // Two failures in a row would open the breaker for a minute.
-  Drill drill(site_with(settings, bank, "send_timeout_ms = 2000\nnot_found_final_after_ms = 300\n",
-                        "[settlement]\ninquiry_first_ms = 50\ninquiry_max_ms = 250\n"
-                        "[breaker]\nfailure_threshold = 2\n"));
+  Drill drill(
+      site_with(settings, bank, "send_timeout_ms = 2000\nnot_found_final_after_ms = 300\n",
+                "[settlement]\ntransaction_timeout_s = 8\ninquiry_first_ms = 50\ninquiry_max_ms = 250\n"
+                "[breaker]\nfailure_threshold = 2\n"));
   drill.open();
   const Site& site = drill.site();
   const char* script = R"({"kind":"poison","count":1})";
