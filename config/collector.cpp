@@ -9,12 +9,6 @@
 
 namespace settled {
 namespace {
-std::string_view without_outer_blanks(std::string_view text) {
-  while (text.starts_with(' ')) text.remove_prefix(1);
-  while (text.ends_with(' ')) text.remove_suffix(1);
-  return text;
-}
-
 /// Decodes "%20". Nothing: a header cannot carry the value.
 std::optional<std::string> header_value_from(std::string_view encoded) {
   std::string value;

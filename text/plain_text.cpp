@@ -5,7 +5,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <cstdio>
+#include <utility>
 
 namespace settled {
 namespace {
@@ -26,6 +28,17 @@ constexpr std::array unseen{Range{0xAD, 0xAD},     Range{0x61C, 0x61C},   Range{
 constexpr std::array blanks{Range{0x20, 0x20},     Range{0xA0, 0xA0},     Range{0x1680, 0x1680},
                             Range{0x2000, 0x200A}, Range{0x202F, 0x202F}, Range{0x205F, 0x205F},
                             Range{0x3000, 0x3000}};
+
+enum class Seen : std::uint8_t { visible, blank, invisible };
+/// Of the character at the start of `text`, and its bytes. A byte that is not UTF-8 is visible.
+std::pair<Seen, std::size_t> first_character(std::string_view text) {
+  if (static_cast<unsigned char>(text[0]) < 0x80)
+    return {text[0] == ' ' || (text[0] >= '\t' && text[0] <= '\r') ? Seen::blank : Seen::visible, 1};
+  const auto size = utf8_length(text);
+  if (size == 0) return {Seen::visible, 1};
+  const char32_t c = decode_utf8(text.substr(0, size)).value_or(U"?").front();
+  return {among(blanks, c) ? Seen::blank : among(unseen, c) ? Seen::invisible : Seen::visible, size};
+}
 }  // namespace
 
 Text hidden_in(std::string_view utf8) {
@@ -41,6 +54,36 @@ Text hidden_in(std::string_view utf8) {
   }
   const bool blank = std::all_of(text->begin(), text->end(), [](char32_t c) { return among(blanks, c); });
   return blank && !text->empty() ? say("blank_text") : Text();
+}
+
+std::string_view without_outer_blanks(std::string_view text) {
+  if (text.empty() || (visible_ascii(text.substr(0, 1)) && visible_ascii(text.substr(text.size() - 1))))
+    return text;
+  std::size_t begin = text.size(), end = text.size();
+  for (std::size_t at = 0; at < text.size();) {
+    const auto [seen, size] = first_character(text.substr(at));
+    if (seen == Seen::visible) {
+      begin = std::min(begin, at);
+      end = at + size;
+    }
+    at += size;
+  }
+  return text.substr(begin, end - begin);
+}
+
+std::string with_plain_blanks(std::string_view text) {
+  std::string plain;
+  while (!text.empty()) {
+    const auto [seen, size] = first_character(text);
+    if (seen != Seen::invisible) plain += seen == Seen::blank ? " " : text.substr(0, size);
+    text.remove_prefix(size);
+  }
+  return plain;
+}
+
+std::string in_one_line(std::string text) {
+  for (char& c : text) c = c == '\n' || c == '\r' || c == '\t' ? ' ' : c;
+  return text;
 }
 
 bool visible_ascii(std::string_view text) {

@@ -2,6 +2,7 @@
 #pragma once
 #include "text/text.hpp"
 
+#include <string>
 #include <string_view>
 
 namespace settled {
@@ -11,6 +12,14 @@ namespace settled {
 /// characters that change the direction of writing, make different texts look the same. An empty text is
 /// accepted.
 Text hidden_in(std::string_view text);
+
+/// Without blanks of any kind, line ends and invisible characters at both ends.
+std::string_view without_outer_blanks(std::string_view text);
+/// Each kind of blank, tab and line end becomes ' ', and invisible characters are left out.
+std::string with_plain_blanks(std::string_view text);
+
+/// Each tab and line end becomes a blank.
+std::string in_one_line(std::string text);
 
 /// Only characters that a header of HTTP carries unchanged through every client and proxy: ASCII without
 /// blanks and control characters. True for an empty text.

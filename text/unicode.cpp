@@ -96,4 +96,12 @@ bool append_folded(std::string& out, char32_t c) {
   return true;
 }
 
+std::vector<std::string> folded_words(std::string_view text) {
+  std::vector<std::string> words(1);
+  for (const char32_t c : decode_utf8(text).value_or(U""))
+    if ((apostrophe(c) || !append_folded(words.back(), c)) && !words.back().empty()) words.emplace_back();
+  if (words.back().empty()) words.pop_back();
+  return words;
+}
+
 }  // namespace settled

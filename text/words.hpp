@@ -15,6 +15,12 @@ constexpr std::string_view trimmed(std::string_view text) {
   return text;
 }
 
+inline constexpr std::string_view ten_digits = "0123456789";
+/// False for an empty text.
+constexpr bool all_digits(std::string_view text) {
+  return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
+}
+
 /// The enumerator with this name. REQUIRES: `names` are in the order of the enumerators, from 0 on.
 template <class Enum, std::size_t n>
 std::optional<Enum> named(const std::array<std::string_view, n>& names, std::string_view text) {
