@@ -38,7 +38,7 @@ endfunction()
 
 settled_library(text)
 settled_library(domain LINK settled_text)
-settled_library(formats LINK settled_domain pugixml::pugixml LibXml2::LibXml2)
+settled_library(formats LINK settled_domain pugixml::pugixml LibXml2::LibXml2 PkgConfig::ZIP)
 settled_library(messages LINK settled_domain CAF::core)
 settled_library(telemetry LINK settled_text prometheus-cpp::core spdlog::spdlog fmt::fmt)
 settled_library(security LINK settled_domain OpenSSL::Crypto)

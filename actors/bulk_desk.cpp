@@ -58,6 +58,24 @@ auto answer_lost(BulkDeskSelf self, Promise promise) {
   };
 }
 
+BulkReaderActor start_reader(BulkDeskSelf self, BulkId id) {
+  auto reader = self->spawn<caf::detached>(bulk_reader, self->state.settings.reader, id);
+  self->monitor(reader);
+  self->state.readers.emplace(id, reader);
+  return reader;
+}
+
+/// The file is stored, and its reader may have ended before the last row.
+void check_on(BulkDeskSelf self, BulkId id) {
+  auto& state = self->state;
+  if (state.readers.contains(id)) return;
+  if (state.readers.size() >= state.settings.files_max)
+    state.files_wait = true;
+  else  // the end of the reader tells the outcome
+    self->request(start_reader(self, id), caf::infinite, CheckAgain{})
+        .then([](const BulkFound&) {}, [](const caf::error&) {});
+}
+
 /// Gives a file, or the failed rows of a job, to an actor of its own.
 template <class Question>
 caf::result<BulkFound> read_file(BulkDeskSelf self, const Question& question) {
@@ -65,11 +83,8 @@ caf::result<BulkFound> read_file(BulkDeskSelf self, const Question& question) {
   if (state.readers.size() >= state.settings.files_max)
     return BulkFound{.found = {},
                      .refusals = {{Errc::overloaded, "", say_bulk("bulk_too_many", state.readers.size())}}};
-  const auto reader = self->spawn<caf::detached>(bulk_reader, state.settings.reader);
-  self->monitor(reader);
-  state.readers.insert(reader.address());
   auto promise = self->make_response_promise<BulkFound>();
-  self->request(reader, caf::infinite, question)
+  self->request(start_reader(self, {state.settings.reader.ids()}), caf::infinite, question)
       .then([=](BulkFound& found) { answer_when_recorded(self, promise, std::move(found)); },
             answer_lost(self, promise));
   return promise;
@@ -100,6 +115,8 @@ void take_up(BulkDeskSelf self, const TakeUpBulks& wish) {
             for (const BulkView& one : running.jobs)
               if (one.job.state == BulkState::STOPPED)
                 stop_actor_of(self, one.job.id);
+              else if (one.job.state == BulkState::CHECKING)
+                check_on(self, one.job.id);
               else if (!self->state.jobs.contains(one.job.id))
                 start(self, one.job.id);
             record_events(self);
@@ -178,10 +195,27 @@ caf::result<BulkFound> change(BulkDeskSelf self, const ChangeBulk& wish) {
   return promise;
 }
 
+void reader_ended(BulkDeskSelf self, BulkId id, bool failed) {
+  auto& state = self->state;
+  state.readers.erase(id);
+  if (std::exchange(state.files_wait, false) || failed)
+    self->delayed_send(self, state.settings.restart_after, TakeUpBulks{});
+  record_events(self);
+  if (std::ranges::count(state.followers, id, &FollowBulk::job) == 0) return;
+  self->request(state.settings.answers, caf::infinite, ReadBulk{id})
+      .then(
+          [=](BulkFound& now) {
+            complete(self, now);
+            if (now.found) tell_followers(self, *now.found);
+          },
+          [](const caf::error&) {});
+}
+
 void actor_ended(BulkDeskSelf self, const caf::down_msg& down) {
   auto& state = self->state;
-  if (state.readers.erase(down.source) > 0) return;
   const bool failed = down.reason && down.reason != caf::exit_reason::normal;
+  for (const auto& [id, reader] : state.readers)
+    if (reader.address() == down.source) return reader_ended(self, id, failed);
   if (std::erase_if(state.stops, [&](const auto& one) { return one.second.address() == down.source; }) > 0) {
     if (failed) self->delayed_send(self, state.settings.restart_after, TakeUpBulks{});
     return;
@@ -223,6 +257,7 @@ void follow(BulkDeskSelf self, const FollowBulk& wish) {
 
 BulkDeskState::~BulkDeskState() {
   for (const auto& [id, job] : jobs) caf::anon_send_exit(job, caf::exit_reason::user_shutdown);
+  for (const auto& [id, reader] : readers) caf::anon_send_exit(reader, caf::exit_reason::user_shutdown);
   for (const auto& [id, stop] : stops) caf::anon_send_exit(stop, caf::exit_reason::user_shutdown);
 }
 

@@ -2,9 +2,9 @@
 // run.
 //
 // Spawned by   runtime/, one per process.
-// Remembers    the actors of the jobs that run or are being stopped, and the readers that follow them. After
-// a
-//              start it asks the store which jobs go on.
+// Remembers    the actors of the jobs that are checked, run or are being stopped, and the clients that follow
+// them.
+//              After a start it asks the store which jobs go on.
 // Answers      a change when its event is in the hash chain, and a stop when its payments are cancelled. It
 //              waits `follow_up_max` for each. The change is durable before, and both go on afterwards.
 // Supervises   A job whose actor fails is started again. After `restarts_max` failures it is paused, with the
@@ -21,7 +21,6 @@
 #include <functional>
 #include <string>
 #include <unordered_map>
-#include <unordered_set>
 #include <vector>
 
 namespace settled {
@@ -55,13 +54,14 @@ struct BulkDeskState {
   BulkDeskSettings settings;
   std::unordered_map<BulkId, BulkJobActor> jobs;
   std::unordered_map<BulkId, BulkStopActor> stops;
-  std::unordered_map<BulkId, int> failures;     // of the actors of a job
-  std::unordered_set<caf::actor_addr> readers;  // files that are being read
+  std::unordered_map<BulkId, int> failures;             // of the actors of a job
+  std::unordered_map<BulkId, BulkReaderActor> readers;  // files that are being read
+  bool files_wait = false;                              // for a reader, because there are `files_max`
   std::vector<FollowBulk> followers;
   static inline const char* name = "bulk_desk";
 };
 
-/// Desk to itself: look for jobs that run or are being stopped, and have no actor.
+/// Desk to itself: look for jobs that are checked, run or are being stopped, and have no actor.
 struct TakeUpBulks {
   bool at_start = false;
 };

@@ -2,6 +2,7 @@
 
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/catalogue_files.hpp"
 
 #include <caf/send.hpp>
 
@@ -10,26 +11,27 @@ namespace {
 using ReaderSelf = BulkReaderActor::stateful_pointer<BulkReaderState>;
 
 void end_with(ReaderSelf self, BulkFound answer) {
-  self->state.asked.deliver(std::move(answer));
+  if (self->state.asked.pending()) self->state.asked.deliver(std::move(answer));
   self->quit();
-}
-/// The file cannot be used: nothing of it stays.
-void refuse(ReaderSelf self, Refusal why) {
-  caf::anon_send(self->state.settings.store, DropBulk{self->state.job.id});
-  end_with(self, {.found = {}, .refusals = {std::move(why)}});
 }
 auto gave_up(ReaderSelf self) {
   return [self](const caf::error& why) {
     caf::anon_send(self->state.settings.store, DropBulk{self->state.job.id});
-    self->state.asked.deliver(why);
-    self->quit();
+    if (self->state.asked.pending()) self->state.asked.deliver(why);
+    self->quit(why);
   };
+}
+/// The file cannot be used.
+void refuse(ReaderSelf self, const Refusal& why) {
+  self->request(self->state.settings.store, caf::infinite, DropBulk{self->state.job.id, note_of(why)})
+      .then([=](const Count&) { end_with(self, {.found = {}, .refusals = {why}}); }, gave_up(self));
 }
 
 void finish(ReaderSelf self) {
   auto& state = self->state;
   BulkJob& job = state.job;
   state.check->sum_up(job);
+  if (state.file) job.layout = state.file->layout();
   if (job.rows == 0)
     return refuse(self, state.file ? Refusal{Errc::file_refused, "file", say_bulk("bulk_no_rows"),
                                              say_bulk("bulk_one_row")}
@@ -42,7 +44,7 @@ void finish(ReaderSelf self) {
   else if (job.wrong > 0 && job.policy == BulkPolicy::all_or_nothing)
     job.note = say_bulk("bulk_one_wrong", job.wrong);
   if (!job.note.empty()) job.state = BulkState::REFUSED;
-  self->request(state.settings.store, caf::infinite, EndBulkCheck{job, state.caller})
+  self->request(state.settings.store, caf::infinite, EndBulkCheck{job})
       .then([self](BulkFound& stored) { end_with(self, std::move(stored)); }, gave_up(self));
 }
 
@@ -51,8 +53,9 @@ void read_on(ReaderSelf self);
 void keep_rows(ReaderSelf self, std::vector<BulkRow> rows) {
   auto& state = self->state;
   for (BulkRow& row : rows) state.check->count(row);
-  self->request(state.settings.store, caf::infinite, KeepBulkRows{state.job.id, std::move(rows)})
-      .then([self](const Count&) { read_on(self); }, gave_up(self));
+  self->request(state.settings.store, caf::infinite,
+                KeepBulkRows{state.job.id, std::move(rows), state.job.checks})
+      .then([self](const Count& kept) { kept.value > 0 ? read_on(self) : self->quit(); }, gave_up(self));
 }
 
 void ask_the_rules(ReaderSelf self, std::vector<BulkRow> rows) {
@@ -98,7 +101,7 @@ void find_payees(ReaderSelf self, std::vector<BulkRow> rows) {
 BulkCells cells_of(const BulkRow& row, Currency currency) {
   BulkCells cells;
   cells.number = row.number;
-  cells.payee = row.payee.text();
+  cells.payee = row.party ? row.party.text() : row.payee.text();
   cells.amount = format_amount(row.amount, currency);
   cells.reference = row.reference;
   cells.purpose = row.purpose;
@@ -131,8 +134,8 @@ void read_on(ReaderSelf self) {
     auto cells = state.file->next();
     if (!cells) break;
     if (++state.rows_read > state.settings.rows_max)
-      return refuse(self, {Errc::file_refused, "file", say_bulk("bulk_many_rows", state.settings.rows_max),
-                           say("split_file")});
+      return refuse(self, {Errc::file_refused, "file",
+                           say_file("many_rows", state.settings.rows_max, cells->number), say("split_file")});
     rows.push_back(state.check->read(std::move(*cells)));
   }
   if (state.file->refusal()) return refuse(self, *state.file->refusal());
@@ -140,50 +143,74 @@ void read_on(ReaderSelf self) {
   find_payees(self, std::move(rows));
 }
 
-void begin(ReaderSelf self) {
+std::unique_ptr<PayrollFile> open_file(const BulkReaderState& state, const FileBytes& content) {
+  return std::make_unique<PayrollFile>(content, rfc3339(state.settings.clock()).substr(0, 10),
+                                       state.job.choices);
+}
+
+void check_rows(ReaderSelf self, const BulkFound& begun) {
   auto& state = self->state;
-  state.job.id = {state.settings.ids()};
-  state.job.uploaded_by = state.caller.client;
-  if (state.caller.person) state.job.first_person = state.caller.client;
-  state.job.uploaded_at = state.settings.clock();
-  self->request(state.settings.store, caf::infinite, BeginBulk{state.job})
+  state.job = begun.found->job;
+  if (state.job.announced) state.asked.deliver(begun);
+  if (state.job.checks > state.settings.checks_max)
+    return refuse(self, file_refusal(say_file("check_failed", state.settings.checks_max), {}));
+  if (!state.file && state.job.file_size > 0)
+    state.file = open_file(state, state.settings.stored_file(state.job));
+  auto facts = state.settings.facts(state.job.currency);
+  facts.country = state.job.choices.country;
+  facts.payer_tier = begun.found->payer_tier;
+  state.check.emplace(std::move(facts));
+  read_on(self);
+}
+
+void begin(ReaderSelf self, BeginBulk request) {
+  request.job = self->state.job;
+  self->request(self->state.settings.store, caf::infinite, std::move(request))
       .then(
           [self](BulkFound& begun) {
-            if (!begun.found) return end_with(self, std::move(begun));
-            auto& s = self->state;
-            s.job = begun.found->job;
-            auto facts = s.settings.facts(s.job.currency);
-            facts.country = s.country;
-            facts.payer_tier = begun.found->payer_tier;
-            s.check.emplace(std::move(facts));
-            read_on(self);
+            begun.found ? check_rows(self, begun) : end_with(self, std::move(begun));
           },
           gave_up(self));
 }
 
+void note_uploader(BulkReaderState& state, const Caller& caller) {
+  state.job.uploaded_by = caller.client;
+  state.job.uploaded_with = caller.key;
+  if (caller.person) state.job.first_person = caller.client;
+  state.job.uploaded_at = state.settings.clock();
+}
+
 caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
   auto& state = self->state;
-  state.file = std::make_unique<PayrollFile>(q.content, rfc3339(state.settings.clock()).substr(0, 10));
+  state.job.choices = q.choices;
+  state.file = open_file(state, q.content);
   if (const auto& refusal = state.file->refusal()) {
     self->quit();
     return BulkFound{.found = {}, .refusals = {*refusal}};
   }
-  state.country = q.country;
   state.job.policy = q.policy;
   state.job.file_name = q.file_name;
+  state.job.file_size = static_cast<std::int64_t>(q.content.size());
   state.job.digest = state.settings.digest(q.content);
   state.job.account = q.account;
   state.job.replaces = q.replaces;
-  state.caller = q.caller;
+  state.job.announced = q.at_once;
+  note_uploader(state, q.caller);
   state.asked = self->make_response_promise<BulkFound>();
-  begin(self);
+  begin(self, {.job = {}, .content = q.content, .sender = q.sender});
   return state.asked;
+}
+
+caf::result<BulkFound> check_again(ReaderSelf self) {
+  self->state.asked = self->make_response_promise<BulkFound>();
+  begin(self, {.job = {}, .again = true});
+  return self->state.asked;
 }
 
 caf::result<BulkFound> rerun(ReaderSelf self, const RerunBulk& q) {
   auto& state = self->state;
   state.asked = self->make_response_promise<BulkFound>();
-  state.caller = q.caller;
+  note_uploader(state, q.caller);
   self->request(state.settings.store, caf::infinite, ReadBulk{q.job})
       .then(
           [self](BulkFound& found) {
@@ -202,21 +229,25 @@ caf::result<BulkFound> rerun(ReaderSelf self, const RerunBulk& q) {
             job.digest = before.digest;
             job.account = before.account;
             job.rerun_of = before.id;
-            begin(self);
+            job.choices = before.choices;
+            job.layout.titles = before.layout.titles;
+            begin(self, {});
           },
           gave_up(self));
   return state.asked;
 }
 }  // namespace
 
-BulkReaderActor::behavior_type bulk_reader(ReaderSelf self, BulkReaderSettings settings) {
+BulkReaderActor::behavior_type bulk_reader(ReaderSelf self, BulkReaderSettings settings, BulkId job) {
   self->state.settings = std::move(settings);
+  self->state.job.id = job;
   self->set_exception_handler([self](std::exception_ptr& thrown) {
-    const auto why = caf::scheduled_actor::default_exception_handler(self, thrown);
+    auto why = caf::scheduled_actor::default_exception_handler(self, thrown);
     if (self->state.asked.pending()) gave_up(self)(why);
     return why;
   });
   return {[=](const UploadBulk& q) { return upload(self, q); },
-          [=](const RerunBulk& q) { return rerun(self, q); }};
+          [=](const RerunBulk& q) { return rerun(self, q); },
+          [=](const CheckAgain&) { return check_again(self); }};
 }
 }  // namespace settled

@@ -1,13 +1,21 @@
-// BULK READER: reads one file of payments, finds everything that is wrong with it, and stores it row by row.
+// BULK READER: stores one file of payments with its job, finds everything that is wrong with it, and stores
+// its rows.
 //
-// Spawned by   actors/bulk_desk, one for each file. Detached, because it reads from the disk for seconds.
-// Remembers    a portion of the rows. The file is read in pieces.
+// Spawned by   actors/bulk_desk, one for each file, and again for a stored file whose check has not ended.
+// Detached,
+//              because it reads from the disk for seconds.
+// Remembers    a portion of the rows. The file is read in pieces. A check that begins again reads from the
+// first
+//              row, because the verdict on a row depends on all rows before it.
 // Asks         the ledger writer what its rules would say of the good rows.
 // Also reads   the rows of an earlier job that have provably paid nothing, to send them again. They are
 //              checked as those of any file.
-// On failure   it answers with an error. What it has stored is not seen, and is deleted.
+// On failure   it ends with the error. If a request waits for it, what it has stored is deleted. Otherwise
+// the desk
+//              starts another reader, `checks_max` in all.
 #pragma once
 #include "domain/clock.hpp"
+#include "formats/file_kind.hpp"
 #include "formats/payroll.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
@@ -22,9 +30,13 @@
 
 namespace settled {
 
+/// Desk to reader: check the stored file of this job. Answer: BulkFound, when the check has begun.
+struct CheckAgain {};
+
 /// It takes one message.
 using BulkReaderActor = caf::typed_actor<caf::replies_to<UploadBulk>::with<BulkFound>,
-                                         caf::replies_to<RerunBulk>::with<BulkFound>>;
+                                         caf::replies_to<RerunBulk>::with<BulkFound>,
+                                         caf::replies_to<CheckAgain>::with<BulkFound>>;
 
 struct BulkReaderSettings {
   BulkStoreActor store;
@@ -34,17 +46,18 @@ struct BulkReaderSettings {
   /// What the rows of a file in this currency are compared with, as it is now.
   std::function<BulkFacts(Currency)> facts;
   std::function<Digest(const FileBytes&)> digest;
+  /// Blocks while it is read.
+  std::function<FileBytes(const BulkJob&)> stored_file;
   int portion = 2'000;  // rows
-  /// The check remembers about 100 bytes of each row.
-  std::int64_t rows_max = 250'000;
+  std::int64_t rows_max = file_rows_max;
+  /// So a file that ends the process cannot do so for ever.
+  std::int64_t checks_max = 10;
 };
 
 struct BulkReaderState {
   BulkReaderSettings settings;
   caf::typed_response_promise<BulkFound> asked;
-  Caller caller;
   BulkJob job;
-  std::string country;
   std::int64_t rows_read = 0;
   std::unique_ptr<PayrollFile> file;  // null: it reads the failed rows of job.rerun_of
   std::int64_t last_failed = 0;       // the last of these that was read
@@ -53,6 +66,6 @@ struct BulkReaderState {
   static inline const char* name = "bulk_reader";
 };
 BulkReaderActor::behavior_type bulk_reader(BulkReaderActor::stateful_pointer<BulkReaderState> self,
-                                           BulkReaderSettings settings);
+                                           BulkReaderSettings settings, BulkId job);
 
 }  // namespace settled

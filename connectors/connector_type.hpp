@@ -28,8 +28,9 @@ struct ConnectorContext {
 
 /// What a connector to wallets can do.
 struct WalletServices {
-  bool collects = true;  // it can ask a customer for money
-  bool pays = true;      // it can pay to a wallet
+  bool collects = true;    // it can ask a customer for money
+  bool pays = true;        // it can pay to a wallet
+  bool any_party = false;  // also to one that is named by another id than its number
 };
 
 struct ConnectorType {

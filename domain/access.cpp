@@ -77,7 +77,7 @@ void check_participant(const RecordCheck& check) {
   for (const Record* other : check.records.in_force(participant_type.name, check.now)) {
     const auto value = json_value_from(other->value);
     const JsonValue* theirs = value ? value->member("bic") : nullptr;
-    if (other->name != check.name && theirs && theirs->text == bic)
+    if (other->name != check.name && theirs && one_bank(theirs->text, bic))
       fields.refuse("bic", Errc::invalid_value, say("bic_taken", other->name), say("one_participant"));
   }
 }

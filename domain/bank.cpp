@@ -15,6 +15,10 @@ Result<std::string> bic_from(std::string_view text) {
   return std::string(text);
 }
 
+std::string other_spelling(std::string_view bic) {
+  return bic.size() == 8 && !operator_code(bic) ? std::string(bic) + "XXX" : std::string(short_bic(bic));
+}
+
 Result<std::string> bank_or_operator_from(std::string_view text) {
   return operator_code(text) ? std::string(text) : bic_from(text);
 }

@@ -1,6 +1,7 @@
 #include "domain/bulk.hpp"
 
 #include "domain/account.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/json_text.hpp"
 #include "text/words.hpp"
 
@@ -56,6 +57,17 @@ std::string_view event_kind(BulkStep step) {
   return kinds.at(static_cast<std::size_t>(step));
 }
 
+Text note_of(const Refusal& why) {
+  return why.allowed.empty() ? why.detail : say_file("cause_and_remedy", why.detail, why.allowed);
+}
+
+Caller BulkJob::uploader() const {
+  Caller caller;
+  caller.client = uploaded_by;
+  caller.key = uploaded_with;
+  return caller;
+}
+
 Money BulkJob::amount() const {
   Money all{0, currency};
   for (const BulkTotal& total : totals) all.minor = must_add(all.minor, total.amount);
@@ -84,13 +96,14 @@ std::string bulk_key(BulkId job, std::int64_t row) { return bulk_key_start(job) 
 Digest bulk_digest(BulkId job, const BulkRow& row) {
   Digest digest{};
   std::copy(job.uuid.bytes.begin(), job.uuid.bytes.end(), digest.begin());
-  put(digest.data() + 16, row.payee.digits());
+  put(digest.data() + 16, row.payee_number());
   put(digest.data() + 24, static_cast<std::uint64_t>(row.amount));
   return digest;
 }
 
 SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
-  ensure(row.errors.empty() && row.payee && row.amount > 0, "only good rows of a file are sent");
+  ensure(row.errors.empty() && row.payee_number() != 0 && row.amount > 0,
+         "only good rows of a file are sent");
   SettlementOrder order;
   order.amount = {row.amount, job.currency};
   order.purpose = row.purpose;
@@ -108,6 +121,8 @@ SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
   } else {
     order.kind = OrderKind::payout;
     order.payee_phone = row.payee;
+    order.payee_party = row.party;
+    if (row.party) order.to_bank = row.operator_code;  // in another scheme, the id may be another person
     order.obligation_id = row.reference;
   }
   return order;

@@ -3,7 +3,9 @@
 // The file is a job. Each row that is sent is a settlement, whose idempotency key is made of the job and the
 // row. So a row is paid once, whatever happens, and what became of it stands in one place: its settlement.
 #pragma once
+#include "domain/caller.hpp"
 #include "domain/digest.hpp"
+#include "domain/file_choices.hpp"
 #include "domain/settlement.hpp"
 
 #include <array>
@@ -16,7 +18,8 @@
 namespace settled {
 
 enum class BulkState : std::uint8_t {
-  CHECKING,  // its rows are being stored. If the process ends meanwhile, the next one deletes them
+  CHECKING,  // the file is stored, and is being read. If the process ends meanwhile, the next one reads it
+             // again
   CHECKED,   // a person can approve it
   REFUSED,   // nothing of it will be paid
   APPROVED,
@@ -91,7 +94,11 @@ struct BulkRow {
   std::vector<BulkError> errors;
   /// True: the errors are the ledger's, which refused the row after a person had approved the file.
   bool refused = false;
-  BulkId rerun_in;  // the job that sends it again
+  BulkId rerun_in;   // the job that sends it again
+  Party party = {};  // in place of `payee`, if the file names the payee by another id
+
+  /// Tells payees apart; 0: the payee could not be read.
+  std::uint64_t payee_number() const { return party ? party.number() : payee.digits(); }
 };
 
 /// Where the phone number of a row has its wallet.
@@ -148,6 +155,18 @@ struct BulkJob {
   std::int64_t failures_seen = 0;  // when a person last resumed it
   Micros uploaded_at = 0, approved_at = 0, started_at = 0, ended_at = 0;
 
+  // How its file is read.
+  std::int64_t file_size = 0;      // 0: a re-run, or a job of an earlier version. They have no stored file
+  std::string uploaded_with = {};  // the key of the client
+  FileChoices choices = {};
+  FileLayout layout = {};
+  std::int64_t checks = 0;  // how often its check has begun. Only the last one may store rows
+  /// No request waits for the end of its check. So clients see it meanwhile, and it stays if its file is
+  /// refused.
+  bool announced = false;
+
+  bool shown() const { return state != BulkState::CHECKING || announced; }
+  Caller uploader() const;
   std::int64_t payments() const { return rows - wrong; }
   /// What the payees are sent.
   Money amount() const;
@@ -178,6 +197,9 @@ enum class BulkItemStatus : std::uint8_t {
 std::string_view to_string(BulkItemStatus status);
 /// `payment` is the last settlement of the row; null: it has none.
 BulkItemStatus item_status(const BulkRow& row, const Settlement* payment);
+
+/// The cause and the remedy as the note of a job.
+Text note_of(const Refusal& why);
 
 /// "bulk blk_01j9… 17". Clients cannot send a key with a blank.
 std::string bulk_key(BulkId job, std::int64_t row);

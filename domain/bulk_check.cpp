@@ -1,8 +1,10 @@
 #include "domain/bulk_check.hpp"
 
 #include "domain/account.hpp"
+#include "domain/written_phone.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/plain_text.hpp"
 #include "text/utf8.hpp"
@@ -37,16 +39,6 @@ std::string checked_text(std::string_view column, std::string text, std::size_t 
   return text;
 }
 
-/// "77 123 45 67" with the country code 221, or "024 123 4567" with 233: some countries drop the first zero.
-std::optional<PhoneNumber> in_country(std::string_view number, const std::string& country) {
-  if (country.empty()) return std::nullopt;
-  if (const auto phone = phone_from(country + std::string(number))) return *phone;
-  const auto first = number.find_first_not_of("0 ");
-  if (first == number.npos || first == 0) return std::nullopt;
-  const auto phone = phone_from(country + std::string(number.substr(first)));
-  return phone ? std::optional(*phone) : std::nullopt;
-}
-
 std::int64_t fee_on_top(const std::optional<FeeSchedule>& schedule, std::int64_t amount) {
   return schedule && !schedule->payee_pays ? fee_of(*schedule, amount) : 0;
 }
@@ -60,24 +52,45 @@ BulkError cell_error(std::string_view column, std::string_view value, const Refu
           .suggestion = why.allowed};
 }
 
-void BulkCheck::read_payee(const std::string& cell, BulkRow& row) const {
-  if (has_error(row, "msisdn")) return;
+void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
+  const std::string& cell = cells.payee;
   if (cell.empty())
-    return refuse(row, "msisdn", "", {Errc::missing_field, "", say("field_missing"), say("phone_form")});
-  auto phone = phone_from(cell);
-  if (phone)
+    return refuse(row, "msisdn", "", {Errc::missing_field, "", say_file("cell_empty"), say("phone_form")});
+  // Our own result names a party with its type.
+  Party named = cells.id_type ? Party{} : recorded_party(cell);
+  if (cells.id_type) {
+    const auto type = id_type_from(*cells.id_type);
+    if (!type) return refuse(row, "id_type", *cells.id_type, type.refusal());
+    if (*type != IdType::MSISDN) named = {*type, cell};
+  }
+  if (named) {
+    auto party = party_from(named.type, named.id);
+    if (!party) return refuse(row, "msisdn", cell, party.refusal());
+    row.party = std::move(*party);
+    return;
+  }
+  auto phone = phone_from(cell, facts_.plans, {facts_.country, facts_.currency.code()});
+  if (phone) {
     row.payee = *phone;
-  else if (const auto national = in_country(cell, facts_.country))
-    row.payee = *national;
-  else
-    refuse(row, "msisdn", cell, phone.refusal());
+    return;
+  }
+  const auto readable_in = [&](const NumberPlan& plan) {
+    return !!phone_from(cell, facts_.plans, {plan.code});
+  };
+
+  if (facts_.country.empty() &&
+      std::ranges::count(facts_.plans, facts_.currency.code(), &NumberPlan::currency) == 0 &&
+      std::ranges::any_of(facts_.plans, readable_in))
+    phone = Refusal{Errc::invalid_value, "", say("phone_country", excerpt(cell)), say_file("choose_country")};
+  refuse(row, "msisdn", cell, phone.refusal());
 }
 
-void BulkCheck::read_amount(const std::string& cell, BulkRow& row) const {
-  if (has_error(row, "amount")) return;
+void BulkCheck::read_amount(const BulkCells& cells, BulkRow& row) const {
+  const std::string& cell = cells.amount;
   if (cell.empty())
-    return refuse(row, "amount", "", {Errc::missing_field, "", say("field_missing"), say("amount_form")});
-  const auto money = positive_amount(cell, facts_.currency);
+    return refuse(row, "amount", "",
+                  {Errc::missing_field, "", say_file("cell_empty"), say_file("an_amount_or_no_row")});
+  const auto money = amount_in_cell(cell, facts_.currency, cells.decimal, cells.unit);
   if (!money) return refuse(row, "amount", cell, money.refusal());
   if (money->minor > largest_balance)
     return refuse(row, "amount", cell,
@@ -100,21 +113,23 @@ BulkRow BulkCheck::read(BulkCells cells) const {
   // Without its cells, the row has one error, and that is enough.
   const bool unreadable = has_error(row, "");
   if (!unreadable) {
-    read_payee(cells.payee, row);
-    if (!cells.currency.empty() && cells.currency != facts_.currency.code()) {
-      const auto known = currency_from(cells.currency);
+    read_payee(cells, row);
+    if (!cells.currency.empty() && !can_mean(cells.currency, facts_.currency))
       refuse(row, "currency", cells.currency,
-             known ? Refusal{Errc::currency_mismatch, "",
-                             say_payment("payment_account_currency", facts_.currency.code()),
-                             verbatim(std::string(facts_.currency.code()))}
-                   : known.refusal());
-    }
-    read_amount(cells.amount, row);
-    row.reference = checked_text("reference", std::move(cells.reference), 64, row);
-    row.purpose = checked_text("purpose", std::move(cells.purpose), 140, row);
-    row.name = checked_text("name", std::move(cells.name), 140, row);
+             is_currency_word(cells.currency)
+                 ? Refusal{Errc::currency_mismatch, "",
+                           say_payment("payment_account_currency", facts_.currency.code()),
+                           verbatim(std::string(facts_.currency.code()))}
+                 : currency_from(cells.currency).refusal());
+    read_amount(cells, row);
   }
-  if (!row.payee) row.given_payee = excerpt(cells.payee);
+  // Also of a row that cannot be read: the clerk finds it by its name.
+  const auto errors = row.errors.size();
+  row.reference = checked_text("reference", std::move(cells.reference), 64, row);
+  row.purpose = checked_text("purpose", std::move(cells.purpose), 140, row);
+  row.name = checked_text("name", std::move(cells.name), 140, row);
+  if (unreadable) row.errors.resize(errors);
+  if (row.payee_number() == 0) row.given_payee = excerpt(cells.payee);
   if (row.amount == 0) row.given_amount = excerpt(cells.amount);
   return row;
 }
@@ -141,6 +156,54 @@ void BulkCheck::check_payee_tier(BulkRow& row, const BulkPayee& payee) {
     credited += row.amount - (fees && fees->payee_pays ? std::min(row.amount, fee_of(*fees, row.amount)) : 0);
 }
 
+/// Null: the row is refused.
+const Operator* BulkCheck::operator_of_number(BulkRow& row) const {
+  if (const auto why = cannot_exist(row.payee, facts_.plans)) {
+    refuse(row, "msisdn", row.payee.text(), *why);
+    return nullptr;
+  }
+  int best = -1;
+  const Operator* chosen = nullptr;
+  std::string names;
+  for (const ReachedOperator& reached : facts_.operators) {
+    const Operator& one = reached.one;
+    if (one.currency != facts_.currency) continue;
+    names += (names.empty() ? "" : ", ") + one.code;
+    const int how = fit(one, row.payee).value_or(-1);
+    if (how <= best) continue;
+    best = how;
+    chosen = &one;
+  }
+  if (!chosen)
+    refuse(row, "msisdn", row.payee.text(),
+           {Errc::no_operator, "", say_bulk("bulk_not_reached", row.payee.text(), facts_.currency.code()),
+            names.empty() ? say("number_with_wallet") : say_bulk("bulk_wallet_or_operator", names)});
+  return chosen;
+}
+
+/// Null: the row is refused. An id does not say its country, so only one scheme may be meant.
+const Operator* BulkCheck::scheme_of_party(BulkRow& row) const {
+  const Operator* chosen = nullptr;
+  const auto type = to_string(row.party.type);
+  for (const ReachedOperator& reached : facts_.operators) {
+    const Operator& one = reached.one;
+    const bool elsewhere = !facts_.country.empty() && !one.country.empty() && one.country != facts_.country;
+    if (!reached.any_party || one.currency != facts_.currency || elsewhere) continue;
+    if (chosen && chosen->code != one.code) {
+      refuse(row, "id_type", type,
+             {Errc::no_operator, "", say_file("schemes_compete", type, chosen->code, one.code),
+              say_file("choose_country")});
+      return nullptr;
+    }
+    chosen = &one;
+  }
+  if (!chosen)
+    refuse(row, "id_type", type,
+           {Errc::no_operator, "", say_file("no_scheme", type, facts_.currency.code()),
+            say_file("number_or_scheme")});
+  return chosen;
+}
+
 void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
   check_payer_tier(row);
   if (row.payee && payee.wallet == PayeeWallet::payer) {
@@ -149,19 +212,9 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
   } else if (row.payee && payee.wallet == PayeeWallet::here) {
     row.operator_code = in_house;
     check_payee_tier(row, payee);
-  } else if (row.payee) {
-    int best = -1;
-    const Operator* chosen = nullptr;
-    std::string names;
-    for (const auto& [one, per_second] : facts_.operators) {
-      if (one.currency != facts_.currency) continue;
-      names += (names.empty() ? "" : ", ") + one.code;
-      const int how = fit(one, row.payee).value_or(-1);
-      if (how <= best) continue;
-      best = how;
-      chosen = &one;
-      row.operator_code = one.code;
-    }
+  } else if (row.payee_number() != 0) {
+    const Operator* chosen = row.party ? scheme_of_party(row) : operator_of_number(row);
+    if (chosen) row.operator_code = chosen->code;
     if (chosen && row.amount > 0 && (row.amount < chosen->min || row.amount > chosen->max)) {
       const bool below = row.amount < chosen->min;
       const auto limit = format_for_people(below ? chosen->min : chosen->max, facts_.currency);
@@ -170,10 +223,6 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
               say_bulk("bulk_operator_amount", chosen->code),
               below ? say("at_least", limit) : say("at_most", limit)});
     }
-    if (best < 0)
-      refuse(row, "msisdn", row.payee.text(),
-             {Errc::no_operator, "", say_bulk("bulk_not_reached", row.payee.text(), facts_.currency.code()),
-              names.empty() ? say("number_with_wallet") : say_bulk("bulk_wallet_or_operator", names)});
   }
 }
 
@@ -184,7 +233,7 @@ void BulkCheck::count(BulkRow& row) {
     ++wrong_;
     return;
   }
-  const auto [first, fresh] = first_.try_emplace({row.payee.digits(), row.amount}, row.number);
+  const auto [first, fresh] = first_.try_emplace({row.payee_number(), row.amount}, row.number);
   if (fresh) return;
   row.same_as = first->second;
   ++repeated_;
@@ -216,8 +265,8 @@ void BulkCheck::sum_up(BulkJob& job) const {
   job.expected_seconds = 0;
   for (const BulkTotal& total : totals_) {
     std::int64_t per_second = in_house_per_second;
-    for (const auto& [one, its] : facts_.operators)
-      if (one.code == total.operator_code) per_second = std::max<std::int64_t>(1, its);
+    for (const ReachedOperator& reached : facts_.operators)
+      if (reached.one.code == total.operator_code) per_second = std::max<std::int64_t>(1, reached.per_second);
     job.expected_seconds += 1 + total.payments / per_second;
   }
 }

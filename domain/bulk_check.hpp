@@ -3,6 +3,7 @@
 #include "domain/bulk.hpp"
 #include "domain/fees.hpp"
 #include "domain/limits.hpp"
+#include "domain/number_plan.hpp"
 #include "domain/operators.hpp"
 #include "domain/wallet_limits.hpp"
 
@@ -16,28 +17,33 @@
 
 namespace settled {
 
-/// A row as the file has it. An amount has a decimal point and no blanks.
+/// A row as the file has it.
 struct BulkCells {
   std::int64_t number = 0;  // as a spreadsheet counts
-  std::string payee, amount, currency, reference, purpose, name;
-  std::vector<BulkError> errors;  // what the reader of the file has found already
+  std::string payee = {}, amount = {}, currency = {}, reference = {}, purpose = {}, name = {};
+  std::optional<std::string> id_type = {};  // nothing: the file has no such column
+  std::string unit = {};                    // the currency in the title of the amount
+  DecimalSign decimal = DecimalSign::unknown;
+  std::vector<BulkError> errors = {};  // what the reader of the file has found already
 };
 
 /// An operator, and how many payments a second go over its connector, about.
 struct ReachedOperator {
   Operator one;
   std::int64_t per_second = 1;
+  bool any_party = false;  // see WalletRail
 };
 
 /// What the rows are compared with.
 struct BulkFacts {
   Currency currency;    // of the account that pays
-  std::string country;  // the code for numbers without one, such as "221"; empty: each number needs its own
+  std::string country;  // the code for numbers without one, such as "221"; may be empty
   AmountLimits limits;
   std::vector<ReachedOperator> operators;
   std::optional<FeeSchedule> in_house_fees, payout_fees;
   std::array<WalletLimits, 10> tiers;
   std::optional<std::int16_t> payer_tier;  // nothing: the account that pays is no wallet
+  NumberPlans plans = known_number_plans();
 };
 
 class BulkCheck {
@@ -66,8 +72,10 @@ class BulkCheck {
                                       0x9E3779B97F4A7C15ULL);
     }
   };
-  void read_payee(const std::string& cell, BulkRow& row) const;
-  void read_amount(const std::string& cell, BulkRow& row) const;
+  void read_payee(const BulkCells& cells, BulkRow& row) const;
+  void read_amount(const BulkCells& cells, BulkRow& row) const;
+  const Operator* operator_of_number(BulkRow& row) const;
+  const Operator* scheme_of_party(BulkRow& row) const;
   void check_payer_tier(BulkRow& row) const;
   void check_payee_tier(BulkRow& row, const BulkPayee& payee);
   void add(BulkRow& row);

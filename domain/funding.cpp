@@ -2,6 +2,7 @@
 
 #include "domain/calendar.hpp"
 #include "domain/record_fields.hpp"
+#include "domain/written_amount.hpp"
 #include "text/catalogue.hpp"
 #include "text/json_text.hpp"
 #include "text/utf8.hpp"

@@ -28,7 +28,9 @@ constexpr bool has_successors(OrderKind kind) {
 }
 
 /// True if a wallet at an operator pays it or gets it. Then the ledger chooses the way (domain/way.hpp).
-inline bool at_operators(const SettlementOrder& order) { return order.payer_phone || order.payee_phone; }
+inline bool at_operators(const SettlementOrder& order) {
+  return order.payer_phone || order.payee_phone || order.payee_party;
+}
 /// Banks work in settlement windows. Our ledger and operators of wallets work day and night.
 inline bool has_window(const SettlementOrder& order) {
   return !stays_inside(order.kind) && !at_operators(order);

@@ -3,6 +3,7 @@
 #include "domain/access.hpp"
 #include "domain/funding.hpp"
 #include "domain/record_fields.hpp"
+#include "domain/written_amount.hpp"
 #include "text/catalogue.hpp"
 #include "text/json_text.hpp"
 #include "text/utf8.hpp"

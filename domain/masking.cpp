@@ -1,7 +1,7 @@
 #include "domain/masking.hpp"
 
 #include "domain/access.hpp"
-#include "domain/phone.hpp"
+#include "domain/written_phone.hpp"
 #include "text/json_text.hpp"
 #include "text/json_value.hpp"
 
@@ -11,8 +11,8 @@ void append_masked(std::string& out, const JsonValue& value, bool of_a_client) {
   using Kind = JsonValue::Kind;
   if (value.kind == Kind::text) {
     // A long amount can look like a number, too. Only lists and texts with a plus have numbers.
-    const auto phone = phone_from(value.name.empty() || value.text.starts_with('+') ? value.text : "");
-    append_json_string(out, phone                                 ? phone->masked()
+    const auto phone = any_phone_from(value.name.empty() || value.text.starts_with('+') ? value.text : "");
+    append_json_string(out, phone                                 ? phone.masked()
                             : of_a_client && value.name == "name" ? masked_name(value.text)
                                                                   : value.text);
     return;

@@ -82,7 +82,9 @@ Result<std::int64_t> parse_amount(std::string_view text, Currency currency) {
       (point != std::string_view::npos && fraction.empty()))
     return not_an_amount(text, currency);
   const auto decimals = static_cast<std::size_t>(currency.exponent());
-  if (fraction.size() > decimals) {
+  const bool maybe_thousands = fraction.size() == 3 && whole.size() <= 3 && whole[0] != '0';
+  if (fraction.size() > decimals &&
+      (maybe_thousands || fraction.find_first_not_of('0', decimals) != text.npos)) {
     if (decimals == 0)
       return Refusal{Errc::amount_decimals, "", say("no_decimals", currency.code(), excerpt(text)),
                      say("whole_number")};
@@ -101,15 +103,6 @@ Result<std::int64_t> parse_amount(std::string_view text, Currency currency) {
     return Refusal{Errc::amount_overflow, "", say("amount_too_large", excerpt(text)),
                    say("at_most", format_amount(std::numeric_limits<std::int64_t>::max(), currency))};
   return minor;
-}
-
-Result<Money> positive_amount(std::string_view text, Currency currency) {
-  auto minor = parse_amount(text, currency);
-  if (!minor) return minor.refusal();
-  if (*minor == 0)
-    return Refusal{Errc::amount_not_positive, "", say("amount_zero", format_for_people(1, currency)),
-                   say("more_than_zero")};
-  return Money{*minor, currency};
 }
 
 Result<std::int64_t> parse_signed_amount(std::string_view text, Currency currency) {

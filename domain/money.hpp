@@ -43,10 +43,9 @@ struct Money {
 
 /// Reads a decimal text such as "150.25" into minor units. The text has digits and at most one point, nothing
 /// else. Errors: invalid_value (sign, exponent, blanks, other digits), amount_decimals, amount_overflow. Zero
-/// is allowed.
+/// is allowed, and so are zeros that change nothing: "5000.00" francs, but not "150.000", which may be
+/// thousands.
 Result<std::int64_t> parse_amount(std::string_view text, Currency currency);
-/// As parse_amount, for the amount of an order: refuses zero with amount_not_positive.
-Result<Money> positive_amount(std::string_view text, Currency currency);
 /// As parse_amount, with an optional '-' at the beginning. For limits such as an account's floor.
 Result<std::int64_t> parse_signed_amount(std::string_view text, Currency currency);
 

@@ -1,5 +1,6 @@
 #include "domain/netting.hpp"
 
+#include "domain/bank.hpp"
 #include "text/catalogue.hpp"
 
 #include <algorithm>
@@ -25,7 +26,8 @@ std::optional<Refusal> first_problem(const std::vector<Obligation>& obligations)
       if (value->empty()) return refused(Errc::missing_field, i, field, say("obligation_incomplete"));
     if (!ids.insert(o.id).second)
       return refused(Errc::invalid_value, i, "/id", say("obligation_twice", o.id), say("obligation_once"));
-    if (o.from == o.to) return refused(Errc::same_bank, i, "/to", say("same_bank", o.from), say("two_banks"));
+    if (one_bank(o.from, o.to))
+      return refused(Errc::same_bank, i, "/to", say("same_bank", o.from), say("two_banks"));
     if (o.amount.minor <= 0)
       return refused(Errc::amount_not_positive, i, "/amount", say("obligation_zero"), say("more_than_zero"));
   }
@@ -138,6 +140,21 @@ Result<std::map<MeansKey, const Means*>> means_by_key(const std::vector<Means>& 
   return out;
 }
 
+/// Writes each bank as its means name it, or else as its first obligation does. So it has one position.
+std::vector<Obligation> spelt_alike(std::vector<Obligation> obligations,
+                                    const std::map<MeansKey, const Means*>& means) {
+  std::map<std::string, std::string> first;
+  for (Obligation& o : obligations)
+    for (std::string* bank : {&o.from, &o.to}) {
+      if (means.contains({*bank, o.amount.currency})) continue;
+      const auto other = other_spelling(*bank);
+      *bank = means.contains({other, o.amount.currency})
+                  ? other
+                  : first.try_emplace(std::string(short_bic(*bank)), *bank).first->second;
+    }
+  return obligations;
+}
+
 DryRunLine line_of(const MultilateralNet& position, const Means* means) {
   DryRunLine line;
   line.currency = position.currency;
@@ -178,9 +195,9 @@ std::vector<DryRunLine> breaks_only_in(const DryRun& of, const DryRun& unlike) {
   }
   return out;
 }
-}  // namespace
 
-Result<Netting> net(const std::vector<Obligation>& obligations) {
+/// REQUIRES: each bank has one spelling.
+Result<Netting> net_as_spelt(const std::vector<Obligation>& obligations) {
   if (auto problem = first_problem(obligations)) return *std::move(problem);
   std::map<Currency, Book, ByCode> books;
   for (std::size_t i = 0; i < obligations.size(); ++i) {
@@ -200,20 +217,28 @@ Result<Netting> net(const std::vector<Obligation>& obligations) {
   return out;
 }
 
+}  // namespace
+
+Result<Netting> net(const std::vector<Obligation>& obligations) {
+  return net_as_spelt(spelt_alike(obligations, {}));
+}
+
 std::vector<Obligation> without(const std::vector<Obligation>& obligations,
                                 const std::vector<std::string>& excluded) {
-  const std::set<std::string_view> gone(excluded.begin(), excluded.end());
+  std::set<std::string_view> gone;
+  for (const std::string& bank : excluded) gone.insert(short_bic(bank));
   std::vector<Obligation> out;
-  std::copy_if(obligations.begin(), obligations.end(), std::back_inserter(out),
-               [&gone](const Obligation& o) { return !gone.contains(o.from) && !gone.contains(o.to); });
+  std::copy_if(obligations.begin(), obligations.end(), std::back_inserter(out), [&gone](const Obligation& o) {
+    return !gone.contains(short_bic(o.from)) && !gone.contains(short_bic(o.to));
+  });
   return out;
 }
 
 Result<DryRun> dry_run(const std::vector<Obligation>& obligations, const std::vector<Means>& means) {
-  auto netting = net(obligations);
-  if (!netting) return netting.refusal();
   const auto by_key = means_by_key(means);
   if (!by_key) return by_key.refusal();
+  auto netting = net_as_spelt(spelt_alike(obligations, *by_key));
+  if (!netting) return netting.refusal();
   DryRun run;
   run.netting = *std::move(netting);
   for (const auto& position : run.netting.multilateral) {

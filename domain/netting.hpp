@@ -10,6 +10,9 @@
 
 namespace settled {
 
+/// A request may name so many obligations.
+inline constexpr std::size_t netting_obligations_max = 10'000;
+
 struct Obligation {
   std::string id;
   std::string from;  // the debtor: a BIC, or another name of a participant

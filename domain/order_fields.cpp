@@ -1,6 +1,7 @@
 #include "domain/order_fields.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/written_amount.hpp"
 #include "text/catalogue.hpp"
 #include "text/plain_text.hpp"
 #include "text/utf8.hpp"
@@ -26,6 +27,12 @@ Wrong read_line(Order& order, std::string_view text) {
   if (auto wrong = check_line(text, 1, most)) return wrong;
   order.*member = text;
   return std::nullopt;
+}
+
+/// "G-401 " is the obligation "G-401".
+Wrong read_obligation(Order& order, std::string_view text) {
+  return read_line<&Order::obligation_id, 64>(order,
+                                              hidden_in(text).empty() ? without_outer_blanks(text) : text);
 }
 
 template <std::string Order::*member>
@@ -110,7 +117,7 @@ constexpr std::array fields{
     OrderField{.name = "obligation_id",
                .schema = R"({"type": "string", "minLength": 1, "maxLength": 64})",
                .required = true,
-               .read = read_line<&Order::obligation_id, 64>,
+               .read = read_obligation,
                .text = plain<&Order::obligation_id>},
     OrderField{.name = "from_bank",
                .schema = R"({"$ref": "#/components/schemas/Bic"})",

@@ -1,4 +1,4 @@
-// Phone numbers with their country code (MSISDN), as people write them.
+// Phone numbers with their country code (MSISDN). domain/written_phone.hpp reads what people write.
 #pragma once
 #include "domain/refusal.hpp"
 
@@ -9,7 +9,7 @@
 
 namespace settled {
 
-/// 221771234567 stands for +221 77 123 45 67. Only `phone_from` makes one from a text.
+/// 221771234567 stands for +221 77 123 45 67.
 class PhoneNumber {
  public:
   constexpr PhoneNumber() = default;
@@ -26,11 +26,7 @@ class PhoneNumber {
   std::uint64_t digits_ = 0;
 };
 
-/// Reads "+221 77 123 45 67", "00221771234567", "221-77-123-45-67" and the like. The country code is needed:
-/// the same digits are a number in several countries. Errors: invalid_value (not a number, a country that we
-/// do not serve, a wrong length).
-Result<PhoneNumber> phone_from(std::string_view text);
-/// Also reads "024 123 4567" and "24 123 4567" if only one country has this currency.
-Result<PhoneNumber> phone_from(std::string_view text, std::string_view currency);
+/// Reverses `PhoneNumber::text`, whatever the number plans say today. None: the text has another form.
+PhoneNumber recorded_phone(std::string_view text);
 
 }  // namespace settled

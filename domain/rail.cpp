@@ -21,6 +21,12 @@ Settlement no_payment() {
 }
 
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order) {
+  if (const Party& party = order.payee_party) {
+    const auto masked = party.masked().substr(to_string(party.type).size() + 1);
+    for (std::size_t at = 0; (at = answer.detail.find(party.id, at)) != std::string::npos;
+         at += masked.size())
+      answer.detail.replace(at, party.id.size(), masked);
+  }
   for (const PhoneNumber phone : {order.payer_phone, order.payee_phone}) {
     if (!phone || answer.detail.empty()) continue;
     constexpr std::size_t country = 4;  // "+233"

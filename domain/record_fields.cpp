@@ -45,7 +45,7 @@ RecordFields::RecordFields(const JsonValue& object, std::string pointer,
 const JsonValue* RecordFields::find(std::string_view name, bool required) {
   const JsonValue* found = object_.member(name);
   if (!found && required) refuse(name, Errc::missing_field, say("field_missing"), {});
-  return found;
+  return required || given(name) ? found : nullptr;
 }
 
 const JsonValue* RecordFields::find(std::string_view name, bool required, JsonValue::Kind kind) {

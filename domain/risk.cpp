@@ -21,11 +21,6 @@ std::uint64_t device_in(const std::string& metadata) {
   return std::max<std::uint64_t>(1, std::hash<std::string>{}(device->text));
 }
 
-PhoneNumber number_in(const std::string& text) {
-  const auto number = phone_from(text);
-  return number ? *number : PhoneNumber();
-}
-
 bool at_this_time(const RiskRule& rule, Micros at) {
   if (rule.hours_from == rule.hours_to) return true;
   const auto now = at / minute % 1440;
@@ -139,15 +134,16 @@ RiskPayment as_counted(RiskPayment payment, const Settlement& s) {
 }
 
 RiskPayment risk_payment(const SettlementOrder& order, Micros at, PhoneNumber owner) {
-  RiskPayment payment{.at = at,
-                      .payer = order.payer_phone,
-                      .payee = order.payee_phone,
-                      .device = device_in(order.metadata),
-                      .amount = order.amount,
-                      .asker = asker_of(order.owner)};
+  RiskPayment payment{
+      .at = at,
+      .payer = order.payer_phone,
+      .payee = order.payee_party ? PhoneNumber(order.payee_party.number()) : order.payee_phone,
+      .device = device_in(order.metadata),
+      .amount = order.amount,
+      .asker = asker_of(order.owner)};
   if (order.kind == OrderKind::transfer) {
-    payment.payer = order.account ? owner : number_in(order.from_bank);
-    payment.payee = number_in(order.to_bank);
+    payment.payer = order.account ? owner : recorded_phone(order.from_bank);
+    payment.payee = recorded_phone(order.to_bank);
   } else if (order.kind == OrderKind::payout && order.account) {
     payment.payer = owner;
   }

@@ -1,6 +1,7 @@
 // Reads rules against fraud from their records.
 #include "domain/record_fields.hpp"
 #include "domain/risk.hpp"
+#include "domain/written_phone.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_risk.hpp"
 
@@ -123,10 +124,11 @@ class RuleReader {
                             say("from_to", 1, numbers_max));
     for (std::size_t i = 0; i < list->below.size(); ++i) {
       const JsonValue& one = list->below[i];
-      if (auto number = phone_from(one.kind == JsonValue::Kind::text ? one.text : std::string()))
-        rule_.numbers.push_back(*number);
+      const auto text = one.kind == JsonValue::Kind::text ? one.text : std::string();
+      if (const auto number = any_phone_from(text))
+        rule_.numbers.push_back(number);
       else
-        fields_.refuse("numbers/" + std::to_string(i), std::move(number.refusal()));
+        fields_.refuse("numbers/" + std::to_string(i), phone_from(text).refusal());
     }
     std::sort(rule_.numbers.begin(), rule_.numbers.end());
   }

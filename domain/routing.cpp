@@ -1,5 +1,6 @@
 #include "domain/routing.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 
 #include <algorithm>
@@ -8,7 +9,7 @@ namespace settled {
 bool may_carry(const RailRule& rail, const SettlementOrder& order) {
   const bool in = order.kind == OrderKind::collection;
   const auto& wished = in ? order.from_bank : order.to_bank;
-  return rail.wallets && (in ? rail.collects : rail.pays) &&
+  return rail.wallets && (in ? rail.collects : rail.pays) && (!order.payee_party || rail.any_party) &&
          (wished.empty() || std::find(rail.banks.begin(), rail.banks.end(), wished) != rail.banks.end());
 }
 
@@ -16,7 +17,7 @@ std::optional<std::size_t> route(const std::vector<RailRule>& rails, const Settl
   const auto& other = order.kind == OrderKind::collection ? order.from_bank : order.to_bank;
   const auto serves = [&](const RailRule& rail) {
     const bool bank = std::any_of(rail.banks.begin(), rail.banks.end(),
-                                  [&](const std::string& b) { return b == "*" || b == other; });
+                                  [&](const std::string& b) { return b == "*" || one_bank(b, other); });
     return bank && (!rail.on_us || order.kind == OrderKind::settlement) &&
            (rail.methods.empty() ||
             std::find(rail.methods.begin(), rail.methods.end(), order.method) != rail.methods.end());

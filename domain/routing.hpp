@@ -16,8 +16,9 @@ struct RailRule {
   bool on_us = false;
   /// True: `banks` are operators of wallets. The ledger chooses among such rails (domain/way.hpp).
   bool wallets = false;
-  bool collects = true;  // with `wallets`: can it ask a customer for money?
-  bool pays = true;      // with `wallets`: can it pay to a wallet?
+  bool collects = true;    // with `wallets`: can it ask a customer for money?
+  bool pays = true;        // with `wallets`: can it pay to a wallet?
+  bool any_party = false;  // with `wallets`: also to one that is named by another id than its number
 };
 
 /// Could this rail take a payment over operators? The ledger chooses among those that can.

@@ -1,5 +1,6 @@
 #include "domain/rules.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "domain/order_fields.hpp"
 #include "text/catalogue.hpp"
@@ -38,6 +39,7 @@ std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedLi
   }
   for (const PhoneNumber phone : {order.payer_phone, order.payee_phone})
     if (phone) look(phone.text());
+  if (order.payee_party) look(order.payee_party.id);
   return surest;
 }
 
@@ -82,8 +84,11 @@ std::vector<Refusal> problems(const Rules& rules, const Calendar& calendar) {
 }
 
 bool suspended(const Rules& rules, const std::string& bic) {
-  const auto profile = rules.banks.find(bic);
-  return profile != rules.banks.end() && profile->second.status == BankStatus::suspended;
+  const auto as = [&](const std::string& spelling) {
+    const auto profile = rules.banks.find(spelling);
+    return profile != rules.banks.end() && profile->second.status == BankStatus::suspended;
+  };
+  return !rules.banks.empty() && (as(bic) || as(other_spelling(bic)));
 }
 
 std::optional<Refusal> check_banks(const SettlementOrder& order, const Rules& rules) {

@@ -1,5 +1,6 @@
 #include "domain/screening.hpp"
 
+#include "domain/bank.hpp"
 #include "text/catalogue.hpp"
 #include "text/unicode.hpp"
 #include "text/utf8.hpp"
@@ -93,7 +94,7 @@ std::string_view to_string(MatchKind kind) {
 }
 
 Result<NormalName> normal_name(std::string_view name) {
-  const auto decoded = decode_utf8(name);
+  const auto decoded = decode_utf8(short_bic(name));
   if (!decoded) return Refusal{Errc::invalid_value, "", say("not_utf8"), say("utf8_text")};
   auto words = words_of(*decoded);
   // A name may consist of legal forms only, such as "Company Limited". Then keep them.

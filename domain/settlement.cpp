@@ -1,5 +1,6 @@
 #include "domain/settlement.hpp"
 
+#include "domain/bank.hpp"
 #include "text/catalogue.hpp"
 
 #include <algorithm>
@@ -53,7 +54,7 @@ std::optional<Otherwise> otherwise_from(std::string_view text) {
 std::optional<Status> status_from(std::string_view text) { return find<Status>(status_names, text); }
 
 std::optional<Refusal> check_order(const SettlementOrder& order) {
-  if (order.from_bank == order.to_bank)
+  if (one_bank(order.from_bank, order.to_bank))
     return Refusal{Errc::same_bank, "/to_bank", say("same_bank", order.to_bank), say("two_banks")};
   return std::nullopt;
 }

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
+#include "domain/party.hpp"
 #include "domain/phone.hpp"
 #include "text/text.hpp"
 #include "text/time.hpp"
@@ -62,6 +63,7 @@ struct SettlementOrder {
   // Of a payment from or to wallets at operators (domain/operators.hpp). from_bank and to_bank are then the
   // operators; the ledger chooses them and the connector, unless the client has named an operator.
   PhoneNumber payer_phone = {}, payee_phone = {};
+  Party payee_party = {};  // in place of payee_phone
   bool named_operator = false;
   /// Connectors that have provably not paid it, with a blank after each.
   std::string tried = {};

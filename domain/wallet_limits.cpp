@@ -1,6 +1,7 @@
 #include "domain/wallet_limits.hpp"
 
 #include "domain/record_fields.hpp"
+#include "domain/written_amount.hpp"
 #include "text/catalogue.hpp"
 
 namespace settled {

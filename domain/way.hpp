@@ -22,13 +22,14 @@ struct WalletRail {
   int success = 1000;                  // of its last calls, how many had a clear answer; in thousandths
   int answer_ms = 0;                   // half of them were answered within this time
   bool pays = true;                    // can it pay to a wallet?
+  bool any_party = false;              // also to one that is named by another id than its number
 };
 
 /// A candidate. The facts come first, then what follows from them.
 struct Way {
   std::string connector, operator_code;
   /// Why it cannot take the payment: "currency", "country", "amount", "cannot_collect", "cannot_pay",
-  /// "no_account", "suspended", "refused_before". Empty: it can.
+  /// "id_type", "no_account", "suspended", "refused_before". Empty: it can.
   std::string excluded;
   bool working = true;
   bool after_cut_off = false;  // its daily pause is a reason why it is not working

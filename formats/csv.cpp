@@ -13,10 +13,10 @@ constexpr std::size_t chunk = 64 * 1024;
 bool line_end(int c) { return c == '\n' || c == '\r'; }
 }  // namespace
 
-CsvReader::CsvReader(std::istream& in, CsvLimits limits) : in_(in), limits_(limits) {
+CsvReader::CsvReader(std::istream& in, CsvLimits limits, char delimiter)
+    : in_(in), limits_(limits), delimiter_(delimiter) {
   peek();
   if (buffer_.starts_with("\xEF\xBB\xBF")) at_ = 3;
-  find_delimiter();
 }
 
 int CsvReader::peek() {
@@ -36,21 +36,6 @@ int CsvReader::get() {
   ++at_;
   if (c == '\n') ++line_;
   return c;
-}
-
-void CsvReader::find_delimiter() {
-  std::size_t commas = 0;
-  std::size_t semicolons = 0;
-  std::size_t tabs = 0;
-  bool quoted = false;
-  for (auto i = at_; i < buffer_.size() && (quoted || !line_end(buffer_[i])); ++i) {
-    if (buffer_[i] == '"') quoted = !quoted;
-    if (quoted) continue;
-    commas += buffer_[i] == ',' ? 1 : 0;
-    semicolons += buffer_[i] == ';' ? 1 : 0;
-    tabs += buffer_[i] == '\t' ? 1 : 0;
-  }
-  delimiter_ = tabs > std::max(commas, semicolons) ? '\t' : semicolons > commas ? ';' : ',';
 }
 
 void CsvReader::skip_line_end(int c) {
@@ -80,7 +65,7 @@ std::optional<CsvRow> CsvReader::next() {
 /// Reads up to the closing quote. Returns false if the row has ended with a problem.
 bool CsvReader::read_quoted(std::string& field, CsvRow& row, std::size_t& bytes) {
   const auto opened = line_;
-  for (bool next_line = false;;) {
+  for (;;) {
     const int c = get();
     if (c == end_of_file) {
       row.problem = say("csv_open_quote", opened);
@@ -91,8 +76,7 @@ bool CsvReader::read_quoted(std::string& field, CsvRow& row, std::size_t& bytes)
       if (peek() != '"') return true;
       get();
     }
-    next_line = next_line || line_end(c);
-    if (next_line && (c == delimiter_ || (peek() == '"' && line_end(c)))) row.may_hide_rows = true;
+    row.spans_lines = row.spans_lines || line_end(c);
     if (c == 0 && row.problem.empty()) row.problem = say("csv_nul");
     if (++bytes > limits_.row_bytes_max) {
       if (row.problem.empty()) row.problem = say("csv_long_row", limits_.row_bytes_max);
@@ -109,12 +93,15 @@ void CsvReader::read_row(CsvRow& row) {
     std::string field;
     bool was_quoted = false;
     int c = 0;
-    if (peek() == '"') {
-      get();
-      was_quoted = true;
-      if (!read_quoted(field, row, bytes)) return;
-    }
     for (c = get(); c != end_of_file && c != delimiter_ && !line_end(c); c = get()) {
+      if (c == ' ' && was_quoted) continue;
+      // ="0505" is how programs keep a spreadsheet from taking a text for a number.
+      if (c == '"' && !was_quoted && (field == "=" || field.find_first_not_of(' ') == field.npos)) {
+        was_quoted = true;
+        field.clear();
+        if (!read_quoted(field, row, bytes)) return;
+        continue;
+      }
       if (was_quoted || c == '"' || c == 0 || ++bytes > limits_.row_bytes_max) {
         if (row.problem.empty())
           row.problem = c == 0       ? say("csv_nul")
@@ -129,6 +116,7 @@ void CsvReader::read_row(CsvRow& row) {
     if (row.fields.size() > limits_.columns_max && row.problem.empty())
       row.problem = say("csv_many_columns", limits_.columns_max);
     if (c == delimiter_) continue;
+    row.unfinished = c == end_of_file;
     return skip_line_end(c);
   }
 }

@@ -30,24 +30,20 @@ struct CsvRow {
   Text problem;  // why this row cannot be read; `fields` is then empty
   /// With a `problem`: a quote is never closed, so the rows after this one were not read.
   bool took_the_rest = false;
-  /// A quoted field has a line end and, after it, a delimiter or at once a quote. So its quotes may hide
-  /// other rows.
-  bool may_hide_rows = false;
+  bool spans_lines = false;  // a quoted field has a line end
+  bool unfinished = false;   // the file ends in this row, without a line end
 };
 
 class CsvReader {
  public:
-  /// Uses ',', ';' or TAB as delimiter: the one that the first line has most of, outside quotes. Skips a
-  /// UTF-8 byte order mark.
-  explicit CsvReader(std::istream& in, CsvLimits limits = {});
+  /// Skips a UTF-8 byte order mark, and blanks around a quoted field.
+  explicit CsvReader(std::istream& in, CsvLimits limits = {}, char delimiter = ',');
   /// Returns the next row that is not empty, or nullopt at the end.
   std::optional<CsvRow> next();
-  char delimiter() const { return delimiter_; }
 
  private:
   int peek();
   int get();
-  void find_delimiter();
   void skip_line_end(int c);
   void read_row(CsvRow& row);
   bool read_quoted(std::string& field, CsvRow& row, std::size_t& bytes);
@@ -59,7 +55,7 @@ class CsvReader {
   std::size_t at_ = 0;
   std::size_t row_ = 0;
   std::size_t line_ = 1;
-  char delimiter_ = ',';
+  char delimiter_;
 };
 
 class CsvWriter {

@@ -17,12 +17,15 @@ bool DecimalSum::add(std::string_view text) {
   };
   if (whole.empty() || whole.size() > 18 || fraction.size() > decimals || !digits(whole) || !digits(fraction))
     return false;
-  auto all = std::string(whole) + std::string(fraction);
-  all.append(decimals - fraction.size(), '0');
   // At most 23 digits: the last 18 go to the low half, the others to the high half.
-  all.insert(0, 36 - all.size(), '0');
-  const auto high = std::stoull(all.substr(0, 18));
-  const auto low = std::stoull(all.substr(18));
+  unsigned long long high = 0, low = 0;
+  const auto push = [&](char digit) {
+    low = low * 10 + static_cast<unsigned>(digit - '0');
+    high = high * 10 + low / half;
+    low %= half;
+  };
+  for (const char digit : whole) push(digit);
+  for (std::size_t i = 0; i < decimals; ++i) push(i < fraction.size() ? fraction[i] : '0');
   low_ += low;  // below 2 * 10^18: no overflow
   high_ += high + low_ / half;
   low_ %= half;

@@ -1,5 +1,5 @@
-// Exact sums of decimal texts, for CtrlSum of ISO 20022. CtrlSum adds amounts even if their currencies
-// differ.
+// Exact sums of decimal texts, for the total of a sheet and CtrlSum of ISO 20022. These add amounts even if
+// their currencies differ.
 #pragma once
 #include <string>
 #include <string_view>

@@ -16,6 +16,7 @@ struct OrderRow {
   SettlementOrder order;           // valid only without `refusal`; settlement_date may be empty
   std::optional<Refusal> refusal;  // `field` is the name of the column or element
   std::vector<Refusal> others;     // what else is wrong with the row
+  std::string former_key;          // if an earlier version made another key of this row, or another request
 };
 
 /// "obl:<from_bank>:<obligation_id>". The key names what the order pays, so a file that is sent twice pays

@@ -4,7 +4,6 @@
 #pragma once
 #include "formats/decimal_sum.hpp"
 #include "formats/order_row.hpp"
-#include "formats/xml_guard.hpp"
 #include "formats/xml_stream.hpp"
 
 #include <deque>
@@ -18,37 +17,30 @@ struct Pain001Transfer {
   OrderRow row;
   std::string payment_information_id, instruction_id, end_to_end_id;
   std::string amount, currency, date;  // as written, also if the row is refused
-  std::string debtor, creditor, creditor_account, remittance;
+  std::string debtor, creditor, creditor_account;
+  bool has_iban = false;               // creditor_account is one
+  std::string remittance;              // all of RmtInf
+  std::optional<Refusal> no_transfer;  // why no reader may pay it, such as a cheque
 };
 
-struct Pain001 {
-  std::string version;  // such as "pain.001.001.09"; empty if the file names no namespace
-  std::string message_id;
-  std::string initiator;
-  std::size_t payments = 0;  // number of PmtInf blocks
-  std::vector<Pain001Transfer> transfers;
-  /// The sum of all amounts, even if their currencies differ, as CtrlSum has it.
-  std::string counted_sum;
-  /// NbOfTxs and CtrlSum that differ from the transfers, with both numbers. The caller must decide: a file
-  /// that was cut short has such differences, but so do some correct files.
-  std::vector<std::string> warnings;
-};
-
-/// Refuses the whole file if `check_xml` refuses it, if it is not well-formed, or if it is another message. A
-/// transfer that cannot be an order has its own refusal; the others are read.
-Result<Pain001> read_pain001(std::string_view xml, const XmlLimits& limits = {});
-
-/// Reads the same transfers one by one, from a file of any size.
+/// Reads the transfers one by one, from a file of any size. A transfer that cannot be an order has its own
+/// refusal; the others are read.
 class Pain001Stream {
  public:
-  explicit Pain001Stream(FileBytes content);
+  explicit Pain001Stream(const FileBytes& content);
   /// Returns nothing at the end. Only then do `refusal` and `warnings` speak for the whole file.
   std::optional<Pain001Transfer> next();
+  /// The file is not well-formed, or it is another message.
   const std::optional<Refusal>& refusal() const { return xml_.refusal(); }
-  /// As Pain001::warnings, but only of the first block or header that is wrong.
-  const std::vector<std::string>& warnings() const { return warnings_; }
+  /// The first NbOfTxs and CtrlSum that differ from the transfers, with both numbers. The caller must decide:
+  /// a file that was cut short has such differences, but so do some correct files.
+  const std::vector<Text>& warnings() const { return warnings_; }
+  /// Such as "pain.001.001.09"; empty if the file names no namespace. Known after the first `next`.
+  const std::string& version() const { return version_; }
+  const std::string& message_id() const { return message_id_; }
 
  private:
+  explicit Pain001Stream(Result<Pieces> text);
   bool take(const pugi::xml_node& element, std::size_t depth);
 
   struct Counted {
@@ -58,7 +50,8 @@ class Pain001Stream {
   XmlStream xml_;
   std::deque<Pain001Transfer> ready_;
   Counted block_, file_;
-  std::vector<std::string> warnings_;
+  std::vector<Text> warnings_;
+  std::string version_, message_id_;
 };
 
 enum class Pain001Version { v03, v09 };

@@ -1,8 +1,10 @@
 #include "domain/order_fields.hpp"
+#include "domain/written_amount.hpp"
 #include "formats/decimal_sum.hpp"
 #include "formats/pain001.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/hex.hpp"
 #include "text/plain_text.hpp"
 #include "text/utf8.hpp"
@@ -43,6 +45,16 @@ std::string text(pugi::xml_node node, Names... names) {
   const auto first = value.find_first_not_of(blank);
   if (first == std::string_view::npos) return {};
   return std::string(value.substr(first, value.find_last_not_of(blank) - first + 1));
+}
+
+/// The texts of RmtInf in their order: its lines, and the references and remarks of its structured part.
+void append_remittance(std::string& all, const pugi::xml_node& node) {
+  for (const auto& part : node.children()) {
+    const auto name = local_name(part);
+    const bool wanted = name == "Ustrd" || name == "Ref" || name == "Nb" || name == "AddtlRmtInf";
+    if (const auto words = wanted ? text(part) : ""; !words.empty()) all += (all.empty() ? "" : " ") + words;
+    append_remittance(all, part);
+  }
 }
 
 std::string bic(const pugi::xml_node& agent) {
@@ -92,7 +104,7 @@ std::string derived_id(const Pain001Transfer& t, std::size_t place) {
 /// character. The payment must not fail for that, and the metadata of the order still has the whole text.
 std::string one_line(std::string_view text) {
   std::string line;
-  for (const char c : text)
+  for (const char c : text.substr(0, 2'000))
     if (!has_control({&c, 1}) && c != ' ')
       line += c;
     else if (!line.empty() && line.back() != ' ')
@@ -106,7 +118,10 @@ Refusal refuse(Errc code, std::string element, Text detail, Text allowed = {}) {
   return {code, std::move(element), std::move(detail), std::move(allowed)};
 }
 
-std::optional<Refusal> cannot_be_an_order(const pugi::xml_node& transfer, const OrderText& order) {
+std::optional<Refusal> no_transfer(const pugi::xml_node& block, const pugi::xml_node& transfer) {
+  if (const auto method = text(block, "PmtMtd"); !method.empty() && method != "TRF" && method != "TRA")
+    return refuse(Errc::invalid_value, "PmtMtd", say_file("pain_method", excerpt(method)),
+                  verbatim("TRF, TRA"));
   if (count(transfer, "Amt") != 1)
     return refuse(Errc::malformed_body, "Amt", say("pain_amounts", count(transfer, "Amt")),
                   say("exactly_one"));
@@ -115,6 +130,12 @@ std::optional<Refusal> cannot_be_an_order(const pugi::xml_node& transfer, const 
     return refuse(Errc::invalid_value, "EqvtAmt", say("pain_equivalent"), say("pain_instructed"));
   if (count(amount, "InstdAmt") != 1)
     return refuse(Errc::missing_field, "InstdAmt", say("pain_no_amount"), say("exactly_one"));
+  if (const auto digits = text(amount, "InstdAmt"); !DecimalSum{}.add(digits))
+    return refuse(Errc::invalid_value, "amount", say("not_an_amount", excerpt(digits)), say("amount_form"));
+  return std::nullopt;
+}
+
+std::optional<Refusal> without_banks(const OrderText& order) {
   if (order["from_bank"].empty())
     return refuse(Errc::missing_field, "DbtrAgt", say("pain_no_debtor_bic"),
                   verbatim("DbtrAgt/FinInstnId/BICFI"));
@@ -137,13 +158,16 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
   out.debtor = text(block, "Dbtr", "Nm");
   out.creditor = text(transfer, "Cdtr", "Nm");
   out.creditor_account = account(child(transfer, "CdtrAcct"));
-  out.remittance = text(transfer, "RmtInf", "Ustrd");
+  out.has_iban = !text(transfer, "CdtrAcct", "Id", "IBAN").empty();
+  append_remittance(out.remittance, child(transfer, "RmtInf"));
 
   OrderText order;
   order["obligation_id"] = provided(out.end_to_end_id) ? out.end_to_end_id : derived_id(out, place);
   order["from_bank"] = bic(child(block, "DbtrAgt"));
   order["to_bank"] = bic(child(transfer, "CdtrAgt"));
-  order["amount"] = out.amount;
+  // In XML the point is the decimal sign, so "150.000" is 150.
+  const auto written = written_amount(out.amount);
+  order["amount"] = written ? written->decided(DecimalSign::point).value_or("") : out.amount;
   order["currency"] = out.currency;
   const auto date = child(block, "ReqdExctnDt");
   auto& day = order["settlement_date"];
@@ -159,29 +183,33 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
   order["purpose"] = one_line(out.remittance);
 
   out.row.obligation_id = order["obligation_id"];
-  out.row.refusal = cannot_be_an_order(transfer, order);
+  out.no_transfer = no_transfer(block, transfer);
+  out.row.refusal = out.no_transfer ? out.no_transfer : without_banks(order);
   if (out.row.refusal) return out;
   auto checked = order.order();
-  if (checked)
-    out.row.order = std::move(*checked);
-  else
+  if (!checked) {
     out.row.refusal = std::move(checked.refusal());
+    return out;
+  }
+  out.row.order = std::move(*checked);
+  // Earlier versions sent the same key with a shorter purpose.
+  if (out.remittance != text(transfer, "RmtInf", "Ustrd"))
+    out.row.former_key = idempotency_key_of(out.row.order);
   return out;
 }
 
 /// Compares the numbers that a header or a block states with the counted ones.
-void compare(std::vector<std::string>& warnings, const std::string& where, const pugi::xml_node& header,
+void compare(std::vector<Text>& warnings, const std::string& where, const pugi::xml_node& header,
              std::size_t transfers, const DecimalSum& sum) {
-  if (const auto said = text(header, "NbOfTxs"); !said.empty() && said != std::to_string(transfers)) {
-    auto plain = said.substr(std::min(said.find_first_not_of('0'), said.size() - 1));
+  if (const auto said = text(header, "NbOfTxs"); !said.empty()) {
+    const auto plain = said.substr(std::min(said.find_first_not_of('0'), said.size() - 1));
     if (plain != std::to_string(transfers))
-      warnings.push_back(where + ": NbOfTxs says " + quoted(said) + ", the file has " +
-                         std::to_string(transfers));
+      warnings.push_back(say_file("pain_count", where, excerpt(said), transfers));
   }
   if (const auto said = text(header, "CtrlSum"); !said.empty()) {
     DecimalSum stated;
     if (!stated.add(said) || !(stated == sum))
-      warnings.push_back(where + ": CtrlSum says " + quoted(said) + ", the amounts add up to " + sum.text());
+      warnings.push_back(say_file("pain_sum", where, excerpt(said), sum.text()));
   }
 }
 
@@ -220,48 +248,11 @@ std::optional<Refusal> other_message(const pugi::xml_node& root) {
 }
 }  // namespace
 
-Result<Pain001> read_pain001(std::string_view xml, const XmlLimits& limits) {
-  if (auto ok = check_xml(xml, limits); !ok) return ok.refusal();
-  pugi::xml_document document;
-  const auto parsed = document.load_buffer(xml.data(), xml.size(), pugi::parse_default, pugi::encoding_utf8);
-  if (!parsed) {
-    const auto end = xml.begin() + std::min(parsed.offset, static_cast<std::ptrdiff_t>(xml.size()));
-    return refuse(Errc::malformed_body, "",
-                  say("xml_broken", parsed.description(), 1 + std::count(xml.begin(), end, '\n')));
-  }
-  const auto root = document.document_element();
-  if (!root || elements(document) != 1) return refuse(Errc::malformed_body, "", say("xml_no_root"));
-  if (auto other = other_message(root)) return *other;
-  const auto message = root.find_child(is_element);
-
-  Pain001 file;
-  file.version = version_of(root);
-  const auto header = child(message, "GrpHdr");
-  file.message_id = text(header, "MsgId");
-  file.initiator = text(header, "InitgPty", "Nm");
-  DecimalSum total;
-  for (const auto& block : message.children()) {
-    if (local_name(block) != "PmtInf") continue;
-    ++file.payments;
-    DecimalSum sum;
-    std::size_t place = 0;
-    for (const auto& transfer : block.children()) {
-      if (local_name(transfer) != "CdtTrfTxInf") continue;
-      auto read = read_transfer(block, transfer, ++place);
-      read.row.number = file.transfers.size() + 1;
-      sum.add(read.amount);
-      total.add(read.amount);
-      file.transfers.push_back(std::move(read));
-    }
-    compare(file.warnings, "PmtInf " + quoted(text(block, "PmtInfId")), block, place, sum);
-  }
-  compare(file.warnings, "GrpHdr", header, file.transfers.size(), total);
-  file.counted_sum = total.text();
-  return file;
+Pain001Stream::Pain001Stream(const FileBytes& content) : Pain001Stream(xml_text(content)) {}
+Pain001Stream::Pain001Stream(Result<Pieces> text)
+    : xml_(text ? std::move(*text) : Pieces(), std::bind_front(&Pain001Stream::take, this)) {
+  if (!text) xml_.refuse(std::move(text.refusal()));
 }
-
-Pain001Stream::Pain001Stream(FileBytes content)
-    : xml_(std::move(content), std::bind_front(&Pain001Stream::take, this)) {}
 
 std::optional<Pain001Transfer> Pain001Stream::next() {
   while (ready_.empty())
@@ -288,14 +279,18 @@ bool Pain001Stream::take(const pugi::xml_node& element, std::size_t depth) {
   if (name == "ReqdExctnDt" && block_.transfers > 0)
     xml_.refuse(refuse(Errc::malformed_body, "", say_bulk("bulk_xml_late_date")));
   if (depth == 3 && name == "PmtInf") {
-    if (warnings_.empty())
+    constexpr std::size_t warnings_max = 20;
+    if (warnings_.size() < warnings_max)
       compare(warnings_, "PmtInf " + quoted(text(element, "PmtInfId")), element, block_.transfers,
               block_.sum);
     block_ = {};
     return true;
   }
-  if (depth == 2 && warnings_.empty())
-    compare(warnings_, "GrpHdr", child(element, "GrpHdr"), file_.transfers, file_.sum);
+  if (depth == 3 && name == "GrpHdr") {
+    version_ = version_of(element.root().first_child());
+    message_id_ = text(element, "MsgId");
+  }
+  if (depth == 2) compare(warnings_, "GrpHdr", child(element, "GrpHdr"), file_.transfers, file_.sum);
   return false;
 }
 }  // namespace settled

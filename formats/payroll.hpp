@@ -1,34 +1,47 @@
-// Reads a file of payments to wallets, such as salaries: CSV as spreadsheets write it in English and in
-// French, or pain.001. The first row of a CSV file names the columns, in any order.
+// Reads a file of payments to wallets, such as salaries: a sheet (formats/table.hpp), or pain.001.
 #pragma once
 #include "domain/bulk_check.hpp"
 #include "domain/file_bytes.hpp"
+#include "domain/file_choices.hpp"
+#include "formats/titles.hpp"
 
 #include <memory>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace settled {
 
+class Pain001Stream;
+class TableReader;
+
+/// The columns of a payroll, and what people call them.
+TableForm payroll_form();
+
 class PayrollFile {
  public:
   /// `today` is YYYY-MM-DD. This and `next` throw if the content cannot be read.
-  PayrollFile(const FileBytes& content, std::string_view today);
+  PayrollFile(const FileBytes& content, std::string_view today, const FileChoices& choices = {});
   ~PayrollFile();
   PayrollFile(const PayrollFile&) = delete;
   PayrollFile& operator=(const PayrollFile&) = delete;
 
   /// Returns the next row, or nothing at the end. A row that cannot be read has its error.
   std::optional<BulkCells> next();
-  /// Why the whole file cannot be used. Look again after the last row: a quote that is never closed hides the
-  /// rows behind it, so none of them may be paid.
-  const std::optional<Refusal>& refusal() const;
+  /// Why the whole file cannot be used. Look again after the last row: a total may differ, or the file may be
+  /// cut. Then no row may be paid.
+  const std::optional<Refusal>& refusal() const { return refusal_; }
+  /// Complete after the last row.
+  FileLayout layout() const;
 
  private:
-  struct Source;
-  struct Csv;
-  struct Xml;
-  std::unique_ptr<Source> source_;
+  std::optional<BulkCells> next_row();
+  std::optional<BulkCells> next_transfer();
+
+  std::string today_;
+  std::unique_ptr<TableReader> table_;
+  std::unique_ptr<Pain001Stream> transfers_;
+  std::optional<Refusal> refusal_;
 };
 
 }  // namespace settled

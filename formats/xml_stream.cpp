@@ -1,12 +1,13 @@
 #include "formats/xml_stream.hpp"
 
-#include "formats/xml_guard.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/unicode.hpp"
 #include "text/utf8.hpp"
 
 #include <pugixml.hpp>
 
+#include <algorithm>
 #include <libxml/SAX2.h>
 #include <libxml/parser.h>
 #include <mutex>
@@ -17,14 +18,62 @@ namespace {
 /// The tree may have about this size, and so may one tag or comment. A transfer needs a few KiB.
 constexpr std::size_t kept_bytes_max = 128 * 1024;
 constexpr std::size_t node_bytes = 64;
+constexpr std::size_t depth_max = 64;  // ISO 20022 messages stay below 20
 /// libxml2 remembers each name until the end. ISO 20022 messages have a few hundred.
 constexpr int names_max = 10'000;
 
 const char* chars(const xmlChar* text) { return text ? reinterpret_cast<const char*>(text) : ""; }
+
+/// The encoding in the XML declaration. Empty if there is none.
+std::string_view declared_encoding(std::string_view xml) {
+  const auto declaration = xml.starts_with("<?xml") ? xml.substr(0, xml.find("?>")) : std::string_view();
+  const auto open = declaration.find_first_of("\"'", declaration.find("encoding"));
+  if (open == xml.npos) return {};
+  const auto name = declaration.substr(open + 1);
+  return name.substr(0, name.find(declaration[open]));
+}
+
+bool is_utf8(const FileBytes& content) {
+  std::string rest;  // the start of a character at the end of a piece
+  for (std::size_t at = 0; at < content.size() && rest.size() < 4; at += FileBytes::piece) {
+    rest += content.read(at);
+    std::size_t good = 0;
+    while (good < rest.size())
+      if (const auto size = utf8_length(rest, good); size > 0)
+        good += size;
+      else
+        break;
+    rest.erase(0, good);
+  }
+  return rest.empty();
+}
 }  // namespace
 
+Result<Pieces> xml_text(const FileBytes& whole) {
+  if (encoding_by_start(whole.read(0, 2)) != Encoding::utf8) return text_pieces(whole);
+  // Blanks before the declaration are not well-formed, but programs write them.
+  const auto first = whole.read(0).find_first_not_of(" \t\r\n\xEF\xBB\xBF");
+  const auto content = first == std::string::npos ? whole : whole.part(first, whole.size() - first);
+  const auto start = content.read(0, 200);
+  std::string name;
+  for (const std::string& word : folded_words(declared_encoding(start))) name += word;
+  const auto among = [&](std::initializer_list<std::string_view> names) {
+    return std::ranges::count(names, name) > 0;
+  };
+  if (among({"", "utf8", "usascii", "utf16"})) return utf8_pieces(content, Encoding::utf8);
+  const bool latin9 = among({"iso885915", "latin9"});
+  if (!latin9 && !among({"iso88591", "latin1", "windows1252", "cp1252"}))
+    return Refusal{Errc::malformed_body, "", say("xml_encoding", excerpt(declared_encoding(start))),
+                   verbatim("UTF-8, UTF-16, ISO-8859-1, ISO-8859-15, windows-1252")};
+  // An editor saves a file as UTF-8 and leaves its declaration. Western text with accents is never UTF-8 by
+  // chance.
+  return utf8_pieces(content, is_utf8(content) ? Encoding::utf8
+                              : latin9         ? Encoding::latin9
+                                               : Encoding::windows);
+}
+
 struct XmlStream::Parser {
-  FileBytes content;
+  Pieces text;
   OnElement on_element;
   std::unique_ptr<xmlParserCtxt, decltype(&xmlFreeParserCtxt)> context{nullptr, xmlFreeParserCtxt};
   pugi::xml_document tree;
@@ -32,7 +81,7 @@ struct XmlStream::Parser {
   bool has_children = false;                // the open element, also if they were removed
   std::size_t kept = 0;                     // bytes of the tree
   std::vector<std::size_t> kept_before;     // the same before each open element
-  std::size_t at = 0, last_element_at = 0;  // in the content
+  std::size_t at = 0, last_element_at = 0;  // in the text
   bool ended = false;
   std::optional<Refusal> refusal;
 
@@ -45,7 +94,10 @@ struct XmlStream::Parser {
     kept += node_bytes + bytes;
     if (kept > kept_bytes_max) refuse_size();
   }
-  void add_attribute(const char* name, const std::string& value) {
+  void add_attribute(const char* name, std::string value) {
+    constexpr std::string_view ampersand = "&#38;";  // libxml2 leaves this one to us
+    for (auto found = value.find(ampersand); found != value.npos; found = value.find(ampersand, found + 1))
+      value.replace(found, ampersand.size(), "&");
     count_node(value.size());
     open.append_attribute(name).set_value(value.c_str());
   }
@@ -53,8 +105,7 @@ struct XmlStream::Parser {
   static void begin_element(void* self, const xmlChar* name, const xmlChar*, const xmlChar* name_space, int,
                             const xmlChar**, int attribute_count, int, const xmlChar** attributes) {
     Parser& p = of(self);
-    if (const auto most = XmlLimits{}.depth_max; p.kept_before.size() == most)
-      p.refuse(say("xml_too_deep", most));
+    if (p.kept_before.size() == depth_max) p.refuse(say("xml_too_deep", depth_max));
     if (p.refusal) return;
     p.kept_before.push_back(p.kept);
     p.count_node(std::string_view(chars(name)).size());
@@ -63,8 +114,12 @@ struct XmlStream::Parser {
     p.last_element_at = p.at;
     if (p.kept_before.size() == 1) p.add_attribute("xmlns", chars(name_space));
     // Five pointers for each attribute: name, prefix, namespace, and both ends of the value.
-    for (int i = 0; i < attribute_count; ++i, attributes += 5)
-      if (!attributes[1]) p.add_attribute(chars(attributes[0]), {attributes[3], attributes[4]});
+    for (int i = 0; i < attribute_count; ++i, attributes += 5) {
+      const auto prefixed =
+          attributes[1] ? std::string(chars(attributes[1])) + ':' + chars(attributes[0]) : "";
+      p.add_attribute(attributes[1] ? prefixed.c_str() : chars(attributes[0]),
+                      {attributes[3], attributes[4]});
+    }
   }
 
   static void end_element(void* self, const xmlChar*, const xmlChar*, const xmlChar*) {
@@ -82,11 +137,11 @@ struct XmlStream::Parser {
 
   static void add_text(void* self, const xmlChar* begin, int size) {
     Parser& p = of(self);
-    const std::string text(chars(begin), static_cast<std::size_t>(size));
-    const bool indentation = p.has_children && text.find_first_not_of(" \t\r\n") == text.npos;
+    const std::string piece(chars(begin), static_cast<std::size_t>(size));
+    const bool indentation = p.has_children && piece.find_first_not_of(" \t\r\n") == piece.npos;
     if (p.refusal || indentation) return;
-    p.count_node(text.size());
-    p.open.append_child(pugi::node_pcdata).set_value(text.c_str());
+    p.count_node(piece.size());
+    p.open.append_child(pugi::node_pcdata).set_value(piece.c_str());
   }
 
   /// Stops before the parser reads any entity.
@@ -103,10 +158,10 @@ struct XmlStream::Parser {
   }
 };
 
-XmlStream::XmlStream(FileBytes content, OnElement on_element) : parser_(std::make_unique<Parser>()) {
+XmlStream::XmlStream(Pieces text, OnElement on_element) : parser_(std::make_unique<Parser>()) {
   static std::once_flag once;
   std::call_once(once, xmlInitParser);
-  parser_->content = std::move(content);
+  parser_->text = std::move(text);
   parser_->on_element = std::move(on_element);
   xmlSAXHandler handler{};
   handler.initialized = XML_SAX2_MAGIC;
@@ -117,7 +172,6 @@ XmlStream::XmlStream(FileBytes content, OnElement on_element) : parser_(std::mak
   handler.serror = [](void* self, auto* error) { Parser::of(self).note_error(*error); };
   parser_->context.reset(xmlCreatePushParserCtxt(&handler, parser_.get(), nullptr, 0, nullptr));
   if (!parser_->context) throw std::bad_alloc();
-  // The text must be UTF-8, whatever the file declares.
   xmlCtxtUseOptions(parser_->context.get(), XML_PARSE_NONET | XML_PARSE_IGNORE_ENC);
 }
 XmlStream::~XmlStream() = default;
@@ -125,7 +179,7 @@ XmlStream::~XmlStream() = default;
 bool XmlStream::read_on() {
   Parser& p = *parser_;
   if (p.ended || p.refusal) return false;
-  const auto piece = p.content.read(p.at);
+  const auto piece = p.text();
   p.at += piece.size();
   p.ended = piece.empty();
   if (piece.find('\0') != piece.npos) p.refuse(say("xml_not_utf8"));

@@ -14,7 +14,7 @@ using Name = std::string_view;
 
 void read_number(In in, Name name) {
   const bool wallet = in.account.kind == AccountKind::wallet;
-  in.account.phone = read_phone(in.fields, name, wallet);
+  in.account.phone = read_phone(in.fields, name, wallet, in.plans);
   if (in.account.phone && !wallet)
     in.fields.refuse(name, {Errc::invalid_value, "", say("phone_of_a_wallet"), say("a_wallet")});
 }
@@ -161,12 +161,12 @@ constexpr AccountField table[] = {
 
 std::span<const AccountField> account_fields() { return of_account::table; }
 
-Parsed<Account> parse_account(std::string& body) {
+Parsed<Account> parse_account(std::string& body, const NumberPlans& plans) {
   std::vector<std::string_view> known;
   for (const AccountField& field : account_fields())
     if (field.read) known.push_back(field.name);
-  return parse_object<Account>(body, known, [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-    AccountField::Reading in{fields};
+  return parse_object<Account>(body, known, [&](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+    AccountField::Reading in{fields, plans};
     for (const AccountField& field : account_fields())
       if (field.read) field.read(in, field.name);
     return in.account;

@@ -2,6 +2,7 @@
 // table.
 #pragma once
 #include "domain/account.hpp"
+#include "domain/number_plan.hpp"
 #include "http/json_fields.hpp"
 #include "http/json_in.hpp"
 
@@ -13,6 +14,7 @@ struct AccountField {
   /// A request while it is read. The fields above this one have been read.
   struct Reading {
     JsonFields& fields;
+    const NumberPlans& plans;
     Account account = {};
     std::optional<Currency> currency = {};  // nothing: it is missing or wrong
   };
@@ -27,7 +29,7 @@ struct AccountField {
 /// In the order of an answer.
 std::span<const AccountField> account_fields();
 
-Parsed<Account> parse_account(std::string& body);
+Parsed<Account> parse_account(std::string& body, const NumberPlans& plans = known_number_plans());
 void append_account(std::string& out, const Account& account);
 
 }  // namespace settled

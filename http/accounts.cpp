@@ -1,6 +1,7 @@
 // Accounts: open, list, change and fund them; their entries.
 #include "domain/decisions.hpp"
 #include "domain/funding.hpp"
+#include "domain/written_phone.hpp"
 #include "http/account_fields.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
@@ -33,7 +34,7 @@ void answer_proposal(Ticket& ticket, const AccountChanged& changed, const Record
 }
 
 Task open(Call& call) {
-  auto account = body_of(call, parse_account(call.request.body));
+  auto account = body_of(call, parse_account(call.request.body, call.plans));
   if (!account) return {};
   return ask<AccountChanged>(&FrontActors::ledger, OpenAccount{call.acting(), std::move(*account)},
                              [](Ticket& ticket, const AccountChanged& changed) {
@@ -66,7 +67,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
                     verbatim("nostro, vostro, wallet, treasury, fee, suspense, clearing, transit")));
   question.bank = bank_filter(call, *query, "bank");
   if (const std::string number((*query)["msisdn"]); !number.empty()) {
-    const auto phone = phone_from(number);
+    const auto phone = phone_from(number, call.plans, {.currency = (*query)["currency"]});
     if (phone)
       question.phone = *phone;
     else

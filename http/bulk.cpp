@@ -1,5 +1,7 @@
 // Files of payments: approve them, watch them, and get their results. http/bulk_upload.cpp reads a new one.
+#include "formats/workbook.hpp"
 #include "http/bulk_json.hpp"
+#include "http/bulk_sheets.hpp"
 #include "http/bulk_upload.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
@@ -13,7 +15,6 @@
 #include <caf/send.hpp>
 
 #include <algorithm>
-#include <sstream>
 
 namespace settled {
 namespace {
@@ -70,46 +71,6 @@ Task rows(Call& call) {
                                            append_bulk_item(out, *page.job, item, ticket.lang);
                                          });
                            });
-}
-
-/// The result file while it is written. Its rows are read in pages, so that 100,000 of them need no more
-/// memory than their text.
-struct ResultFile {
-  std::ostringstream text;
-  std::optional<CsvWriter> csv;
-};
-constexpr int result_page = 1'000;
-
-void write_result(Desk desk, const TicketPtr& ticket, const std::shared_ptr<ResultFile>& result,
-                  const ReadBulkItems& page) {
-  desk.ask<BulkItemPage>(&FrontActors::bulk, page, ticket, [=](Ticket& t, const BulkItemPage& found) {
-    if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
-    for (const BulkItem& item : found.items) write_result_row(*result->csv, *found.job, item, t.lang);
-    if (found.next != 0) {
-      auto next = page;
-      next.after = found.next;
-      return write_result(desk, ticket, result, next);
-    }
-    Response response;
-    response.content_type = "text/csv; charset=utf-8";
-    response.headers.emplace_back("Content-Disposition",
-                                  "attachment; filename=\"" + found.job->id.text() + "-result.csv\"");
-    response.body = std::move(result->text).str();
-    t.answer(std::move(response));
-  });
-}
-
-Task result(Call& call) {
-  query_of(call);
-  const auto id = id_in_path<BulkId>(call);
-  if (!id) return {};
-  return [id = *id](Desk desk, const TicketPtr& ticket) {
-    const auto file = std::make_shared<ResultFile>();
-    file->text << "\xEF\xBB\xBF";  // so that spreadsheets read it as UTF-8
-    file->csv.emplace(file->text, ticket->lang == Lang::fr ? ';' : ',');
-    write_result_titles(*file->csv, ticket->lang);
-    write_result(desk, ticket, file, {.job = id, .after = 0, .limit = result_page});
-  };
 }
 
 std::optional<std::vector<BulkId>> read_repeat_of(JsonFields& fields, const JsonTree& tree) {
@@ -225,20 +186,28 @@ Task progress(Call& call) {
 }
 
 constexpr std::string_view schemas = R"json({
-"BulkFile": {"type": "object", "required": ["file", "account"], "properties": {
-  "file": {"type": "string", "format": "binary", "description": "CSV as a spreadsheet writes it, or pain.001."},
+"BulkFile": {"type": "object", "required": ["file"], "properties": {
+  "file": {"type": "string", "format": "binary", "description": "A workbook (.xlsx), CSV as a spreadsheet writes it, or pain.001."},
   "account": {"type": "string", "description": "Pays all rows: a wallet or a vostro, acc_…."},
+  "sender_msisdn": {"type": "string", "description": "In place of account: the number of the wallet that pays."},
+  "sheet": {"type": "string"}, "decimal": {"enum": ["point", "comma"]}, "msisdn_column": {"type": "string"}, "amount_column": {"type": "string"},
+  "id_type_column": {"type": "string"}, "currency_column": {"type": "string"}, "reference_column": {"type": "string"}, "purpose_column": {"type": "string"}, "name_column": {"type": "string"},
   "policy": {"$ref": "#/components/schemas/BulkPolicy"},
   "country": {"type": "string", "examples": ["221"], "description": "The country code of numbers that have none."},
   "file_name": {"type": "string"}, "replaces": {"type": "string", "description": "The draft that this file corrects, blk_…. It is stopped."}}},
 "BulkPolicy": {"enum": ["continue", "stop_on_error", "all_or_nothing"], "default": "continue"},
-"BulkState": {"enum": ["CHECKED", "REFUSED", "APPROVED", "RUNNING", "PAUSED", "STOPPED", "DONE"]},
+"BulkState": {"enum": ["CHECKING", "CHECKED", "REFUSED", "APPROVED", "RUNNING", "PAUSED", "STOPPED", "DONE"]},
 "BulkStatus": {"enum": ["PENDING", "PROCESSING", "COMPLETED", "FAILED"]},
 "Bulk": {"type": "object", "required": ["id", "job_id", "file_name", "status", "state", "digest", "rows", "wrong", "payments", "needed", "available"], "properties": {
   "id": {"type": "string"}, "job_id": {"type": "string", "description": "The same."}, "file_name": {"type": "string"},
   "status": {"$ref": "#/components/schemas/BulkStatus"}, "state": {"$ref": "#/components/schemas/BulkState"}, "policy": {"$ref": "#/components/schemas/BulkPolicy"},
   "digest": {"type": "string", "description": "SHA-256 of the file. Send it back to approve the file."},
   "account": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "country": {"type": ["string", "null"]},
+  "layout": {"type": "object", "description": "How the file was read.", "properties": {"sheet": {"type": ["string", "null"]},
+    "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "For each field, the title of its column."},
+    "columns_left_out": {"type": "array", "items": {"type": "string"}},
+    "rows_left_out": {"type": "array", "items": {"type": "integer"}, "description": "The first 50 rows with a total or a remark."}}},
   "rows": {"type": "integer"}, "wrong": {"type": "integer", "description": "Rows with errors, which are not paid."},
   "repeated": {"type": "integer", "description": "Rows that pay the same as an earlier row."}, "payments": {"type": "integer"},
   "to_be_held": {"type": "integer", "description": "Payments that a rule would hold for two people, as the check has found."},
@@ -263,13 +232,15 @@ constexpr std::string_view schemas = R"json({
   "replaced_by": {"type": ["string", "null"]}}},
 "BulkRow": {"type": "object", "required": ["row", "msisdn", "amount", "currency", "status", "errors"], "properties": {
   "row": {"type": "integer", "description": "As a spreadsheet counts."}, "job": {"type": "string"},
-  "msisdn": {"type": "string", "description": "As written, if it is wrong."}, "amount": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "msisdn": {"type": "string", "description": "As written, if it is wrong. With another id_type: the type, a slash and the id."},
+  "id_type": {"enum": ["MSISDN", "EMAIL", "PERSONAL_ID", "BUSINESS", "DEVICE", "ACCOUNT_ID", "IBAN", "ALIAS"]}, "amount": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "status": {"enum": ["REJECTED", "VALIDATED", "SUBMITTED", "UNKNOWN", "COMPLETED", "FAILED"]},
   "reference": {"type": ["string", "null"]}, "purpose": {"type": ["string", "null"]}, "name": {"type": ["string", "null"]},
   "operator": {"type": ["string", "null"]}, "transfer_id": {"type": ["string", "null"]}, "attempts": {"type": "integer"}, "operator_reference": {"type": ["string", "null"]}, "fee": {"type": ["string", "null"]},
   "payee_fee": {"type": ["string", "null"], "description": "What the payee's house has kept of the amount, by its quote."},
   "same_as_row": {"type": ["integer", "null"]}, "rerun_in": {"type": ["string", "null"]},
-  "errors": {"type": "array", "items": {"type": "object", "properties": {"column": {"type": "string"}, "value": {"type": "string"}, "code": {"type": "string"}, "reason": {"type": "string"}, "suggestion": {"type": "string"}}}},
+  "errors": {"type": "array", "items": {"type": "object", "properties": {"column": {"type": "string"}, "value": {"type": "string"}, "code": {"type": "string"}, "reason": {"type": "string"}, "suggestion": {"type": "string"},
+    "title": {"type": "string", "description": "Of the column, as the file has it."}, "message": {"type": "string", "description": "All of it in sentences."}}}},
   "failure": {"$ref": "#/components/schemas/Failure"}}},
 "BulkApproval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
   "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$"}, "allow_repeat": {"type": "boolean", "description": "What approved files pay, too, is due once more."},
@@ -277,19 +248,22 @@ constexpr std::string_view schemas = R"json({
 })json";
 
 Route upload_route(std::string_view pattern) {
-  return {.method = "POST",
-          .pattern = pattern,
-          .summary = "Check a file of payments to wallets",
-          .needs = house_only(Scope::transfers_write),
-          .control = Control::two_people,
-          .body = "BulkFile",
-          .status = 202,
-          .answer = "Bulk",
-          .parameters = {"paying_account", "bulk_policy", "country_code", "file_name", "replaces"},
-          .refusals = {Errc::file_refused, Errc::not_found, Errc::illegal_transition, Errc::unknown_account,
-                       Errc::account_closed},
-          .read = upload_bulk,
-          .file_body = true};
+  return {
+      .method = "POST",
+      .pattern = pattern,
+      .summary = "Check a file of payments to wallets",
+      .needs = house_only(Scope::transfers_write),
+      .control = Control::two_people,
+      .body = "BulkFile",
+      .status = 202,
+      .answer = "Bulk",
+      .parameters = {"paying_account", "bulk_policy", "country_code", "file_name", "replaces",
+                     "paying_number", "sheet", "decimal", "msisdn_column", "amount_column", "id_type_column",
+                     "currency_column", "reference_column", "purpose_column", "name_column", "respond_async"},
+      .refusals = {Errc::file_refused, Errc::not_found, Errc::illegal_transition, Errc::unknown_account,
+                   Errc::account_closed},
+      .read = upload_bulk,
+      .file_body = true};
 }
 
 Route change_route(std::string_view pattern, std::string_view summary, Task (*read)(Call&),
@@ -316,41 +290,51 @@ Route question(std::string_view pattern, std::string_view summary, std::string_v
           .refusals = {Errc::not_found},
           .read = read};
 }
+
+Route download_route(std::string_view pattern, std::string_view summary, std::string_view answer,
+                     Task (*read)(Call&), std::vector<std::string_view> parameters) {
+  auto route = question(pattern, summary, answer, read);
+  route.parameters = std::move(parameters);
+  return route;
+}
 }  // namespace
 
 Resource bulk_resource() {
-  return {
-      .schemas = schemas,
-      .routes = {
-          upload_route("/api/v1/bulk"),
-          upload_route("/bulk/upload/"),
-          upload_route("/bulk/upload"),
-          question("/api/v1/bulk", "Files of payments, newest first", "[BulkSummary]", list_files),
-          question("/api/v1/bulk/{id}", "A file of payments, and how far it is", "Bulk", show_one),
-          question("/api/v1/bulk/{id}/rows", "Its rows: first those with a problem", "[BulkRow]", rows),
-          question("/api/v1/bulk/{id}/result", "All its rows with their results, as CSV", "text/csv", result),
-          question("/api/v1/bulk/{id}/progress", "How far it is, as it happens (SSE)", "text/event-stream",
-                   progress),
-          {.method = "POST",
-           .pattern = "/api/v1/bulk/{id}/approve",
-           .summary = "Have a file paid, as the person who has read what it contains",
-           .needs = Scope::approve,
-           .control = Control::two_people,
-           .body = "BulkApproval",
-           .answer = "Bulk",
-           .refusals = {Errc::not_found, Errc::illegal_transition, Errc::digest_mismatch, Errc::same_person,
-                        Errc::obligation_exists, Errc::insufficient_funds, Errc::risk_refused,
-                        Errc::bank_suspended},
-           .read = approve_file,
-           .by_person = true},
-          change_route("/api/v1/bulk/{id}/pause", "Send no further row until it is resumed",
-                       change<BulkStep::pause>),
-          change_route("/api/v1/bulk/{id}/resume", "Go on after a pause", change<BulkStep::resume>),
-          change_route("/api/v1/bulk/{id}/stop",
-                       "Send no further row, for good, and cancel those that have not left",
-                       change<BulkStep::stop>),
-          change_route("/api/v1/bulk/{id}/rerun",
-                       "Make a new job of the rows that have provably paid nothing", rerun, 202),
-      }};
+  static const auto csv_or_workbook = std::string("text/csv|") + workbook_type;
+  return {.schemas = schemas,
+          .routes = {
+              upload_route("/api/v1/bulk"),
+              upload_route("/bulk/upload/"),
+              upload_route("/bulk/upload"),
+              question("/api/v1/bulk", "Files of payments, newest first", "[BulkSummary]", list_files),
+              question("/api/v1/bulk/{id}", "A file of payments, and how far it is", "Bulk", show_one),
+              question("/api/v1/bulk/{id}/rows", "Its rows: first those with a problem", "[BulkRow]", rows),
+              download_route("/api/v1/bulk/{id}/result", "All its rows with their results, as CSV",
+                             "text/csv", bulk_result, {"lang"}),
+              download_route("/api/v1/bulk/template", "An empty payroll to fill in", csv_or_workbook,
+                             bulk_template, {"template_format", "lang"}),
+              question("/api/v1/bulk/{id}/progress", "How far it is, as it happens (SSE)",
+                       "text/event-stream", progress),
+              {.method = "POST",
+               .pattern = "/api/v1/bulk/{id}/approve",
+               .summary = "Have a file paid, as the person who has read what it contains",
+               .needs = Scope::approve,
+               .control = Control::two_people,
+               .body = "BulkApproval",
+               .answer = "Bulk",
+               .refusals = {Errc::not_found, Errc::illegal_transition, Errc::digest_mismatch,
+                            Errc::same_person, Errc::obligation_exists, Errc::insufficient_funds,
+                            Errc::risk_refused, Errc::bank_suspended},
+               .read = approve_file,
+               .by_person = true},
+              change_route("/api/v1/bulk/{id}/pause", "Send no further row until it is resumed",
+                           change<BulkStep::pause>),
+              change_route("/api/v1/bulk/{id}/resume", "Go on after a pause", change<BulkStep::resume>),
+              change_route("/api/v1/bulk/{id}/stop",
+                           "Send no further row, for good, and cancel those that have not left",
+                           change<BulkStep::stop>),
+              change_route("/api/v1/bulk/{id}/rerun",
+                           "Make a new job of the rows that have provably paid nothing", rerun, 202),
+          }};
 }
 }  // namespace settled

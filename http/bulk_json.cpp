@@ -1,9 +1,10 @@
 #include "http/bulk_json.hpp"
 
 #include "http/json_out.hpp"
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/hex.hpp"
 #include "text/json_text.hpp"
+#include "text/sentence.hpp"
 
 #include <algorithm>
 
@@ -15,16 +16,12 @@ void append_money(std::string& out, std::string_view name, std::int64_t minor, C
   append_json_member(out, name, format_amount(minor, currency));
 }
 
-std::string shown_payee(const BulkRow& row) { return row.payee ? row.payee.text() : row.given_payee; }
+std::string shown_payee(const BulkRow& row) {
+  return row.payee ? row.payee.text() : row.party ? row.party.text() : row.given_payee;
+}
 std::string shown_amount(const BulkRow& row, Currency currency) {
   return row.amount != 0 ? format_amount(row.amount, currency) : row.given_amount;
 }
-/// The operator that has the payment, or that will get it.
-const std::string& operator_of(const BulkItem& item) {
-  if (!item.payment || item.row.operator_code == in_house) return item.row.operator_code;
-  return (*item.payment)->order.to_bank;
-}
-
 void append_totals(std::string& out, const BulkJob& job) {
   append_json_name(out, "operators");
   out += '[';
@@ -67,7 +64,23 @@ void append_progress(std::string& out, const BulkView& view) {
   append_json_number(out, "in_doubt", counts.in_doubt);
   append_json_number(out, "not_sent", std::max<std::int64_t>(0, job.payments() - counts.all()));
 }
+
+/// The title that the file gives the column of this error.
+const std::string& title_of(const BulkError& error, const BulkJob& job) {
+  const auto title = job.layout.titles.find(error.column);
+  return title == job.layout.titles.end() ? error.column : title->second;
+}
 }  // namespace
+
+const std::string& operator_of(const BulkItem& item) {
+  if (!item.payment || item.row.operator_code == in_house) return item.row.operator_code;
+  return (*item.payment)->order.to_bank;
+}
+
+std::string message_of(const BulkError& error, const BulkJob& job, Lang lang) {
+  const auto words = sentences(error.reason, error.suggestion, lang);
+  return error.column.empty() ? words : say_file("in_column", title_of(error, job), words).in(lang);
+}
 
 void append_bulk(std::string& out, const BulkView& view, Lang lang) {
   const BulkJob& job = view.job;
@@ -83,6 +96,9 @@ void append_bulk(std::string& out, const BulkView& view, Lang lang) {
   append_json_member(out, "digest", hex_of(job.digest));
   append_json_member(out, "account", job.account.text());
   append_json_member(out, "currency", job.currency.code());
+  append_json_nullable(out, "country", job.choices.country);
+  append_json_name(out, "layout");
+  out += json_of(job.layout);
   append_json_number(out, "rows", job.rows);
   append_json_number(out, "wrong", job.wrong);
   append_json_number(out, "repeated", job.repeated);
@@ -123,6 +139,7 @@ void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item
   append_json_number(out, "row", row.number);
   append_json_member(out, "job", job.id.text());
   append_json_member(out, "msisdn", shown_payee(row));
+  append_json_member(out, "id_type", to_string(row.party.type));
   append_json_member(out, "amount", shown_amount(row, job.currency));
   append_json_member(out, "currency", job.currency.code());
   append_json_member(out, "status", to_string(item.status()));
@@ -149,6 +166,8 @@ void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item
     append_json_member(out, "code", to_string(error.code));
     append_json_member(out, "reason", error.reason.in(lang));
     append_json_member(out, "suggestion", error.suggestion.in(lang));
+    append_json_member(out, "title", title_of(error, job));
+    append_json_member(out, "message", message_of(error, job, lang));
     out += '}';
   }
   out += ']';
@@ -158,48 +177,5 @@ void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item
   else
     out += "null";
   out += '}';
-}
-
-void write_result_titles(CsvWriter& csv, Lang lang) {
-  for (const Text& title :
-       {say_bulk("bulk_column_row"), say_bulk("bulk_column_phone"), say_bulk("bulk_column_amount"),
-        say_bulk("bulk_column_currency"), say_bulk("bulk_column_ref"), say_bulk("bulk_column_name"),
-        say_bulk("bulk_column_status"), say_bulk("bulk_column_operator"), say_bulk("bulk_column_payment"),
-        say_bulk("bulk_column_operator_ref"), say_bulk("bulk_column_fee"), say_bulk("bulk_column_payee_fee"),
-        say_bulk("bulk_column_error")})
-    csv.text(title.in(lang));
-  csv.end_row();
-}
-
-void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, Lang lang) {
-  const BulkRow& row = item.row;
-  const Settlement* payment = item.payment ? &**item.payment : nullptr;
-  const auto number = [&](std::string digits) {
-    if (lang == Lang::fr) std::replace(digits.begin(), digits.end(), '.', ',');
-    csv.number(digits);
-  };
-  csv.number(std::to_string(row.number));
-  // With a blank, so that a spreadsheet does not shorten it to 2.2E+11.
-  if (const auto digits = std::to_string(row.payee.digits()); row.payee)
-    csv.text(digits.substr(0, 3) + ' ' + digits.substr(3));
-  else
-    csv.text(row.given_payee);
-  number(shown_amount(row, job.currency));
-  csv.text(job.currency.code()).text(row.reference).text(row.name).text(to_string(item.status()));
-  csv.text(operator_of(item)).text(payment ? payment->id.text() : "");
-  csv.text(payment ? payment->bank_reference : "");
-  if (payment && item.status() != BulkItemStatus::FAILED)
-    number(format_amount(payment->fee, job.currency));
-  else
-    csv.text("");
-  number(item.payee_fee);
-  const bool failed = payment && !payment->failure_code.empty();
-  std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
-  for (const BulkError& error : row.errors) {
-    if (!why.empty()) why += "; ";
-    if (!error.column.empty()) why += error.column + (lang == Lang::fr ? " : " : ": ");
-    why += error.reason.in(lang);
-  }
-  csv.text(why).end_row();
 }
 }  // namespace settled

@@ -1,8 +1,6 @@
-// Files of payments as clients see them: as JSON, and as the result file.
+// Files of payments and their rows, as the API shows them.
 #pragma once
-#include "formats/csv.hpp"
 #include "messages/bulk.hpp"
-#include "text/text.hpp"
 
 #include <string>
 
@@ -11,8 +9,9 @@ namespace settled {
 void append_bulk(std::string& out, const BulkView& view, Lang lang);
 void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item, Lang lang);
 
-/// The result has a row for each row of the file, in the same order.
-void write_result_titles(CsvWriter& csv, Lang lang);
-void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, Lang lang);
+/// The operator that has the payment, or that will get it.
+const std::string& operator_of(const BulkItem& item);
+/// The error in sentences, with the title that the file gives its column.
+std::string message_of(const BulkError& error, const BulkJob& job, Lang lang);
 
 }  // namespace settled

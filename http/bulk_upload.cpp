@@ -1,24 +1,53 @@
 #include "http/bulk_upload.hpp"
 
+#include "domain/written_phone.hpp"
+#include "formats/payroll.hpp"
 #include "http/bulk_json.hpp"
 #include "http/multipart.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/closest_name.hpp"
 #include "text/plain_text.hpp"
 #include "text/utf8.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace settled {
 namespace {
-/// What a client says about its file: in the query, or in the fields of a form.
-const std::vector<std::string_view> settings{"account", "policy", "country", "file_name", "replaces"};
+constexpr std::string_view column_suffix = "_column";
+using Said = std::map<std::string, std::string, std::less<>>;
 
-void set(UploadBulk& upload, std::string_view name, const std::string& value, std::vector<Refusal>& errors) {
+/// What a client may say about its file: in the query, or in the fields of a form.
+const std::vector<std::string_view>& upload_settings() {
+  static const auto columns = [] {
+    std::vector<std::string> names;
+    for (const TableColumn& column : payroll_form().columns)
+      names.push_back(std::string(column.field).append(column_suffix));
+    return names;
+  }();
+  static const auto all = [] {
+    std::vector<std::string_view> names{"account",   "sender_msisdn", "policy", "country",
+                                        "file_name", "replaces",      "sheet",  "decimal"};
+    names.insert(names.end(), columns.begin(), columns.end());
+    return names;
+  }();
+  return all;
+}
+
+/// "+225" and "00225" are 225.
+std::optional<std::string> country_from(std::string_view text, const NumberPlans& plans) {
+  text.remove_prefix(std::min(text.size(), text.find_first_not_of("+ 0")));
+  return std::ranges::count(plans, text, &NumberPlan::code) > 0 ? std::optional(std::string(text))
+                                                                : std::nullopt;
+}
+
+/// REQUIRES: `country` is set before `sender_msisdn`.
+void set(UploadBulk& upload, std::string_view name, const std::string& value, Call& call) {
   const auto refuse = [&](Text allowed) {
-    errors.push_back(
+    call.errors.push_back(
         {Errc::invalid_value, std::string(name), say("not_allowed", excerpt(value)), std::move(allowed)});
   };
   if (name == "account") {
@@ -26,6 +55,12 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, st
       upload.account = *id;
     else
       refuse(say("account_id"));
+  } else if (name == "sender_msisdn") {
+    if (const auto phone = phone_from(value, call.plans, {upload.choices.country}))
+      upload.sender = *phone;
+    else
+      call.errors.push_back(
+          {Errc::invalid_value, std::string(name), phone.refusal().detail, phone.refusal().allowed});
   } else if (name == "replaces") {
     if (const auto id = BulkId::from(value))
       upload.replaces = *id;
@@ -37,18 +72,30 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, st
     else
       refuse(verbatim("continue, stop_on_error, all_or_nothing"));
   } else if (name == "country") {
-    if (value.size() > 4 || value.find_first_not_of("0123456789") != value.npos)
-      refuse(say_payment("country_code_form"));
+    if (const auto code = country_from(value, call.plans))
+      upload.choices.country = *code;
     else
-      upload.country = value;
+      refuse(say_payment("country_code_form"));
   } else if (name == "file_name") {
     const bool shown = hidden_in(value).empty() && character_count(value) <= 140;
     upload.file_name = shown ? value : "";
+  } else if (name == "decimal") {
+    if (const auto sign = decimal_sign_from(value))
+      upload.choices.decimal = *sign;
+    else
+      refuse(verbatim("point, comma"));
+  } else if (!valid_utf8(value) || has_control(value)) {
+    refuse(say("utf8_text"));
+  } else if (name == "sheet") {
+    upload.choices.sheet = value;
+  } else {
+    upload.choices.columns[std::string(name.substr(0, name.size() - column_suffix.size()))] = value;
   }
 }
 
 /// Takes the file and the settings out of a form.
-void read_form(Call& call, std::string_view type, UploadBulk& upload) {
+void read_form(Call& call, std::string_view type, UploadBulk& upload, Said& said) {
+  const auto& settings = upload_settings();
   const FileBytes& body = call.request.file;
   const auto parts = form_parts(type, body);
   if (!parts)
@@ -58,9 +105,9 @@ void read_form(Call& call, std::string_view type, UploadBulk& upload) {
   for (const FormPart& part : *parts) {
     if (part.name == "file") {
       file = &part;
-      set(upload, "file_name", part.file_name, call.errors);
+      said["file_name"] = part.file_name;
     } else if (std::find(settings.begin(), settings.end(), part.name) != settings.end()) {
-      set(upload, part.name, body.read(part.begin, std::min<std::size_t>(part.size, 200)), call.errors);
+      said[part.name] = body.read(part.begin, std::min<std::size_t>(part.size, 200));
     } else {
       call.errors.push_back({Errc::unknown_field, excerpt(part.name), say("unknown_field"),
                              verbatim("file, " + listed(settings))});
@@ -79,23 +126,33 @@ void answer_bulk(Ticket& ticket, BulkFound& found, int status) {
   }
   auto response = json_response(status);
   if (status != 200) response.headers.emplace_back("Location", "/api/v1/bulk/" + found.found->job.id.text());
+  if (found.found->job.state == BulkState::CHECKING && status != 200)
+    response.headers.emplace_back("Preference-Applied", "respond-async");
   append_bulk(response.body, *found.found, ticket.lang);
   ticket.answer(std::move(response));
 }
+
 Task upload_bulk(Call& call) {
-  const auto query = query_of(call, settings);
+  const auto query = query_of(call, upload_settings());
   if (!query) return {};
   UploadBulk wish;
   wish.caller = call.acting();
-  for (const auto name : settings)
-    if (const auto& value = (*query)[name]; !value.empty()) set(wish, name, value, call.errors);
+  wish.at_once = prefers_async(call.request);
+  Said said;
+  for (const auto name : upload_settings()) said[std::string(name)] = (*query)[name];
   const auto* type = call.request.header("content-type");
   if (type && is_form(*type))
-    read_form(call, *type, wish);
+    read_form(call, *type, wish, said);
   else
     wish.content = call.request.file;
-  if (!wish.account && call.errors.empty())
-    call.errors.push_back({Errc::missing_field, "account", say("field_missing"), say("account_id")});
+  for (const auto& [name, value] : said)
+    if (!value.empty()) set(wish, name, value, call);
+  if (!wish.account && !wish.sender && call.errors.empty())
+    call.errors.push_back(
+        {Errc::missing_field, "account", say("field_missing"), say_file("account_or_sender")});
+  if (wish.account && wish.sender)
+    call.errors.push_back({Errc::invalid_value, "sender_msisdn", say_file("same_field", "account"),
+                           say_file("account_or_sender")});
   if (wish.content.size() == 0 && call.errors.empty())
     call.errors.push_back({Errc::missing_field, "file", say_bulk("bulk_no_file"), say_bulk("bulk_a_file")});
   if (!call.errors.empty()) return {};

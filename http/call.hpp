@@ -2,6 +2,7 @@
 // cursors, bodies. What is wrong goes to the call's errors; the client gets all of them in one answer.
 #pragma once
 #include "domain/access.hpp"
+#include "domain/number_plan.hpp"
 #include "http/json_in.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"
@@ -20,6 +21,7 @@ struct Call {
   Request& request;
   const Route& route;
   std::int64_t now = 0;  // microseconds since 1970
+  const NumberPlans& plans = known_number_plans();
   std::vector<Refusal> errors = {};
 
   const std::string& caller() const { return request.caller; }

@@ -19,7 +19,8 @@ std::string lines(std::initializer_list<std::string_view> values) {
 Digest order_digest(const OrderIn& in) {
   auto text = lines({"order/1"});
   for (const OrderField& field : order_fields()) {
-    const auto value = field.name == "settlement_date" ? in.asked_date : compared(field, in.order);
+    auto value = field.name == "settlement_date" ? in.asked_date : compared(field, in.order);
+    if (field.name == "obligation_id" && !in.asked_obligation.empty()) value = in.asked_obligation;
     if (field.shown == OrderField::Shown::always)
       text += lines({value});
     else if (!value.empty())  // no line otherwise, so that older requests keep their digests

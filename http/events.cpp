@@ -1,5 +1,6 @@
 // Committed events: the stream of all of them, and the timeline of one settlement or account.
 // http/event_feed.hpp sends the events to the open streams.
+#include "domain/bank.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/gate.hpp"
@@ -31,7 +32,7 @@ Problem beyond_the_log(const StreamWanted& wanted, std::int64_t last) {
 
 std::vector<std::string> parties_of(const Ticket& ticket) {
   if (ticket.only_owner.empty()) return {};
-  return {ticket.only_bank, '@' + ticket.only_owner};
+  return {ticket.only_bank, other_spelling(ticket.only_bank), '@' + ticket.only_owner};
 }
 
 /// `place` is given back when the stream is closed.

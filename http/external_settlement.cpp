@@ -45,6 +45,10 @@ HubNotice read_notice(JsonFields& fields) {
   if (const auto money = read_amount(fields, read_currency(fields))) notice.amount = *money;
   notice.reference = fields.line("reference", true, 1, hub_reference_max).value_or("");
   read_choice(fields, "type", false, hub_direction_from, "paid, received", notice.direction);
+  // What counts is when the notice reaches us.
+  if (const auto time = fields.text("settledAt", false); time && !time_from(*time))
+    fields.refuse("settledAt", {Errc::invalid_value, "", say("not_allowed", excerpt(*time)),
+                                verbatim("2026-12-17T10:00:00Z")});
   return notice;
 }
 
@@ -84,10 +88,10 @@ void answer_notice(Ticket& ticket, const HubNoticeAnswered& answered) {
 Task notify(Call& call) {
   const auto id = hub_number_in_path(call);
   if (!id) return {};
-  auto notice =
-      body_of(call, parse_object<HubNotice>(
-                        call.request.body, {"participantId", "amount", "currency", "reference", "type"},
-                        [](JsonFields& fields, const JsonTree&, auto&) { return read_notice(fields); }));
+  auto notice = body_of(
+      call, parse_object<HubNotice>(
+                call.request.body, {"participantId", "amount", "currency", "reference", "type", "settledAt"},
+                [](JsonFields& fields, const JsonTree&, auto&) { return read_notice(fields); }));
   if (!notice) return {};
   const auto& own = call.client().dfsp;
   if (!own.empty() && notice->participant != own) {
@@ -295,6 +299,7 @@ Resource external_settlement_resource() {
       .schemas = R"json({
 "HubNotice": {"type": "object", "additionalProperties": false, "required": ["participantId", "amount", "currency", "reference"], "properties": {
   "participantId": {"type": "string", "examples": ["mtn-ci"], "description": "The participant's name at the hub."},
+  "settledAt": {"type": "string", "format": "date-time", "description": "Is checked, and not recorded."},
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "reference": {"type": "string", "minLength": 1, "maxLength": 50, "examples": ["RTGS-2024-001"], "description": "Of the bank transfer. The same one again is the same notice."},
   "type": {"enum": ["paid", "received"], "description": "Which way the money went. Left out: as the hub has it."}}},

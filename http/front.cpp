@@ -23,6 +23,7 @@ struct Front::Impl {
   FrontActor actor;
   std::shared_ptr<Replays> replays;
   std::shared_ptr<KeyRing> keys;
+  Published<NumberPlans> plans{known_number_plans()};
   std::shared_ptr<Turn> turn = std::make_shared<Turn>();
   std::shared_ptr<std::atomic<std::size_t>> pending = std::make_shared<std::atomic<std::size_t>>(0);
   std::atomic<bool> draining{false};
@@ -138,7 +139,7 @@ void Front::Impl::handle(Request request, Responder responder) {
       return;
     }
   }
-  Call call{request, route, settings.now()};
+  Call call{request, route, settings.now(), plans.get()};
   Task task;
   std::optional<NewOrders> orders;
   if (route.read_orders)
@@ -207,7 +208,10 @@ void Front::start(FrontActors actors) {
   }
 }
 
-void Front::know(const Records& records) { impl_->keys->know(records); }
+void Front::know(const Records& records) {
+  impl_->keys->know(records);
+  impl_->plans.set(number_plans(records));
+}
 std::uint16_t Front::port() const { return impl_->server ? impl_->server->port() : std::uint16_t{0}; }
 std::size_t Front::pending() const { return *impl_->pending; }
 void Front::drain() { impl_->draining = true; }

@@ -151,7 +151,10 @@ std::optional<Problem> stopped(Request& request, const GateRules& rules, const K
   if (!r.reads_query())
     if (auto query = Query::parse(request.query, {}); !query)
       return problem_of(std::move(query.refusal()), MoneyState::none);
-  if (auto problem = check_body_headers(request, r.takes_body() && !r.file_body)) return problem;
+  const auto* length = request.header("content-length");
+  const bool empty = length ? *length == "0" : !request.header("transfer-encoding");
+  const bool needs_json = r.takes_body() && !r.file_body && !(empty && r.body == Route::cancellation);
+  if (auto problem = check_body_headers(request, needs_json)) return problem;
   if (r.moves_money && !r.key_in_body)
     if (auto key = idempotency_key_of(request); !key)
       return problem_of(std::move(key.refusal()), MoneyState::none);

@@ -44,9 +44,15 @@ JsonFields::JsonFields(const JsonTree& tree, std::uint32_t object, std::string p
 
 std::optional<std::uint32_t> JsonFields::find(std::string_view name, bool required) {
   for (auto i = object_ + 1; i < tree_[object_].end; i = tree_[i].end)
-    if (tree_[i].key == name) return i;
+    if (tree_[i].key == name && (required || tree_[i].kind != JsonKind::null)) return i;
   if (required) refuse(name, {Errc::missing_field, "", say("field_missing")});
   return std::nullopt;
+}
+
+bool JsonFields::names(std::string_view name) const {
+  for (auto i = object_ + 1; i < tree_[object_].end; i = tree_[i].end)
+    if (tree_[i].key == name) return true;
+  return false;
 }
 
 void JsonFields::refuse(std::string_view name, Refusal refusal) {

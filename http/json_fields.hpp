@@ -17,8 +17,11 @@ class JsonFields {
   JsonFields(const JsonTree& tree, std::uint32_t object, std::string pointer,
              const std::vector<std::string_view>& known, std::vector<Refusal>& errors);
 
-  /// The field's node index, or nothing when it is absent (an error when required).
+  /// The field's node index, or nothing when it is absent (an error when required). An optional field that is
+  /// null is absent.
   std::optional<std::uint32_t> find(std::string_view name, bool required);
+  /// True if the object has this field, also as null.
+  bool names(std::string_view name) const;
   /// A text, or nothing with the error noted.
   std::optional<std::string_view> text(std::string_view name, bool required);
   /// A text, or the digits of a number exactly as written.

@@ -17,7 +17,7 @@ std::vector<std::string_view> order_names(std::initializer_list<std::string_view
   return names;
 }
 const auto single_names = order_names({"past_date"});
-const auto element_names = order_names({"past_date", "idempotency_key"});
+const auto element_names = order_names({"past_date", "idempotency_key", "former_key"});
 const std::vector<std::string_view> funding_fields{"amount", "currency", "reference", "value_date"};
 const std::vector<std::string_view> batch_fields{"orders"};
 
@@ -74,6 +74,13 @@ void read_order(JsonFields& fields, const JsonTree& tree, SettlementOrder& order
   }
 }
 
+std::string read_key(JsonFields& fields, std::string_view name) {
+  const auto key = fields.text(name, false);
+  if (key && !valid_idempotency_key(*key))
+    fields.refuse(name, {Errc::invalid_value, "", say("not_a_key"), say("key_form")});
+  return std::string(key.value_or(""));
+}
+
 Parsed<OrderIn> order_at(const JsonTree& tree, std::uint32_t index, const std::string& pointer, bool element,
                          std::string_view today) {
   Parsed<OrderIn> parsed;
@@ -91,12 +98,11 @@ Parsed<OrderIn> order_at(const JsonTree& tree, std::uint32_t index, const std::s
   read_choice(fields, "past_date", false, past_date_from, "refuse, today", past_date);
   // As if it named none: its day is then that of its window's zone.
   if (past_date == PastDate::today && order.settlement_date < today) order.settlement_date.clear();
+  if (const auto id = fields.find("obligation_id", false); id && tree[*id].text != order.obligation_id)
+    in.asked_obligation = tree[*id].text;
   if (element) {
-    if (const auto key = fields.text("idempotency_key", false)) {
-      in.idempotency_key = *key;
-      if (!valid_idempotency_key(*key))
-        fields.refuse("idempotency_key", {Errc::invalid_value, "", say("not_a_key"), say("key_form")});
-    }
+    in.idempotency_key = read_key(fields, "idempotency_key");
+    in.former_key = read_key(fields, "former_key");
   }
   if (parsed.errors.empty())
     if (auto refusal = check_order(order)) {

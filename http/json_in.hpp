@@ -24,6 +24,8 @@ struct OrderIn {
   std::string asked_date;       // settlement_date as it was given; the order's own is today's where there was
                                 // none, and none where it was past and past_date is "today"
   std::string idempotency_key;  // of an element of a batch; empty when it carries none
+  std::string former_key = {};  // of an element: see NewSettlement
+  std::string asked_obligation = {};  // obligation_id as it was given, if blanks stood around it
 };
 struct BatchIn {
   std::vector<Parsed<OrderIn>> orders;  // 1 to 1,000

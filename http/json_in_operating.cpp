@@ -4,6 +4,7 @@
 #include "domain/rule_records.hpp"
 #include "http/json_values.hpp"
 #include "text/catalogue.hpp"
+#include "text/plain_text.hpp"
 
 #include <unordered_set>
 
@@ -38,7 +39,7 @@ std::optional<Obligation> obligation_at(const JsonTree& tree, std::uint32_t inde
   o.from = read_bic(fields, "from_bank", true);
   o.to = read_bic(fields, "to_bank", true);
   if (const auto money = read_amount(fields, read_currency(fields))) o.amount = *money;
-  if (!o.from.empty() && o.from == o.to)
+  if (!o.from.empty() && one_bank(o.from, o.to))
     fields.refuse("to_bank", {Errc::same_bank, "", say("same_bank", o.to), say("two_banks")});
   if (errors.size() > before) return std::nullopt;
   return o;
@@ -53,7 +54,7 @@ void read_obligations(const JsonTree& tree, std::uint32_t list, NettingIn& in, s
     const auto pointer = "/obligations/" + std::to_string(place);
     auto obligation = obligation_at(tree, i, pointer, errors);
     if (!obligation) continue;
-    if (!ids.insert(obligation->id).second)
+    if (!ids.emplace(without_outer_blanks(obligation->id)).second)
       errors.push_back({Errc::invalid_value, pointer + "/obligation_id",
                         say("obligation_twice", obligation->id), say("obligation_once")});
     in.obligations.push_back(std::move(*obligation));
@@ -80,7 +81,7 @@ std::vector<std::string> bics_of(const JsonTree& tree, std::uint32_t list, const
       errors.push_back({Errc::invalid_value, pointer, bic.refusal().detail, bic.refusal().allowed});
       return bics;
     }
-    if (!named.insert(tree[i].text).second) {
+    if (!named.insert(short_bic(tree[i].text)).second) {
       errors.push_back({Errc::invalid_value, pointer, say("bank_twice", *bic), say("bank_once")});
       return bics;
     }
@@ -177,6 +178,14 @@ Parsed<std::string> parse_reason(std::string& body) {
       body, {"reason"}, [](JsonFields& fields, const JsonTree&, auto&) { return reason_of(fields); });
 }
 
+Parsed<std::string> parse_cancellation(std::string& body) {
+  constexpr const char* no_reason = "no reason given";
+  if (body.empty()) return {.value = no_reason, .errors = {}};
+  return parse_object<std::string>(body, {"reason"}, [&](JsonFields& fields, const JsonTree&, auto&) {
+    return fields.line("reason", false, 1, reason_max).value_or(no_reason);
+  });
+}
+
 Parsed<std::string> parse_note(std::string& body) {
   return parse_object<std::string>(body, {"text"}, [](JsonFields& fields, const JsonTree&, auto&) {
     return fields.line("text", true, 1, 500).value_or("");
@@ -197,7 +206,7 @@ Parsed<AccountChangeIn> parse_account_change(std::string& body) {
   static const std::vector<std::string_view> known{"status", "tier", "floor", "low_threshold",
                                                    "high_threshold"};
   return parse_object<AccountChangeIn>(
-      body, known, [](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
+      body, known, [](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
         AccountChangeIn in;
         AccountStatus status{};
         read_choice(fields, "status", false, account_status_from, "open, closed", status);
@@ -205,13 +214,12 @@ Parsed<AccountChangeIn> parse_account_change(std::string& body) {
         in.tier = read_whole(fields, "tier", false, 0, 9);
         if (const auto text = fields.digits("floor", false)) in.floor = *text;
         const auto threshold = [&](std::string_view name, bool& given, std::optional<std::string>& value) {
-          given = fields.find(name, false).has_value();
-          if (!given || is_null(fields, name)) return;
+          given = fields.names(name);  // null removes it
           if (const auto text = fields.digits(name, false)) value = *text;
         };
         threshold("low_threshold", in.low_given, in.low);
         threshold("high_threshold", in.high_given, in.high);
-        if (tree[0].end == 1)
+        if (errors.empty() && in.status.empty() && !in.tier && !in.floor && !in.low_given && !in.high_given)
           errors.push_back({Errc::missing_field, "", say("nothing_to_change"),
                             verbatim("status, tier, floor, low_threshold, high_threshold")});
         return in;

@@ -16,6 +16,8 @@ struct ProposalIn {
 Parsed<ProposalIn> parse_proposal(std::string& body, ActionKind kind);
 /// {"reason": …} of a cancellation or of a break that is closed.
 Parsed<std::string> parse_reason(std::string& body);
+/// The reason why a client cancels its own order. It may give none, and send no body.
+Parsed<std::string> parse_cancellation(std::string& body);
 /// {"text": …} about a break, an incident or a shift.
 Parsed<std::string> parse_note(std::string& body);
 /// {"digest": 64 hex digits}.
@@ -38,7 +40,6 @@ Parsed<Calendar> parse_calendar(std::string& body, std::string name);
 /// A holiday on one day.
 Parsed<HolidayRule> parse_holiday(std::string& body);
 
-inline constexpr std::size_t netting_obligations_max = 10'000;
 inline constexpr std::size_t netting_banks_max = 1'000;
 struct NettingIn {
   std::vector<Obligation> obligations;

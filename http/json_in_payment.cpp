@@ -4,10 +4,12 @@
 #include "domain/order_fields.hpp"
 #include "http/json_values.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/json_text.hpp"
 
 #include <algorithm>
+#include <functional>
 
 namespace settled {
 namespace {
@@ -22,11 +24,15 @@ constexpr std::array<Type, 3> types{{{"collect", OrderKind::collection, true, fa
                                      {"transfer", OrderKind::collection, true, true, false}}};
 
 const std::vector<std::string_view> payment_fields{
-    "type",           "amount",  "currency",  "payer_msisdn", "payee_msisdn", "payer_operator",
-    "payee_operator", "account", "reference", "description",  "device",       "metadata"};
+    "type",           "amount",         "currency",        "payer_msisdn",   "payee_msisdn",
+    "payer_operator", "payee_operator", "account",         "reference",      "description",
+    "device",         "metadata",       "recipient_phone", "recipient_name", "user_id"};
 
 const Type* read_type(JsonFields& fields) {
-  const auto text = fields.text("type", true);
+  // The payment document's own body has a recipient and no type.
+  const bool implied = !fields.find("type", false) && fields.find("recipient_phone", false);
+  const std::string_view by_payer = fields.find("payer_msisdn", false) ? "transfer" : "disburse";
+  const auto text = implied ? by_payer : fields.text("type", true);
   if (!text) return nullptr;
   const auto at =
       std::find_if(types.begin(), types.end(), [&](const Type& one) { return one.name == *text; });
@@ -53,7 +59,18 @@ std::string read_operator(JsonFields& fields, std::string_view name) {
   return {};
 }
 
+/// The name of the field that has the payee's number.
+std::string_view payee_field(JsonFields& fields) {
+  if (!fields.find("recipient_phone", false)) return "payee_msisdn";
+  if (fields.find("payee_msisdn", false))
+    fields.refuse("payee_msisdn",
+                  {Errc::invalid_value, "", say_file("same_field", "recipient_phone"), say("leave_it_out")});
+  return "recipient_phone";
+}
+
 AccountId read_account(JsonFields& fields, bool required) {
+  if (const auto user = fields.find("user_id", false); user && !fields.find("account", false))
+    if (const auto id = AccountId::from(fields.node(*user).text)) return *id;
   const auto text = fields.text("account", required);
   if (!text) return {};
   if (const auto id = AccountId::from(*text)) return *id;
@@ -67,6 +84,10 @@ void read_metadata(JsonFields& fields, const JsonTree& tree, SettlementOrder& or
                    std::vector<Refusal>& errors) {
   std::string text = "{";
   if (const auto device = fields.line("device", false, 1, 64)) append_json_member(text, "device", *device);
+  // In the metadata, so that the name is compared with the blocked parties.
+  if (const auto name = fields.line("recipient_name", false, 1, 140))
+    append_json_member(text, "recipient_name", *name);
+  if (const auto user = fields.digits("user_id", false)) append_json_member(text, "user_id", *user);
   if (const auto at = fields.find("metadata", false)) {
     const JsonNode& own = tree[*at];
     if (own.kind != JsonKind::object)
@@ -77,6 +98,9 @@ void read_metadata(JsonFields& fields, const JsonTree& tree, SettlementOrder& or
       if (tree[i].key == "device")
         errors.push_back({Errc::invalid_value, "/metadata/device", say_payment("device_has_a_field"),
                           say_payment("device_beside_metadata")});
+      if ((tree[i].key == "recipient_name" || tree[i].key == "user_id") && fields.find(tree[i].key, false))
+        errors.push_back({Errc::invalid_value, pointer_below("/metadata", tree[i].key),
+                          say_file("same_field", tree[i].key), say("leave_it_out")});
       append_json_name(text, tree[i].key);
       append_json(text, tree, i);
     }
@@ -85,15 +109,17 @@ void read_metadata(JsonFields& fields, const JsonTree& tree, SettlementOrder& or
     fields.refuse("metadata", std::move(*wrong));
 }
 
-SettlementOrder read_payment(JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
+SettlementOrder read_payment(const NumberPlans& plans, JsonFields& fields, const JsonTree& tree,
+                             std::vector<Refusal>& errors) {
   const Type* type = read_type(fields);
   SettlementOrder order;
   if (type) order.kind = type->kind;
   if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
   if (takes_part(fields, "payer_msisdn", type, type && type->payer))
-    order.payer_phone = read_phone(fields, "payer_msisdn", type != nullptr);
-  if (takes_part(fields, "payee_msisdn", type, type && type->payee))
-    order.payee_phone = read_phone(fields, "payee_msisdn", type != nullptr);
+    order.payer_phone = read_phone(fields, "payer_msisdn", type != nullptr, plans);
+  const auto payee = payee_field(fields);
+  if (takes_part(fields, payee, type, type && type->payee))
+    order.payee_phone = read_phone(fields, payee, type != nullptr, plans);
   if (takes_part(fields, "payer_operator", type, type && type->payer))
     order.from_bank = read_operator(fields, "payer_operator");
   if (takes_part(fields, "payee_operator", type, type && type->payee))
@@ -101,7 +127,7 @@ SettlementOrder read_payment(JsonFields& fields, const JsonTree& tree, std::vect
   if (takes_part(fields, "account", type, type && type->account))
     order.account = read_account(fields, type != nullptr);
   if (order.payer_phone && order.payer_phone == order.payee_phone)
-    fields.refuse("payee_msisdn",
+    fields.refuse(payee,
                   {Errc::same_bank, "", say("same_wallet", order.payee_phone.text()), say("two_numbers")});
   order.obligation_id = fields.line("reference", false, 1, 64).value_or("");
   order.purpose = fields.line("description", false, 1, 140).value_or("");
@@ -109,7 +135,7 @@ SettlementOrder read_payment(JsonFields& fields, const JsonTree& tree, std::vect
   return order;
 }
 
-std::vector<SettlementOrder> read_payments(const JsonTree& tree, JsonFields& all,
+std::vector<SettlementOrder> read_payments(const NumberPlans& plans, const JsonTree& tree, JsonFields& all,
                                            std::vector<Refusal>& errors) {
   const auto allowed = say_payment("array_of_payments", what_if_payments_max);
   const auto list = read_array(all, "payments", false, allowed);
@@ -126,7 +152,7 @@ std::vector<SettlementOrder> read_payments(const JsonTree& tree, JsonFields& all
       continue;
     }
     JsonFields fields(tree, i, pointer, payment_fields, errors);
-    payments.push_back(read_payment(fields, tree, errors));
+    payments.push_back(read_payment(plans, fields, tree, errors));
   }
   if (count == 0 || count > what_if_payments_max)
     all.refuse("payments", {Errc::invalid_value, "", say("out_of_range", count), allowed});
@@ -152,8 +178,8 @@ WayWeights read_weights(const JsonTree& tree, JsonFields& all, std::vector<Refus
 }
 }  // namespace
 
-Parsed<SettlementOrder> parse_payment(std::string& body) {
-  return parse_object<SettlementOrder>(body, payment_fields, read_payment);
+Parsed<SettlementOrder> parse_payment(std::string& body, const NumberPlans& plans) {
+  return parse_object<SettlementOrder>(body, payment_fields, std::bind_front(read_payment, std::cref(plans)));
 }
 
 Parsed<SettlementOrder> parse_repayment(std::string& body) {
@@ -168,13 +194,13 @@ Parsed<SettlementOrder> parse_repayment(std::string& body) {
                                        });
 }
 
-Parsed<WhatIf> parse_what_if(std::string& body) {
+Parsed<WhatIf> parse_what_if(std::string& body, const NumberPlans& plans) {
   return parse_object<WhatIf>(body, {"last", "payments", "weights"},
-                              [](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
+                              [&](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
                                 WhatIf in;
                                 in.last = read_whole(fields, "last", false, 1, what_if_max).value_or(in.last);
                                 in.weights = read_weights(tree, fields, errors);
-                                in.payments = read_payments(tree, fields, errors);
+                                in.payments = read_payments(plans, tree, fields, errors);
                                 return in;
                               });
 }

@@ -1,6 +1,7 @@
 // Payments over operators, as clients order them. Everything that is wrong with a body is told at once, by
 // field.
 #pragma once
+#include "domain/number_plan.hpp"
 #include "domain/way.hpp"
 #include "http/json_in.hpp"
 
@@ -9,7 +10,7 @@
 namespace settled {
 
 /// {"type": "collect", …}
-Parsed<SettlementOrder> parse_payment(std::string& body);
+Parsed<SettlementOrder> parse_payment(std::string& body, const NumberPlans& plans);
 /// {"amount", "currency", "reason"}. Without an amount: all that is left.
 Parsed<SettlementOrder> parse_repayment(std::string& body);
 
@@ -22,6 +23,6 @@ struct WhatIf {
 inline constexpr int what_if_max = 10'000;
 /// The ledger writer plans them, and settles nothing meanwhile.
 inline constexpr std::size_t what_if_payments_max = 1'000;
-Parsed<WhatIf> parse_what_if(std::string& body);
+Parsed<WhatIf> parse_what_if(std::string& body, const NumberPlans& plans);
 
 }  // namespace settled

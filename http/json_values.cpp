@@ -1,6 +1,8 @@
 #include "http/json_values.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/written_amount.hpp"
+#include "domain/written_phone.hpp"
 #include "text/catalogue.hpp"
 #include "text/utf8.hpp"
 
@@ -42,13 +44,25 @@ std::optional<Currency> read_currency(JsonFields& fields, bool required) {
   return std::nullopt;
 }
 
-PhoneNumber read_phone(JsonFields& fields, std::string_view name, bool required) {
-  const auto text = fields.text(name, required);
+PhoneNumber read_wallet_number(JsonFields& fields, std::string_view name, bool required,
+                               const NumberPlans& plans) {
+  const auto at = fields.find(name, false);
+  const bool as_number = at && fields.node(*at).kind == JsonKind::number;
+  const auto text = as_number ? fields.digits(name, required) : fields.text(name, required);
   if (!text) return {};
   const auto currency = fields.find("currency", false);
-  auto phone = phone_from(*text, currency ? fields.node(*currency).text : std::string_view());
+  auto phone =
+      phone_from(*text, plans, {.currency = currency ? fields.node(*currency).text : std::string_view()});
   if (phone) return *phone;
   fields.refuse(name, std::move(phone.refusal()));
+  return {};
+}
+
+PhoneNumber read_phone(JsonFields& fields, std::string_view name, bool required, const NumberPlans& plans) {
+  const auto phone = read_wallet_number(fields, name, required, plans);
+  auto wrong = phone ? cannot_exist(phone, plans) : std::nullopt;
+  if (!wrong) return phone;
+  fields.refuse(name, std::move(*wrong));
   return {};
 }
 
@@ -106,10 +120,5 @@ std::optional<std::uint32_t> read_array(JsonFields& fields, std::string_view nam
   fields.refuse(
       name, {Errc::wrong_type, "", say("wrong_type", name_of(kind), say("json_array")), std::move(allowed)});
   return std::nullopt;
-}
-
-bool is_null(JsonFields& fields, std::string_view name) {
-  const auto at = fields.find(name, false);
-  return at && fields.node(*at).kind == JsonKind::null;
 }
 }  // namespace settled

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/calendar.hpp"
 #include "domain/money.hpp"
+#include "domain/number_plan.hpp"
 #include "domain/phone.hpp"
 #include "http/json_fields.hpp"
 #include "http/json_in.hpp"
@@ -36,7 +37,10 @@ Parsed<T> parse_object(std::string& body, const std::vector<std::string_view>& k
 std::string read_bic(JsonFields& fields, std::string_view name, bool required);
 std::optional<Currency> read_currency(JsonFields& fields, bool required = true);
 /// None if it is absent or wrong. The field "currency" may say which country a number without a code is of.
-PhoneNumber read_phone(JsonFields& fields, std::string_view name, bool required);
+PhoneNumber read_phone(JsonFields& fields, std::string_view name, bool required, const NumberPlans& plans);
+/// The same for a wallet of this ledger, which may be older than the plan of its country.
+PhoneNumber read_wallet_number(JsonFields& fields, std::string_view name, bool required,
+                               const NumberPlans& plans);
 /// More than zero. Without its currency only the form is checked.
 std::optional<Money> read_amount(JsonFields& fields, std::optional<Currency> in);
 /// YYYY-MM-DD of a day that exists.
@@ -49,8 +53,6 @@ std::optional<int> whole_of(const JsonNode& node, const std::string& pointer, in
 /// The index of an array's node, or nothing with the error noted. `allowed` says what it holds.
 std::optional<std::uint32_t> read_array(JsonFields& fields, std::string_view name, bool required,
                                         Text allowed);
-/// Is the field there and null? Then it means what its absence means.
-bool is_null(JsonFields& fields, std::string_view name);
 
 /// One of a list of words.
 template <class Enum>

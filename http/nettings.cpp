@@ -6,6 +6,7 @@
 #include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
 #include "http/work_lists.hpp"
+#include "text/plain_text.hpp"
 
 #include <algorithm>
 
@@ -174,18 +175,17 @@ Task ask_dry_run(NettingIn in) {
 Task post(Call& call) {
   auto in = body_of(call, parse_netting(call.request.body));
   if (!in) return {};
+  // Of the ids as they were written, so that a request to an earlier version is recognised.
+  const auto digest = in->window ? netting_digest(*in->window) : netting_digest(in->obligations);
+  for (Obligation& o : in->obligations) o.id = std::string(without_outer_blanks(o.id));
   if (in->dry_run) return ask_dry_run(std::move(*in));
   BookNetting booking;
   booking.caller = call.acting();
   booking.idempotency_key = *idempotency_key_of(call.request);
   booking.by_window = in->window.has_value();
-  if (in->window) {
-    booking.request_digest = netting_digest(*in->window);
-    booking.window = std::move(*in->window);
-  } else {
-    booking.request_digest = netting_digest(in->obligations);
-    booking.obligations = std::move(in->obligations);
-  }
+  booking.request_digest = digest;
+  if (in->window) booking.window = std::move(*in->window);
+  booking.obligations = std::move(in->obligations);
   // The intake compares the obligations with the blocked parties, and passes the netting on to the ledger.
   return ask_for_much<NettingBooked>(&FrontActors::intake, std::move(booking), show_booked);
 }

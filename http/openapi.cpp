@@ -1,6 +1,7 @@
 #include "http/openapi.hpp"
 
 #include "domain/order_fields.hpp"
+#include "formats/workbook.hpp"
 #include "http/account_fields.hpp"
 #include "http/openapi_schemas.hpp"
 #include "http/problem.hpp"
@@ -42,6 +43,9 @@ Json states(const std::vector<std::string>& names) {
 
 Json parameters() {
   const Json text = {{"type", "string"}};
+  const auto column = [&](const char* name) {
+    return parameter("query", name, text, "The title or the letter of this column. none: leave it out.");
+  };
   return {
       {"id", parameter("path", "id", text, "The id as it was given.", true)},
       {"name", parameter("path", "name", text, "The name, percent-encoded.", true)},
@@ -126,6 +130,22 @@ Json parameters() {
        parameter("query", "policy", ref("BulkPolicy"), "What happens if a row cannot be paid.")},
       {"country_code",
        parameter("query", "country", text, "The country code of numbers that have none, such as 221.")},
+      {"paying_number",
+       parameter("query", "sender_msisdn", text, "In place of account: the number of the wallet that pays.")},
+      {"sheet", parameter("query", "sheet", text, "The sheet of a workbook, if several have payments.")},
+      {"decimal", parameter("query", "decimal", {{"enum", {"point", "comma"}}},
+                            "The sign before the decimals, for amounts such as 1,500.")},
+      {"respond_async", parameter("header", "Prefer", text,
+                                  "respond-async: answer when the file is stored, and check it afterwards.")},
+      {"template_format", parameter("query", "format", {{"enum", {"csv", "xlsx"}}}, "Without it: csv.")},
+      {"lang", parameter("query", "lang", {{"enum", {"en", "fr"}}}, "In place of Accept-Language.")},
+      {"msisdn_column", column("msisdn_column")},
+      {"amount_column", column("amount_column")},
+      {"id_type_column", column("id_type_column")},
+      {"currency_column", column("currency_column")},
+      {"reference_column", column("reference_column")},
+      {"purpose_column", column("purpose_column")},
+      {"name_column", column("name_column")},
       {"file_name", parameter("query", "file_name", text, "What people call the file.")},
       {"replaces",
        parameter("query", "replaces", text, "The draft that this file corrects, blk_…. It is stopped.")},
@@ -149,10 +169,18 @@ Json json_content(Json schema) { return {{"application/json", {{"schema", std::m
 /// A file comes in a form with these fields, or alone.
 Json file_content(std::string_view form) {
   const Json alone = {{"schema", {{"type", "string"}, {"format", "binary"}}}};
-  return {{"multipart/form-data", {{"schema", ref(form)}}}, {"text/csv", alone}, {"application/xml", alone}};
+  return {{"multipart/form-data", {{"schema", ref(form)}}},
+          {"text/csv", alone},
+          {"application/xml", alone},
+          {workbook_type, alone}};
 }
 
 Json answer_content(std::string_view answer) {
+  if (const auto at = answer.find('|'); at != answer.npos && answer.find('/') != answer.npos) {
+    auto both = answer_content(answer.substr(0, at));
+    both.update(answer_content(answer.substr(at + 1)));
+    return both;
+  }
   if (answer.find('/') != std::string_view::npos)
     return {
         {std::string(answer), {{"schema", {{"type", answer == "application/json" ? "object" : "string"}}}}}};
@@ -290,7 +318,8 @@ Json operation(const Route& route) {
   if (route.file_body)
     op["requestBody"] = {{"required", true}, {"content", file_content(route.body)}};
   else if (route.takes_body())
-    op["requestBody"] = {{"required", true}, {"content", json_content(ref(route.body))}};
+    op["requestBody"] = {{"required", route.body != Route::cancellation},
+                         {"content", json_content(ref(route.body))}};
   else if (!route.body.empty())
     op["requestBody"] = {{"required", false},
                          {"description", "Nothing, or an empty object"},

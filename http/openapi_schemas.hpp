@@ -22,6 +22,7 @@ inline constexpr char common_schemas[] = R"json({
   "code": {"type": "string"}, "errors": {"type": "array", "items": {"$ref": "#/components/schemas/FieldError"}},
   "existing": {"type": "string"}, "trace_id": {"type": "string"}, "retryable": {"type": "boolean"}, "lang": {"enum": ["en", "fr"]}}},
 "ReasonText": {"type": "string", "minLength": 1, "maxLength": 500},
+"Cancellation": {"type": "object", "additionalProperties": false, "properties": {"reason": {"$ref": "#/components/schemas/ReasonText"}}},
 "Reason": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {"reason": {"$ref": "#/components/schemas/ReasonText"}}}
 })json";
 

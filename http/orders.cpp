@@ -1,6 +1,7 @@
 // POST /api/v1/settlements, one order or many: reads them and answers with their receipts.
 #include "http/orders.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
@@ -31,7 +32,7 @@ SettlementOrder order_of(OrderIn& in) {
 /// A client of another participant sends orders only with its own bank as payer.
 std::optional<Refusal> not_its_own(const Call& call, const OrderIn& in) {
   const auto& own = call.only_bank();
-  if (own.empty() || in.order.from_bank == own) return std::nullopt;
+  if (own.empty() || one_bank(in.order.from_bank, own)) return std::nullopt;
   return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", call.caller(), in.order.from_bank),
                  own == no_bank ? say("participant_no_bank") : verbatim(own)};
 }
@@ -66,7 +67,8 @@ void read_batch(Call& call, NewOrders& orders) {
     auto own = std::move(element.value->idempotency_key);
     const auto digest = order_digest(*element.value);
     orders.orders.orders.push_back({own.empty() ? key + '/' + std::to_string(i) : std::move(own), digest,
-                                    order_of(*element.value), call.request.trace_id});
+                                    order_of(*element.value), call.request.trace_id,
+                                    std::move(element.value->former_key)});
   }
 }
 
@@ -197,7 +199,7 @@ Task retry(Call& call) {
     desk.ask<SettlementFound>(
         &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
           const Settlement& s = found.settlement;
-          if (!found.found || (!t.only_bank.empty() && t.only_bank != s.order.from_bank))
+          if (!found.found || (!t.only_bank.empty() && !one_bank(t.only_bank, s.order.from_bank)))
             return t.refuse(nothing_here(say("no_such_settlement")));
           // Not what failed at an operator: another one may have collected it since.
           const bool of_a_client = s.order.kind == OrderKind::settlement ||
@@ -232,6 +234,7 @@ Resource order_resource() {
   "examples": [{"obligation_id": "OB-1", "from_bank": "ABIDCIAB", "to_bank": "DAKRSNDA", "amount": "150000", "currency": "XOF"}]},
 "BatchOrder": {"type": "object", "additionalProperties": false, "required": [], "properties": {
     "idempotency_key": {"type": "string", "minLength": 1, "maxLength": 255, "description": "The header's key, a slash and the index when left out."},
+    "former_key": {"type": "string", "minLength": 1, "maxLength": 255, "description": "A key under which this order may have been sent before. If it was, that order is the answer."},
     "past_date": {"enum": ["refuse", "today"], "default": "refuse"}}},
 "Orders": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/BatchOrder"}},
 "Batch": {"oneOf": [{"$ref": "#/components/schemas/Orders"},

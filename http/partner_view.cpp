@@ -1,5 +1,6 @@
 #include "http/partner_view.hpp"
 
+#include "domain/bank.hpp"
 #include "http/json_out.hpp"
 #include "text/json_text.hpp"
 #include "text/json_value.hpp"
@@ -117,7 +118,7 @@ EventView for_partner(EventView event) {
 
 bool sees(const Ticket& ticket, const Settlement& s) {
   const auto& bank = ticket.only_bank;
-  return bank.empty() || bank == s.order.from_bank || bank == s.order.to_bank;
+  return bank.empty() || one_bank(bank, s.order.from_bank) || one_bank(bank, s.order.to_bank);
 }
 
 bool owns(const Ticket& ticket, const Settlement& s) {
@@ -128,7 +129,7 @@ bool owns(const Ticket& ticket, const Settlement& s) {
 
 bool sees(const Ticket& ticket, const Account& account) {
   const auto& bank = ticket.only_bank;
-  return bank.empty() || (bank == account.bank && account.kind == AccountKind::vostro) ||
+  return bank.empty() || (one_bank(bank, account.bank) && account.kind == AccountKind::vostro) ||
          ticket.only_owner == account.owner;
 }
 }  // namespace settled

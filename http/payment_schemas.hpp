@@ -7,10 +7,13 @@ inline constexpr char payment_schemas[] = R"json({
 "OperatorCode": {"type": "string", "pattern": "^[A-Z0-9]{2,8}-[A-Z]{2}$", "description": "An operator of wallets.", "examples": ["MTN-GH", "TELECEL-GH", "AT-GH"]},
 "PaymentState": {"enum": ["INITIATED", "VALIDATING", "PENDING", "PROCESSING", "CONFIRMED", "FAILED", "EXPIRED", "REFUNDED", "CANCELLED"],
   "description": "INITIATED only in the answer to a new payment. REFUNDED: the customer has all the money back."},
-"NewPayment": {"type": "object", "additionalProperties": false, "required": ["type", "amount", "currency"], "properties": {
-  "type": {"enum": ["collect", "disburse", "transfer"], "description": "collect: from payer_msisdn to account. disburse: from account to payee_msisdn. transfer: from payer_msisdn to payee_msisdn."},
+"NewPayment": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
+  "type": {"enum": ["collect", "disburse", "transfer"], "description": "collect: from payer_msisdn to account. disburse: from account to payee_msisdn. transfer: from payer_msisdn to payee_msisdn. Required, except with recipient_phone."},
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "payer_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "payee_msisdn": {"$ref": "#/components/schemas/Msisdn"},
+  "recipient_phone": {"$ref": "#/components/schemas/Msisdn", "description": "In place of payee_msisdn. Without a type, it is a disbursement, or a transfer if there is a payer_msisdn."},
+  "recipient_name": {"type": "string", "minLength": 1, "maxLength": 140, "description": "Goes into the metadata."},
+  "user_id": {"type": ["string", "number"], "description": "Goes into the metadata. An id acc_… also stands for account."},
   "payer_operator": {"$ref": "#/components/schemas/OperatorCode"}, "payee_operator": {"$ref": "#/components/schemas/OperatorCode"},
   "account": {"type": "string", "examples": ["acc_01m7z0wyezet59c98c00x5mgaw"], "description": "Your account here: a wallet or a vostro."},
   "reference": {"type": "string", "minLength": 1, "maxLength": 64, "description": "Your own name of the payment."},
@@ -37,6 +40,7 @@ inline constexpr char payment_schemas[] = R"json({
   "refund_of": {"type": "string", "description": "Only of a refund: its payment."}, "reason": {"type": ["string", "null"], "description": "Only of a refund."},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "payer_msisdn": {"type": ["string", "null"]}, "payee_msisdn": {"type": ["string", "null"]}, "reference": {"type": ["string", "null"]},
+  "payee_id_type": {"type": "string", "description": "Only if a file has named the payee by another id than a number."}, "payee_id": {"type": "string"},
   "description": {"type": ["string", "null"]}, "metadata": {"type": "object"},
   "payer_operator": {"type": ["string", "null"]}, "payee_operator": {"type": ["string", "null"]}, "account": {"type": ["string", "null"]},
   "fee": {"$ref": "#/components/schemas/AmountText"}, "fee_paid_by": {"enum": ["sender", "receiver"]}, "refunded": {"$ref": "#/components/schemas/AmountText"},

@@ -22,6 +22,10 @@ void append_order(std::string& out, const Settlement& first) {
   append_json_member(out, "currency", order.amount.currency.code());
   append_json_nullable(out, "payer_msisdn", order.payer_phone ? order.payer_phone.text() : "");
   append_json_nullable(out, "payee_msisdn", order.payee_phone ? order.payee_phone.text() : "");
+  if (order.payee_party) {
+    append_json_member(out, "payee_id_type", to_string(order.payee_party.type));
+    append_json_member(out, "payee_id", order.payee_party.id);
+  }
   append_json_nullable(out, "reference", order.obligation_id);
   append_json_nullable(out, "description", order.purpose);
   append_json_name(out, "metadata");

@@ -2,6 +2,7 @@
 // names and states are those of the payment document (docs/api.md), and not those of settlements.
 #include "domain/bank.hpp"
 #include "domain/kinds.hpp"
+#include "domain/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"
@@ -106,7 +107,7 @@ void answer_new(Desk desk, const TicketPtr& ticket, const Submission& submission
 }
 
 void initiate(Call& call, NewOrders& orders) {
-  auto in = body_of(call, parse_payment(call.request.body));
+  auto in = body_of(call, parse_payment(call.request.body, call.plans));
   if (!in) return;
   const auto digest = digest_of_payment(*in);
   in->owner = call.client().only_owner();
@@ -190,7 +191,7 @@ void answer_cancelled(Ticket& ticket, SettlementId id, PaymentView payment, cons
 
 Task cancel_payment(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
-  auto reason = body_of(call, parse_reason(call.request.body));
+  auto reason = body_of(call, parse_cancellation(call.request.body));
   if (!id || !reason) return {};
   return [id = *id, caller = call.acting(), reason = *reason](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, id, [=](Ticket&, const PaymentView& payment) {
@@ -297,7 +298,7 @@ Task refund(Call& call) {
 PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) {
   const auto& text = query[name];
   if (text.empty()) return {};
-  const auto phone = phone_from(text, query["currency"]);
+  const auto phone = phone_from(text, call.plans, {.currency = query["currency"]});
   if (phone) return *phone;
   call.errors.push_back(not_allowed(name, text, phone.refusal().allowed));
   return {};
@@ -396,7 +397,7 @@ Resource payment_resource() {
            .summary = "Cancel a payment or a refund of which nothing has left",
            .needs = Scope::transfers_write,
            .control = Control::free,
-           .body = "Reason",
+           .body = Route::cancellation,
            .answer = "Payment",
            .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
            .read = cancel_payment},

@@ -3,6 +3,7 @@
 #include "port/trace.hpp"
 #include "text/catalogue.hpp"
 #include "text/json_text.hpp"
+#include "text/sentence.hpp"
 
 #include <fmt/format.h>
 
@@ -135,7 +136,11 @@ std::string detail_of(const Problem& problem, Lang lang) {
   if (problem.errors.size() == 1) {
     const Refusal& error = problem.errors.front();
     const auto field = field_name(error.field);
-    text = field.empty() ? error.detail.in(lang) : say("at_field", field, error.detail).in(lang);
+    if (error.code ==
+        Errc::file_refused)  // a clerk reads it, and its field is only a parameter that would help
+      text = sentences(error.detail, {}, lang);
+    else
+      text = field.empty() ? error.detail.in(lang) : say("at_field", field, error.detail).in(lang);
   } else {
     text = say("errors_count", problem.errors.size()).in(lang);
   }

@@ -120,6 +120,15 @@ Result<std::string> idempotency_key_of(const Request& request) {
   return Refusal{Errc::invalid_value, std::string(pointer), say("not_a_key"), say("key_form")};
 }
 
+bool prefers_async(const Request& request) {
+  for (const auto& header : request.headers)
+    for (std::string_view rest = header.value; same_ignoring_case(header.name, "prefer") && !rest.empty();) {
+      auto item = next_part(rest, ',');
+      if (same_ignoring_case(trimmed(next_part(item, ';')), "respond-async")) return true;
+    }
+  return false;
+}
+
 std::optional<std::chrono::seconds> preferred_wait(const Request& request) {
   constexpr std::size_t longest = 60;
   for (const auto& header : request.headers) {

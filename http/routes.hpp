@@ -72,7 +72,7 @@ struct Route {
   // For the OpenAPI document.
   std::string_view body;  // schema of the JSON body; empty: none; no_body: none, or an empty object
   int status = 200;
-  // A schema; "[X]" is a page of X, "X|Y" one of two, "text/…" a media type; empty: no body.
+  // A schema; "[X]" is a page of X, "text/…" a media type, "X|Y" one of two; empty: no body.
   std::string_view answer;
   std::vector<std::string_view> parameters;  // beyond the path's, the Idempotency-Key, and those of pages
   std::vector<Errc> refusals;                // beyond those of the API key, the body's form, and overload
@@ -99,6 +99,8 @@ struct Route {
   bool open_on_loopback = false;  // see GateRules::metrics_open_on_loopback
 
   static constexpr std::string_view no_body = "{}";
+  /// The one body that a client may leave out.
+  static constexpr std::string_view cancellation = "Cancellation";
 
   bool needs_key() const { return needs.scope != Scope::open; }
   /// Something is different afterwards: a doubt about the answer is a doubt about what is recorded.

@@ -136,7 +136,7 @@ void answer_what_if(Ticket& ticket, const WaysFound& found, const WayWeights& we
 
 /// Thousands of choices take a while, so the answer maker computes them.
 Task what_if(Call& call) {
-  const auto in = body_of(call, parse_what_if(call.request.body));
+  const auto in = body_of(call, parse_what_if(call.request.body, call.plans));
   if (!in) return {};
   return [in = *in](Desk desk, const TicketPtr& ticket) {
     const auto compare = [=](Ticket&, const WaysFound& found) {

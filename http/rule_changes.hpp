@@ -1,6 +1,7 @@
 // Windows, calendars and banks are rules. The ledger keeps them; the intake checks each change and applies
 // it.
 #pragma once
+#include "domain/bank.hpp"
 #include "domain/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
@@ -27,8 +28,10 @@ Task change_rules(const Call& call, const RecordType& type, const std::string& n
       &FrontActors::intake, std::move(change),
       [show, kind = type.name, name, now = call.now](Ticket& ticket, const RulesFound& found) {
         if (refused(ticket, found.refusal)) return;
-        if (found.changed.proposed(kind, name))
-          return answer_changed_record(ticket, found.changed, kind, name, now);
+        // The record of a bank may have the other spelling of its BIC.
+        for (const std::string& recorded : {name, other_spelling(name)})
+          if (found.changed.proposed(kind, recorded))
+            return answer_changed_record(ticket, found.changed, kind, recorded, now);
         show(ticket, found.rules);
       });
 }

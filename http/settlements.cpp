@@ -1,4 +1,5 @@
 // Settlements as they are recorded: list, state, events, and the cancellation of one that waits.
+#include "domain/bank.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_in_operating.hpp"
@@ -135,7 +136,7 @@ Task ask_first(SettlementId id, Task next) {
   return [id, next = std::move(next)](Desk desk, const TicketPtr& ticket) {
     desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, ticket,
                               [=](Ticket& t, const SettlementFound& found) {
-                                if (found.found && found.settlement->order.from_bank == t.only_bank)
+                                if (found.found && one_bank(found.settlement->order.from_bank, t.only_bank))
                                   return next(desk, ticket);
                                 t.refuse(nothing_here(say("not_paid_by_your_bank")));
                               });
@@ -145,7 +146,7 @@ Task ask_first(SettlementId id, Task next) {
 Task cancel_settlement(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  auto reason = body_of(call, parse_reason(call.request.body));
+  auto reason = body_of(call, parse_cancellation(call.request.body));
   if (!reason) return {};
   auto cancelled = ask<ActionAnswered>(
       &FrontActors::intake, CancelSettlement{call.acting(), *id, std::move(*reason)},
@@ -226,7 +227,7 @@ Resource settlement_resource() {
                .summary = "Cancel an order of which nothing has left",
                .needs = Scope::settlements_write,
                .control = Control::free,
-               .body = "Reason",
+               .body = Route::cancellation,
                .answer = "Settlement",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
                .read = cancel_settlement},

@@ -1,5 +1,6 @@
 // The statement of an account: its entries on a day with what they were for, as JSON or as a file for
 // spreadsheets.
+#include "domain/bank.hpp"
 #include "formats/csv.hpp"
 #include "http/account_fields.hpp"
 #include "http/call.hpp"
@@ -19,7 +20,7 @@ namespace {
 /// The other bank of the payment.
 const std::string& counterparty(const StatementLine& line, const Account& account) {
   const auto own = account.phone ? account.phone.text() : account.bank;
-  return line.from_bank == own ? line.to_bank : line.from_bank;
+  return one_bank(line.from_bank, own) ? line.to_bank : line.from_bank;
 }
 
 void append_statement(std::string& out, const Account& account, const ReadStatement& period,

@@ -2,6 +2,7 @@
 // the wallet document (docs/api.md), and not those of settlements.
 #include "domain/fees.hpp"
 #include "domain/kinds.hpp"
+#include "domain/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"
@@ -102,7 +103,7 @@ void send(Call& call, NewOrders& orders) {
       call, parse_object<SettlementOrder>(
                 call.request.body,
                 {"transfer_id", "sender_msisdn", "receiver_msisdn", "amount", "currency", "purpose"},
-                [](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
+                [&](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
                   SettlementOrder order{.kind = OrderKind::transfer};
                   if (const auto id = fields.text("transfer_id", false)) {
                     if (const auto uuid = uuid_from(*id))
@@ -111,9 +112,9 @@ void send(Call& call, NewOrders& orders) {
                       fields.refuse("transfer_id", {Errc::invalid_value, "", say("not_a_uuid", excerpt(*id)),
                                                     say("uuid_form")});
                   }
-                  if (const auto phone = read_phone(fields, "sender_msisdn", true))
+                  if (const auto phone = read_wallet_number(fields, "sender_msisdn", true, call.plans))
                     order.from_bank = phone.text();
-                  if (const auto phone = read_phone(fields, "receiver_msisdn", true))
+                  if (const auto phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans))
                     order.to_bank = phone.text();
                   if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
                   order.purpose = fields.line("purpose", false, 1, 140).value_or("");
@@ -204,7 +205,7 @@ Task show_transfer(Call& call) {
 
 Task cancel_transfer(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
-  auto reason = id ? body_of(call, parse_reason(call.request.body)) : std::nullopt;
+  auto reason = id ? body_of(call, parse_cancellation(call.request.body)) : std::nullopt;
   if (!reason) return {};
   return [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](Desk desk,
                                                                            const TicketPtr& ticket) {
@@ -230,7 +231,7 @@ Task list_transfers(Call& call) {
        {std::pair("sender_msisdn", &question.from_bank), {"receiver_msisdn", &question.to_bank}}) {
     const std::string text((*query)[name]);
     if (text.empty()) continue;
-    auto phone = phone_from(text);
+    auto phone = phone_from(text, call.plans, {.currency = (*query)["currency"]});
     if (phone)
       *place = phone->text();
     else
@@ -364,7 +365,7 @@ Resource transfer_resource() {
            .summary = "Cancel a transfer that is held or waits",
            .needs = Scope::transfers_write,
            .control = Control::free,
-           .body = "Reason",
+           .body = Route::cancellation,
            .answer = "Transfer",
            .refusals = {Errc::not_found, Errc::illegal_transition, Errc::already_resolved},
            .read = cancel_transfer},

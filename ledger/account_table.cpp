@@ -1,5 +1,7 @@
 #include "ledger/account_table.hpp"
 
+#include "domain/bank.hpp"
+
 #include <algorithm>
 #include <cstring>
 #include <limits>
@@ -84,7 +86,8 @@ const AccountRow& AccountTable::at(const AccountId& id) const { return (*rows_)[
 AccountRow& AccountTable::at(const AccountId& id) { return (*rows_)[number_of(id)]; }
 
 const AccountRow* AccountTable::vostro(std::string_view bank, Currency currency) const {
-  const auto found = vostros_.find(BankCurrency{bank, currency});
+  auto found = vostros_.find(BankCurrency{bank, currency});
+  if (found == vostros_.end()) found = vostros_.find(BankCurrency{other_spelling(bank), currency});
   return found == vostros_.end() ? nullptr : &(*rows_)[*found];
 }
 

@@ -55,7 +55,8 @@ class AccountTable {
   const AccountRow* find(const AccountId& id) const;
   const AccountRow& at(const AccountId& id) const;
   AccountRow& at(const AccountId& id);
-  /// A bank has at most one vostro per currency.
+  /// A bank has at most one vostro per currency. If an earlier version has opened one for each spelling of
+  /// its BIC, the spelling decides.
   const AccountRow* vostro(std::string_view bank, Currency currency) const;
   /// A phone number has at most one wallet per currency.
   const AccountRow* wallet(PhoneNumber phone, Currency currency) const;

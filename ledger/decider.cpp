@@ -1,5 +1,6 @@
 #include "ledger/decider.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/decisions.hpp"
 #include "domain/kinds.hpp"
 #include "domain/order_fields.hpp"
@@ -7,6 +8,7 @@
 #include "text/catalogue.hpp"
 #include "text/catalogue_controls.hpp"
 #include "text/catalogue_payments.hpp"
+#include "text/plain_text.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -51,7 +53,15 @@ auto with_successors(const LedgerBatch& batch, auto decide) {
 bool pays_obligation(const SettlementOrder& order) {
   return order.kind == OrderKind::settlement || (order.kind == OrderKind::collection && !at_operators(order));
 }
-ObligationKey obligation_of(const SettlementOrder& order) { return {order.from_bank, order.obligation_id}; }
+ObligationKey obligation_of(const SettlementOrder& order) {
+  return {short_bic(order.from_bank), without_outer_blanks(order.obligation_id)};
+}
+
+/// Their texts may differ.
+bool same_payment(const SettlementOrder& a, const SettlementOrder& b) {
+  return obligation_of(a) == obligation_of(b) && one_bank(a.to_bank, b.to_bank) && a.amount == b.amount &&
+         a.kind == b.kind;
+}
 
 Submission paid_before(const SettlementPtr& first) {
   const Settlement& s = first;
@@ -127,6 +137,7 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
     auto& of_client = keys[request->caller.client];
     for (const auto& item : request->items) {
       of_client.push_back(item.order.idempotency_key);
+      if (!item.order.former_key.empty()) of_client.push_back(item.order.former_key);
       const SettlementOrder& order = item.order.order;
       if (pays_obligation(order) && !order.allow_repeat) obligations.push_back(obligation_of(order));
       if (has_transfer_id(order)) transfer_ids.push_back(order.obligation_id);
@@ -192,6 +203,13 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
                          const SettlementPtr& original) {
   const ClientKey key{caller.client, item.order.idempotency_key};
   if (!mutant("no_unique_idempotency")) {
+    const auto& former_key = item.order.former_key;
+    if (const auto* former = former_key.empty() ? nullptr : known_under({caller.client, former_key}))
+      return same_payment(former->settlement->order, item.order.order)
+                 ? Submission{.kind = Submission::Kind::replayed,
+                              .settlement = former->settlement,
+                              .refusal = {}}
+                 : replay_or_mismatch(former->settlement, former->request_digest, item.order);
     if (const auto* known = known_under(key))
       return replay_or_mismatch(known->settlement, known->request_digest, item.order);
     if (const auto* earlier = opened_under(key))

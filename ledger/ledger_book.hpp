@@ -38,7 +38,7 @@
 namespace settled {
 
 /// One side of a payment.
-struct Party {
+struct PaymentSide {
   PhoneNumber phone = {};
   std::string bank = {};   // its own, or the one that runs its wallet
   std::string name = {};   // of its account
@@ -210,11 +210,11 @@ class LedgerBook {
 
   // Screening of the parties (ledger_book_parties.cpp).
   /// Payer and payee with number, bank and name, as far as the ledger knows them.
-  std::vector<Party> parties_of(const Settlement& s) const;
+  std::vector<PaymentSide> parties_of(const Settlement& s) const;
   /// Why compliance must review it: the order's texts or its parties are on the blocked list. Empty: it need
   /// not.
   Text held_because(const Settlement& s) const;
-  Text listed_party(const Party& party) const;
+  Text listed_party(const PaymentSide& party) const;
   /// Refuses it with bank_suspended if the bank of a party is suspended.
   std::optional<Refusal> suspended_party(const Settlement& s) const;
   /// An order that is only tried, with the accounts that it names.

@@ -77,8 +77,8 @@ std::optional<Refusal> LedgerBook::find_owner(SettlementOrder& order, const Sett
     if (!claim(accounts().owner(accounts().find(order.account))))
       return foreign("/account", order.account.text());
   } else if (order.kind == OrderKind::transfer) {
-    const auto sender = phone_from(order.from_bank);
-    if (!claim(accounts().owner(sender ? accounts().wallet(*sender, order.amount.currency) : nullptr)))
+    const auto sender = recorded_phone(order.from_bank);
+    if (!claim(accounts().owner(sender ? accounts().wallet(sender, order.amount.currency) : nullptr)))
       return foreign("/sender_msisdn", order.from_bank);
   } else if (!order.owner.empty() && !accounts().has_wallets(order.owner)) {
     return Refusal{Errc::forbidden, "/type", say_payment("owns_no_wallet", order.owner)};
@@ -94,9 +94,9 @@ std::optional<Refusal> LedgerBook::find_wallets(Settlement& s) const {
       if (auto refusal = find_own_account(order, s.debit_account)) return refusal;
       continue;
     }
-    const auto number = phone_from(*phone);
+    const auto number = recorded_phone(*phone);
     ensure(static_cast<bool>(number), "the phone numbers of a transfer were checked");
-    const auto* wallet = accounts().wallet(*number, order.amount.currency);
+    const auto* wallet = accounts().wallet(number, order.amount.currency);
     if (!wallet)
       return Refusal{Errc::unknown_account, field, say("no_wallet", *phone, order.amount.currency.code()),
                      say("number_with_wallet")};

@@ -1,5 +1,6 @@
 // Netting: many obligations are replaced by one net amount per bank, all or none. The obligations are given
 // by the client, or they are orders that wait here.
+#include "domain/bank.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue.hpp"
@@ -62,9 +63,10 @@ MeansFound LedgerBook::means() const {
 std::vector<Settlement> LedgerBook::waiting_in(const NettingWindow& window, const LedgerBatch& batch) const {
   std::unordered_set<SettlementId> without_answer;
   for (const OpenedRow& row : batch.opened) without_answer.insert(row.settlement->id);
-  const std::unordered_set<std::string_view> named(window.banks.begin(), window.banks.end());
+  std::unordered_set<std::string_view> named;
+  for (const std::string& bank : window.banks) named.insert(short_bic(bank));
   const auto takes_part = [&](const std::string& bank) {
-    if ((!named.empty() && !named.contains(bank)) || suspended(rules_, bank)) return false;
+    if ((!named.empty() && !named.contains(short_bic(bank))) || suspended(rules_, bank)) return false;
     const auto* own = accounts().vostro(bank, window.currency);
     return own && own->status == AccountStatus::open;
   };
@@ -78,7 +80,8 @@ std::vector<Settlement> LedgerBook::waiting_in(const NettingWindow& window, cons
     const Settlement& s = open_.at(id);
     if (s.order.kind == OrderKind::settlement && s.order.amount.currency == window.currency &&
         of_the_day(s) && (!window.one_method || s.order.method == window.method) &&
-        takes_part(s.order.from_bank) && takes_part(s.order.to_bank) && !without_answer.contains(s.id) &&
+        takes_part(s.order.from_bank) && takes_part(s.order.to_bank) &&
+        !one_bank(s.order.from_bank, s.order.to_bank) && !without_answer.contains(s.id) &&
         (passed_.contains(s.id) || held_because(s).empty()))
       orders.push_back(s);
   }
@@ -98,8 +101,7 @@ std::optional<Refusal> LedgerBook::barred(const BookNetting& request) const {
   for (std::size_t i = 0; i < request.obligations.size(); ++i) {
     const auto& o = request.obligations[i];
     for (const auto& [bank, side] : {std::pair(&o.from, "from"), {&o.to, "to"}})
-      if (const auto known = rules_.banks.find(*bank);
-          known != rules_.banks.end() && known->second.status == BankStatus::suspended)
+      if (suspended(rules_, *bank))
         return Refusal{Errc::bank_suspended, "/obligations/" + std::to_string(i) + '/' + side + "_bank",
                        say("bank_suspended", *bank), say("active_bank")};
   }

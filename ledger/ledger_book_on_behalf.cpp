@@ -1,5 +1,6 @@
 // What a client of the house does in another participant's name: payments, nettings, notices to the hub. Up
 // to a daily sum it acts alone. Above it two people decide.
+#include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "domain/mandate.hpp"
 #include "ledger/ledger_book.hpp"
@@ -11,7 +12,7 @@ namespace settled {
 
 const Participant* LedgerBook::participant_with(std::string_view bic) const {
   const auto at = std::find_if(participants_.begin(), participants_.end(),
-                               [&](const Participant& one) { return one.bic == bic; });
+                               [&](const Participant& one) { return one_bank(one.bic, bic); });
   return at == participants_.end() ? nullptr : &*at;
 }
 

@@ -1,15 +1,16 @@
 // Screening. An order may name a party by a number, a BIC or an account. The ledger resolves each to the same
 // party, so that the way of naming it makes no difference.
 #include "domain/access.hpp"
+#include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "text/catalogue.hpp"
 
 namespace settled {
 
-std::vector<Party> LedgerBook::parties_of(const Settlement& s) const {
+std::vector<PaymentSide> LedgerBook::parties_of(const Settlement& s) const {
   const SettlementOrder& order = s.order;
-  std::vector<Party> parties;
+  std::vector<PaymentSide> parties;
   const auto add = [&](const AccountRow* row, const char* field) {
     if (!row || (row->kind != AccountKind::wallet && row->kind != AccountKind::vostro)) return;
     Account a = accounts().whole(*row);
@@ -26,13 +27,15 @@ std::vector<Party> LedgerBook::parties_of(const Settlement& s) const {
   return parties;
 }
 
-Text LedgerBook::listed_party(const Party& party) const {
+Text LedgerBook::listed_party(const PaymentSide& party) const {
   std::vector<std::string> names{party.name, party.bank};
   if (party.phone) names.push_back(party.phone.text());
-  if (const auto bank = rules_.banks.find(party.bank); bank != rules_.banks.end())
-    names.push_back(bank->second.name);
+  for (const std::string& bic : {party.bank, other_spelling(party.bank)})
+    if (const auto bank = rules_.banks.find(bic); bank != rules_.banks.end())
+      names.push_back(bank->second.name);
   for (const Participant& one : participants_)
-    if (one.id == party.owner || (!one.bic.empty() && one.bic == party.bank)) names.push_back(one.name);
+    if (one.id == party.owner || (!one.bic.empty() && one_bank(one.bic, party.bank)))
+      names.push_back(one.name);
   for (const std::string& name : names)
     if (auto why = name.empty() ? Text() : settings_.listed(name); !why.empty()) return why;
   return {};
@@ -41,7 +44,7 @@ Text LedgerBook::listed_party(const Party& party) const {
 Text LedgerBook::held_because(const Settlement& s) const {
   if (auto why = settings_.held_because(s.order); !why.empty() || !settings_.listed) return why;
   const Currency currency = s.order.amount.currency;
-  for (Party& party : parties_of(s)) {
+  for (PaymentSide& party : parties_of(s)) {
     // A party outside may have an account here as well, and so a name.
     const AccountRow* known =
         party.phone ? accounts().wallet(party.phone, currency) : accounts().vostro(party.bank, currency);
@@ -53,7 +56,7 @@ Text LedgerBook::held_because(const Settlement& s) const {
 
 std::optional<Refusal> LedgerBook::suspended_party(const Settlement& s) const {
   if (rules_.banks.empty()) return std::nullopt;
-  for (const Party& party : parties_of(s))
+  for (const PaymentSide& party : parties_of(s))
     if (suspended(rules_, party.bank))
       return Refusal{Errc::bank_suspended, party.field, say("bank_suspended", party.bank),
                      say("active_bank")};
@@ -64,8 +67,8 @@ Settlement LedgerBook::with_known_accounts(const SettlementOrder& order) const {
   Settlement s{.order = order, .debit_account = order.account};
   if (order.kind != OrderKind::transfer) return s;
   const auto wallet_of = [&](const std::string& number) {
-    const auto phone = phone_from(number);
-    const AccountRow* wallet = phone ? accounts().wallet(*phone, order.amount.currency) : nullptr;
+    const auto phone = recorded_phone(number);
+    const AccountRow* wallet = phone ? accounts().wallet(phone, order.amount.currency) : nullptr;
     return wallet ? wallet->id : AccountId{};
   };
   if (!order.account) s.debit_account = wallet_of(order.from_bank);

@@ -27,7 +27,8 @@ std::string shown_text(const OperatorAction& a, const Settlement& s) {
   text += "\n" + format_amount(s.order.amount.minor, s.order.amount.currency) + ' ' +
           std::string(s.order.amount.currency.code()) + " from " +
           party(s.order, s.order.payer_phone, s.order.from_bank) + " to " +
-          party(s.order, s.order.payee_phone, s.order.to_bank);
+          (s.order.payee_party ? s.order.payee_party.masked() + " at " + s.order.to_bank
+                               : party(s.order, s.order.payee_phone, s.order.to_bank));
   text += "\nstatus " + std::string(to_string(s.status)) + ", sent " + std::to_string(s.attempts) +
           (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
   if (!s.waiting_detail.empty()) text += "\n" + s.waiting_detail;

@@ -1,4 +1,5 @@
 // Rules: settlement windows, calendars and profiles of banks. Each change becomes a version of a record.
+#include "domain/bank.hpp"
 #include "domain/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
 #include "text/catalogue.hpp"
@@ -32,6 +33,11 @@ Result<RuleChange> change_holiday(const Rules& rules, const Records& records, co
                     request.put_holiday ? "rules.holiday_set" : "rules.holiday_dropped", std::move(reason)};
 }
 
+/// A bank has one profile, however its BIC is written.
+std::string profile_name(const Rules& rules, const std::string& bic) {
+  return rules.banks.contains(bic) || !rules.banks.contains(other_spelling(bic)) ? bic : other_spelling(bic);
+}
+
 Result<RuleChange> change_of(const Rules& rules, const Records& records, const ChangeRules& request) {
   if (const auto& window = request.put_window)
     return RuleChange{window_type.name, window->name, value_of(*window), "rules.window_set"};
@@ -45,7 +51,7 @@ Result<RuleChange> change_of(const Rules& rules, const Records& records, const C
     return RuleChange{calendar_type.name, calendar->name, value_of(*calendar), "rules.calendar_set",
                       "replace all rules"};
   if (const auto& bank = request.put_bank)
-    return RuleChange{bank_type.name, bank->bic, value_of(*bank),
+    return RuleChange{bank_type.name, profile_name(rules, bank->bic), value_of(*bank),
                       "rules.bank_" + std::string(to_string(bank->status))};
   return change_holiday(rules, records, request);
 }

@@ -62,7 +62,8 @@ Way LedgerBook::way_over(const WalletRail& rail, const Operator& one, const Sett
           .after_cut_off = pauses,
           .success = rail.success,
           .answer_ms = rail.answer_ms};
-  const auto number = fit(one, comes_in(order) ? order.payer_phone : order.payee_phone);
+  const auto number = order.payee_party ? std::optional(0)
+                                        : fit(one, comes_in(order) ? order.payer_phone : order.payee_phone);
   way.number = number.value_or(0);
   way.cost = cost_of(one, std::min(amount.minor, largest_balance));
   for (const AccountId id : core_.nostros(one.code, amount.currency))
@@ -83,6 +84,8 @@ Way LedgerBook::way_over(const WalletRail& rail, const Operator& one, const Sett
     way.excluded = "cannot_collect";
   else if (!comes_in(order) && !rail.pays)
     way.excluded = "cannot_pay";
+  else if (order.payee_party && !rail.any_party)
+    way.excluded = "id_type";
   else if (suspended(rules_, one.code))
     way.excluded = "suspended";
   else if ((' ' + order.tried).find(' ' + rail.connector + ' ') != std::string::npos)
@@ -131,21 +134,21 @@ Result<std::string> LedgerBook::choose_way(Settlement& s, const std::vector<std:
 
 void LedgerBook::look_for_another_house(Settlement& s) const {
   const Currency currency = s.order.amount.currency;
-  const auto receiver = phone_from(s.order.to_bank);
-  if (s.order.account || !receiver || accounts().wallet(*receiver, currency)) return;
-  const auto sender = phone_from(s.order.from_bank);
-  const AccountRow* wallet = sender ? accounts().wallet(*sender, currency) : nullptr;
+  const auto receiver = recorded_phone(s.order.to_bank);
+  if (s.order.account || !receiver || accounts().wallet(receiver, currency)) return;
+  const auto sender = recorded_phone(s.order.from_bank);
+  const AccountRow* wallet = sender ? accounts().wallet(sender, currency) : nullptr;
   if (!wallet || wallet->status != AccountStatus::open) return;
   // A scheme has no numbers of its own. We take part in it if we have a position there.
   const auto& known = operators_now();
   const auto scheme = std::find_if(known.begin(), known.end(), [&](const Operator& one) {
-    return one.prefixes.empty() && fit(one, *receiver) && !core_.nostros(one.code, currency).empty();
+    return one.prefixes.empty() && fit(one, receiver) && !core_.nostros(one.code, currency).empty();
   });
   if (scheme == known.end()) return;
   s.order.kind = OrderKind::payout;
   s.order.account = wallet->id;
-  s.order.payer_phone = *sender;
-  s.order.payee_phone = *receiver;
+  s.order.payer_phone = sender;
+  s.order.payee_phone = receiver;
   s.order.from_bank.clear();
   s.order.to_bank = scheme->code;
 }
@@ -200,7 +203,7 @@ std::optional<Refusal> LedgerBook::find_own_account(const SettlementOrder& order
 std::optional<Refusal> LedgerBook::find_repayment(SettlementOrder& order,
                                                   const SettlementPtr& original) const {
   const Settlement& paid = original;
-  if (paid.order.payee_phone)
+  if (paid.order.payee_phone || paid.order.payee_party)
     return Refusal{Errc::illegal_transition, "path:id",
                    say_payment("only_collect_is_refunded", paid.id.text()), say_payment("collected_payment")};
   if (!needs_approval(paid.order) || !paid.order.account || paid.status != Status::COMPLETED ||

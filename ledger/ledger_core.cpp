@@ -1,5 +1,6 @@
 #include "ledger/ledger_core.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/masking.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/json_text.hpp"
@@ -49,7 +50,7 @@ std::int64_t LedgerCore::owned_by_others(const std::string& owner, Currency curr
 void LedgerCore::index(const AccountRow& a) {
   if (of_a_customer(a.kind)) return;
   if (a.kind == AccountKind::nostro) {
-    nostros_[{a.bank(), a.currency}].push_back(a.id);
+    nostros_[{std::string(short_bic(a.bank_text())), a.currency}].push_back(a.id);
     if (a.is_default) default_nostros_[a.currency.index()] = a.id;
   }
   // People may open suspense accounts, too. Only the ledger's own has no floor.
@@ -60,7 +61,7 @@ void LedgerCore::index(const AccountRow& a) {
 }
 
 std::span<const AccountId> LedgerCore::nostros(const std::string& bank, Currency currency) const {
-  const auto at = nostros_.find({bank, currency});
+  const auto at = nostros_.find({std::string(short_bic(bank)), currency});
   if (at == nostros_.end()) return {};
   return at->second;
 }

@@ -76,6 +76,7 @@ struct KnownNetting {
 };
 
 /// Which bank owes what. Refers to the text of an order.
+/// The payer is a `short_bic`, and the obligation is trimmed. The store finds the other spellings, too.
 struct ObligationKey {
   std::string_view payer, obligation;
   bool operator==(const ObligationKey&) const = default;

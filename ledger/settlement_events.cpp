@@ -11,8 +11,8 @@ constexpr const char* settled_after_waiting =
 /// Events are never erased, so they do not have whole phone numbers.
 std::string shown(const SettlementOrder& order, const std::string& party) {
   if (!stays_inside(order.kind)) return party;
-  const auto phone = phone_from(party);
-  return phone ? phone->masked() : std::string();
+  const auto phone = recorded_phone(party);
+  return phone ? phone.masked() : std::string();
 }
 }  // namespace
 
@@ -34,6 +34,7 @@ std::string opened_payload(const Settlement& s) {
   if (s.order.parent) json.text("parent", s.order.parent.text());
   if (s.order.payer_phone) json.text("payer", s.order.payer_phone.masked());
   if (s.order.payee_phone) json.text("payee", s.order.payee_phone.masked());
+  if (s.order.payee_party) json.text("payee", s.order.payee_party.masked());
   if (s.fee != 0) json.text("fee", format_amount(s.fee, s.order.amount.currency));
   switch (s.status) {
     case Status::FAILED:

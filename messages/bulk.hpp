@@ -33,16 +33,18 @@ struct BulkFound {
   std::vector<Refusal> refusals;
 };
 
-/// Reads and checks a file, and stores it with everything that is wrong with it. Answer: BulkFound, with
-/// refusals if the file as a whole cannot be used: then nothing is stored.
+/// Stores a file with its job, and checks it. Answer: BulkFound, with refusals if the file as a whole cannot
+/// be used: then nothing stays.
 struct UploadBulk {
   Caller caller;
   std::string file_name;
   FileBytes content;
   AccountId account;
+  PhoneNumber sender;  // in place of `account`: the number of the wallet that pays
   BulkPolicy policy = BulkPolicy::go_on;
-  std::string country;  // see BulkFacts::country
-  BulkId replaces;      // a draft that is stopped when this file is stored
+  FileChoices choices;
+  BulkId replaces;       // a draft that is stopped when this file is checked
+  bool at_once = false;  // answer when the file is stored. A refusal of its rows is then the note of the job
 };
 
 /// Approves, pauses, resumes or stops a job. Answer: BulkFound.
@@ -117,10 +119,14 @@ using BulkDeskActor = caf::typed_actor<
 
 // What the store does for them.
 
-/// Stores a job that is being checked, with the currency of its account. Refuses an account that cannot pay.
+/// Stores a job that is being checked together with its file, and gives it the currency of its account.
+/// Refuses an account that cannot pay. For a job that is stored already, its check begins again.
 struct BeginBulk {
   BulkJob job;
-};  // answer: BulkFound
+  FileBytes content = {};
+  PhoneNumber sender = {};  // see UploadBulk
+  bool again = false;       // the job must be there. No request waits for it any more
+};                          // answer: BulkFound
 /// Where these phone numbers have their wallets. Answer: PayeesFound, in the same order.
 struct FindPayees {
   AccountId payer;
@@ -133,20 +139,23 @@ struct PayeesFound {
 struct KeepBulkRows {
   BulkId job;
   std::vector<BulkRow> rows;
-};  // answer: Count
+  std::int64_t check = 0;  // see BulkJob::checks
+};                         // answer: Count, which is 0 if a later check has begun
 /// All rows are stored. A job that sends failed rows again takes them over, so that no other job can. Answer:
 /// BulkFound, with the files that pay the same.
 struct EndBulkCheck {
   BulkJob job;
-  Caller caller;
 };
-/// The file cannot be used after all. Answer: Count.
+/// The file cannot be used after all. Only a job that is announced stays, REFUSED with this note. Answer:
+/// Count.
 struct DropBulk {
   BulkId job;
+  Text note = {};  // empty: the check has failed, so an announced job is checked again
 };
 
-/// The jobs that are approved and go on, and the stopped ones that may have open payments. With `at_start`,
-/// deletes the files that were not read to their end. Answer: BulkPage.
+/// The jobs whose file is being checked, those that are approved and go on, and the stopped ones that may
+/// have open payments. With `at_start`, deletes the re-runs that were not read to their end. Answer:
+/// BulkPage.
 struct ReadRunningBulks {
   bool at_start = false;
   bool restored = false;  // the database is an older backup: pause them all

@@ -21,6 +21,8 @@ struct NewSettlement {
   Digest request_digest{};  // of the canonical request: the same key with another digest is refused
   SettlementOrder order;
   std::string trace_id;  // 32 hex digits
+  /// A key that an earlier version of the client has made for this order. If it was used, nothing is paid.
+  std::string former_key = {};
 };
 
 /// The orders of one request. The API sends them to actors/intake, which answers with one Submission per

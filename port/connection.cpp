@@ -11,6 +11,7 @@
 #include "port/response_text.hpp"
 #include "port/trace.hpp"
 #include "text/catalogue.hpp"
+#include "text/catalogue_files.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -313,7 +314,7 @@ PortTask<bool> Connection::serve_one() {
   const auto most = settings.body_max ? settings.body_max(request) : limits_.body_bytes;
   auto screened = settings.screen ? settings.screen(request) : std::nullopt;
   const auto too_large = [&] { return refused(413, say("http_body_size", most), &request); };
-  if (!screened && length > most) screened = too_large();
+  if (!screened && length > most) screened = refused(413, say_file("body_size", most, length), &request);
   if (!screened) {
     was_let_in_ = true;
     has_request(true);

@@ -4,6 +4,7 @@
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
 #include "storage/pg_bulk.hpp"
+#include "storage/pg_bulk_files.hpp"
 #include "telemetry/log.hpp"
 
 #include <caf/send.hpp>
@@ -34,12 +35,13 @@ BulkFacts System::Impl::bulk_facts(Currency currency) {
                   .payout_fees = fee_schedule(all, currency, now, Charged::payout)};
   for (std::size_t tier = 0; tier < facts.tiers.size(); ++tier)
     facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);
+  facts.plans = number_plans(all);
   const auto known = operators(all, now);
   for (const WalletRail& rail : board.now())
     for (const auto& code : rail.operators) {
       const auto one =
           std::find_if(known.begin(), known.end(), [&](const Operator& o) { return o.code == code; });
-      if (one != known.end()) facts.operators.push_back({*one, payments_per_second(rail)});
+      if (one != known.end()) facts.operators.push_back({*one, payments_per_second(rail), rail.any_party});
     }
   return facts;
 }
@@ -57,26 +59,28 @@ BulkDeskActor System::Impl::start_bulk() {
         return caf::actor_cast<caf::actor>(self->spawn(bulk_recorder, settings));
       }));
   const bool production = config.environment == Environment::production;
-  BulkDeskSettings settings{.store = store,
-                            .answers = start_store("bulk_answers"),
-                            .recorder = recorder,
-                            .reader = {.store = store,
-                                       .ledger = ledger,
-                                       .clock = clock,
-                                       .ids = system_ids(),
-                                       .facts = [this](Currency currency) { return bulk_facts(currency); },
-                                       .digest = sha256_of_file},
-                            .job = {.store = store, .intake = intake_actor, .process_start = clock()},
-                            .alone_max =
-                                [this, production](Currency currency) {
-                                  return bulk_alone_max(records.get(), currency, clock())
-                                      .value_or(production ? 0 : largest_balance);
-                                },
-                            .quarantined = [this] { return books.quarantined(); },
-                            .on_failure =
-                                [](BulkId job, const std::string& why) {
-                                  log_error("bulk_job_restarts", {{"job", job.text()}, {"why", why}});
-                                }};
+  BulkDeskSettings settings{
+      .store = store,
+      .answers = start_store("bulk_answers"),
+      .recorder = recorder,
+      .reader = {.store = store,
+                 .ledger = ledger,
+                 .clock = clock,
+                 .ids = system_ids(),
+                 .facts = [this](Currency currency) { return bulk_facts(currency); },
+                 .digest = sha256_of_file,
+                 .stored_file = [this](const BulkJob& job) { return stored_bulk_file(database_url, job); }},
+      .job = {.store = store, .intake = intake_actor, .process_start = clock()},
+      .alone_max =
+          [this, production](Currency currency) {
+            return bulk_alone_max(records.get(), currency, clock())
+                .value_or(production ? 0 : largest_balance);
+          },
+      .quarantined = [this] { return books.quarantined(); },
+      .on_failure =
+          [](BulkId job, const std::string& why) {
+            log_error("bulk_job_restarts", {{"job", job.text()}, {"why", why}});
+          }};
   bulk_slot = supervised("bulk_desk", [settings](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(bulk_desk, settings));
   });

@@ -67,7 +67,8 @@ RailRule System::Impl::rule_of(const ConnectorConfig& c) {
                 .on_us = !type.make,
                 .wallets = type.wallets,
                 .collects = services.collects,
-                .pays = services.pays};
+                .pays = services.pays,
+                .any_party = services.any_party};
   for (const auto& method : c.methods)
     if (const auto known = method_from(method)) rule.methods.push_back(*known);
   return rule;
@@ -141,8 +142,11 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
       });
   metrics.breaker(c.name, Metrics::Breaker::closed);
   if (const WalletServices services = type.services(c.own); type.wallets)
-    board.add(
-        {.connector = c.name, .operators = c.banks, .collects = services.collects, .pays = services.pays});
+    board.add({.connector = c.name,
+               .operators = c.banks,
+               .collects = services.collects,
+               .pays = services.pays,
+               .any_party = services.any_party});
   rails.push_back({rule_of(c), caf::actor_cast<RailActor>(breaker_actor), rail->capability(), c.in_flight_max,
                    c.send_timeout, rail_answer_max(c) + 3s,
                    caf::actor_cast<WatchedRailActor>(breaker_actor)});

@@ -102,6 +102,13 @@ const PgColumnOfJob note_column{
       if (text && !text->empty()) j.note = text_kept(std::string(*text));
     }};
 
+const PgColumnOfJob choices_column{
+    "choices", Of::text, [](PgArray& values, const J& j) { values.text(json_of(j.choices)); },
+    [](J& j, PgText text) { j.choices = file_choices_from(text.value_or("")); }};
+const PgColumnOfJob layout_column{"layout", Of::text,
+                                  [](PgArray& values, const J& j) { values.text(json_of(j.layout)); },
+                                  [](J& j, PgText text) { j.layout = file_layout_from(text.value_or("")); }};
+
 const std::array job_columns{
     column::of<J, &J::id>("id"),
     column::of<J, &J::state>("state"),
@@ -134,6 +141,12 @@ const std::array job_columns{
     column::time<J, &J::approved_at>("approved_at"),
     column::time<J, &J::started_at>("started_at"),
     column::time<J, &J::ended_at>("ended_at"),
+    column::of<J, &J::file_size>("file_size"),
+    column::of<J, &J::uploaded_with>("uploaded_with"),
+    choices_column,
+    layout_column,
+    column::of<J, &J::checks>("checks"),
+    column::of<J, &J::announced>("announced"),
 };
 
 using R = BulkRow;
@@ -174,6 +187,7 @@ const std::array row_columns{
     errors_column,
     column::of<R, &R::refused>("refused"),
     column::optional_id<R, &R::rerun_in>("rerun_in"),
+    column::party<R, &R::party>("party"),
 };
 
 const std::span<const PgColumn<J>> of_jobs(job_columns);

@@ -18,7 +18,7 @@ BulkJob original_of(pqxx::transaction_base& tx, BulkJob job) {
   return job;
 }
 
-/// Counts the good rows of `job` for which `other` has a good row with the same number. `same` is a further
+/// Counts the good rows of `job` for which `other` has a good row for the same payee. `same` is a further
 /// condition about the rows `ours` and `theirs`. The rows `left_out` of `other` do not count.
 std::int64_t rows_in_both(pqxx::transaction_base& tx, BulkId job, BulkId other, const std::string& same,
                           const std::vector<std::int64_t>& left_out = {}) {
@@ -28,7 +28,9 @@ std::int64_t rows_in_both(pqxx::transaction_base& tx, BulkId job, BulkId other, 
       tx.exec_params1(R"(
       select count(*) from bulk_rows ours where job = $1::uuid and errors = '' and exists (
         select from bulk_rows theirs
-        where theirs.job = $2::uuid and theirs.errors = '' and theirs.msisdn = ours.msisdn
+        where theirs.job = $2::uuid and theirs.errors = ''
+          and coalesce(theirs.msisdn, 0) = coalesce(ours.msisdn, 0)
+          and coalesce(theirs.party, '') = coalesce(ours.party, '')
           and not exists (select from unnest($3::bigint[]) left_out(n) where left_out.n = theirs.n)
           and )" + same + ')',
                       to_string(job.uuid), to_string(other.uuid), bulk_row_numbers(left_out));

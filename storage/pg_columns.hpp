@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/calendar.hpp"
 #include "domain/money.hpp"
+#include "domain/party.hpp"
 #include "domain/phone.hpp"
 #include "storage/pg_array.hpp"
 
@@ -143,6 +144,17 @@ constexpr PgColumn<Row> phone(const char* name) {
         phone ? values.int8(static_cast<std::int64_t>(phone.digits())) : values.null();
       },
       [](Row& row, PgText text) { member<path...>(row) = PhoneNumber(integer_from<std::uint64_t>(text)); }};
+}
+
+/// A column for a party with an id. None becomes null.
+template <class Row, auto... path>
+constexpr PgColumn<Row> party(const char* name) {
+  return {name, Of::text,
+          [](PgArray& values, const Row& row) {
+            const Party& named = member<path...>(row);
+            named ? values.text(named.text()) : values.null();
+          },
+          [](Row& row, PgText text) { member<path...>(row) = recorded_party(text.value_or("")); }};
 }
 
 /// A column for a time in microseconds. 0 becomes null.

@@ -2,6 +2,7 @@
 
 #include "domain/funding.hpp"
 #include "domain/rule_records.hpp"
+#include "domain/written_amount.hpp"
 #include "ledger/breaks.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_decision_writer.hpp"
@@ -145,7 +146,9 @@ std::optional<NettedBefore> read_netted(pqxx::transaction_base& tx,
       R"(
       select w.place, n.netting_id
       from unnest($1::text[], $2::text[], $3::text[]) with ordinality as w(id, payer, payee, place)
-      join netted_obligations n on (n.obligation_id, n.from_bank, n.to_bank) = (w.id, w.payer, w.payee)
+      join netted_obligations n
+        on n.obligation_id = any(array(select stored from untrimmed_obligations u where u.id = w.id) || w.id)
+       and n.from_bank = any(spellings(w.payer)) and n.to_bank = any(spellings(w.payee))
       order by w.place limit 1)",
       pqxx::binarystring(ids.bytes()), pqxx::binarystring(payers.bytes()),
       pqxx::binarystring(payees.bytes()));

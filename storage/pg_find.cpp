@@ -1,6 +1,7 @@
 #include "storage/pg_find.hpp"
 
 #include "domain/phone.hpp"
+#include "domain/written_phone.hpp"
 #include "storage/pg_connect.hpp"
 #include "storage/pg_settlement_row.hpp"
 #include "storage/pg_settlement_search.hpp"
@@ -69,13 +70,13 @@ class Finder {
   }
 
   void by_content() {
-    if (const auto phone = phone_from(text_)) by_phone(*phone);
+    if (const auto phone = any_phone_from(text_)) by_phone(phone);
     if (const auto amount = amount_in(text_); !amount.empty()) {
       ListSettlements search;
       search.amount.narrow(amount, AmountRange::Bound::exactly);
       settlements(std::move(search), "amount");
     }
-    accounts("bank = upper($1)", text_, "bank");
+    accounts("bank = any(spellings(upper($1)))", text_, "bank");
     names();
     const bool ours = text_.size() == 28 && text_.starts_with("ST");
     const bool trace = text_.size() == 32 && hexadecimal(text_);

@@ -336,7 +336,8 @@ class PgLedgerStore final : public LedgerStore {
         "known_obligations",
         "select n from (select unnest($1::text[]) as obligation, generate_subscripts($1::text[], 1) as n) "
         "wanted where exists (select from settlement_transactions where "
-        "hashtextextended(obligation_id, 0) = hashtextextended(wanted.obligation, 0))");
+        "hashtextextended(obligation_id, 0) = hashtextextended(wanted.obligation, 0)) "
+        "or exists (select from untrimmed_obligations where id = wanted.obligation offset 0)");
     db->prepare("find_transfers",
                 "select s.* from (select unnest($1::text[]) as id) wanted, lateral (select " +
                     settlement_columns +
@@ -347,13 +348,14 @@ class PgLedgerStore final : public LedgerStore {
       offset 0) s)");
     // The hash finds the few rows that can match. A payment that was rolled back counts if its bank says that
     // it paid; one whose money went back does not.
-    db->prepare(
-        "find_payments",
-        "select s.* from (select unnest($1::text[]) as payer, unnest($2::text[]) as obligation) wanted, "
-        "lateral (select " +
-            settlement_columns + R"( from settlement_transactions t
+    db->prepare("find_payments",
+                "select s.* from (select unnest($1::text[]) as payer, unnest($2::text[]) as id) asked, "
+                "lateral (select asked.id as obligation union all "
+                "select stored from untrimmed_obligations where id = asked.id) wanted, lateral (select " +
+                    settlement_columns + R"( from settlement_transactions t
       where hashtextextended(obligation_id, 0) = hashtextextended(wanted.obligation, 0)
-        and obligation_id = wanted.obligation and from_bank = wanted.payer and kind in ('settlement', 'collection')
+        and obligation_id = wanted.obligation and from_bank = any(spellings(asked.payer))
+        and kind in ('settlement', 'collection')
         and compensated_by is null
         and (status not in ('FAILED', 'ROLLED_BACK')
              or exists (select from breaks b

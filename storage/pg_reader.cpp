@@ -48,9 +48,9 @@ AccountPage read(pqxx::work& tx, const ListAccounts& q) {
   AccountPage page;
   for (const auto& row : tx.exec_params("select " + account_columns + R"(
              from accounts
-             where ($1 = '' or kind = $1) and ($2 = '' or bank = $2) and ($3 = '' or currency = $3)
+             where ($1 = '' or kind = $1) and ($2 = '' or bank = any(spellings($2))) and ($3 = '' or currency = $3)
                and ($4::uuid is null or id > $4::uuid) and ($6::bigint = 0 or msisdn = $6::bigint)
-               and ($7 = '' or (bank = $7 and kind = 'vostro') or (owner <> '' and owner = $8))
+               and ($7 = '' or (bank = any(spellings($7)) and kind = 'vostro') or (owner <> '' and owner = $8))
              order by id limit $5)",
                                         q.kind, q.bank, q.currency, or_null(q.after), q.limit + 1,
                                         q.phone.digits(), q.only_bank, q.only_owner))
@@ -88,10 +88,10 @@ EventPage read(pqxx::work& tx, const ReadTimeline& q) {
              where subject = $1 and seq > $2 and
                ($4 = '' or kind ~ '^(settlement|account)[.]' and
                  (exists (select from settlement_transactions where id = $1 and
-                            ($4 in (from_bank, to_bank) or
+                            (spellings($4) && array[from_bank, to_bank] or
                              nullif($5, '') in (owner, case status when 'COMPLETED' then payee_owner end)))
                   or exists (select from accounts where id = $1 and
-                               (bank = $4 and accounts.kind = 'vostro' or owner = nullif($5, '')))))
+                               (bank = any(spellings($4)) and accounts.kind = 'vostro' or owner = nullif($5, '')))))
              order by seq limit $3)",
                       to_string(q.subject), q.after, q.limit + 1, q.only_bank, q.only_owner))
     page.events.push_back(event_from_row(row));

@@ -111,7 +111,7 @@ std::string record_of(const pqxx::row& row, const RecordList& list) {
 std::string matching(const ListRecords& q, const RecordList& list) {
   return fmt::format(
       "lists.{} where ($1 = '' or ({})) and ($2::uuid is null or {}) and ($3::uuid is null or {} < $3)"
-      " and ($4 = '' or $4 = {}) and ($5 = '' or $5 in ({}))",
+      " and ($4 = '' or $4 = {}) and ($5 = '' or spellings($5) && array[{}]::text[])",
       to_string(q.kind), list.has_state,
       q.by_account ? "$2 in (debit_account, credit_account)" : list.has_subject, list.key, list.connector,
       list.banks);

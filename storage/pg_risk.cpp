@@ -35,11 +35,12 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
   return R"(
     select s.created_at, s.kind, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
            case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end, s.amount, s.currency,
-           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at
+           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party
     from settlement_transactions s left join accounts own on own.id = s.own_account
     where s.id > ')" +
          to_string(since) + R"(' and s.parent is null and s.opened_as <> 'FAILED'
-      and (s.kind = 'transfer' or s.payer_msisdn is not null or s.payee_msisdn is not null)
+      and (s.kind = 'transfer' or s.payer_msisdn is not null or s.payee_msisdn is not null
+           or s.payee_party is not null)
     order by s.id desc limit )" +
          std::to_string(RiskBook::payments_max);
 }
@@ -60,6 +61,7 @@ RiskPayment risk_payment_from(std::span<const PgText> row) {
                                .kind = *kind,
                                .payer_phone = phone(4),
                                .payee_phone = phone(5),
+                               .payee_party = recorded_party(text(15)),
                                .account = {uuid_from(text(9)).value_or(Uuid{})},
                                .owner = std::string(text(12))},
                      .status = status_from(text(13)).value(),

@@ -70,6 +70,7 @@ const std::array settlements{
     column::optional_id<S, &S::order, &O::parent>("parent"),
     column::phone<S, &S::order, &O::payer_phone>("payer_msisdn"),
     column::phone<S, &S::order, &O::payee_phone>("payee_msisdn"),
+    column::party<S, &S::order, &O::payee_party>("payee_party"),
     column::of<S, &S::order, &O::named_operator>("named_operator"),
     column::of<S, &S::order, &O::tried>("tried"),
     column::optional_id<S, &S::order, &O::account>("own_account"),

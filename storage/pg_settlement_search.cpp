@@ -1,5 +1,6 @@
 #include "storage/pg_settlement_search.hpp"
 
+#include "domain/bank.hpp"
 #include "storage/pg_period.hpp"
 #include "storage/pg_settlement_row.hpp"
 #include "storage/pg_sums.hpp"
@@ -49,6 +50,11 @@ class Conditions {
   void created(const TimeRange& period);
   void of_amount(const AmountRange& range, const std::string& currency);
   void of_bank(const std::string& bank);
+  /// What follows a column that must have this bank, in either spelling.
+  std::string is_bank(const std::string& bank) {
+    const auto value = parameter(bank), second = other_spelling(bank);
+    return second == bank ? " = " + value : " in (" + value + ", " + parameter(second) + ')';
+  }
 
   const char* source_ = "settlement_transactions";
   std::vector<std::string> values_;
@@ -105,7 +111,8 @@ Conditions::Conditions(const ListSettlements& q) {
           ", 0) and obligation_id = " + value);
   }
   const auto party = [&](const std::string& column, const char* phone, const std::string& value) {
-    if (!q.to_other_houses || value.empty()) return equal(column.c_str(), value);
+    if (value.empty()) return;
+    if (!q.to_other_houses) return other(column + is_bank(value));
     other('(' + column + " = " + parameter(value) + " or " + phone + " = " + parameter(value) + "::bigint)");
   };
   party("from_bank", "payer_msisdn", q.from_bank);
@@ -140,8 +147,8 @@ Conditions::Conditions(const ListSettlements& q) {
 
 void Conditions::of_bank(const std::string& bank) {
   if (bank.empty()) return;
-  const auto value = parameter(bank);
-  other("(from_bank = " + value + " or to_bank = " + value + ')');
+  const auto condition = is_bank(bank);
+  other("(from_bank" + condition + " or to_bank" + condition + ')');
 }
 
 void Conditions::within(const char* column, const TimeRange& period) {

@@ -6,14 +6,6 @@ namespace settled {
 
 inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     // The file.
-    {"bulk_not_text", "the file is not text ({kind})", "le fichier n'est pas du texte ({kind})"},
-    {"bulk_utf16", "the file is in UTF-16", "le fichier est en UTF-16"},
-    {"bulk_save_as_csv", "a CSV file: in the spreadsheet, \"Save as\" and then \"CSV UTF-8\"",
-     "un fichier CSV : dans le tableur, « Enregistrer sous », puis « CSV UTF-8 »"},
-    {"bulk_no_titles", "the first row begins the payments (\"{value}\") and does not name the columns",
-     "la première ligne commence les paiements (« {value} ») et ne nomme pas les colonnes"},
-    {"bulk_columns", "{names}; a column that we leave out is called note",
-     "{names} ; une colonne à ignorer s'appelle note"},
     {"bulk_rows_in_quotes",
      "Row {row} opens a quote that runs over the next lines, and so hides their payments.",
      "La ligne {row} ouvre un guillemet qui court sur les lignes suivantes et cache ainsi leurs paiements."},
@@ -36,7 +28,7 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "un guillemet fermant pour chaque guillemet ouvrant"},
     {"bulk_untitled", "\"{value}\" is in a column without a title",
      "« {value} » est dans une colonne sans titre"},
-    {"bulk_a_title", "a title in the first row", "un titre dans la première ligne"},
+    {"bulk_a_title", "a title above it", "un titre au-dessus"},
     {"bulk_file_problem", "the file {problem}", "le fichier {problem}"},
     {"bulk_right_totals", "totals that are those of the payments: the file may be cut short",
      "des totaux qui soient ceux des paiements : le fichier est peut-être incomplet"},
@@ -51,7 +43,6 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "{count} gros fichiers sont déjà en cours d'envoi. Renvoyez le fichier dans un instant."},
     {"bulk_not_stored", "The server cannot write the file to its disk ({reason}). Tell its administrator.",
      "Le serveur ne peut pas écrire le fichier sur son disque ({reason}). Prévenez son administrateur."},
-    {"bulk_many_rows", "the file has more than {most} rows", "le fichier a plus de {most} lignes"},
     {"bulk_xml_large_part", "has a part that is too large for a payment, in line {line}",
      "a une partie trop grande pour un paiement, à la ligne {line}"},
     {"bulk_xml_late_date", "has ReqdExctnDt after the transfers of its block",
@@ -133,10 +124,9 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     {"bulk_column_error", "error", "erreur"},
 
     // settlectl bulk.
-    {"bulk_ctl_file", "{file}: {rows} rows, {payments} payments, {sum} with fees. {state}.",
-     "{file} : {rows} lignes, {payments} paiements, {sum} avec les frais. {state}."},
-    {"bulk_ctl_operator", "{operator}: {payments} payments, {sum}",
-     "{operator} : {payments} paiements, {sum}"},
+    {"bulk_ctl_file", "{file}: {rows}, {payments}, {sum} with fees. {state}.",
+     "{file} : {rows}, {payments}, {sum} avec les frais. {state}."},
+    {"bulk_ctl_operator", "{operator}: {payments}, {sum}", "{operator} : {payments}, {sum}"},
     {"bulk_ctl_repeated", "Rows that pay the same as an earlier row: {count}.",
      "Lignes qui paient la même chose qu'une ligne précédente : {count}."},
     {"bulk_ctl_held", "Rows that a rule would hold until two people decide: {count}.",
@@ -152,7 +142,7 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     {"bulk_ctl_next", "To have it paid: settlectl bulk {job} --approve",
      "Pour le faire payer : settlectl bulk {job} --approve"},
     {"bulk_ctl_result", "{paid} paid, {failed} failed, {doubt} in doubt, {left} not sent. {state}.",
-     "{paid} payés, {failed} échoués, {doubt} en doute, {left} non envoyés. {state}."},
+     "Payés : {paid}. Échoués : {failed}. En doute : {doubt}. Non envoyés : {left}. {state}."},
 });
 
 /// say_bulk("id", values…)

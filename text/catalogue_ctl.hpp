@@ -64,11 +64,6 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_retried_before", "It was sent again before, as {settlement}. Nothing was sent now.",
      "Déjà renvoyé sous {settlement}. Rien n'a été envoyé maintenant."},
     {"ctl_allowed", "allowed: {values}", "admis : {values}"},
-    {"ctl_columns", "Columns: {names}. Nothing was sent.", "Colonnes : {names}. Rien n'a été envoyé."},
-    {"ctl_two_encodings",
-     "Line {utf8} of the file is UTF-8, and line {other} is not. Save the file as UTF-8. Nothing was sent.",
-     "La ligne {utf8} du fichier est en UTF-8, et la ligne {other} ne l'est pas. Enregistrez le fichier en "
-     "UTF-8. Rien n'a été envoyé."},
     {"ctl_preview", "Payments: {count}, together {sums}.", "Paiements : {count}, en tout {sums}."},
     {"ctl_wrong_rows", "Rows that cannot be sent: {count}.",
      "Lignes qui ne peuvent pas être envoyées : {count}."},
@@ -319,8 +314,6 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     // Netting.
     {"ctl_orders_unreadable", "{file} cannot be read. Nothing was sent.",
      "Impossible de lire {file}. Rien n'a été envoyé."},
-    {"ctl_wrong_columns", "{problem}. Columns: {names}. Nothing was sent.",
-     "{problem}. Colonnes : {names}. Rien n'a été envoyé."},
     {"ctl_row_field", "row {number}, {field}: {problem}", "ligne {number}, {field} : {problem}"},
     {"ctl_file_refused", "{file} is refused as a whole. Nothing was sent.{rows}",
      "{file} est refusé en entier. Rien n'a été envoyé.{rows}"},
@@ -371,9 +364,9 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_row_number", "row {number}", "ligne {number}"},
     {"ctl_warning", "warning: {text}", "avertissement : {text}"},
     {"ctl_file_summary",
-     "{file} ({format}): {orders} orders · {completed} completed · {failed} failed · {refused} refused · "
+     "{file} ({format}): {orders} · {completed} completed · {failed} failed · {refused} refused · "
      "{duplicate} duplicate",
-     "{file} ({format}) : ordres {orders} · payés {completed} · échoués {failed} · refusés {refused} · "
+     "{file} ({format}) : {orders} · payés {completed} · échoués {failed} · refusés {refused} · "
      "doublons {duplicate}"},
     {"ctl_rows_pending", "{count} pending", "en cours {count}"},
     {"ctl_rows_unanswered", "{count} without an answer", "sans réponse {count}"},
@@ -405,10 +398,6 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "envoyé. Si les virements sont justes et les totaux faux : --ignore-totals."},
     {"ctl_is_folder", "{file} is a folder, not a file of orders. Nothing was sent.",
      "{file} est un dossier, pas un fichier d'ordres. Rien n'a été envoyé."},
-    {"ctl_utf16", "{file} is in UTF-16. Save it as UTF-8 (iconv -f UTF-16 -t UTF-8). Nothing was sent.",
-     "{file} est en UTF-16. Enregistrez-le en UTF-8 (iconv -f UTF-16 -t UTF-8). Rien n'a été envoyé."},
-    {"ctl_read_once", "{file} is not a file that can be read twice. Nothing was sent.",
-     "{file} n'est pas un fichier qui peut être lu deux fois. Rien n'a été envoyé."},
     {"ctl_no_orders", "{file} has no orders. Nothing was sent.",
      "{file} ne contient aucun ordre. Rien n'a été envoyé."},
     {"ctl_name_another_file", "{problem}. Name another file with --out. Nothing was sent.",

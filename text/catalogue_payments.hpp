@@ -150,6 +150,7 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"way_country", "a number of another country", "numéro d'un autre pays"},
     {"way_amount", "it does not take this amount", "n'accepte pas ce montant"},
     {"way_cannot_collect", "it collects no money", "n'encaisse pas"},
+    {"way_id_type", "it pays only to phone numbers", "ne paie que des numéros de téléphone"},
     {"way_cannot_pay", "it only collects money", "ne fait qu'encaisser"},
     {"way_no_account", "we have no account there", "nous n'y avons pas de compte"},
     {"way_suspended", "suspended", "suspendu"},

@@ -4,6 +4,7 @@
 #include "text/catalogue_bulk.hpp"
 #include "text/catalogue_controls.hpp"
 #include "text/catalogue_ctl.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/catalogue_hub.hpp"
 #include "text/catalogue_payments.hpp"
 #include "text/catalogue_rails.hpp"
@@ -13,9 +14,9 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 9> all{
+  static constexpr std::array<std::span<const Phrase>, 10> all{
       catalogue,     payment_catalogue, risk_catalogue,    bulk_catalogue, hub_catalogue,
-      ctl_catalogue, title_catalogue,   control_catalogue, rail_catalogue};
+      ctl_catalogue, title_catalogue,   control_catalogue, rail_catalogue, file_catalogue};
   return all;
 }
 

@@ -59,11 +59,12 @@ Text term_in_words(std::string_view term) {
 }
 
 Text exclusion_in_words(std::string_view reason) {
-  static constexpr std::array<Word, 8> words{{
+  static constexpr std::array<Word, 9> words{{
       {"currency", [] { return say_payment("way_currency"); }},
       {"country", [] { return say_payment("way_country"); }},
       {"amount", [] { return say_payment("way_amount"); }},
       {"cannot_collect", [] { return say_payment("way_cannot_collect"); }},
+      {"id_type", [] { return say_payment("way_id_type"); }},
       {"cannot_pay", [] { return say_payment("way_cannot_pay"); }},
       {"no_account", [] { return say_payment("way_no_account"); }},
       {"suspended", [] { return say_payment("way_suspended"); }},

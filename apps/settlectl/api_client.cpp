@@ -76,11 +76,19 @@ void ApiClient::look_again() {
 
 Answer ApiClient::get(const std::string& path) { return answer_of(http_->client->Get(path, http_->headers)); }
 
-Answer ApiClient::post(const std::string& path, const std::string& body, const std::string& idempotency_key,
-                       const char* type) {
+Answer ApiClient::post(const std::string& path, const std::string& body, const std::string& idempotency_key) {
   auto headers = http_->headers;
   if (!idempotency_key.empty()) headers.emplace("Idempotency-Key", idempotency_key);
-  return answer_of(http_->client->Post(path, headers, body, type));
+  return answer_of(http_->client->Post(path, headers, body, "application/json"));
+}
+
+Answer ApiClient::upload(const std::string& path, const FileBytes& content) {
+  const auto provide = [&](std::size_t at, std::size_t, httplib::DataSink& sink) {
+    const auto piece = content.read(at);
+    return sink.write(piece.data(), piece.size());
+  };
+  return answer_of(
+      http_->client->Post(path, http_->headers, content.size(), provide, "application/octet-stream"));
 }
 
 Answer ApiClient::send(const std::string& method, const std::string& path, const std::string& body) {

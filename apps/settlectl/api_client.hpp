@@ -1,6 +1,7 @@
 // An HTTP client for the server, with one connection. Only the .cpp includes cpp-httplib.
 #pragma once
 #include "apps/settlectl/context.hpp"
+#include "domain/file_bytes.hpp"
 #include "text/hex.hpp"
 
 #include <functional>
@@ -30,8 +31,9 @@ class ApiClient {
 
   Answer get(const std::string& path);
   /// Without a key, no Idempotency-Key is sent.
-  Answer post(const std::string& path, const std::string& body, const std::string& idempotency_key = {},
-              const char* type = "application/json");
+  Answer post(const std::string& path, const std::string& body, const std::string& idempotency_key = {});
+  /// Sends the file piece by piece.
+  Answer upload(const std::string& path, const FileBytes& content);
   /// PUT, PATCH or DELETE.
   Answer send(const std::string& method, const std::string& path, const std::string& body);
   /// Streams the answer to a GET. `on_bytes` returns false to end it.

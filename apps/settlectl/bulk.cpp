@@ -1,9 +1,12 @@
 // settlectl bulk: files of payments to wallets, from the upload to the result.
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/input_file.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "formats/payroll.hpp"
 #include "port/limits.hpp"
 #include "text/catalogue_bulk.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/hex.hpp"
 
 #include <CLI/CLI.hpp>
@@ -15,7 +18,6 @@
 #include <filesystem>
 #include <fstream>
 #include <memory>
-#include <sstream>
 #include <thread>
 
 namespace settled::ctl {
@@ -26,7 +28,8 @@ constexpr std::size_t problems_shown = 20;
 struct BulkFlags {
   std::string file, account, policy, country, replaces, out;
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
-       rerun = false;
+       rerun = false, no_wait = false;
+  ReadingFlags reading;
 };
 
 void tell(const Text& text, std::size_t indent = 0) {
@@ -38,42 +41,45 @@ std::string sum_of(const json& job, const char* name) {
 }
 bool ended(const json& job) {
   const auto state = text(job, "state");
-  return state == "DONE" || state == "STOPPED" || state == "REFUSED" || state == "PAUSED";
+  return state == "DONE" || state == "STOPPED" || state == "REFUSED" || state == "PAUSED" ||
+         state == "CHECKED";
 }
 
 json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
-  std::ifstream in(o.file, std::ios::binary);
-  if (!in || std::filesystem::is_directory(o.file))
-    throw Stop(exit_data, o.file + " cannot be read. Nothing was sent.");
-  std::ostringstream content;
-  content << in.rdbuf();
+  const auto content = open_input(o.file);
+  const auto choices = choices_of(o.reading, payroll_form());
   const auto name = std::filesystem::path(o.file).filename().string();
-  const auto query = filter("file_name", name) + filter("account", o.account) + filter("policy", o.policy) +
-                     filter("country", o.country) + filter("replaces", o.replaces);
-  const auto body = std::move(content).str();
-  // The server closes the connection when it refuses a very large body, and its answer is lost. So the size
-  // and the key are checked first.
-  constexpr HttpLimits limits;
-  if (body.size() > limits.file_body_bytes)
-    throw Stop(exit_data, o.file + " is larger than " + std::to_string(limits.file_body_bytes >> 20) +
-                              " MiB. Split it. Nothing was sent.");
-  if (body.size() > limits.discard_declared_bytes)
+  auto query = filter("file_name", name) +
+               filter(o.account.find_first_of("+0123456789") == 0 ? "sender_msisdn" : "account", o.account) +
+               filter("policy", o.policy) + filter("country", o.country) + filter("replaces", o.replaces) +
+               filter("sheet", choices.sheet) + filter("decimal", o.reading.decimal);
+  for (const auto& [field, title] : choices.columns) query += filter((field + "_column").c_str(), title);
+  // The server closes the connection when it refuses a very large body, and its answer is lost. So the key is
+  // checked first.
+  if (content.size() > HttpLimits{}.discard_declared_bytes)
     if (const auto answer = client.post(path, ""); exit_code_of(answer) == exit_not_allowed)
       require(answer, client.url());
   // Sent again, the file is checked again. Only an approval pays.
   return parsed(
-      with_patience(context, client,
-                    [&] { return client.post(path + '?' + query.substr(1), body, {}, "text/csv"); }),
+      with_patience(context, client, [&] { return client.upload(path + '?' + query.substr(1), content); }),
       client.url());
+}
+
+Text payments_in(const json& job) {
+  const auto count = number(job, "payments");
+  return count == 1 ? say_file("one_payment") : say_file("some_payments", grouped(count));
 }
 
 /// What the person needs to know before the approval.
 void print_job(const json& job) {
-  tell(say_bulk("bulk_ctl_file", text(job, "file_name"), grouped(number(job, "rows")),
-                grouped(number(job, "payments")), sum_of(job, "needed"), text(job, "state")));
+  tell(say_bulk(
+      "bulk_ctl_file", text(job, "file_name"),
+      number(job, "rows") == 1 ? say_file("one_row") : say_file("some_rows", grouped(number(job, "rows"))),
+      payments_in(job), sum_of(job, "needed"), text(job, "state")));
   for (const auto& one : job.value("operators", json::array()))
-    tell(say_bulk("bulk_ctl_operator", text(one, "operator"), grouped(number(one, "payments")), money(one)),
-         2);
+    tell(say_bulk("bulk_ctl_operator", text(one, "operator"), payments_in(one), money(one)), 2);
+  for (const Text& remark : remarks_on(file_layout_from(dumped(job.value("layout", json::object())))))
+    tell(remark);
   if (const auto count = number(job, "repeated"); count > 0)
     tell(say_bulk("bulk_ctl_repeated", grouped(count)));
   if (const auto count = number(job, "to_be_held"); count > 0)
@@ -93,15 +99,14 @@ void print_problems(ApiClient& client, const json& job) {
   long long shown = 0;
   for (const auto& row : rows.value("data", json::array())) {
     std::string why = row.at("failure").is_object() ? text(row.at("failure"), "detail") : "";
-    for (const auto& error : row.value("errors", json::array())) {
-      if (!why.empty()) why += "; ";
-      if (const auto column = text(error, "column"); !column.empty()) why += column + ": ";
-      why += text(error, "reason");
-      if (const auto better = text(error, "suggestion"); !better.empty()) why += " (" + better + ')';
-    }
+    for (const auto& error : row.value("errors", json::array()))
+      why += (why.empty() ? "" : " ") + text(error, error.contains("message") ? "message" : "reason");
     if (why.empty()) continue;
     ++shown;
-    print_line("  " + text(row, "row") + "  " + text(row, "msisdn") + "  " + why, 6);
+    std::string who;
+    for (const char* part : {"name", "reference", "msisdn"})
+      if (!text(row, part).empty()) who += (who.empty() ? "" : ", ") + text(row, part);
+    tell(say_file("row_of", text(row, "row"), who.empty() ? "?" : who, why), 2);
   }
   if (all > shown) tell(say_bulk("bulk_ctl_more", grouped(all - shown)), 2);
 }
@@ -110,15 +115,23 @@ json change(ApiClient& client, const json& job, const char* verb, const json& bo
   return parsed(client.post(path + '/' + text(job, "id") + '/' + verb, dumped(body)), client.url());
 }
 
-json watch(const Context& context, ApiClient& client, json job) {
+/// Unless `for_ever`, it returns when no row has ended for the time limit of the context.
+json watch(const Context& context, ApiClient& client, json job, bool for_ever) {
+  using Clock = std::chrono::steady_clock;
   Progress progress(text(job, "file_name"));
-  for (;; std::this_thread::sleep_for(std::chrono::milliseconds(500))) {
+  auto moved = Clock::now();
+  for (std::chrono::milliseconds pause(50);; pause = std::min(2 * pause, std::chrono::milliseconds(500))) {
+    const auto before = number(job, "paid") + number(job, "failed");
     const auto answer =
         with_patience(context, client, [&] { return client.get(path + '/' + text(job, "id")); });
     job = parsed(answer, client.url());
+    if (number(job, "paid") + number(job, "failed") != before) moved = Clock::now();
+    const bool over =
+        ended(job) || (!for_ever && Clock::now() - moved > std::chrono::seconds(context.timeout_seconds));
     const auto count = [&](const char* name) { return static_cast<std::size_t>(number(job, name)); };
-    progress.show(count("paid"), count("failed"), count("payments"), ended(job));
-    if (ended(job)) return job;
+    progress.show(count("paid"), count("failed"), count("payments"), over);
+    if (over) return job;
+    std::this_thread::sleep_for(pause);
   }
 }
 
@@ -154,7 +167,8 @@ int bulk(const Context& context, const BulkFlags& o) {
     job = change(client, job, "approve", approval);
     if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
   }
-  if (o.watch) job = watch(context, client, std::move(job));
+  if (o.watch || (o.approve && !o.no_wait && !ended(job)))
+    job = watch(context, client, std::move(job), o.watch);
   if (!o.out.empty()) write_result(client, job, o.out);
   const auto state = text(job, "state");
   if (context.json) {
@@ -176,20 +190,22 @@ int bulk(const Context& context, const BulkFlags& o) {
 
 void add_bulk(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BulkFlags>();
-  auto* c =
-      command(app, "bulk", "Pay a file of salaries or other payments to wallets",
-              "  settlectl bulk salaries.csv --account acc_01j9…\n"
-              "  settlectl bulk blk_01j9… --approve --watch --out result.csv\n"
-              "  settlectl bulk blk_01j9… --rerun\n\n"
-              "The file is checked first, and all errors of all rows are shown. Nothing is paid before a\n"
-              "person has approved it. The first row names the columns, in English or in French:\n"
-              "msisdn, amount, currency, reference, purpose, name. pain.001 is read, too.\n");
+  auto* c = command(
+      app, "bulk", "Pay a file of salaries or other payments to wallets",
+      "  settlectl bulk salaries.xlsx --account acc_01j9…\n"
+      "  settlectl bulk blk_01j9… --approve --out result.csv\n"
+      "  settlectl bulk blk_01j9… --rerun\n\n"
+      "The file is checked first, and all errors of all rows are shown. Nothing is paid before a\n"
+      "person has approved it. It is .xlsx, CSV or pain.001, with at most 250,000 rows and 128 MiB. Its\n"
+      "titles are English or French: msisdn, amount, id_type, currency, reference, purpose, name.\n");
   c->add_option("FILE", o->file, "The file, or the id of one that was sent before: blk_…")->required();
-  c->add_option("--account", o->account, "The account that pays: acc_…");
+  c->add_option("--account", o->account, "The account that pays: acc_…, or the number of its wallet");
   c->add_option("--policy", o->policy, "If a row cannot be paid: continue, stop_on_error or all_or_nothing");
   c->add_option("--country", o->country, "The country code of numbers that have none, such as 221");
   c->add_option("--replaces", o->replaces, "The file that this one corrects: blk_…. It is stopped");
-  c->add_flag("--approve", o->approve, "Have it paid. You approve exactly the file that is shown");
+  c->add_flag("--approve", o->approve,
+              "Have it paid, and wait for the end. You approve exactly the file that is shown");
+  c->add_flag("--no-wait", o->no_wait, "End when it is approved");
   c->add_flag("--allow-repeat", o->allow_repeat, "Although approved files pay the same");
   c->add_flag("--watch", o->watch, "Follow it to the end");
   c->add_flag("--pause", o->pause, "Send no further row until --resume");
@@ -197,6 +213,7 @@ void add_bulk(CLI::App& app, Line& line) {
   c->add_flag("--stop", o->stop, "Send no further row, for good, and cancel those that have not left");
   c->add_flag("--rerun", o->rerun, "Make a new job of the rows that have provably paid nothing");
   c->add_option("--out", o->out, "Write the result: all rows in their order, as CSV");
+  add_reading_flags(*c, o->reading, false);
   c->callback([&line, o] { line.run = [&line, o] { return bulk(line.context, *o); }; });
 }
 }  // namespace settled::ctl

@@ -1,6 +1,7 @@
 // The commands of settlectl. Each returns its exit code. An error throws Stop with a sentence.
 #pragma once
 #include "apps/settlectl/context.hpp"
+#include "apps/settlectl/input_file.hpp"
 
 #include <cstddef>
 #include <string>
@@ -12,6 +13,7 @@ struct SettleOptions {
   std::string file, out;
   std::size_t batch = 200, connections = 4;
   bool no_wait = false, ignore_totals = false, dry_run = false, yes = false;
+  ReadingFlags reading = {};
 };
 int settle(const Context& context, const SettleOptions& options);
 struct RetryOptions {

@@ -79,15 +79,15 @@ std::string csv_columns() {
 void add_settle(CLI::App& app, Line& line, MainFlags& options) {
   auto& o = options.settle;
   auto* c = command(
-      app, "settle", "Send a file of orders (CSV or ISO 20022 pain.001) and follow it to the end",
+      app, "settle", "Send a file of orders (.xlsx, CSV or ISO 20022 pain.001) and follow it to the end",
       "  settlectl settle orders.csv\n"
       "  settlectl settle pain001.xml --out result.csv --timeout 60\n"
       "  settlectl settle orders.csv --no-wait --json\n\n"
       "An order is known by its payer's bank and its obligation: a file that is sent again pays nothing\n"
       "twice. The result file has one row per order. A file from a spreadsheet can have its titles and\n"
-      "numbers in English or in French: Montant, 1 250,50, 17/12/2026. CSV columns:\n" +
+      "numbers in English or in French: Montant, 1 250,50, 17/12/2026. Columns:\n" +
           csv_columns());
-  c->add_option("FILE", o.file, "CSV or pain.001")->required();
+  c->add_option("FILE", o.file, ".xlsx, CSV or pain.001; at most 250,000 orders and 128 MiB")->required();
   c->add_option("--out", o.out, "Result file (default: FILE's name with .result.csv, in this folder)");
   c->add_option("--batch", o.batch, "Orders per request")->check(CLI::Range(1, 1000))->capture_default_str();
   c->add_option("--connections", o.connections, "Requests at a time")
@@ -98,6 +98,7 @@ void add_settle(CLI::App& app, Line& line, MainFlags& options) {
   c->add_flag("--no-wait", o.no_wait, "End when every order is accepted or refused");
   c->add_flag("--ignore-totals", o.ignore_totals,
               "Send a pain.001 whose NbOfTxs or CtrlSum are not those of its transfers");
+  add_reading_flags(*c, o.reading, true);
   c->callback([&] { line.run = [&] { return settle(line.context, o); }; });
 
   auto& r = options.retry;

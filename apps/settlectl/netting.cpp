@@ -1,20 +1,23 @@
 // settlectl net: shows the net of many obligations, or of the orders that wait, and settles them at once.
+#include "domain/netting.hpp"
+
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/input_file.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "formats/order_csv.hpp"
+#include "formats/file_kind.hpp"
+#include "formats/order_sheet.hpp"
 #include "security/digest.hpp"
+#include "text/catalogue.hpp"
 #include "text/catalogue_ctl.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/catalogue_titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include <cstdio>
-#include <fstream>
-#include <iterator>
 #include <memory>
-#include <sstream>
 
 namespace settled::ctl {
 namespace {
@@ -22,22 +25,19 @@ struct NettingFlags {
   std::string file, key, currency, value_date, method;
   std::vector<std::string> without, banks;
   bool dry_run = false;
+  ReadingFlags reading;
 };
 
-std::string content_of(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  if (!in) throw Stop(exit_data, say_ctl("ctl_orders_unreadable", path));
-  return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
-}
-
-json obligations_of(const std::string& path, const std::string& content) {
-  std::istringstream in(content);
-  OrderCsvReader reader(in);
-  if (reader.refusal())
-    throw Stop(exit_data, say_ctl("ctl_wrong_columns", reader.refusal()->detail, reader.refusal()->allowed));
+json obligations_of(const std::string& path, const FileBytes& content, const ReadingFlags& flags) {
+  auto choices = choices_of(flags, order_form());
+  choices.columns.try_emplace("settlement_date", "none");  // a netting is booked now
+  OrderSheet sheet(content, choices);
   auto obligations = json::array();
   std::string wrong;
-  while (const auto row = reader.next()) {
+  for (std::size_t count = 1; const auto row = sheet.next(); ++count) {
+    if (count > netting_obligations_max)
+      refuse_file(
+          path, file_refusal(say_file("many_rows", netting_obligations_max, row->number), say("split_file")));
     if (row->refusal) {
       wrong +=
           "\n  " + in_own(say_ctl("ctl_row_field", row->number, row->refusal->field, row->refusal->detail));
@@ -50,6 +50,8 @@ json obligations_of(const std::string& path, const std::string& content) {
                            {"amount", format_amount(o.amount.minor, o.amount.currency)},
                            {"currency", o.amount.currency.code()}});
   }
+  if (sheet.refusal()) refuse_file(path, *sheet.refusal());
+  for (const Text& remark : remarks_on(sheet.layout())) print_err(remark);
   // All or nothing: without one of its obligations, a net position would be wrong.
   if (!wrong.empty()) throw Stop(exit_data, say_ctl("ctl_file_refused", path, wrong));
   if (obligations.empty()) throw Stop(exit_data, say_ctl("ctl_no_obligations", path));
@@ -68,9 +70,9 @@ std::string hex(const Digest& digest) {
 
 /// The same file always has the same key, so it is settled once, however often it is sent. The orders in a
 /// window are different each time, so each netting of a window has a new key.
-std::string key_of(const NettingFlags& o, const std::string& content) {
+std::string key_of(const NettingFlags& o, const FileBytes& content) {
   if (!o.key.empty()) return o.key;
-  return o.currency.empty() ? "net-" + hex(sha256(content)) : fresh_key();
+  return o.currency.empty() ? "net-" + hex(sha256_of_file(content)) : fresh_key();
 }
 
 json window_of(const NettingFlags& o) {
@@ -137,12 +139,12 @@ void print_dry_run(const json& run, const Text& title) {
 
 int net(const Context& context, const NettingFlags& o) {
   check_words(o);
-  const auto content = o.file.empty() ? std::string() : content_of(o.file);
+  const auto content = o.file.empty() ? FileBytes() : open_input(o.file);
   json body{{"dry_run", o.dry_run}};
   if (o.file.empty())
     body["window"] = window_of(o);
   else
-    body["obligations"] = obligations_of(o.file, content);
+    body["obligations"] = obligations_of(o.file, content, o.reading);
   if (!o.without.empty()) body["without"] = o.without;
   const auto key = key_of(o, content);
   ApiClient client(context);
@@ -188,11 +190,11 @@ void add_netting(CLI::App& app, Line& line) {
       "  settlectl net obligations.csv\n"
       "  settlectl net --window-currency XOF --value-date 2026-11-23 --dry-run\n"
       "  settlectl net --window-currency XOF --bank ABIDCIAB --bank DAKRSNDA\n\n"
-      "CSV columns: obligation_id, from_bank (who owes), to_bank, amount, currency. The same file is\n"
+      "Columns: obligation_id, from_bank (who owes), to_bank, amount, currency. The same file is\n"
       "booked once. With --window-currency the orders are taken that wait for their window or for funds and\n"
       "whose banks both have a vostro here; they are COMPLETED then. Exit codes: 0 booked, or feasible; 1 a "
       "dry run that is not feasible; 65 refused.\n");
-  c->add_option("FILE", o->file, "CSV, at most 10,000 rows");
+  c->add_option("FILE", o->file, ".xlsx or CSV, at most 10,000 rows");
   c->add_option("--window-currency", o->currency, "Instead of a file: the orders that wait in this currency");
   c->add_option("--value-date", o->value_date, "Only those with this value date, YYYY-MM-DD");
   c->add_option("--method", o->method, "Only those by SWIFT, SEPA, LOCAL_ACH or MOCK");
@@ -201,6 +203,7 @@ void add_netting(CLI::App& app, Line& line) {
   c->add_option("--without", o->without, "Compare with this bank left out; may stand several times");
   c->add_option("--key", o->key,
                 "Idempotency key (default: made of the file's content; of a window, of chance)");
+  add_reading_flags(*c, o->reading, false);
   c->callback([&line, o] { line.run = [&line, o] { return net(line.context, *o); }; });
 }
 }  // namespace settled::ctl

@@ -1,25 +1,27 @@
 #include "apps/settlectl/order_file.hpp"
 
 #include "apps/settlectl/context.hpp"
+#include "apps/settlectl/input_file.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/order_fields.hpp"
 #include "formats/csv.hpp"
-#include "formats/order_csv.hpp"
+#include "formats/file_kind.hpp"
+#include "formats/order_sheet.hpp"
 #include "formats/pain001.hpp"
+#include "text/catalogue.hpp"
 #include "text/catalogue_ctl.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/json_text.hpp"
-#include "text/utf8.hpp"
+#include "text/time.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
-#include <iterator>
 #include <unordered_map>
 
 namespace settled::ctl {
@@ -27,15 +29,18 @@ namespace {
 using nlohmann::json;
 
 /// What is wrong with a row: "amount: XOF has no decimals; got "1.5" (allowed: a whole number). currency: …"
-std::string sentences(const OrderRow& row) {
+std::string problems_of(const OrderRow& row, const FileLayout& layout) {
   const auto lang = own_lang();
   std::string all;
   const auto add = [&](const Refusal& refusal) {
     if (!all.empty()) all += ' ';
-    if (!refusal.field.empty()) all += refusal.field + ": ";
+    const auto title = layout.titles.find(refusal.field);
+    const bool own_title = title != layout.titles.end() && title->second != refusal.field;
+    all += own_title ? title->second + " (" + refusal.field + ')' : refusal.field;
+    if (!refusal.field.empty()) all += lang == Lang::fr ? " : " : ": ";
     all += refusal.detail.in(lang);
     if (!refusal.allowed.empty()) all += " (" + say_ctl("ctl_allowed", refusal.allowed).in(lang) + ')';
-    all += '.';
+    if (!all.ends_with('.')) all += '.';
   };
   add(*row.refusal);
   for (const Refusal& other : row.others) add(other);
@@ -70,18 +75,18 @@ class Rows {
   /// `past_goes_today`: a settlement date is the earliest day, and a date in the past means today.
   Rows(std::vector<Row>& rows, bool past_goes_today) : rows_(rows), past_goes_today_(past_goes_today) {}
 
-  void add(OrderRow read) {
+  void add(OrderRow read, const FileLayout& layout = {}) {
     Row row;
     row.number = read.number;
     row.obligation_id = read.obligation_id;
     if (!read.refusal) read.refusal = check_metadata(read.order.metadata);
     if (read.refusal) {
-      refuse(row, to_string(read.refusal->code), sentences(read));
+      refuse(row, to_string(read.refusal->code), problems_of(read, layout));
     } else {
       row.amount = read.order.amount;
       row.key = idempotency_key_of(read.order);
       row.body = body_of(read.order, row.key, past_goes_today_);
-      tell_duplicate(row);
+      tell_duplicate(row, read.former_key);
     }
     rows_.push_back(std::move(row));
   }
@@ -92,13 +97,23 @@ class Rows {
     row.code = code;
     row.detail = std::move(detail);
   }
+  static constexpr std::string_view former_key_member = R"(,"former_key":)";
+  static void add_former_key(Row& row, const std::string& former_key) {
+    if (former_key.empty()) return;
+    row.body.pop_back();
+    append_json_string(row.body.append(former_key_member), former_key);
+    row.body += '}';
+  }
   /// Duplicates are found here and not by the server, so that the first row of the file counts, whichever is
   /// sent first.
-  void tell_duplicate(Row& row) {
+  void tell_duplicate(Row& row, const std::string& former_key) {
     const auto [first, fresh] = first_.emplace(row.key, rows_.size());
-    if (fresh) return;
-    const auto& original = rows_[first->second];
-    if (original.body == row.body) {
+    const auto order = std::string_view(row.body).substr(0, row.body.size() - 1);  // without its last brace
+    if (fresh) return add_former_key(row, former_key);
+    Row& original = rows_[first->second];
+    if (original.body == row.body ||
+        original.body.starts_with(std::string(order).append(former_key_member))) {
+      if (original.body == row.body) add_former_key(original, former_key);
       row.duplicate_of = first->second + 1;
       row.status = "DUPLICATE";
       row.code = "duplicate";
@@ -116,123 +131,97 @@ class Rows {
 };
 
 std::string today_utc() {
-  const std::chrono::year_month_day day{
-      std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now())};
-  std::array<char, 16> text{};
-  std::snprintf(text.data(), text.size(), "%04d-%02u-%02u", static_cast<int>(day.year()),
-                static_cast<unsigned>(day.month()), static_cast<unsigned>(day.day()));
-  return text.data();
+  return rfc3339(micros(std::chrono::duration_cast<std::chrono::microseconds>(
+                     std::chrono::system_clock::now().time_since_epoch())))
+      .substr(0, 10);
 }
 
-/// Older spreadsheets write Windows-1252. One line that is not UTF-8 shows it.
-bool is_windows_text(std::ifstream& in) {
-  std::size_t line = 0, windows = 0, utf8 = 0;
-  for (std::string text; std::getline(in, text);) {
-    ++line;
-    if (!valid_utf8(text))
-      windows = line;
-    else if (std::any_of(text.begin(), text.end(),
-                         [](char c) { return static_cast<unsigned char>(c) >= 0x80; }))
-      utf8 = text.starts_with("\xEF\xBB\xBF") && line == 1 ? utf8 : line;
-  }
-  in.clear();
-  in.seekg(0);
-  if (windows > 0 && utf8 > 0) throw Stop(exit_data, say_ctl("ctl_two_encodings", utf8, windows));
-  return windows > 0;
+/// A file with too many rows is refused before they fill the memory. A small file needs no counting.
+constexpr std::size_t rows_without_counting = 20'000;
+void refuse_if_too_many(const std::string& path, auto&& reader, auto number_of) {
+  for (std::size_t count = 1; const auto row = reader.next(); ++count)
+    if (count > file_rows_max)
+      refuse_file(path,
+                  file_refusal(say_file("many_rows", file_rows_max, number_of(*row)), say("split_file")));
 }
 
-OrderFile read_csv(std::ifstream& in) {
+OrderFile read_sheet(const std::string& path, const FileBytes& content, const FileChoices& choices) {
   OrderFile file;
-  file.format = "CSV";
-  OrderCsvReader reader(in, {}, is_windows_text(in));
-  if (reader.refusal())
-    throw Stop(exit_data, reader.refusal()->detail.in(own_lang()) + ". " +
-                              say_ctl("ctl_columns", reader.refusal()->allowed).in(own_lang()));
+  OrderSheet sheet(content, choices);
   Rows rows(file.rows, false);
-  while (auto row = reader.next()) rows.add(std::move(*row));
+  while (auto row = sheet.next()) {
+    rows.add(std::move(*row), sheet.layout());
+    if (file.rows.size() == rows_without_counting)
+      refuse_if_too_many(path, TableReader(content, order_form(), choices),
+                         [](const TableRow& one) { return one.number; });
+  }
+  if (sheet.refusal()) refuse_file(path, *sheet.refusal());
+  file.format = sheet.is_workbook() ? "XLSX" : "CSV";
+  for (const Text& remark : remarks_on(sheet.layout())) file.warnings.push_back(in_own(remark));
   return file;
 }
 
-OrderFile read_xml(std::ifstream& in, bool ignore_totals) {
-  const XmlLimits limits;
-  std::string text;
-  text.reserve(1 << 20);
-  // One byte more than the limit is enough to refuse the file.
-  for (auto it = std::istreambuf_iterator<char>(in);
-       it != std::istreambuf_iterator<char>() && text.size() <= limits.bytes_max; ++it)
-    text += *it;
-  auto read = read_pain001(text, limits);
-  if (!read) {
-    const auto& why = read.refusal();
-    throw Stop(exit_data, why.allowed.empty() ? say_ctl("ctl_xml_refused", why.detail)
-                                              : say_ctl("ctl_xml_refused_allowed", why.detail, why.allowed));
-  }
+std::string metadata_of(const Pain001Transfer& transfer, const std::string& message_id) {
+  json metadata = json::object();
+  const auto keep = [&](const char* name, const std::string& value) {
+    if (!value.empty()) metadata[name] = value;
+  };
+  keep("debtor", transfer.debtor);
+  keep("creditor", transfer.creditor);
+  keep("creditor_account", transfer.creditor_account);
+  keep("remittance", transfer.remittance);
+  keep("message_id", message_id);
+  keep("payment_information_id", transfer.payment_information_id);
+  const auto text = [&] { return metadata.dump(-1, ' ', false, json::error_handler_t::replace); };
+  // The names stay, because they are compared with the blocked parties.
+  if (text().size() > 4096) metadata.erase("remittance");
+  return metadata.empty() || text().size() > 4096 ? "" : text();
+}
+
+void check_whole(const Pain001Stream& transfers, bool ignore_totals) {
+  if (const auto& why = transfers.refusal())
+    throw Stop(exit_data, why->allowed.empty()
+                              ? say_ctl("ctl_xml_refused", why->detail)
+                              : say_ctl("ctl_xml_refused_allowed", why->detail, why->allowed));
   // This can mean that transfers were lost or doubled on the way.
-  if (!read->warnings.empty() && !ignore_totals) {
-    std::string why;
-    for (const auto& warning : read->warnings) why += warning + ".\n";
-    throw Stop(exit_data, say_ctl("ctl_wrong_totals", why));
-  }
+  std::string why;
+  for (const Text& warning : transfers.warnings()) why += in_own(warning) + ".\n";
+  if (!why.empty() && !ignore_totals) throw Stop(exit_data, say_ctl("ctl_wrong_totals", why));
+}
+
+OrderFile read_xml(const std::string& path, const FileBytes& content, bool ignore_totals) {
   OrderFile file;
-  file.format = read->version.empty() ? "pain.001" : read->version;
-  file.warnings = read->warnings;
   // Banks take the requested execution date as the earliest one, so a date in the past means today. The date
   // itself is sent as the file has it. So the same file is the same request on every day.
   Rows rows(file.rows, true);
   const auto today = today_utc();
-  std::size_t late = 0;
-  for (auto& transfer : read->transfers) {
-    if (const auto& date = transfer.row.order.settlement_date; !date.empty() && date < today) ++late;
-    json metadata = json::object();
-    const auto keep = [&](const char* name, const std::string& value) {
-      if (!value.empty()) metadata[name] = value;
-    };
-    keep("debtor", transfer.debtor);
-    keep("creditor", transfer.creditor);
-    keep("creditor_account", transfer.creditor_account);
-    keep("remittance", transfer.remittance);
-    keep("message_id", read->message_id);
-    keep("payment_information_id", transfer.payment_information_id);
-    // A character reference in XML can name an invalid character. It is replaced.
-    if (auto text_of = metadata.dump(-1, ' ', false, json::error_handler_t::replace);
-        !metadata.empty() && text_of.size() <= 4096)
-      transfer.row.order.metadata = std::move(text_of);
-    rows.add(std::move(transfer.row));
+  std::size_t late = 0, with_account = 0;
+  Pain001Stream transfers(content);
+  while (auto transfer = transfers.next()) {
+    if (const auto& date = transfer->row.order.settlement_date; !date.empty() && date < today) ++late;
+    if (!transfer->row.refusal && !transfer->creditor_account.empty()) ++with_account;
+    transfer->row.order.metadata = metadata_of(*transfer, transfers.message_id());
+    rows.add(std::move(transfer->row));
+    if (file.rows.size() == rows_without_counting)
+      refuse_if_too_many(path, Pain001Stream(content),
+                         [](const Pain001Transfer& one) { return one.row.number; });
   }
-  if (late > 0)
-    file.warnings.push_back(std::to_string(late) + (late == 1 ? " transfer asks" : " transfers ask") +
-                            " for a day that is past: what was not sent before goes today, " + today + '.');
+  check_whole(transfers, ignore_totals);
+  file.format = transfers.version().empty() ? "pain.001" : transfers.version();
+  for (const Text& warning : transfers.warnings()) file.warnings.push_back(in_own(warning));
+  if (late > 0) file.warnings.push_back(in_own(say_file("pain_past", late, today)));
+  if (with_account > 0) file.warnings.push_back(in_own(say_file("pain_accounts", with_account)));
   return file;
 }
 }  // namespace
 
 bool Row::settled() const { return failed() || status == "COMPLETED" || status == "DUPLICATE"; }
 
-namespace {
-/// Recognises UTF-16 by its byte order mark, or by the zero byte beside the first character.
-bool is_utf16(std::ifstream& in) {
-  const int first = in.get();
-  const int second = in.get();
-  in.clear();
-  in.seekg(0);
-  return (first == 0xFF && second == 0xFE) || (first == 0xFE && second == 0xFF) ||
-         (first == 0) != (second == 0);
-}
-}  // namespace
-
-OrderFile read_order_file(const std::string& path, bool ignore_totals) {
-  std::error_code ignored;
-  if (std::filesystem::is_directory(path, ignored)) throw Stop(exit_data, say_ctl("ctl_is_folder", path));
-  std::ifstream in(path, std::ios::binary);
-  if (!in) throw Stop(exit_data, say_ctl("ctl_orders_unreadable", path));
-  if (is_utf16(in)) throw Stop(exit_data, say_ctl("ctl_utf16", path));
-  // XML begins with '<', after blanks or a byte order mark.
-  int c = in.get();
-  while (c == ' ' || c == '\t' || c == '\r' || c == '\n' || c == 0xEF || c == 0xBB || c == 0xBF) c = in.get();
-  in.clear();
-  in.seekg(0);
-  if (!in) throw Stop(exit_data, say_ctl("ctl_read_once", path));
-  auto file = c == '<' ? read_xml(in, ignore_totals) : read_csv(in);
+OrderFile read_order_file(const std::string& path, const FileChoices& choices, bool ignore_totals) {
+  const auto content = open_input(path);
+  const auto kind = kind_of_file(content);
+  auto file = kind && *kind == FileKind::xml ? read_xml(path, content, ignore_totals)
+                                             : read_sheet(path, content, choices);
   if (file.rows.empty()) throw Stop(exit_data, say_ctl("ctl_no_orders", path));
   return file;
 }

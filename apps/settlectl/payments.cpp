@@ -41,6 +41,8 @@ int exit_code_of_payment(const json& payment) {
 }
 
 std::string party(const json& payment, const char* phone) {
+  if (std::string_view(phone) == "payee_msisdn" && payment.contains("payee_id"))
+    return text(payment, "payee_id");
   const auto number = text(payment, phone), account = text(payment, "account");
   return !number.empty() ? number : account.empty() ? "-" : in_own(say_payment("ctl_our_account", account));
 }

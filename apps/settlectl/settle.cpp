@@ -4,8 +4,10 @@
 #include "apps/settlectl/settle_rows.hpp"
 #include "apps/settlectl/settle_run.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "formats/order_sheet.hpp"
 #include "text/catalogue.hpp"
 #include "text/catalogue_ctl.hpp"
+#include "text/catalogue_files.hpp"
 #include "text/catalogue_titles.hpp"
 
 #include <nlohmann/json.hpp>
@@ -135,7 +137,8 @@ void print_preview(const OrderFile& file) {
 }  // namespace
 
 int settle(const Context& context, const SettleOptions& options) {
-  auto file = read_order_file(options.file, options.ignore_totals);
+  auto file = read_order_file(options.file, choices_of(options.reading, order_form()), options.ignore_totals);
+  for (const auto& warning : file.warnings) print_err(say_ctl("ctl_warning", warning));
   const bool asks = is_terminal(0) && !options.yes;
   if (options.dry_run || asks) print_preview(file);
   const auto wrong =
@@ -149,7 +152,6 @@ int settle(const Context& context, const SettleOptions& options) {
 }
 
 int send_rows(const Context& context, OrderFile file, const SettleOptions& options) {
-  for (const auto& warning : file.warnings) print_err(say_ctl("ctl_warning", warning));
   ResultFile result_file(!options.out.empty()
                              ? options.out
                              : std::filesystem::path(options.file).stem().string() + ".result.csv",
@@ -179,9 +181,10 @@ int send_rows(const Context& context, OrderFile file, const SettleOptions& optio
     std::puts(result.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace).c_str());
   } else {
     const auto n = [](std::size_t value) { return grouped(static_cast<long long>(value)); };
-    auto summary =
-        in_own(say_ctl("ctl_file_summary", options.file, file.format, n(file.rows.size()),
-                       n(counts.completed), n(counts.failed), n(counts.refused), n(counts.duplicate)));
+    auto summary = in_own(
+        say_ctl("ctl_file_summary", options.file, file.format,
+                file.rows.size() == 1 ? say_file("one_order") : say_file("some_orders", n(file.rows.size())),
+                n(counts.completed), n(counts.failed), n(counts.refused), n(counts.duplicate)));
     if (counts.pending > 0) summary += " · " + in_own(say_ctl("ctl_rows_pending", n(counts.pending)));
     if (counts.unknown > 0) summary += " · " + in_own(say_ctl("ctl_rows_unanswered", n(counts.unknown)));
     std::puts(summary.c_str());

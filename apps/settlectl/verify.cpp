@@ -15,9 +15,11 @@
 #include <algorithm>
 #include <cstdio>
 #include <fstream>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <set>
+#include <sstream>
 
 namespace settled::ctl {
 namespace {
@@ -73,7 +75,11 @@ class SandboxLog {
 std::vector<std::string> read_acknowledged(const std::string& path) {
   std::ifstream in(path, std::ios::binary);
   if (!in) throw Stop(exit_data, say_ctl("ctl_unreadable", path));
-  CsvReader csv(in);
+  // A spreadsheet may have saved the result with another delimiter.
+  const std::string text{std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
+  const auto sign = text.find_first_of(",;\t");
+  std::istringstream lines(text);
+  CsvReader csv(lines, {}, sign == text.npos ? ',' : text[sign]);
   std::vector<std::string> ids;
   std::size_t column = 0;
   bool first = true;

@@ -64,6 +64,14 @@ std::string scheme_amount(const Money& money) {
   return text;
 }
 
+std::string payee_of(const SettlementOrder& order) {
+  const Party& party = order.payee_party;
+  return JsonObject{}
+      .text("idType", to_string(party.type))
+      .text("idValue", party ? party.id : order.payee_phone.text().substr(1))
+      .done();
+}
+
 std::string payer_of(const Settlement& settlement) {
   const SettlementOrder& order = settlement.order;
   if (order.payer_phone)
@@ -326,8 +334,7 @@ std::string MojaloopSdk::encode_order(const Settlement& settlement) {
   return JsonObject{}
       .text("homeTransactionId", settlement.reference)
       .raw("from", payer_of(settlement))
-      .raw("to",
-           JsonObject{}.text("idType", "MSISDN").text("idValue", order.payee_phone.text().substr(1)).done())
+      .raw("to", payee_of(order))
       .text("amountType", "SEND")
       .text("currency", order.amount.currency.code())
       .text("amount", scheme_amount(order.amount))

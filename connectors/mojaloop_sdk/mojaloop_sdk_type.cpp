@@ -68,7 +68,7 @@ ConnectorType mojaloop_sdk_type() {
                          .status_by_reference = true,
                          .names_payments_itself = true},
           .wallets = true,
-          .services = [](const std::any&) { return WalletServices{.collects = false}; },
+          .services = [](const std::any&) { return WalletServices{.collects = false, .any_party = true}; },
           .make = make};
 }
 

@@ -99,7 +99,7 @@ std::string_view to_string(NumberForm form) {
 }
 
 std::string written(PhoneNumber phone, NumberForm form) {
-  // All country codes that domain/phone.cpp knows have three digits.
+  // The code of each number plan has three digits.
   return phone.text().substr(form == NumberForm::international ? 1 : 4);
 }
 

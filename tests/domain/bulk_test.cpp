@@ -1,6 +1,7 @@
 // What is wrong with the rows of a file, and what the good ones become.
 #include "domain/bulk_check.hpp"
 #include "domain/bulk_limits.hpp"
+#include "domain/written_phone.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -54,7 +55,7 @@ BOOST_FIXTURE_TEST_CASE(each_error_of_a_row_is_named_with_its_column_value_and_r
   BOOST_TEST(problems_of(add(cells(3, "", ""))) == "msisdn missing_field, amount missing_field");
   BOOST_TEST(problems_of(add(cells(4, "12", "10.5", "GHS"))) ==
              "msisdn invalid_value, currency currency_mismatch, amount amount_decimals");
-  BOOST_TEST(problems_of(add(cells(5, "+221771234567", "0", "CFA"))) ==
+  BOOST_TEST(problems_of(add(cells(5, "+221771234567", "0", "ZLOTY"))) ==
              "currency unknown_currency, amount amount_not_positive");
   auto long_purpose = cells(6, "+221771234567", "1");
   long_purpose.purpose = std::string(141, 'x');
@@ -74,6 +75,37 @@ BOOST_FIXTURE_TEST_CASE(a_number_without_a_country_code_gets_that_of_the_file, C
   BOOST_TEST(add(cells(3, "00225 05 01 02 03 04", "1")).payee.text() == "+2250501020304");
   BulkCheck ghana{{.currency = *currency_from("GHS"), .country = "233", .limits = {}, .operators = {}}};
   BOOST_TEST(ghana.read(cells(2, "024 123 4567", "1")).payee.text() == "+233241234567");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_number_that_cannot_exist_is_paid_only_if_it_has_a_wallet_here, Checked) {
+  BOOST_TEST(problems_of(add(cells(2, "+2258884100054", "1"), PayeeWallet::none)) == "msisdn invalid_value");
+  BOOST_TEST(problems_of(add(cells(3, "+2258884100054", "1"), PayeeWallet::here)) == "");
+}
+
+BOOST_AUTO_TEST_CASE(
+    a_payee_with_another_type_of_id_goes_to_the_one_scheme_of_its_country_and_is_never_a_number) {
+  const Operator ivory{.code = "MOJA-CI", .title = "", .currency = xof, .country = "225", .prefixes = {}};
+  const Operator senegal{.code = "MOJA-SN", .title = "", .currency = xof, .country = "221", .prefixes = {}};
+  const auto place = [](const char* type, const char* id, const char* country,
+                        std::vector<ReachedOperator> rails) {
+    BulkCheck check{{.currency = xof, .country = country, .limits = {}, .operators = std::move(rails)}};
+    auto row = check.read({.number = 2, .payee = id, .amount = "500", .id_type = type});
+    check.place(row, {});
+    BOOST_TEST(!row.payee);
+    return row.errors.empty() ? row.party.text() + ' ' + order_of({}, row).to_bank : problems_of(row);
+  };
+  const std::vector<ReachedOperator> both{{mtn}, {ivory, 1, true}, {senegal, 1, true}};
+  BOOST_TEST(place("Personal ID", "0505000003", "225", both) == "PERSONAL_ID/0505000003 MOJA-CI");
+  BOOST_TEST(place("EMAIL", "awa@example.sn", "221", both) == "EMAIL/awa@example.sn MOJA-SN");
+  BOOST_TEST(place("PERSONAL_ID", "0505000003", "", both) == "id_type no_operator");
+  BOOST_TEST(place("PERSONAL_ID", "0505000003", "225", {{mtn}}) == "id_type no_operator");
+  for (const char* type : {"PASSPORT", ""})
+    BOOST_TEST(place(type, "0505000003", "225", both) == "id_type invalid_value");
+  for (const char* id : {"5.05E+08", "505000003.0", "../transfers", "é"})
+    BOOST_TEST(place("PERSONAL_ID", id, "225", both) == "msisdn invalid_value", id);
+  BOOST_TEST(place("IBAN", "DE89 3704 0044 0532 0130 00", "225", both) ==
+             "IBAN/DE89370400440532013000 MOJA-CI");
+  BOOST_TEST(place("IBAN", "DE89 3704 0044 0532 0130 01", "225", both) == "msisdn invalid_value");
 }
 
 BOOST_FIXTURE_TEST_CASE(totals_are_those_of_the_good_rows_by_operator, Checked) {

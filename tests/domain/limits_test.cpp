@@ -1,5 +1,7 @@
 #include "domain/limits.hpp"
 
+#include "domain/written_amount.hpp"
+
 #include <boost/test/unit_test.hpp>
 
 using namespace settled;

@@ -257,7 +257,7 @@ BOOST_AUTO_TEST_CASE(a_file_that_cannot_be_used_is_refused_by_name_and_leaves_no
     BOOST_TEST(reply.text("code") == "file_refused");
     BOOST_TEST(reply.body.find(why) != std::string::npos, reply.body);
   };
-  refused(std::string("PK\x03\x04", 4) + "binary", "XLSX");
+  refused(std::string("PK\x03\x04", 4) + "binary", "cut short");
   refused("msisdn,amount\n", "no payment");
   refused("msisdn,amount\n" + phone(1) + ",5\n\"" + phone(2) + ",6\n", "never closed");
   BOOST_TEST(upload("").text("errors/0/pointer") == "file");

@@ -98,6 +98,36 @@ BOOST_AUTO_TEST_CASE(money_reaches_a_number_at_another_house_once) {
   BOOST_TEST(pay("salary", "001").status != 202);  // the same key with another number
 }
 
+BOOST_AUTO_TEST_CASE(a_file_pays_each_type_of_id_once_and_no_event_has_a_whole_id) {
+  const std::vector<std::pair<std::string, std::string>> payees{
+      {"PERSONAL_ID", "0505000003"}, {"EMAIL", "awa@example.ci"},   {"BUSINESS", "RCCM-CI-2026-B-17"},
+      {"DEVICE", "TPE-004217"},      {"ACCOUNT_ID", "CI008-01113"}, {"IBAN", "DE89370400440532013000"},
+      {"ALIAS", "awa.sy"},           {"PHONE", "0701000001"}};
+  std::string file = "type_id,valeur_id,devise,montant,motif\nPERSONAL_ID,0505000404,XOF,500,unknown\n";
+  for (const auto& [type, id] : payees)
+    file.append(type + ',')
+        .append(id)
+        .append(",XOF,500,to-" + id.substr(0, 3) + std::to_string(id.size()) + '\n');
+  auto http = Running::it->http();
+  const auto job = http.post("/bulk/upload/?sender_msisdn=0700000000&country=225", file);
+  BOOST_REQUIRE_MESSAGE(job.text("payments") == "9", job.body);
+  const auto path = "/api/v1/bulk/" + job.text("id");
+  BOOST_REQUIRE(http.post(path + "/approve", Json{{"digest", job.text("digest")}}.dump()).status == 200);
+  BOOST_REQUIRE(eventually([&] { return http.get(path).text("state") == "DONE"; }));
+  BOOST_TEST(http.get(path).text("paid") == "8");
+  for (const auto& [type, id] : payees)
+    BOOST_TEST(moved("to-" + id.substr(0, 3) + std::to_string(id.size())) == once, type);
+  const auto payment = "/api/v1/payments/" + http.get(path + "/rows").text("data/1/transfer_id");
+  BOOST_TEST(http.get(payment).text("payee_id") == "0505000003");
+  const auto timeline = http.get(payment + "/timeline").body;
+  BOOST_TEST(timeline.find("PERSONAL_ID/******0003") != std::string::npos, timeline);
+  // The result names each party with its type, so it is read as the same payments again.
+  const auto again =
+      http.post("/api/v1/bulk?country=225&account=" + Running::employer, http.get(path + "/result").body);
+  BOOST_TEST(again.text("pays_again/0/rows") == "8", again.body);
+  BOOST_TEST(http.post(path + "/rerun", "{}").text("payments") == "1");
+}
+
 BOOST_AUTO_TEST_CASE(a_number_that_no_house_knows_gives_the_money_back) {
   const auto refused = pay("nobody", "404");
   BOOST_TEST(refused.text("status") == "FAILED", refused.body);

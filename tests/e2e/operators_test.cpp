@@ -157,8 +157,8 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_not_what_it_seems_is_refused_before_anything
         "warning: GrpHdr");
   check("settle " + written("cut.xml", "<Document><CstmrCdtTrfInitn>") + out, 65,
         "The file ends before its elements are closed");
-  check("settle " + written("wide.csv", std::string("\xFF\xFEo\0b\0", 6)) + out, 65, "UTF-16");
-  check("settle " + written("wide.xml", std::string("<\0?\0", 4)) + out, 65, "UTF-16");
+  check("settle " + written("wide.csv", std::string("\xFF\xFEo\0b\0", 6)) + out, 65, "are: ob.");
+  check("settle " + written("wide.xml", std::string("<\0?\0", 4)) + out, 65, "well-formed");
   check("settle '" + Running::it->folder().string() + "'" + out, 65, "is a folder");
   check("settlement list --limit -5", 64, "");
   check("watch --count -1", 64, "");

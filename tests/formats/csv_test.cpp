@@ -16,9 +16,9 @@ struct Read {
   std::vector<std::size_t> numbers;
   std::vector<std::string> problems;  // "3: contains a NUL byte"
 };
-Read read(const std::string& text, CsvLimits limits = {}) {
+Read read(const std::string& text, CsvLimits limits = {}, char delimiter = ',') {
   std::istringstream in(text);
-  CsvReader reader(in, limits);
+  CsvReader reader(in, limits, delimiter);
   Read out;
   while (auto row = reader.next()) {
     if (row->problem.empty()) {
@@ -50,9 +50,13 @@ BOOST_AUTO_TEST_CASE(quotes_line_ends_and_a_byte_order_mark_are_read_as_rfc_4180
   BOOST_TEST(got.problems.empty());
 }
 
-BOOST_AUTO_TEST_CASE(the_delimiter_is_found_in_the_first_line) {
-  BOOST_TEST((read("a;b,c;d\n1;2,5;3\n").rows == Rows{{"a", "b,c", "d"}, {"1", "2,5", "3"}}));
+BOOST_AUTO_TEST_CASE(only_the_delimiter_separates_and_not_inside_quotes) {
+  BOOST_TEST((read("a;b,c;d\n1;2,5;3\n", {}, ';').rows == Rows{{"a", "b,c", "d"}, {"1", "2,5", "3"}}));
   BOOST_TEST((read("\"a;b;c\",d\n").rows == Rows{{"a;b;c", "d"}}));
+}
+
+BOOST_AUTO_TEST_CASE(blanks_and_an_equals_sign_may_stand_around_quotes) {
+  BOOST_TEST((read("a, \"b,c\" ,=\"0505\"\n").rows == Rows{{"a", "b,c", "0505"}}));
 }
 
 BOOST_AUTO_TEST_CASE(empty_rows_are_skipped_but_counted_as_a_spreadsheet_counts) {

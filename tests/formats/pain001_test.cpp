@@ -1,6 +1,7 @@
 #include "formats/pain001.hpp"
 
 #include "formats/decimal_sum.hpp"
+#include "tests/formats/saved_files.hpp"
 #include "tests/formats/shared_files.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -32,15 +33,26 @@ std::string transfer(const std::string& ids = "<EndToEndId>E1</EndToEndId>",
   return "<CdtTrfTxInf><PmtId>" + ids + "</PmtId>" + type + "<Amt>" + amount + "</Amt><CdtrAgt>" + agent +
          "</CdtrAgt><Cdtr><Nm>Boutique</Nm></Cdtr></CdtTrfTxInf>";
 }
+struct Pain001 {
+  std::string version, refusal;
+  std::vector<Pain001Transfer> transfers;
+  std::vector<std::string> warnings;
+};
+Pain001 read_any(const std::string& xml) {
+  Pain001Stream stream{FileBytes(xml)};
+  Pain001 file;
+  while (auto one = stream.next()) file.transfers.push_back(std::move(*one));
+  for (const Text& warning : stream.warnings()) file.warnings.push_back(warning.in(Lang::en));
+  file.version = stream.version();
+  if (stream.refusal()) file.refusal = stream.refusal()->detail.in(Lang::en);
+  return file;
+}
 Pain001 read(const std::string& xml) {
-  auto file = read_pain001(xml);
-  BOOST_REQUIRE_MESSAGE(static_cast<bool>(file), (file ? "" : file.refusal().detail.in(Lang::en)));
-  return *file;
+  auto file = read_any(xml);
+  BOOST_REQUIRE_MESSAGE(file.refusal.empty(), file.refusal);
+  return file;
 }
-std::string refused(const std::string& xml) {
-  auto file = read_pain001(xml);
-  return file ? "" : file.refusal().detail.in(Lang::en);
-}
+std::string refused(const std::string& xml) { return read_any(xml).refusal; }
 bool mentions(const std::string& text, const std::string& word) {
   return text.find(word) != std::string::npos;
 }
@@ -188,40 +200,76 @@ BOOST_AUTO_TEST_CASE(document_types_and_entities_are_refused_before_parsing) {
       "<!ENTITY c \"&b;&b;&b;&b;&b;&b;&b;&b;&b;&b;\">]><Document>&c;</Document>";
   BOOST_TEST(mentions(refused(bomb), "DOCTYPE"));
   BOOST_TEST(
-      mentions(refused("<!doctype x SYSTEM \"file:///etc/passwd\">" + document(transfer())), "DOCTYPE"));
-  BOOST_TEST(mentions(refused("<x><!ENTITY xxe SYSTEM \"file:///etc/passwd\"></x>"), "ENTITY"));
-  const auto file = read(document(transfer("<EndToEndId>&xxe;</EndToEndId>")));
-  BOOST_TEST(file.transfers[0].end_to_end_id == "&xxe;");
+      mentions(refused("<!DOCTYPE x SYSTEM \"file:///etc/passwd\">" + document(transfer())), "DOCTYPE"));
+  BOOST_TEST(
+      mentions(refused("<!doctype x SYSTEM \"file:///etc/passwd\">" + document(transfer())), "well-formed"));
+  BOOST_TEST(mentions(refused("<x><!ENTITY xxe SYSTEM \"file:///etc/passwd\"></x>"), "well-formed"));
+  BOOST_TEST(mentions(refused(document(transfer("<EndToEndId>&xxe;</EndToEndId>"))), "well-formed"));
 }
 
-BOOST_AUTO_TEST_CASE(depth_size_and_number_of_nodes_are_bounded) {
-  std::string deep;
-  for (int i = 0; i < 100'000; ++i) deep += "<a>";
-  for (int i = 0; i < 100'000; ++i) deep += "</a>";
+BOOST_AUTO_TEST_CASE(depth_and_the_size_of_a_part_are_bounded) {
+  std::string deep, wide;
+  for (int i = 0; i < 100'000; ++i) {
+    deep += "<a>";
+    wide += "<b/>";
+  }
   BOOST_TEST(mentions(refused(deep), "deeper than 64"));
-  BOOST_TEST(mentions(refused(std::string((32U << 20) + 1, ' ')), "bytes"));
-  XmlLimits few;
-  few.nodes_max = 100;
-  std::string wide = "<a>";
-  for (int i = 0; i < 200; ++i) wide += "<b/>";
-  BOOST_TEST(!static_cast<bool>(check_xml(wide + "</a>", few)));
-  std::string attributes = "<a";
-  for (int i = 0; i < 200; ++i) attributes += " b=\"\"";
-  BOOST_TEST(!static_cast<bool>(check_xml(attributes + "/>", few)));
+  BOOST_TEST(mentions(refused(document(wide)), "too large"));
+  BOOST_TEST(mentions(refused(std::string(1U << 20, ' ') + document(transfer())), "too large"));
 }
 
-BOOST_AUTO_TEST_CASE(what_is_not_utf8_or_not_whole_is_refused) {
-  BOOST_TEST(mentions(refused(std::string("\xFF\xFE<\0a\0", 6)), "UTF-8"));
-  BOOST_TEST(mentions(refused(std::string("<\0a\0/\0>\0", 8)), "UTF-8"));
-  BOOST_TEST(mentions(refused("<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?><a>\xE9</a>"), "UTF-8"));
-  BOOST_TEST(mentions(refused("<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?><a/>"), "ISO-8859-1"));
+BOOST_AUTO_TEST_CASE(the_declared_encoding_is_obeyed) {
+  const auto creditor = [](const std::string& encoding, const std::string& name) {
+    auto xml = "<?xml version=\"1.0\" encoding=\"" + encoding + "\"?>" + document(transfer());
+    xml.replace(xml.find("Boutique"), 8, name);
+    if (encoding == "UTF-16") xml = tests::in_utf16(xml, false);
+    return read(xml).transfers.at(0).creditor;
+  };
+  BOOST_TEST(creditor("ISO-8859-1", "A\xEFss\xE9") == "Aïssé");
+  BOOST_TEST(creditor("windows-1252", "\x80 \x9Cuf") == "€ œuf");
+  BOOST_TEST(creditor("ISO-8859-15", "\xA4") == "€");
+  BOOST_TEST(creditor("UTF-16", "Aïssé") == "Aïssé");
+  BOOST_TEST(creditor("ISO-8859-1", "Aïssé") == "Aïssé");  // an editor has saved it as UTF-8
   BOOST_TEST(mentions(refused("<?xml version=\"1.0\" encoding=\"UTF-7\"?><a/>"), "UTF-7"));
+  BOOST_TEST(mentions(refused(document(transfer("<EndToEndId>\xE9t\xE9 26</EndToEndId>"))), "UTF-8"));
+}
+
+BOOST_AUTO_TEST_CASE(what_is_not_whole_is_refused) {
   for (const std::string broken :
        {"<a", "<a><!-- ", "<a b=\">", "<a><b></b>", "</a>", "<a></b>", "<a><![CDATA[x</a>"})
     BOOST_TEST(!refused(broken).empty(), broken);
   auto cut = document(transfer());
   for (std::size_t n = 0; n < cut.size(); n += 7) BOOST_TEST(!refused(cut.substr(0, n)).empty());
   BOOST_TEST(refused("\xEF\xBB\xBF" + document(transfer())).empty());
+}
+
+BOOST_AUTO_TEST_CASE(decimals_that_are_zero_change_nothing_because_the_point_is_never_for_thousands) {
+  for (const std::string amount : {"150", "150.00", "150.000"}) {
+    const auto row = read(document(transfer("<EndToEndId>E</EndToEndId>",
+                                            "<InstdAmt Ccy=\"XOF\">" + amount + "</InstdAmt>")))
+                         .transfers.at(0)
+                         .row;
+    BOOST_TEST((!row.refusal && row.order.amount.minor == 150), amount);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_cheque_is_not_paid_as_a_transfer) {
+  const auto refusal_of = [](const std::string& method) {
+    return read(document("<PmtMtd>" + method + "</PmtMtd>" + transfer())).transfers.at(0).row.refusal;
+  };
+  BOOST_TEST(refusal_of("CHK").value().field == "PmtMtd");
+  BOOST_TEST((!refusal_of("TRF") && !refusal_of("TRA")));
+}
+
+BOOST_AUTO_TEST_CASE(all_of_the_remittance_information_is_the_purpose_and_the_order_keeps_its_key) {
+  auto one = transfer();
+  one.insert(one.rfind("</CdtTrfTxInf>"),
+             "<RmtInf><Ustrd>Loyer</Ustrd><Ustrd>mars</Ustrd><Strd><CdtrRefInf><Tp><CdOrPrtry><Cd>SCOR</Cd></"
+             "CdOrPrtry></Tp>"
+             "<Ref>RF18 5390</Ref></CdtrRefInf></Strd></RmtInf>");
+  const auto row = read(document(one)).transfers.at(0).row;
+  BOOST_TEST(row.order.purpose == "Loyer mars RF18 5390");
+  BOOST_TEST(row.former_key == idempotency_key_of(row.order));
 }
 
 BOOST_AUTO_TEST_CASE(sums_are_exact) {
@@ -239,7 +287,7 @@ BOOST_AUTO_TEST_CASE(what_we_write_reads_back_the_same) {
     const auto file = read(write_pain001(example_file(), version));
     BOOST_TEST(file.warnings.empty());
     BOOST_REQUIRE_EQUAL(file.transfers.size(), 3);
-    BOOST_TEST(file.initiator == "Société d'Abidjan & Cie");
+    BOOST_TEST(file.transfers[0].debtor == "ACME <PAY>");
     const auto wanted = example_file();
     for (std::size_t i = 0; i < 3; ++i) {
       const auto& want = wanted.blocks[0].transfers[i].order;
@@ -281,27 +329,28 @@ BOOST_AUTO_TEST_CASE(every_sample_is_read_with_its_counts_and_sums) {
     if (entry.path().extension() != ".xml") continue;
     const auto name = entry.path().filename().string();
     const auto summary = json::parse(tests::file_text(entry.path().string() + ".summary.json"));
-    const auto file = read_pain001(tests::file_text(entry.path()));
+    const auto file = read_any(tests::file_text(entry.path()));
     if (summary["kind"] != "CstmrCdtTrfInitn") {
-      BOOST_TEST(!static_cast<bool>(file), name);
-      BOOST_TEST(mentions(file.refusal().detail.in(Lang::en), summary["kind"]), name);
+      BOOST_TEST(mentions(file.refusal, summary["kind"]), name);
       continue;
     }
-    BOOST_REQUIRE_MESSAGE(static_cast<bool>(file), name);
+    BOOST_REQUIRE_MESSAGE(file.refusal.empty(), name << file.refusal);
     ++read_files;
-    BOOST_TEST(file->transfers.size() == summary["counted_txs"].get<std::size_t>(), name);
+    BOOST_TEST(file.transfers.size() == summary["counted_txs"].get<std::size_t>(), name);
     DecimalSum counted;
     BOOST_TEST(counted.add(summary["counted_sum"].get<std::string>()));
-    BOOST_TEST(file->counted_sum == counted.text(), name);
+    DecimalSum ours;
+    for (const auto& one : file.transfers) ours.add(one.amount);
+    BOOST_TEST(ours.text() == counted.text(), name);
     std::size_t i = 0;
     for (const auto& payment : summary["payments"])
       for (const auto& t : payment["transactions"]) {
-        BOOST_TEST(file->transfers.at(i).end_to_end_id == t["end_to_end_id"].get<std::string>(), name);
-        BOOST_TEST(file->transfers.at(i).amount == t["amount"].get<std::string>(), name);
+        BOOST_TEST(file.transfers.at(i).end_to_end_id == t["end_to_end_id"].get<std::string>(), name);
+        BOOST_TEST(file.transfers.at(i).amount == t["amount"].get<std::string>(), name);
         ++i;
       }
     const bool header_warned =
-        std::any_of(file->warnings.begin(), file->warnings.end(),
+        std::any_of(file.warnings.begin(), file.warnings.end(),
                     [](const std::string& w) { return w.starts_with("GrpHdr: NbOfTxs"); });
     if (summary["counts_agree"].is_boolean())
       BOOST_TEST(header_warned == !summary["counts_agree"].get<bool>(), name);
@@ -313,10 +362,9 @@ BOOST_AUTO_TEST_CASE(the_remittance_information_becomes_the_purpose_of_the_order
   const auto purpose = [](const std::string& text) {
     auto one = transfer();
     one.insert(one.rfind("</CdtTrfTxInf>"), "<RmtInf><Ustrd>" + text + "</Ustrd></RmtInf>");
-    const auto file = read_pain001(document(one));
-    BOOST_REQUIRE(file);
-    BOOST_REQUIRE(!file->transfers.at(0).row.refusal);
-    return file->transfers[0].row.order.purpose;
+    const auto file = read(document(one));
+    BOOST_REQUIRE(!file.transfers.at(0).row.refusal);
+    return file.transfers[0].row.order.purpose;
   };
   BOOST_TEST(purpose("Facture F-1,\n  mars") == "Facture F-1, mars");
   BOOST_TEST(purpose(std::string(200, 'x')) == std::string(140, 'x'));

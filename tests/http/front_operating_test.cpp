@@ -147,7 +147,7 @@ BOOST_AUTO_TEST_CASE(an_order_that_waits_says_for_what_and_can_be_called_back) {
   BOOST_TEST(shown.at("waiting").at("release_at") == "2026-11-20T10:00:01.000000Z");
   BOOST_TEST(shown.at("checkpoints").empty());
   BOOST_TEST(shown.at("compensated_by").is_null());
-  check_problem(post(path + "/cancel", "{}"), 422, "missing_field", "/reason");
+  check_problem(post(path + "/cancel", R"({"reason":""})"), 422, "invalid_value", "/reason");
   const auto cancelled = post(path + "/cancel", R"({"reason":"sent by mistake"})");
   BOOST_TEST(cancelled->status == 200);
   const auto gone = Json::parse(cancelled->body);

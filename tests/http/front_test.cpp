@@ -333,7 +333,7 @@ BOOST_AUTO_TEST_CASE(whatever_refuses_an_order_says_what_became_of_the_money) {
   says(post("/api/v1/settlement", good_order, "k"), 404);
   const auto french = post(path, ten_megabytes(), "k", {{"Accept-Language", "fr"}});
   BOOST_TEST(Json::parse(french->body).at("detail") ==
-             "le corps dépasse 1048576 octets. Rien n'a été enregistré.");
+             "le corps dépasse 1048576 octets : il en a 10000000. Rien n'a été enregistré.");
   http->set_default_headers({{"X-API-Key", "key-of-nobody"}});
   says(post(path, good_order, "k"), 401);
   // A question has nothing to record.

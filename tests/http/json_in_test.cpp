@@ -154,8 +154,8 @@ const std::vector<Case> bad_orders{
     {order({{"amount", R"("1e3")"}}), Errc::invalid_value, "/amount"},
     {order({{"amount", "1e3"}}), Errc::invalid_value, "/amount"},
     {order({{"amount", "1E+3"}}), Errc::invalid_value, "/amount"},
-    {order({{"amount", R"(" 1")"}}), Errc::invalid_value, "/amount"},
-    {order({{"amount", R"("1 000")"}}), Errc::invalid_value, "/amount"},
+    {order({{"amount", R"("1 0")"}}), Errc::invalid_value, "/amount"},
+    {order({{"amount", R"("1 00")"}}), Errc::invalid_value, "/amount"},
     {order({{"amount", R"("1,000")"}}), Errc::invalid_value, "/amount"},
     {order({{"amount", R"("0x10")"}}), Errc::invalid_value, "/amount"},
     {order({{"amount", R"("NaN")"}}), Errc::invalid_value, "/amount"},
@@ -174,7 +174,7 @@ const std::vector<Case> bad_orders{
     {order({{"amount", "0"}}), Errc::amount_not_positive, "/amount"},
     {order({{"amount", R"("0")"}}), Errc::amount_not_positive, "/amount"},
     {ghs("0.00"), Errc::amount_not_positive, "/amount"},
-    {order({{"amount", "1.0"}}), Errc::amount_decimals, "/amount"},
+    {order({{"amount", "1.000"}}), Errc::amount_decimals, "/amount"},
     {order({{"amount", R"("0.001")"}}), Errc::amount_decimals, "/amount"},
     {ghs(R"("150.255")"), Errc::amount_decimals, "/amount"},
     {ghs("10.999999999999999999"), Errc::amount_decimals, "/amount"},
@@ -196,7 +196,7 @@ const std::vector<Case> bad_orders{
     {order({{"settlement_date", R"("2026-11-20T10:00:00Z")"}}), Errc::invalid_value, "/settlement_date"},
     {order({{"settlement_date", R"("tomorrow")"}}), Errc::invalid_value, "/settlement_date"},
     {order({{"settlement_date", "20261120"}}), Errc::wrong_type, "/settlement_date"},
-    {order({{"settlement_date", "null"}}), Errc::wrong_type, "/settlement_date"},
+    {order({{"settlement_date", "true"}}), Errc::wrong_type, "/settlement_date"},
     {order({{"priority", R"("normal")"}}), Errc::invalid_value, "/priority"},
     {order({{"priority", "1"}}), Errc::wrong_type, "/priority"},
     {order({{"method", R"("FAX")"}}), Errc::invalid_value, "/method"},
@@ -207,11 +207,11 @@ const std::vector<Case> bad_orders{
     {order({{"outside_window", "true"}}), Errc::wrong_type, "/outside_window"},
     {order({{"past_date", R"("yesterday")"}}), Errc::invalid_value, "/past_date"},
     {order({{"insufficient_funds", R"("QUEUE")"}}), Errc::invalid_value, "/insufficient_funds"},
-    {order({{"insufficient_funds", "null"}}), Errc::wrong_type, "/insufficient_funds"},
+    {order({{"insufficient_funds", "true"}}), Errc::wrong_type, "/insufficient_funds"},
     {order({{"insuficient_funds", R"("queue")"}}), Errc::unknown_field, "/insuficient_funds"},
     {order({{"metadata", R"("a")"}}), Errc::wrong_type, "/metadata"},
     {order({{"metadata", "[]"}}), Errc::wrong_type, "/metadata"},
-    {order({{"metadata", "null"}}), Errc::wrong_type, "/metadata"},
+    {order({{"metadata", "true"}}), Errc::wrong_type, "/metadata"},
     {order({{"metadata", R"({"a":)" + text_of(4096) + "}"}}), Errc::invalid_value, "/metadata"},
     {order({{"metadata", R"({"a":[1,]})"}}), Errc::malformed_body, "/metadata/a/1"},
     {order({{"metadata", R"({"a":tru})"}}), Errc::malformed_body, "/metadata/a"},
@@ -231,7 +231,7 @@ const std::vector<Case> bad_accounts{
     {account({{"name", text_of(141)}}), Errc::invalid_value, "/name"},
     {account({{"name", R"("a\tb")"}}), Errc::invalid_value, "/name"},
     {account({{"name", "{}"}}), Errc::wrong_type, "/name"},
-    {account({{"floor", "null"}}), Errc::wrong_type, "/floor"},
+    {account({{"floor", "true"}}), Errc::wrong_type, "/floor"},
     {account({{"floor", R"("1.5")"}}), Errc::amount_decimals, "/floor"},
     {account({{"floor", R"("--1")"}}), Errc::invalid_value, "/floor"},
     {account({{"floor", R"("100")"}}), Errc::invalid_value, "/floor"},
@@ -306,7 +306,23 @@ BOOST_AUTO_TEST_CASE(every_bad_order_is_refused_by_field_and_code) {
   BOOST_TEST(bad_orders.size() >= 100U);
   check(bad_orders, [](std::string& body) { return parse_order(body, today); });
 }
-BOOST_AUTO_TEST_CASE(every_bad_account_is_refused_by_field_and_code) { check(bad_accounts, parse_account); }
+BOOST_AUTO_TEST_CASE(
+    an_order_means_the_same_with_null_for_optional_fields_and_with_other_forms_of_its_values) {
+  auto plain = order({}), untidy = order({{"obligation_id", R"(" OB-1 ")"},
+                                          {"amount", R"("150 000,00")"},
+                                          {"settlement_date", "null"},
+                                          {"metadata", "null"},
+                                          {"insufficient_funds", "null"}});
+  const auto one = parse_order(plain, "2026-11-21"), other = parse_order(untidy, "2026-11-21");
+  BOOST_REQUIRE(one && other);
+  BOOST_TEST(other.value->order.obligation_id == "OB-1");
+  BOOST_TEST(other.value->order.amount.minor == one.value->order.amount.minor);
+  BOOST_TEST(other.value->asked_date == "");
+}
+
+BOOST_AUTO_TEST_CASE(every_bad_account_is_refused_by_field_and_code) {
+  check(bad_accounts, [](std::string& body) { return parse_account(body); });
+}
 BOOST_AUTO_TEST_CASE(every_bad_funding_is_refused_by_field_and_code) { check(bad_fundings, parse_funding); }
 BOOST_AUTO_TEST_CASE(every_bad_batch_is_refused_as_a_whole) {
   check(bad_batches, [](std::string& body) { return parse_batch(body, today); });

@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(what_has_left_is_not_cancelled_and_the_answer_names_its_sta
   check_problem(late, 409, "illegal_transition", "path:id");
   BOOST_TEST(Json::parse(late->body).at("detail").get<std::string>().find("PROCESSING") != std::string::npos,
              late->body);
-  BOOST_TEST(post("/api/v1/payments/" + id + "/cancel", "{}", "")->status == 422);
+  BOOST_TEST(post("/api/v1/payments/" + id + "/cancel", R"({"reason":7})", "")->status == 422);
   {
     const std::lock_guard lock(books->mutex);
     books->settlements.begin()->second.status = Status::PENDING;

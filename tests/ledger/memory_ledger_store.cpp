@@ -1,5 +1,6 @@
 #include "tests/ledger/memory_ledger_store.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/funding.hpp"
 
 #include <algorithm>
@@ -284,8 +285,9 @@ void MemoryBooks::write(const LedgerBatch& b, std::int64_t writer_epoch) {
   for (const OpenedRow& row : b.opened) {
     settlements.emplace(row.settlement->id, row);
     settlement_keys.emplace(Key{row.settlement->caller, row.idempotency_key}, row.settlement->id);
-    by_obligation[{row.settlement->order.from_bank, row.settlement->order.obligation_id}].push_back(
-        row.settlement->id);
+    by_obligation[{std::string(short_bic(row.settlement->order.from_bank)),
+                   row.settlement->order.obligation_id}]
+        .push_back(row.settlement->id);
   }
   for (const ChangedRow& row : b.changed) settlements.at(row.settlement->id).settlement = row.settlement;
   for (const auto& [id, delta] : b.deltas) {

@@ -33,6 +33,10 @@ SimPayroll::SimPayroll(VirtualActors& world, const LedgerActor& ledger,
                      .payee = inside ? here : outside,
                      .amount = 10 + n,
                      .operator_code = std::string(inside ? in_house : "MTN-CI")});
+    if (!inside && n % 2 == 0) {
+      rows_.back().payee = {};
+      rows_.back().party = {IdType::PERSONAL_ID, "CI00" + std::to_string(n)};
+    }
     if (chance.per_mille(100)) rows_.back().errors.emplace_back();
   }
 }

@@ -10,7 +10,7 @@ namespace settled::tests {
 using namespace std::chrono_literals;
 namespace {
 /// The same bank plays an operator of wallets.
-const WalletRail operators{.connector = "wallets", .operators = {"MTN-CI"}};
+const WalletRail operators{.connector = "wallets", .operators = {"MTN-CI"}, .any_party = true};
 }  // namespace
 
 LedgerWriterActor::behavior_type quiet_writer(LedgerWriterActor::stateful_pointer<LedgerWriterState> self,
@@ -141,8 +141,11 @@ void SimProcess::start_intake() {
             if (verdict_.keeps()) verdict_.note("recovered " + std::to_string(report.taken_up));
           }};
   settings.rules.push_back({.connector = "bank", .banks = {"*"}, .methods = {}});
-  settings.rules.push_back(
-      {.connector = operators.connector, .banks = operators.operators, .methods = {}, .wallets = true});
+  settings.rules.push_back({.connector = operators.connector,
+                            .banks = operators.operators,
+                            .methods = {},
+                            .wallets = true,
+                            .any_party = true});
   settings.rails.push_back(std::make_shared<SettlementContext>(
       SettlementContext{.ledger = ledger_,
                         .rail = rail_,

@@ -146,7 +146,7 @@ BOOST_AUTO_TEST_CASE(what_is_rare_is_found_without_reading_the_whole_table) {
     };
     const int by_index = scans(index), whole = scans("settlement_transactions");
     search_settlements(tx, search);
-    BOOST_TEST(scans(index) == by_index + 1);
+    BOOST_TEST(scans(index) == by_index + (search.from_bank.empty() ? 1 : 2));  // a BIC has two spellings
     BOOST_TEST(scans("settlement_transactions") == whole);
   }
 }

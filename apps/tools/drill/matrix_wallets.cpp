@@ -288,10 +288,10 @@ std::string file_over_mojaloop(const RowSettings& settings) {
   open_account(site, "nostro", "MOJA-CI", "XOF", "100000000");
   const auto employer = open_account(site, "vostro", "ABIDCIAB", "XOF", "100000000");
   const int rows = settings.length(200, 500);
-  std::string file = "msisdn,amount\n";
+  std::string file = "type_id,valeur_id,amount\n";
   // The answer for a number that ends in 533 is lost, and one that ends in 530 is refused.
   for (int i = 0; i < rows; ++i)
-    file += "225070" + std::to_string(1'000 + i) +
+    file += (i % 2 == 0 ? "MSISDN,225070" : "PERSONAL_ID,CI00") + std::to_string(1'000 + i) +
             (i % 33 == 7   ? "533"
              : i % 50 == 9 ? "530"
                            : "001") +

@@ -4,6 +4,7 @@
 #include "apps/tools/sandbox/teller.hpp"
 #include "domain/bank.hpp"
 #include "domain/settlement.hpp"
+#include "domain/written_amount.hpp"
 #include "security/hmac.hpp"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 #include "apps/tools/sandbox/operators.hpp"
 
 #include "apps/tools/sandbox/customer.hpp"
+#include "domain/written_amount.hpp"
 #include "security/hmac.hpp"
 #include "text/json_value.hpp"
 

@@ -1,0 +1,97 @@
+#include "domain/party.hpp"
+
+#include "domain/written_amount.hpp"
+#include "text/catalogue.hpp"
+#include "text/catalogue_files.hpp"
+#include "text/closest_name.hpp"
+#include "text/hex.hpp"
+#include "text/plain_text.hpp"
+#include "text/unicode.hpp"
+#include "text/utf8.hpp"
+#include "text/words.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace settled {
+namespace {
+constexpr std::array<std::string_view, 8> id_types{"MSISDN", "EMAIL",      "PERSONAL_ID", "BUSINESS",
+                                                   "DEVICE", "ACCOUNT_ID", "IBAN",        "ALIAS"};
+static_assert(id_types.size() == static_cast<std::size_t>(IdType::ALIAS) + 1);
+constexpr std::size_t party_id_max = 128;  // FSPIOP, PartyIdentifier
+
+/// "Personal ID" as "personalid".
+std::string letters_of(std::string_view text) {
+  std::string letters;
+  for (const std::string& word : folded_words(text)) letters += word;
+  return letters;
+}
+
+/// ISO 7064, MOD 97-10.
+bool is_iban(std::string_view text) {
+  if (text.size() < 15 || text.size() > 34) return false;
+  int rest = 0;
+  const auto turned = std::string(text.substr(4)).append(text.substr(0, 4));
+  for (const char c : turned) {
+    if (c >= '0' && c <= '9')
+      rest = (rest * 10 + c - '0') % 97;
+    else if (c >= 'A' && c <= 'Z')
+      rest = (rest * 100 + c - 'A' + 10) % 97;
+    else
+      return false;
+  }
+  return rest == 1;
+}
+}  // namespace
+
+std::string_view to_string(IdType type) { return id_types.at(static_cast<std::size_t>(type)); }
+
+Result<IdType> id_type_from(std::string_view text) {
+  if (const auto type = named<IdType>(id_types, text)) return *type;
+  const auto letters = letters_of(text);
+  constexpr std::array<std::string_view, 5> phone{"phone", "phonenumber", "telephone", "tel", "mobile"};
+  if (std::ranges::count(phone, letters) > 0) return IdType::MSISDN;
+  for (std::size_t i = 0; i < id_types.size(); ++i)
+    if (letters == letters_of(id_types[i])) return static_cast<IdType>(i);
+  return Refusal{Errc::invalid_value, "", say_file("no_id_type", excerpt(text)),
+                 verbatim(listed({id_types.begin(), id_types.end()}))};
+}
+
+std::string Party::text() const { return id.empty() ? id : std::string(to_string(type)) + '/' + id; }
+
+std::string Party::masked() const {
+  const std::size_t shown = type == IdType::EMAIL || id.size() < 8 ? 0 : 4;
+  return Party{type, std::string(id.size() - shown, '*') + id.substr(id.size() - shown)}.text();
+}
+
+std::uint64_t Party::number() const { return stable_hash(text()) >> 2U | std::uint64_t{1} << 62U; }
+
+Party recorded_party(std::string_view text) {
+  const auto slash = text.find('/');
+  const auto type = slash == text.npos ? std::nullopt : named<IdType>(id_types, text.substr(0, slash));
+  return type && type != IdType::MSISDN ? Party{*type, std::string(text.substr(slash + 1))} : Party{};
+}
+
+Result<Party> party_from(IdType type, std::string_view id) {
+  const auto refuse = [&](Text detail, Text allowed) {
+    return Refusal{Errc::invalid_value, "", std::move(detail), std::move(allowed)};
+  };
+  if (shortened_number(id)) return refuse(say("amount_shortened", excerpt(id)), say_file("text_format"));
+  Party party{type, std::string(without_outer_blanks(id))};
+  if (type == IdType::IBAN) {
+    party.id = with_plain_blanks(party.id);
+    std::erase(party.id, ' ');
+    if (!is_iban(party.id)) return refuse(say_file("no_iban", excerpt(id)), say_file("iban_form"));
+  }
+  // A script has taken it for a number, so its first zeros are lost, too.
+  if (party.id.ends_with(".0") && all_digits(std::string_view(party.id).substr(0, party.id.size() - 2)))
+    return refuse(say_file("id_as_number", excerpt(id)), say_file("text_format"));
+  // The id becomes a part of a URL at the scheme.
+  if (party.id.empty() || party.id.size() > party_id_max || !visible_ascii(party.id) ||
+      party.id.find_first_of("/?#%\\") != party.id.npos || party.id.starts_with('.') ||
+      (type == IdType::EMAIL && party.id.find('@') == party.id.npos))
+    return refuse(say_file("no_party_id", excerpt(id), to_string(type)),
+                  say_file("party_id_form", party_id_max));
+  return party;
+}
+}  // namespace settled

@@ -1,0 +1,250 @@
+#include "formats/heading.hpp"
+
+#include "formats/file_kind.hpp"
+#include "formats/workbook.hpp"
+#include "text/catalogue.hpp"
+#include "text/catalogue_files.hpp"
+#include "text/plain_text.hpp"
+#include "text/unicode.hpp"
+#include "text/utf8.hpp"
+#include "text/words.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+using Titles = std::vector<std::string>;
+
+bool has_digit(std::string_view text) { return text.find_first_of(ten_digits) != text.npos; }
+
+Titles titles_in(const SheetRow& row) {
+  Titles titles;
+  for (const SheetCell& cell : row.cells)
+    titles.push_back(with_plain_blanks(without_outer_blanks(cell.text)));
+  return titles;
+}
+
+/// "Nom, Prénom"; long lists are cut.
+std::string list_of(const Titles& names) {
+  constexpr std::size_t shown_max = 30;
+  std::string list;
+  for (std::size_t i = 0; i < std::min(names.size(), shown_max); ++i)
+    if (!names[i].empty()) list += (list.empty() ? "" : ", ") + excerpt(names[i]);
+  return names.size() > shown_max ? list + " …" : list;
+}
+
+std::vector<std::size_t> chosen_places(const Titles& titles, const std::string& choice) {
+  std::vector<std::size_t> places;
+  const auto words = folded_words(choice);
+  for (std::size_t i = 0; i < titles.size(); ++i)
+    if (titles[i] == choice || (!words.empty() && folded_words(titles[i]) == words)) places.push_back(i);
+  for (std::size_t i = 0; i < titles.size() && places.empty(); ++i)
+    if (column_letters(i) == choice && !titles[i].empty()) places.push_back(i);
+  return places;
+}
+
+std::vector<std::size_t> known_places(const std::vector<ReadTitle>& titles, const TableColumn& column) {
+  std::vector<std::size_t> strong, weak, net;
+  for (std::size_t i = 0; i < titles.size(); ++i) {
+    if (titles[i].field == column.field) (titles[i].weak ? weak : strong).push_back(i);
+    if (titles[i].field.empty() && titles[i].says_net) net.push_back(i);
+  }
+  auto places = strong.empty() ? weak : strong;
+  // Beside "Net perçu", "Salaire" may be the gross.
+  if (column.holds == TableColumn::Holds::amount && places.size() == 1 && !titles[places[0]].says_net)
+    places.insert(places.end(), net.begin(), net.end());
+  if (!column.decides && column.holds != TableColumn::Holds::name && places.size() > 1) places.resize(1);
+  return places;
+}
+
+/// Titles in two rows. A title above also stands above the next columns, if it is merged with them.
+Titles stacked(const Titles& above, const Titles& below, const TableForm& form) {
+  Titles titles(std::max(above.size(), below.size()));
+  std::string group;
+  for (std::size_t i = 0; i < titles.size(); ++i) {
+    const auto top = i < above.size() ? above[i] : "", bottom = i < below.size() ? below[i] : "";
+    if (!top.empty() || bottom.empty()) group = top;
+    titles[i] = bottom.empty() ? top : std::string(trimmed(std::string(group).append(" ").append(bottom)));
+    const auto alone = read_title(bottom, form);
+    if (read_title(titles[i], form).field.empty() && !alone.field.empty() && !alone.weak) titles[i] = bottom;
+  }
+  return titles;
+}
+
+/// True for a row below the titles that goes on with them: "Brut" and "Net" below "Salaire", or "(FCFA)".
+bool continues(const Heading& heading, const Titles& row, const TableForm& form) {
+  const auto at = [&](TableColumn::Holds holds) {
+    const auto place = heading.places[form.place(holds)].front();
+    return place < row.size() ? row[place] : "";
+  };
+  const auto amount = at(TableColumn::Holds::amount);
+  const bool scale = amount.find("000") != amount.npos && !written_amount(amount);  // "x 1000"
+  return at(TableColumn::Holds::payee).empty() && !amount.empty() &&
+         std::ranges::none_of(
+             row, [&](const std::string& cell) { return has_digit(cell) && !(scale && cell == amount); });
+}
+
+struct Search {
+  Heading heading;        // the complete one, or the one that comes nearest
+  bool complete = false;  // all required fields have a column
+  bool has_rows = false;  // below it
+  std::optional<Refusal> refusal = {};
+};
+
+Search search(const Sheet& sheet, const TableForm& form, const FileChoices& choices) {
+  Search found;
+  const auto rows = sheet.rows();
+  const auto take = [&](Titles titles, std::size_t row, bool in_any_case) {
+    auto heading = heading_of(std::move(titles), form, choices);
+    heading.last_row = row;
+    const bool complete = is_complete(heading, form);
+    const auto rank = [](const Heading& one) { return std::pair(one.fields_found(), one.titles.size()); };
+    if (!in_any_case && !complete && found.heading.last_row != 0 && rank(heading) <= rank(found.heading))
+      return;
+    found.heading = std::move(heading);
+    found.complete = complete;
+  };
+  Titles above;
+  for (std::size_t seen = 0; seen <= rows_above_titles_max;) {
+    const auto row = rows->next();
+    if (!row) break;
+    auto titles = titles_in(*row);
+    if (row->problem.empty() && std::ranges::all_of(titles, &std::string::empty)) continue;
+    ++seen;
+    if (found.complete) {
+      found.has_rows = true;
+      if (continues(found.heading, titles, form))
+        take(stacked(found.heading.titles, titles, form), row->number, true);
+      return found;
+    }
+    take(titles, row->number, false);
+    if (!found.complete && !above.empty() && std::ranges::none_of(titles, has_digit))
+      if (auto both = stacked(above, titles, form); is_complete(heading_of(both, form, choices), form))
+        take(std::move(both), row->number, true);
+    above = std::move(titles);
+  }
+  found.refusal = rows->refusal();
+  return found;
+}
+
+Refusal ask_for_column(std::string_view field, Text why) {
+  return {Errc::file_refused, std::string(field) + "_column", std::move(why),
+          say_file("choose_column", field)};
+}
+
+Refusal why_incomplete(const Search& found, const TableForm& form) {
+  const Heading& heading = found.heading;
+  Titles required;
+  for (const TableColumn& column : form.columns)
+    if (column.required) required.emplace_back(column.field);
+  if (found.refusal) return *found.refusal;
+  if (heading.last_row == 0)
+    return file_refusal(say_file("file_empty"), say_file("title_row", list_of(required)));
+  const auto missing = std::ranges::find_if(
+      required, [&](const std::string& field) { return heading.places[form.place(field)].empty(); });
+  const bool numbers =
+      std::ranges::any_of(heading.titles, [](const auto& title) { return !!written_amount(title); });
+  if (missing == required.end() || (heading.fields_found() == 0 && numbers))
+    return file_refusal(say_file("no_titles", heading.last_row, list_of(heading.titles)),
+                        say_file("title_row", list_of(required)));
+  return ask_for_column(*missing,
+                        say_file("column_missing", *missing, heading.last_row, list_of(heading.titles)));
+}
+
+std::optional<Refusal> check_columns(const Heading& heading, const TableForm& form,
+                                     const FileChoices& choices) {
+  for (const auto& [field, choice] : choices.columns)
+    if (choice != "none" && heading.places.at(form.place(field)).empty())
+      return ask_for_column(field, say_file("no_such_column", excerpt(choice), list_of(heading.titles)));
+  for (std::size_t i = 0; i < form.columns.size(); ++i) {
+    const auto& places = heading.places[i];
+    const auto named = [&](std::size_t n) {
+      return say_file("titled_column", excerpt(heading.titles[places[n]]), column_letters(places[n]));
+    };
+    if (places.size() > 1 && form.columns[i].holds != TableColumn::Holds::name)
+      return ask_for_column(form.columns[i].field,
+                            say_file("columns_compete", named(0), named(1), form.columns[i].field));
+  }
+  return std::nullopt;
+}
+
+Refusal ask_for_sheet(Text why) {
+  return {Errc::file_refused, "sheet", std::move(why), say_file("choose_sheet")};
+}
+
+Result<std::vector<Sheet>> sheets_of(const FileBytes& content, const FileChoices& choices) {
+  const auto kind = kind_of_file(content);
+  if (!kind) return kind.refusal();
+  if (*kind == FileKind::xml) return file_refusal(say_file("other_format", "XML"), say_file("save_as_xlsx"));
+  if (*kind == FileKind::text) return text_sheets(content);
+  auto sheets = workbook_sheets(content);
+  if (!sheets || choices.sheet.empty()) return sheets;
+  Titles names;
+  for (const Sheet& sheet : *sheets) names.push_back(sheet.name);
+  const auto exact = std::ranges::find(*sheets, choices.sheet, &Sheet::name);
+  if (exact != sheets->end()) return std::vector{*exact};
+  std::erase_if(*sheets,
+                [&](const Sheet& one) { return folded_words(one.name) != folded_words(choices.sheet); });
+  if (sheets->empty())
+    return ask_for_sheet(say_file("no_such_sheet", excerpt(choices.sheet), list_of(names)));
+  return sheets;
+}
+}  // namespace
+
+std::size_t Heading::fields_found() const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(places, [](const auto& one) { return !one.empty(); }));
+}
+
+Heading heading_of(Titles titles, const TableForm& form, const FileChoices& choices) {
+  Heading heading{.titles = std::move(titles)};
+  heading.places.resize(form.columns.size());
+  std::vector<ReadTitle> read;
+  for (const std::string& title : heading.titles) read.push_back(read_title(title, form));
+  for (const auto& [field, choice] : choices.columns) {
+    auto& places = heading.places.at(form.place(field));
+    if (choice != "none") places = chosen_places(heading.titles, choice);
+    for (const std::size_t place : places) read[place] = {.unit = read[place].unit};
+  }
+  for (std::size_t i = 0; i < form.columns.size(); ++i)
+    if (!choices.columns.contains(std::string(form.columns[i].field)))
+      heading.places[i] = known_places(read, form.columns[i]);
+  if (const auto& amount = heading.places[form.place(TableColumn::Holds::amount)]; !amount.empty())
+    heading.unit = read[amount.front()].unit;
+  return heading;
+}
+
+bool is_complete(const Heading& heading, const TableForm& form) {
+  for (std::size_t i = 0; i < form.columns.size(); ++i) {
+    const auto& places = heading.places[i];
+    // A column that is chosen by its letter would make a payment the title row.
+    if (form.columns[i].required && (places.empty() || written_amount(heading.titles[places.front()])))
+      return false;
+  }
+  return true;
+}
+
+Result<FoundTable> find_table(const FileBytes& content, const TableForm& form, const FileChoices& choices) {
+  const auto sheets = sheets_of(content, choices);
+  if (!sheets) return sheets.refusal();
+  std::optional<Search> best;
+  const Sheet* chosen = nullptr;
+  Titles with_payments;
+  const auto rank = [](const Search& one) {
+    return std::tuple(one.complete, one.has_rows, one.heading.fields_found(), one.heading.titles.size());
+  };
+  for (const Sheet& sheet : *sheets) {
+    auto found = search(sheet, form, choices);
+    if (sheet.delimiter == 0 && found.refusal) return std::move(*found.refusal);
+    if (sheet.delimiter == 0 && found.complete && found.has_rows) with_payments.push_back(sheet.name);
+    if (best && rank(found) <= rank(*best)) continue;
+    best = std::move(found);
+    chosen = &sheet;
+  }
+  ensure(best && chosen, "a file has a sheet");
+  if (with_payments.size() > 1) return ask_for_sheet(say_file("sheets_compete", list_of(with_payments)));
+  if (!best->complete) return why_incomplete(*best, form);
+  if (auto wrong = check_columns(best->heading, form, choices)) return std::move(*wrong);
+  return FoundTable{*chosen, std::move(best->heading)};
+}
+}  // namespace settled

@@ -1,0 +1,58 @@
+// Which field a column's title means. Capitals, accents, signs, the order of words and small words such as
+// "de" make no difference. Nor do a currency, a month and a year: "Salaire net de décembre (FCFA)".
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace settled {
+
+/// Each list has small words without accents, with blanks between them. A title fits if it has one of `says`,
+/// one of `and_says`, and no word that is in none of the lists. So "Montant (milliers)" is no amount.
+struct Title {
+  std::string_view field;
+  std::string_view says;
+  std::string_view and_says = {};
+  std::string_view with = {};
+  bool weak = false;  // it counts only if no other column is this field: "Numéro"
+};
+
+struct TableColumn {
+  enum class Holds : std::uint8_t {
+    words,  // never a number
+    name,   // words; several columns are joined
+    id,     // may be a number
+    payee,  // a row without it is a total or a remark
+    amount,
+    currency,
+  };
+  std::string_view field;
+  Holds holds = Holds::words;
+  bool required = false;
+  /// The payment depends on it, so two columns for it refuse the file. Otherwise the first one is read.
+  bool decides = required;
+};
+
+/// One kind of table, such as a payroll. REQUIRES: one column has the amount, and one the payee.
+struct TableForm {
+  std::span<const TableColumn> columns;
+  std::span<const Title> titles;  // the first one that fits counts
+
+  /// The place of a field in `columns`. REQUIRES: there is such a field.
+  std::size_t place(std::string_view field) const;
+  std::size_t place(TableColumn::Holds holds) const;
+};
+
+struct ReadTitle {
+  std::string_view field = {};  // empty: none
+  bool weak = false;
+  std::string unit = {};  // a currency in the title, as written
+  bool says_net = false;  // it may be what is paid, although we do not know it: "Net perçu"
+  bool remark = false;    // "Note", "Fonction": words that no reader needs
+};
+ReadTitle read_title(std::string_view title, const TableForm& form);
+
+}  // namespace settled

@@ -1,0 +1,100 @@
+#include "formats/workbook_values.hpp"
+
+#include "text/time.hpp"
+#include "text/utf8.hpp"
+#include "text/words.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+
+namespace settled {
+namespace {
+constexpr std::size_t exact_digits = 15;
+/// A difference of two amounts is wrong from about its tenth decimal on. No currency has more than four.
+constexpr int decimals_max = 7;
+
+/// Without quoted texts, escaped characters and parts in brackets.
+std::string signs_of(std::string_view code) {
+  std::string signs;
+  for (std::size_t at = 0; at < code.size(); ++at) {
+    const char c = code[at];
+    if (c == '"' || c == '[')
+      at = std::min(code.find(c == '"' ? '"' : ']', at + 1), code.size());
+    else if (c == '\\' || c == '_' || c == '*')
+      ++at;
+    else
+      signs += c;
+  }
+  return signs;
+}
+
+std::string decimal_text(double number) {
+  std::array<char, 64> text{};
+  const auto print = [&](auto... form) {
+    return std::string(text.data(),
+                       std::to_chars(text.data(), text.data() + text.size(), number, form...).ptr);
+  };
+  if (std::abs(number) >= 1e15) return print(std::chars_format::scientific);
+  const auto whole_digits = print(std::chars_format::fixed, 0).size();
+  const int decimals =
+      std::clamp(static_cast<int>(exact_digits) - static_cast<int>(whole_digits), 0, decimals_max);
+  auto digits = print(std::chars_format::fixed, decimals);
+  if (decimals > 0) digits.erase(digits.find_last_not_of('0') + 1);
+  if (digits.ends_with('.')) digits.pop_back();
+  return digits;
+}
+
+std::string day_of_serial(double serial, bool from_1904) {
+  constexpr std::int64_t serial_of_1970 = 25'569, days_to_1904 = 1'462, last = 2'958'465;
+  const auto day =
+      static_cast<std::int64_t>(std::clamp<double>(serial, 0, last)) + (from_1904 ? days_to_1904 : 0);
+  // An earlier day is an amount that the spreadsheet has taken for a date, or a time of day.
+  if (day <= serial_of_1970 || day >= last) return "#DATE";
+  return rfc3339((day - serial_of_1970) * 86'400 * one_second).substr(0, 10);
+}
+}  // namespace
+
+NumberFormat built_in_format(int id) {
+  return {.date = (id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 45 && id <= 47) ||
+                  (id >= 50 && id <= 58)};
+}
+
+NumberFormat format_with_code(std::string_view code) {
+  const auto signs = signs_of(code);
+  if (signs.find_first_of("0#") == signs.npos) return {.date = signs.find_first_of("dmyDMY") != signs.npos};
+  if (signs.find_first_not_of("0# -") != signs.npos) return {};
+  const auto from_first_zero = std::string_view(signs).substr(std::min(signs.find('0'), signs.size()));
+  const auto digits = std::ranges::count_if(from_first_zero, [](char c) { return c == '0' || c == '#'; });
+  return {.digits = static_cast<std::uint8_t>(std::min<std::ptrdiff_t>(digits, 30))};
+}
+
+SheetCell number_cell(std::string_view value, NumberFormat format, bool dates_from_1904) {
+  SheetCell cell{std::string(value), SheetCell::Kind::number};
+  if (format.date || !all_digits(value) || value.size() > exact_digits) {
+    double number = 0;
+    const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
+    if (error != std::errc{} || end != value.data() + value.size() || !std::isfinite(number))
+      return {std::string(value)};
+    if (format.date) return {day_of_serial(number, dates_from_1904)};
+    cell.text = decimal_text(number);
+  }
+  if (cell.text.size() < format.digits && all_digits(cell.text))
+    cell.text.insert(0, format.digits - cell.text.size(), '0');
+  return cell;
+}
+
+std::string unescaped_cell_text(std::string text) {
+  constexpr std::size_t size = 7;
+  for (auto at = text.find("_x"); at != text.npos && at + size <= text.size(); at = text.find("_x", at + 1)) {
+    unsigned code = 0;
+    const char* last = text.data() + at + size - 1;
+    if (std::from_chars(text.data() + at + 2, last, code, 16).ptr != last || *last != '_') continue;
+    std::string character;
+    append_utf8(character, code >= 0xD800 && code < 0xE000 ? char32_t{0xFFFD} : char32_t{code});
+    text.replace(at, size, character);
+  }
+  return text;
+}
+}  // namespace settled

@@ -1,0 +1,11 @@
+// What a payroll clerk downloads: an empty file to fill in, and the result of a file.
+#pragma once
+#include "http/call.hpp"
+#include "http/desk.hpp"
+
+namespace settled {
+
+Task bulk_template(Call& call);
+Task bulk_result(Call& call);
+
+}  // namespace settled

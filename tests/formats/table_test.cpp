@@ -1,0 +1,137 @@
+// The table in a sheet: its titles, its columns, and the rows around it.
+#include "tests/formats/saved_files.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+namespace settled {
+BOOST_AUTO_TEST_SUITE(table_test)
+using tests::read_payroll;
+namespace {
+const std::string titles = "Téléphone;Montant;Nom\n",
+                  rows = "+2250505000001;150000;Awa\n+2250505000002;95000;Moussa\n";
+const std::string table = titles + rows;
+const std::string both = "+2250505000001 150000, +2250505000002 95000";
+std::string titled(const std::string& phone, const std::string& amount) {
+  return phone + ';' + amount + ";Nom\n" + rows;
+}
+using Names = std::vector<std::string>;
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(the_titles_are_found_below_whatever_stands_above_them) {
+  for (const std::string above :
+       {"\n", "sep=;\r\n", "Atelier Bleu, Abidjan\nPaie de décembre;;\n;;\n", "Téléphone;27 20 00 00 00\n",
+        "Montant;Devise\n245000;XOF\n\n", "Salarié;Paie;\n"})
+    BOOST_TEST(read_payroll(above + table).text() == both, above);
+  BOOST_TEST(read_payroll("sep=;\n" + titles + "77;1;A\n").text() == "row 2 is wrong");
+}
+
+BOOST_AUTO_TEST_CASE(each_encoding_and_delimiter_gives_the_same_rows) {
+  for (const char delimiter : {';', ',', '\t', '|'}) {
+    auto text = titles + rows;
+    std::ranges::replace(text, ';', delimiter);
+    for (const auto& saved : {text, tests::in_utf16(text, true), tests::in_utf16(text, false),
+                              tests::in_utf16(text, false).substr(2)})
+      BOOST_TEST(read_payroll(saved).text() == both);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(titles_are_read_in_both_languages_with_units_and_either_form_of_accents) {
+  for (const std::string phone :
+       {"N° Téléphone", "Te\u0301le\u0301phone", "MoMo Number", "TEL.", "Numéro du bénéficiaire",
+        "phoneNumber", "N° Mobile Money", "payee_identifier", "Contact", "receiver_msisdn"})
+    BOOST_TEST(read_payroll(titled(phone, "Montant")).text() == both, phone);
+  for (const std::string amount :
+       {"Montant (FCFA)", "Net à payer", "Montant net en F CFA", "NetPay", "Salaire de décembre 2026",
+        "amount_xof", "Take-home pay", "Amount to be paid"})
+    BOOST_TEST(read_payroll(titled("Téléphone", amount)).text() == both, amount);
+}
+
+BOOST_AUTO_TEST_CASE(a_title_that_changes_the_meaning_of_the_number_is_not_taken_for_the_amount) {
+  for (const std::string amount :
+       {"Montant (milliers)", "Amount (pesewas)", "Montant x 1000", "Salaire brut", "Montant KFCFA"})
+    BOOST_TEST(read_payroll(titled("Téléphone", amount)).refusal.field == "amount_column", amount);
+  BOOST_TEST(read_payroll(titles + ";en milliers;\n" + rows).refusal.field == "amount_column");
+  BOOST_TEST(read_payroll("Téléphone;Montant (EUR);Nom\n" + rows).text() == "row 2 is wrong, row 3 is wrong");
+  BOOST_TEST(read_payroll("payer_msisdn;Montant;Nom\n" + rows).refusal.field == "msisdn_column");
+}
+
+BOOST_AUTO_TEST_CASE(columns_that_are_not_needed_are_left_out_and_named) {
+  const auto file = read_payroll(
+      ";Numéro;Prénom;Nom;Fonction;Téléphone;Salaire brut;Net\n0;1;Awa;Sy;Chef;+2250505000001;9;7\n");
+  BOOST_TEST(file.text() == "+2250505000001 7");
+  BOOST_TEST(file.rows.at(0).name == "Awa Sy");
+  BOOST_TEST(file.layout.columns_left_out == (Names{"Numéro", "Fonction", "Salaire brut", "(A)"}));
+  BOOST_TEST(file.layout.titles.at("amount") == "Net");
+}
+
+BOOST_AUTO_TEST_CASE(two_columns_that_compete_are_both_named_and_the_client_chooses) {
+  for (const std::string net : {"Net à payer", "Net perçu"}) {
+    const auto file = "Téléphone;Salaire;" + net + "\n+2250505000001;180000;150000\n";
+    BOOST_TEST(read_payroll(file).says("\"Salaire\" (column B) and \"" + net + "\" (column C)"));
+    BOOST_TEST(read_payroll(file, {.columns = {{"amount", net}}}).text() == "+2250505000001 150000");
+    BOOST_TEST(read_payroll(file, {.columns = {{"amount", "B"}}}).text() == "+2250505000001 180000");
+    BOOST_TEST(read_payroll(file, {.columns = {{"amount", "Prime"}}}).refusal.field == "amount_column");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(titles_may_have_two_rows) {
+  BOOST_TEST(read_payroll("Téléphone;Salaire;\n;Brut;Net\n+2250505000001;9;7\n").text() ==
+             "+2250505000001 7");
+  BOOST_TEST(read_payroll(titles + ";(FCFA);\n" + rows).text() == both);
+}
+
+BOOST_AUTO_TEST_CASE(a_type_column_is_obeyed) {
+  const auto file =
+      read_payroll("partyIdType,partyIdentifier,amount\nPHONE,0505000001,5\nPERSONAL_ID,0505000001,6\n",
+                   {.country = "225"});
+  BOOST_TEST(file.text() == "+2250505000001 5, PERSONAL_ID/0505000001 6");
+}
+
+BOOST_AUTO_TEST_CASE(a_total_is_compared_with_the_sum_and_is_no_payment) {
+  for (const std::string total :
+       {"TOTAL;245000;", ";245 000 FCFA;Total général", "2;245,000;Totaux", ";245000;", "Total;;"})
+    BOOST_TEST(read_payroll(table + total + "\n;;Le Directeur\n").text() == both, total);
+  BOOST_TEST(read_payroll(titles + rows + "TOTAL;245000;\n").layout.rows_left_out ==
+             std::vector<std::int64_t>{4});
+  BOOST_TEST(read_payroll(titles + rows + "TOTAL;250000;\n")
+                 .says("row 4 is \"250000\", but the amounts above it add up to 245000"));
+  BOOST_TEST(read_payroll(titles + rows + "TOTAL;#REF!;\n").says("row 4"));
+  BOOST_TEST(read_payroll(titles + rows + ";250000;\n").text() == both + ", row 4 is wrong");
+  BOOST_TEST(read_payroll(titles + "+2250505000001;5;Total Energies\n").text() == "+2250505000001 5");
+}
+
+BOOST_AUTO_TEST_CASE(a_report_has_subtotals_headings_and_its_titles_on_each_page) {
+  const auto page = titles + "Service comptable;;\n" + rows + "Sous-total;245000;\n";
+  BOOST_TEST(read_payroll(page + page + "Total;490000;\n").text() == both + ", " + both);
+  BOOST_TEST(read_payroll(titles + rows + "Montant;Téléphone;Nom\n").says("Row 4 begins a second table"));
+}
+
+BOOST_AUTO_TEST_CASE(the_column_decides_that_a_sign_separates_thousands_only_if_another_amount_proves_it) {
+  const auto with = [](const char* other, const FileChoices& choices = {}) {
+    return read_payroll(titles + "+2250505000001; 150,000 ;A\n+2250505000002;" + other + ";B\n", choices)
+        .text()
+        .substr(0, 21);
+  };
+  BOOST_TEST(with("1,250,000") == "+2250505000001 150000");
+  BOOST_TEST(with("95,000", {.decimal = DecimalSign::point}) == "+2250505000001 150000");
+  for (const char* other : {"95,000", "12.00", "12,00", "1.250.000"})
+    BOOST_TEST(with(other).starts_with("row 2 is wrong"), other);
+}
+
+BOOST_AUTO_TEST_CASE(cells_that_may_have_shifted_or_been_cut_are_not_paid) {
+  BOOST_TEST(read_payroll("phone,amount,note\n+2250505000001,1,500,\n").text() == "row 2 is wrong");
+  BOOST_TEST(read_payroll("phone,amount,matricule\n+2250505000001,1042\n").text() == "row 2 is wrong");
+  BOOST_TEST(read_payroll(titles + "+2250505000001;15").text() == "row 2 is wrong");
+  BOOST_TEST(read_payroll(titles + "+2250505000001;15\n+2250505000002;16;B;;\n").text() ==
+             "+2250505000001 15, +2250505000002 16");
+}
+
+BOOST_AUTO_TEST_CASE(a_cell_may_have_several_lines) {
+  const auto file =
+      read_payroll("phone,amount,name,address\n+2250505000001,5,\"Awa\nSy\",\"Rue 12\nCocody, Abidjan\"\n");
+  BOOST_TEST(file.text() == "+2250505000001 5");
+  BOOST_TEST(file.rows.at(0).name == "Awa Sy");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+}  // namespace settled
