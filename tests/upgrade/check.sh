@@ -78,6 +78,25 @@ pay_and_read() {
     old_client invariants
 }
 
+# Releases kept the blanks around an id, and took a BIC with XXX for another bank.
+pay_untidy_orders() {
+  printf '%s\n' obligation_id,from_bank,to_bank,amount,currency 'blank-1 ,ABIDCIAB,DAKRSNDA,1000,XOF' \
+    long-1,COTOBJBJXXX,DAKRSNDA,1000,EUR >untidy.csv
+  old_client account open --kind vostro --bank COTOBJBJXXX --currency EUR &&
+    old_client account fund 9000 EUR --bank COTOBJBJXXX --kind vostro &&
+    old_client account open --kind nostro --bank DAKRSNDA --currency EUR &&
+    old_client account fund 9000 EUR --bank DAKRSNDA --kind nostro && old_client settle untidy.csv --out untidy.first.csv
+}
+
+untidy_orders_are_known() {
+  local client=("${bare[@]}" "$today/settlectl" --data-dir "$data")
+  "${client[@]}" settle untidy.csv --out untidy.new.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.new.csv) &&
+    old_client settle untidy.csv --out untidy.old.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.old.csv) || return
+  sed 's/ ,/,/; s/XXX//' untidy.csv >tidy.csv
+  "${client[@]}" settle tidy.csv --out tidy.result.csv || true
+  (($(grep -c ,obligation_exists, tidy.result.csv) == 2))
+}
+
 verify_today() {
   ids_in accepted.csv later.result.csv "$data"/demo/*.result.csv >acknowledged.txt
   "${bare[@]}" "$today/settlectl" --data-dir "$data" verify --acknowledged acknowledged.txt
@@ -85,10 +104,12 @@ verify_today() {
 
 step "the release starts" start "$old"
 step "its demo fills the books" old_demo
+step "it pays an id with a blank, and from a BIC with XXX" pay_untidy_orders
 step "it is killed with payments in flight" kill_with_payments_in_flight
 step "today's program opens its data" start "$today"
 step "the old client sees each of these payments completed" follow_the_payments
 step "the old client pays and reads" pay_and_read
+step "that id and that BIC are paid in neither spelling again" untidy_orders_are_known
 step "the old demo runs again" old_demo
 step "today's verify finds each payment executed once" verify_today
 step "today's program stops" stop TERM
