@@ -226,6 +226,7 @@ export interface WalletPayment {
   currency: string;
   payer_msisdn: string | null;
   payee_msisdn: string | null;
+  payee_id?: string;
   payer_operator: string | null;
   payee_operator: string | null;
   account: string | null;
@@ -290,6 +291,7 @@ export class Refusal extends Error {
     readonly code: string,
     message: string,
     readonly pointer = "",
+    readonly allowed = "",
   ) {
     super(message);
   }
@@ -339,7 +341,7 @@ export async function call<T>(method: string, path: string, body?: unknown, head
   if (answer.status === 401 && path !== "/api/v1/session") void whoAmI();
   const errors = problem.errors ?? [];
   const words = errors.length > 1 ? errors.map((error) => `${error.pointer}: ${error.reason}`).join("\n") : problem.detail;
-  throw new Refusal(answer.status, problem.code ?? "", words ?? answer.statusText, errors[0]?.pointer);
+  throw new Refusal(answer.status, problem.code ?? "", words ?? answer.statusText, errors[0]?.pointer, errors[0]?.allowed);
 }
 
 export const get = <T>(path: string): Promise<T> => call<T>("GET", path);

@@ -332,7 +332,12 @@ test("a file shows its errors and the account that pays, and is paid after its a
   await page.goto(`${night.url}/console/files`);
   await page.getByLabel("Paid from").selectOption(await page.locator("option", { hasText: "Caisse du Golfe" }).getAttribute("value"));
   await page.getByLabel("Drop a file").setInputFiles(await night.salaries());
+  await page.getByText(/"Salaire" \(column C\) and "Net à payer" \(column D\)/).waitFor();
+  await page.getByLabel("Column of the amounts").fill("Net à payer");
+  await page.getByRole("button", { name: "Check salaires.csv again" }).press("Enter");
   await page.getByRole("row", { name: /77 12.*country code/ }).waitFor();
+  await page.locator("li", { hasText: /Row 3 · Moussa Ba Column "Téléphone".*Needed: a number with its country code/ }).waitFor();
+  await page.locator("dd", { hasText: /^Salaire$/ }).waitFor();
   await page.reload(); // as the colleague who gets its address
   await page.getByRole("button", { name: /^Pay / }).press("Enter");
   await page.getByText("The money leaves the account Caisse du Golfe").waitFor();

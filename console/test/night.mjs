@@ -122,10 +122,10 @@ not_found_final_after_ms = 2000
     return this.ask("POST", "/api/v1/payments/initiate", { type: "transfer", amount: "900", currency: "GHS", payer_msisdn: "+233241234567", payee_msisdn: "+233201234567" });
   }
 
-  /** A file of salaries with one good row and one wrong row. */
+  /** A file of salaries with one good row and one wrong row. Two of its columns can be the amount. */
   async salaries() {
     await this.ask("POST", "/api/v1/accounts", { kind: "wallet", msisdn: "+221771234567", currency: "XOF" });
-    return { name: "salaires.csv", mimeType: "text/csv", buffer: Buffer.from("Téléphone;Montant\n+221 77 123 45 67;1 500\n77 12;900\n") };
+    return { name: "salaires.csv", mimeType: "text/csv", buffer: Buffer.from("Nom;Téléphone;Salaire;Net à payer\nAwa Sy;+221 77 123 45 67;1 800;1 500\nMoussa Ba;77 12;1 000;900\n") };
   }
 
   /** A settlement at the hub that waits for wave-sn. mtn-ci has sent two amounts, which opens a break. */

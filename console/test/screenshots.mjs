@@ -29,7 +29,9 @@ try {
   const browser = await night.browser();
   const upload = await browser.newPage();
   await upload.goto(`${night.url}/console/files`);
-  await upload.locator("option", { hasText: "Lagune" }).waitFor({ state: "attached" });
+  await upload.locator("select").first().selectOption(await upload.locator("option", { hasText: "Lagune" }).first().getAttribute("value"));
+  await upload.locator("summary").click();
+  await upload.getByLabel("Column of the amounts").fill("Net à payer");
   await upload.locator("[type=file]").setInputFiles(await night.salaries());
   await upload.waitForURL("**/files/*");
   views.push(upload.url().split("/console/")[1]);

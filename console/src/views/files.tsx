@@ -1,15 +1,16 @@
 // Is this file of salaries right? Who has approved it? How far is it?
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { type Account, call, type Page, post, type Refusal, session } from "../api";
+import { type Account, post, type Refusal, session } from "../api";
 import { count, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Loaded, Mark, Money, PaymentLink, Section, type Tone, Trouble, When } from "../parts";
 import { go, Link, place, to } from "../route";
 import { may, now, useAsked, useList } from "../store";
 import { Table } from "../table";
-import { known, t } from "../text";
+import { known, lang, t } from "../text";
+import { nameOf, path, Upload } from "./file_upload";
 
-type State = "CHECKED" | "REFUSED" | "APPROVED" | "RUNNING" | "PAUSED" | "STOPPED" | "DONE";
+type State = "CHECKING" | "CHECKED" | "REFUSED" | "APPROVED" | "RUNNING" | "PAUSED" | "STOPPED" | "DONE";
 interface Summary {
   id: string;
   file_name: string;
@@ -28,6 +29,8 @@ interface Job extends Summary {
   repeated: number;
   to_be_held: number;
   policy: string;
+  country: string | null;
+  layout: { sheet: string | null; columns: Record<string, string>; columns_left_out: string[]; rows_left_out: number[] };
   available: string;
   operators: { operator: string; payments: number; amount: string; fee: string; currency: string }[];
   pays_again: { job: string; rows: number }[];
@@ -58,15 +61,15 @@ interface Row {
   currency: string;
   status: string;
   name: string | null;
+  reference: string | null;
   transfer_id: string | null;
   same_as_row: number | null;
-  errors: { column: string; value: string; reason: string; suggestion: string }[];
+  errors: { message: string }[];
   failure: { detail: string } | null;
 }
 
-const path = "/api/v1/bulk";
 const tones: Record<State, Tone> = {
-  CHECKED: "wait", REFUSED: "quiet", APPROVED: "held", RUNNING: "held", PAUSED: "act", STOPPED: "quiet", DONE: "good",
+  CHECKING: "held", CHECKED: "wait", REFUSED: "quiet", APPROVED: "held", RUNNING: "held", PAUSED: "act", STOPPED: "quiet", DONE: "good",
 };
 function StateWord({ state }: { state: State }) {
   return (
@@ -104,89 +107,10 @@ function All() {
   );
 }
 
-const nameOf = (account: Account): string => account.name || account.bank || account.msisdn || account.id;
-
-/** A file is dropped, or chosen. Nothing is paid before a person has approved it. A correction keeps the account and the policy of its draft. */
-function Upload({ draft }: { draft?: Job }) {
-  const vostros = useAsked<Page<Account>>(draft ? null : "/api/v1/accounts?kind=vostro&limit=200", 0);
-  const wallets = useAsked<Page<Account>>(draft ? null : "/api/v1/accounts?kind=wallet&limit=200", 0);
-  const accounts = [...(vostros.data?.data ?? []), ...(wallets.data?.data ?? [])].filter((each) => each.status === "open");
-  const [account, setAccount] = useState(localStorage.getItem("paying_account") ?? "");
-  const [busy, setBusy] = useState(false);
-  const [over, setOver] = useState(false);
-  const [said, setSaid] = useState("");
-  const chosen = draft?.account ?? (accounts.find((each) => each.id === account) ?? accounts[0])?.id;
-  const send = async (file: File | undefined) => {
-    if (!file || busy) return;
-    if (!chosen) return setSaid(t("file_no_account"));
-    setBusy(true);
-    setSaid("");
-    const form = new FormData();
-    form.append("account", chosen);
-    if (draft) {
-      form.append("replaces", draft.id);
-      form.append("policy", draft.policy);
-    }
-    form.append("file", file);
-    try {
-      go(to("files", (await call<Job>("POST", path, form)).id));
-    } catch (error) {
-      setSaid((error as Refusal).message || t("no_answer"));
-    }
-    setBusy(false);
-  };
-  return (
-    <div
-      class={`drop${over ? " over" : ""}`}
-      onDragOver={(event) => {
-        event.preventDefault();
-        setOver(true);
-      }}
-      onDragLeave={() => setOver(false)}
-      onDrop={(event) => {
-        event.preventDefault();
-        setOver(false);
-        void send(event.dataTransfer?.files[0]);
-      }}
-    >
-      <label class="field">
-        <span>{t(draft ? "file_choose_corrected" : "file_choose")}</span>
-        <input
-          type="file" accept=".csv,.txt,.xml" disabled={busy}
-          onChange={(event) => {
-            const input = event.currentTarget;
-            void send(input.files?.[0]).then(() => (input.value = ""));
-          }}
-        />
-      </label>
-      {!draft && (
-        <label class="field">
-          <span>{t("file_account")}</span>
-          <select
-            value={chosen ?? ""}
-            onChange={(event) => {
-              setAccount(event.currentTarget.value);
-              localStorage.setItem("paying_account", event.currentTarget.value);
-            }}
-          >
-            {accounts.map((each) => (
-              <option key={each.id} value={each.id}>
-                {nameOf(each)} · {money(each.available, each.currency)}
-              </option>
-            ))}
-          </select>
-        </label>
-      )}
-      <p class="hint">{t(busy ? "file_reading" : draft ? "file_replace_hint" : "file_hint")}</p>
-      <p class="trouble" role="alert">{said}</p>
-    </div>
-  );
-}
-
 function One({ id }: { id: string }) {
   const [running, setRunning] = useState(false);
   const asked = useAsked<Job>(`${path}/${id}`, running ? 1 : 5);
-  const moves = asked.data?.state === "APPROVED" || asked.data?.state === "RUNNING";
+  const moves = ["CHECKING", "APPROVED", "RUNNING"].includes(asked.data?.state ?? "");
   useEffect(() => setRunning(moves), [moves]);
   return <Loaded asked={asked}>{(job) => <Shown job={job} again={asked.again} />}</Loaded>;
 }
@@ -210,6 +134,10 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
           rows={[
             [t("file"), job.file_name || job.id],
             [t("state"), <StateWord state={job.state} />],
+            job.layout.sheet && [t("file_sheet"), job.layout.sheet],
+            job.layout.columns.amount && [t("file_amount_column"), job.layout.columns.amount],
+            job.layout.columns_left_out.length > 0 && [t("file_columns_left_out"), job.layout.columns_left_out.join(", ")],
+            job.layout.rows_left_out.length > 0 && [t("file_rows_left_out"), job.layout.rows_left_out.join(", ")],
             [t("file_rows"), count(job.rows)],
             job.wrong > 0 && [t("file_wrong"), <span class="act">{count(job.wrong)}</span>],
             job.repeated > 0 && [t("file_repeated"), count(job.repeated)],
@@ -232,9 +160,9 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
         <Facts
           rows={[
             ...job.operators.map((one): [string, ComponentChildren] => [
-              one.operator === "house" ? t("file_house") : one.operator, <>{t("payments", { count: one.payments })}, <Money {...one} /></>,
+              one.operator === "house" ? t("file_house") : one.operator, <>{t("payments", { count: one.payments })} · <Money {...one} /></>,
             ]),
-            job.approved_by && [t("file_paid"), <>{count(job.paid)}, <Money amount={job.paid_amount} currency={job.currency} /></>],
+            job.approved_by && [t("file_paid"), <>{t("payments", { count: job.paid })} · <Money amount={job.paid_amount} currency={job.currency} /></>],
             job.approved_by && [t("file_failed"), count(job.failed)],
             job.cancelled > 0 && [t("file_cancelled"), count(job.cancelled)],
             job.had_left !== null && [t("file_had_left"), count(job.had_left)],
@@ -244,16 +172,18 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
           ]}
         />
       </div>
-      <Section title={t("file_rows")} aside={<a href={`${path}/${job.id}/result`} download>{t("file_result")}</a>}>
+      <Problems rows={rows.rows} />
+      <Section title={t("file_rows")} aside={<a href={`${path}/${job.id}/result?lang=${lang.value}`} download>{t("file_result")}</a>}>
         <Trouble refusal={rows.refusal} />
         <Table
           label={t("file_rows")} list={rows} id={(row) => String(row.row)} empty={t("files_empty")}
           columns={[
             { head: t("file_row"), width: "5rem", right: true, cell: (row) => count(row.row) },
+            { head: t("file_employee"), width: "1fr", cell: who },
             { head: t("file_payee"), width: "11rem", phone: "a", cell: (row) => row.msisdn || "–" },
             { head: t("amount"), width: "10rem", right: true, phone: "b", cell: (row) => (row.amount ? <Money {...row} /> : "–") },
             { head: t("state"), width: "9rem", phone: "c", cell: (row) => known(`row_${row.status}`, row.status) },
-            { head: t("file_problem"), width: "2fr", phone: "d", cell: (row) => <Problem row={row} /> },
+            { head: t("file_detail"), width: "1fr", phone: "d", cell: (row) => <Detail row={row} /> },
           ]}
         />
       </Section>
@@ -268,10 +198,28 @@ function left(job: Job): string {
   return lasting(((now.value - Date.parse(job.started_at)) / ended) * Math.max(0, job.payments - ended));
 }
 
-function Problem({ row }: { row: Row }) {
-  const words = row.errors.map(({ column, reason, suggestion }) => `${column ? column + ": " : ""}${reason}${suggestion ? ` (${suggestion})` : ""}`);
-  if (row.failure) words.push(row.failure.detail);
-  if (words.length) return <span class="act" title={words.join("\n")}>{words.join("; ")}</span>;
+const who = (row: Row): string => [row.name, row.reference].filter(Boolean).join(", ");
+const problemOf = (row: Row): string => [...row.errors.map(({ message }) => message), row.failure?.detail].filter(Boolean).join(" ");
+
+/** A row of the table has one line, and a problem needs its whole text. The result file has all of them. */
+function Problems({ rows }: { rows: Row[] }) {
+  const wrong = rows.filter(problemOf).slice(0, 50);
+  if (wrong.length === 0) return null;
+  return (
+    <Section title={t("file_problems")}>
+      <ul class="problems">
+        {wrong.map((row) => (
+          <li key={row.row}>
+            <strong>{[`${t("file_row")} ${row.row}`, who(row)].filter(Boolean).join(" · ")}</strong> {problemOf(row)}
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function Detail({ row }: { row: Row }) {
+  if (problemOf(row)) return <span class="act">{problemOf(row)}</span>;
   if (row.same_as_row) return <>{t("file_as_row", { row: row.same_as_row })}</>;
   return row.transfer_id ? <PaymentLink id={row.transfer_id} /> : null;
 }

@@ -93,7 +93,7 @@ function Way({ payment }: { payment: WalletPayment }) {
       <p>
         <span>{payment.refund_of ? payment.payee_msisdn : payment.payer_msisdn}</span>
         <span>{payment.account ?? t("our_ledger")}</span>
-        <span>{payment.refund_of ? "" : payment.payee_msisdn}</span>
+        <span>{payment.refund_of ? "" : (payment.payee_msisdn ?? payment.payee_id)}</span>
       </p>
       <ol>
         {payment.legs.map((leg) => (

@@ -62,7 +62,7 @@ function All() {
         label={t("view_wallets")} list={list} id={(row) => row.id} href={(row) => to("wallets", row.id)} empty={set.size ? t("no_match") : t("wallets_empty")}
         columns={[
           { head: t("amount"), width: "8rem", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          { head: t("payer_payee"), width: "minmax(19rem, 1.3fr)", phone: "c", cell: (row) => <Parties from={row.payer_msisdn ?? shortId(payerOf(row))} to={row.payee_msisdn ?? shortId(payeeOf(row))} /> },
+          { head: t("payer_payee"), width: "minmax(19rem, 1.3fr)", phone: "c", cell: (row) => <Parties from={row.payer_msisdn ?? shortId(payerOf(row))} to={row.payee_msisdn ?? row.payee_id ?? shortId(payeeOf(row))} /> },
           { head: t("state"), width: "9rem", phone: "b", cell: (row) => <WalletState {...row} /> },
           { head: t("operator"), width: "minmax(8rem, 1fr)", cell: (row) => [row.payer_operator, row.payee_operator].filter(Boolean).join(" → ") },
           { head: t("why"), width: "minmax(6rem, 1fr)", cell: (row) => row.failure?.detail ?? row.waiting ?? "" },
@@ -75,7 +75,7 @@ function All() {
 }
 
 export const payerOf = (payment: WalletPayment): string => payment.payer_msisdn ?? payment.account ?? t("our_ledger");
-export const payeeOf = (payment: WalletPayment): string => payment.payee_msisdn ?? payment.account ?? t("our_ledger");
+export const payeeOf = (payment: WalletPayment): string => payment.payee_msisdn ?? payment.payee_id ?? payment.account ?? t("our_ledger");
 
 /** Of the payments that ended on the day over this operator, how many per cent were paid. */
 function success(report: DailyReport | undefined, account: Account): number | null {

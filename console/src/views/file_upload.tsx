@@ -1,0 +1,154 @@
+// A file of salaries is dropped, or chosen. Nothing is paid before a person has approved it.
+import { useState } from "preact/hooks";
+import { type Account, call, type Page, type Refusal } from "../api";
+import { money } from "../format";
+import { go, to } from "../route";
+import { useAsked } from "../store";
+import { lang, t, type TextId } from "../text";
+
+export const path = "/api/v1/bulk";
+export const nameOf = (account: Account): string => account.name || account.bank || account.msisdn || account.id;
+
+/** What a corrected file takes over from the file that it replaces. */
+export interface Draft {
+  id: string;
+  account: string;
+  policy: string;
+  country: string | null;
+}
+
+/** The fields of the form, by their names in the API. */
+type Said = Record<string, string>;
+const remembered = ["account", "country"];
+
+/** Only a file that leaves something open needs these. */
+const choices: [string, TextId][] = [["sheet", "file_sheet"], ["msisdn_column", "file_phone_column"], ["amount_column", "file_amount_column"]];
+
+function firstSaid(draft?: Draft): Said {
+  if (draft) return { replaces: draft.id, account: draft.account, policy: draft.policy, country: draft.country ?? "" };
+  return Object.fromEntries(remembered.map((name) => [name, localStorage.getItem(`paying_${name}`) ?? ""]));
+}
+
+function useOpenAccounts(kind: string, wanted: boolean): Account[] {
+  const all = useAsked<Page<Account>>(wanted ? `/api/v1/accounts?kind=${kind}&limit=200` : null, 0);
+  return (all.data?.data ?? []).filter((each) => each.status === "open");
+}
+const option = (account: Account) => (
+  <option key={account.id} value={account.id}>
+    {nameOf(account)} · {money(account.available, account.currency)}
+  </option>
+);
+
+export function Upload({ draft }: { draft?: Draft }) {
+  const wallets = useOpenAccounts("wallet", !draft);
+  const vostros = useOpenAccounts("vostro", !draft);
+  const [said, setSaid] = useState(() => firstSaid(draft));
+  const [busy, setBusy] = useState(false);
+  const [over, setOver] = useState(false);
+  const [refused, setRefused] = useState<{ file: File; words: string; asks?: string } | null>(null);
+  const field = (name: string) => ({
+    value: said[name] ?? "",
+    onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement | HTMLSelectElement }) => {
+      setSaid((before) => ({ ...before, [name]: value }));
+      if (!draft && remembered.includes(name)) localStorage.setItem(`paying_${name}`, value);
+    },
+  });
+  const send = async (file: File | undefined) => {
+    if (!file || busy) return;
+    if (!draft && ![...wallets, ...vostros].some(({ id }) => id === said.account))
+      return setRefused({ file, words: t("file_no_account") });
+    setBusy(true);
+    setRefused(null);
+    const form = new FormData();
+    for (const [name, value] of Object.entries(said)) if (value) form.append(name, value);
+    form.append("file", file);
+    try {
+      go(to("files", (await call<{ id: string }>("POST", path, form)).id));
+    } catch (error) {
+      const { message, pointer, allowed } = error as Refusal;
+      const asks = choices.some(([name]) => name === pointer) ? pointer : undefined;
+      const remedy = asks ? t("file_choose_below") : allowed && !message.includes(allowed) ? t("file_needed", { allowed }) : "";
+      setRefused({ file, words: `${message || t("no_answer")} ${remedy}`, asks });
+    }
+    setBusy(false);
+  };
+  return (
+    <div
+      class={`drop${over ? " over" : ""}`}
+      onDragOver={(event) => {
+        event.preventDefault();
+        setOver(true);
+      }}
+      onDragLeave={() => setOver(false)}
+      onDrop={(event) => {
+        event.preventDefault();
+        setOver(false);
+        void send(event.dataTransfer?.files[0]);
+      }}
+    >
+      <div class="side-by-side">
+        {!draft && (
+          <label class="field">
+            <span>{t("file_account")}</span>
+            <select {...field("account")}>
+              <option value="">{t("file_choose_account")}</option>
+              <optgroup label={t("file_wallets")}>{wallets.map(option)}</optgroup>
+              <optgroup label={t("file_vostros")}>{vostros.map(option)}</optgroup>
+            </select>
+          </label>
+        )}
+        <label class="field">
+          <span>{t("file_country")}</span>
+          <input inputMode="numeric" maxLength={5} placeholder="221" {...field("country")} />
+        </label>
+        <label class="field">
+          <span>{t("file_policy")}</span>
+          <select {...field("policy")} value={said.policy || "continue"}>
+            {(["continue", "stop_on_error", "all_or_nothing"] as const).map((policy) => (
+              <option key={policy} value={policy}>{t(`file_policy_${policy}`)}</option>
+            ))}
+          </select>
+        </label>
+      </div>
+      <label class="field">
+        <span>{t(draft ? "file_choose_corrected" : "file_choose")}</span>
+        <input
+          type="file" accept=".xlsx,.xlsm,.csv,.tsv,.txt,.xml" disabled={busy}
+          onChange={(event) => {
+            const input = event.currentTarget;
+            void send(input.files?.[0]).then(() => (input.value = ""));
+          }}
+        />
+      </label>
+      <p class="hint">
+        {t(busy ? "file_reading" : draft ? "file_replace_hint" : "file_hint")}{" "}
+        <a href={`${path}/template?format=xlsx&lang=${lang.value}`} download>{t("file_template")}</a>
+      </p>
+      <p class="trouble" role="alert">{refused?.words}</p>
+      <details open={!!refused?.asks}>
+        <summary>{t("file_choices")}</summary>
+        <div class="side-by-side">
+          {choices.map(([name, label]) => (
+            <label class="field" key={name}>
+              <span>{t(label)}</span>
+              <input aria-invalid={refused?.asks === name} {...field(name)} />
+            </label>
+          ))}
+          <label class="field">
+            <span>{t("file_decimal")}</span>
+            <select {...field("decimal")}>
+              <option value="">{t("file_decimal_unknown")}</option>
+              <option value="point">{t("file_decimal_point")}</option>
+              <option value="comma">{t("file_decimal_comma")}</option>
+            </select>
+          </label>
+        </div>
+      </details>
+      {refused && (
+        <div class="actions">
+          <button type="button" onClick={() => void send(refused.file)}>{t("file_check_again", { name: refused.file.name })}</button>
+        </div>
+      )}
+    </div>
+  );
+}
