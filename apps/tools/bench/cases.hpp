@@ -19,6 +19,7 @@ std::vector<Result> growth(Lab& lab);
 std::vector<Result> edge(Lab& lab);
 std::vector<Result> core(Lab& lab);
 std::vector<Result> bulk(Lab& lab);
+std::vector<Result> files(Lab& lab);
 std::vector<Result> transfers(Lab& lab);
 std::vector<Result> payments(Lab& lab);
 std::vector<Result> consoles(Lab& lab);

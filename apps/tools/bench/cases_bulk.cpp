@@ -1,10 +1,13 @@
 // bulk: a file of payments to wallets of the ledger, against the same number of orders in batches.
+// files: the check of such a file, as a workbook and as CSV.
 #include "apps/tools/bench/cases.hpp"
 #include "domain/ids.hpp"
+#include "formats/workbook.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <fstream>
 #include <stdexcept>
 
 namespace settled::bench {
@@ -65,7 +68,82 @@ Paid pay(Stand& stand, Cluster& cluster, const std::string& account, int number)
   stand.acknowledged += static_cast<std::uint64_t>(out.payments);
   return out;
 }
+
+struct SavedPayroll {
+  std::string csv, xlsx;
+};
+/// Each row has its own name and reference, as in a real payroll.
+SavedPayroll saved_payroll(int count) {
+  constexpr auto number = SheetCell::Kind::number;
+  std::vector<std::vector<SheetCell>> table{{{"Matricule"}, {"Nom"}, {"Téléphone"}, {"Montant"}, {"Motif"}}};
+  for (int i = 0; i < count; ++i)
+    table.push_back({{"M-" + std::to_string(i)},
+                     {"Aïssatou Diallo " + std::to_string(i)},
+                     {'+' + phone(i)},
+                     {std::to_string(50'000 + i), number},
+                     {"Salaire"}});
+  SavedPayroll saved{.csv = {}, .xlsx = write_workbook("Paie", table)};
+  for (const auto& row : table)
+    for (const SheetCell& cell : row) saved.csv += cell.text + (&cell == &row.back() ? '\n' : ';');
+  return saved;
+}
+
+/// The most resident memory of a process since the last call, in MiB.
+double take_peak_mib(pid_t pid) {
+  const auto folder = "/proc/" + std::to_string(pid);
+  std::ifstream status(folder + "/status");
+  double kib = 0;
+  for (std::string word; status >> word;)
+    if (word == "VmHWM:") status >> kib;
+  std::ofstream(folder + "/clear_refs") << '5';
+  return kib / 1024;
+}
+
+/// Seconds from the upload to the checked job.
+double check_s(Stand& stand, const std::string& account, const std::string& file, int count) {
+  const auto begun = now_us();
+  const auto job = must(stand.server().web()->post("/api/v1/bulk?account=" + account, file), 202);
+  const auto took = static_cast<double>(now_us() - begun) / 1e6;
+  if (job.text("payments") != std::to_string(count))
+    throw std::runtime_error("rows were not read: " + job.body);
+  return took;
+}
+
+Result at_most(Result result, double bar, std::string note) {
+  result.bar = bar;
+  result.less_is_better = true;
+  result.note = std::move(note);
+  return result;
+}
 }  // namespace
+
+std::vector<Result> files(Lab& lab) {
+  Stand stand(lab, "files");
+  for (int i = 0; i < wallets; ++i) stand.open_account("wallet", phone(i), "XOF");
+  const auto account = stand.open_account("vostro", "PAIESNDA", "XOF");
+  constexpr int few = 25'000, many = 250'000;
+  const auto usual = saved_payroll(rows), small = saved_payroll(few), large = saved_payroll(many);
+  const auto pid = stand.server().pid();
+  take_peak_mib(pid);
+  // First, because the allocator keeps what a check has used.
+  const auto before_mib = take_peak_mib(pid);
+  check_s(stand, account, usual.xlsx, rows);
+  auto memory = figure("files.memory", take_peak_mib(pid) - before_mib, "MiB", 50, 20);
+  memory.note = "the peak of resident memory while a workbook of 100,000 rows is checked, above that before";
+  const auto rounds = lab.rounds([&] {
+    Round round;
+    round["csv"] = check_s(stand, account, usual.csv, rows);
+    round["xlsx"] = check_s(stand, account, usual.xlsx, rows);
+    round["small"] = check_s(stand, account, small.xlsx, few);
+    round["large"] = check_s(stand, account, large.xlsx, many);
+    return round;
+  });
+  return {at_most(compared("files.xlsx", "s", rounds, "xlsx", "csv"), 2,
+                  "100,000 rows; reference: the same as CSV"),
+          at_most(compared("files.growth", "s", rounds, "large", "small"), 12,
+                  "a workbook of 250,000 rows; reference: 25,000"),
+          memory};
+}
 
 std::vector<Result> bulk(Lab& lab) {
   Stand stand(lab, "bulk");

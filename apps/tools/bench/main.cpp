@@ -29,6 +29,7 @@ const std::vector<Case>& all_cases() {
       {"edge", "orders that are known already, against nginx", false, edge},
       {"core", "actors and book without HTTP and database", false, core},
       {"bulk", "a file of 100,000 payments, against batches", false, bulk},
+      {"files", "the check of a workbook against CSV, and of a large file against a small one", false, files},
       {"transfers", "between wallets of the ledger, against http-single", false, transfers},
       {"payments", "over operators of wallets, against two-phase", false, payments},
       {"consoles", "http-single with ten open consoles", false, consoles},
