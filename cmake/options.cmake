@@ -1,5 +1,5 @@
 # Compiler options of our own code: warnings are errors; sanitizers by preset.
-set(SETTLED_SANITIZE "" CACHE STRING "address | thread | empty")
+set(SETTLED_SANITIZE "" CACHE STRING "address | thread | fuzzer | empty")
 option(SETTLED_COVERAGE "count which lines run" OFF)
 
 # Line numbers are what a stack trace needs; full debug information doubles the time of a sanitizer build.
@@ -29,6 +29,12 @@ elseif(SETTLED_SANITIZE STREQUAL "thread")
   # Asio's fences are not seen by GCC's TSan; its queues have locks besides.
   target_compile_options(settled_options INTERFACE -O1 -fno-omit-frame-pointer -fsanitize=thread -Wno-tsan)
   target_link_options(settled_options INTERFACE -fsanitize=thread)
+elseif(SETTLED_SANITIZE STREQUAL "fuzzer")
+  # Warnings are the business of g++.
+  target_compile_options(settled_options INTERFACE -O1 -w -fno-omit-frame-pointer
+    -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=vptr -fno-sanitize-recover=undefined)
+  target_compile_definitions(settled_options INTERFACE _GLIBCXX_ASSERTIONS)
+  target_link_options(settled_options INTERFACE -fsanitize=address,undefined)
 elseif(SETTLED_COVERAGE)
   # A program that a test kills does not write its counts, so what only such programs run counts as not run.
   target_compile_options(settled_options INTERFACE -O0 --coverage -fprofile-update=atomic)

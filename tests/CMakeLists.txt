@@ -86,6 +86,16 @@ settled_tests(actors LINK settled_sim)
 settled_tests(runtime
               LINK settled_sim settled_storage PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 
+# Random input for the parsers. Without libFuzzer it is only compiled, so that it follows them.
+add_library(settled_fuzzed OBJECT fuzz/parsers.cpp)
+target_link_libraries(settled_fuzzed PUBLIC settled_http settled_connectors)
+if(SETTLED_SANITIZE STREQUAL "fuzzer")
+  add_executable(settled-fuzz)
+  target_link_libraries(settled-fuzz PRIVATE settled_fuzzed -fsanitize=fuzzer)
+else()
+  target_link_libraries(settled_fuzzed PRIVATE settled_test_options)
+endif()
+
 # The whole program with its children, driven over its port.
 settled_tests(e2e LABELS e2e
               LINK settled_harness settled_storage settled_http settled_json_schema
