@@ -67,28 +67,54 @@ std::string body_of(const SettlementOrder& order, const std::string& key, bool p
       append_json_member(body, field.name, value);
   }
   if (past_goes_today) append_json_member(body, "past_date", "today");
-  return body + '}';
+  body += '}';
+  body.shrink_to_fit();  // a file has up to 250,000
+  return body;
 }
 
 class Rows {
  public:
   /// `past_goes_today`: a settlement date is the earliest day, and a date in the past means today.
-  Rows(std::vector<Row>& rows, bool past_goes_today) : rows_(rows), past_goes_today_(past_goes_today) {}
+  explicit Rows(bool past_goes_today) : past_goes_today_(past_goes_today) {}
 
   void add(OrderRow read, const FileLayout& layout = {}) {
-    Row row;
+    Row& row = rows_.emplace_back();
     row.number = read.number;
     row.obligation_id = read.obligation_id;
     if (!read.refusal) read.refusal = check_metadata(read.order.metadata);
-    if (read.refusal) {
-      refuse(row, to_string(read.refusal->code), problems_of(read, layout));
-    } else {
-      row.amount = read.order.amount;
-      row.key = idempotency_key_of(read.order);
-      row.body = body_of(read.order, row.key, past_goes_today_);
-      tell_duplicate(row, read.former_key);
+    if (read.refusal) return refuse(row, to_string(read.refusal->code), problems_of(read, layout));
+    row.amount = read.order.amount;
+    row.key = idempotency_key_of(read.order);
+    row.body = body_of(read.order, row.key, past_goes_today_);
+    // Duplicates are found here and not by the server, so that the first row of the file counts, whichever
+    // is sent first.
+    const auto first = first_with_key_of_last();
+    const bool same = rows_[first].body == row.body;
+    if (same && !read.former_key.empty()) former_keys_.try_emplace(first, std::move(read.former_key));
+    if (first + 1 < rows_.size()) tell_duplicate(row, first, same);
+  }
+
+  /// Counts the rows with a second reader, when the file proves large. So a file with too many is refused
+  /// before they fill the memory.
+  void count_if_large(const std::string& path, auto open_again, auto number_of) {
+    constexpr std::size_t large = 20'000;
+    if (rows_.size() != large) return;
+    std::size_t count = 0;
+    for (auto reader = open_again(); const auto row = reader.next();)
+      if (++count > file_rows_max)
+        refuse_file(path,
+                    file_refusal(say_file("many_rows", file_rows_max, number_of(*row)), say("split_file")));
+    rows_.reserve(count);
+  }
+
+  std::vector<Row> take() && {
+    for (const auto& [place, key] : former_keys_) {
+      std::string& body = rows_[place].body;
+      body.pop_back();
+      append_json_member(body, "former_key", key);
+      body += '}';
     }
-    rows_.push_back(std::move(row));
+    return std::move(rows_);
   }
 
  private:
@@ -97,64 +123,51 @@ class Rows {
     row.code = code;
     row.detail = std::move(detail);
   }
-  static constexpr std::string_view former_key_member = R"(,"former_key":)";
-  static void add_former_key(Row& row, const std::string& former_key) {
-    if (former_key.empty()) return;
-    row.body.pop_back();
-    append_json_string(row.body.append(former_key_member), former_key);
-    row.body += '}';
+
+  std::size_t first_with_key_of_last() {
+    const std::string& key = rows_.back().key;
+    const auto hash = std::hash<std::string>{}(key);
+    for (auto [at, end] = by_hash_.equal_range(hash); at != end; ++at)
+      if (rows_[at->second].key == key) return at->second;
+    return by_hash_.emplace(hash, rows_.size() - 1)->second;
   }
-  /// Duplicates are found here and not by the server, so that the first row of the file counts, whichever is
-  /// sent first.
-  void tell_duplicate(Row& row, const std::string& former_key) {
-    const auto [first, fresh] = first_.emplace(row.key, rows_.size());
-    const auto order = std::string_view(row.body).substr(0, row.body.size() - 1);  // without its last brace
-    if (fresh) return add_former_key(row, former_key);
-    Row& original = rows_[first->second];
-    if (original.body == row.body ||
-        original.body.starts_with(std::string(order).append(former_key_member))) {
-      if (original.body == row.body) add_former_key(original, former_key);
-      row.duplicate_of = first->second + 1;
+
+  void tell_duplicate(Row& row, std::size_t first, bool same) const {
+    if (same) {
+      row.duplicate_of = first + 1;
       row.status = "DUPLICATE";
       row.code = "duplicate";
-      row.detail = in_own(say_ctl("ctl_same_as_row", original.number));
+      row.detail = in_own(say_ctl("ctl_same_as_row", rows_[first].number));
     } else {
       refuse(row, to_string(Errc::idempotency_mismatch),
-             in_own(say_ctl("ctl_other_order_in_row", original.number)));
+             in_own(say_ctl("ctl_other_order_in_row", rows_[first].number)));
     }
     row.key.clear();
     row.body.clear();
   }
-  std::vector<Row>& rows_;
+
   const bool past_goes_today_;
-  std::unordered_map<std::string, std::size_t> first_;
+  std::vector<Row> rows_;
+  std::unordered_multimap<std::size_t, std::size_t> by_hash_;  // the first row with each key
+  std::unordered_map<std::size_t, std::string> former_keys_;   // by row
 };
 
 std::string today_utc() {
-  return rfc3339(micros(std::chrono::duration_cast<std::chrono::microseconds>(
-                     std::chrono::system_clock::now().time_since_epoch())))
-      .substr(0, 10);
-}
-
-/// A file with too many rows is refused before they fill the memory. A small file needs no counting.
-constexpr std::size_t rows_without_counting = 20'000;
-void refuse_if_too_many(const std::string& path, auto&& reader, auto number_of) {
-  for (std::size_t count = 1; const auto row = reader.next(); ++count)
-    if (count > file_rows_max)
-      refuse_file(path,
-                  file_refusal(say_file("many_rows", file_rows_max, number_of(*row)), say("split_file")));
+  using namespace std::chrono;
+  return rfc3339(duration_cast<microseconds>(system_clock::now().time_since_epoch()).count()).substr(0, 10);
 }
 
 OrderFile read_sheet(const std::string& path, const FileBytes& content, const FileChoices& choices) {
   OrderFile file;
   OrderSheet sheet(content, choices);
-  Rows rows(file.rows, false);
+  Rows rows(false);
   while (auto row = sheet.next()) {
     rows.add(std::move(*row), sheet.layout());
-    if (file.rows.size() == rows_without_counting)
-      refuse_if_too_many(path, TableReader(content, order_form(), choices),
-                         [](const TableRow& one) { return one.number; });
+    rows.count_if_large(
+        path, [&] { return TableReader(content, order_form(), choices); },
+        [](const TableRow& one) { return one.number; });
   }
+  file.rows = std::move(rows).take();
   if (sheet.refusal()) refuse_file(path, *sheet.refusal());
   file.format = sheet.is_workbook() ? "XLSX" : "CSV";
   for (const Text& remark : remarks_on(sheet.layout())) file.warnings.push_back(in_own(remark));
@@ -193,7 +206,7 @@ OrderFile read_xml(const std::string& path, const FileBytes& content, bool ignor
   OrderFile file;
   // Banks take the requested execution date as the earliest one, so a date in the past means today. The date
   // itself is sent as the file has it. So the same file is the same request on every day.
-  Rows rows(file.rows, true);
+  Rows rows(true);
   const auto today = today_utc();
   std::size_t late = 0, with_account = 0;
   Pain001Stream transfers(content);
@@ -202,10 +215,11 @@ OrderFile read_xml(const std::string& path, const FileBytes& content, bool ignor
     if (!transfer->row.refusal && !transfer->creditor_account.empty()) ++with_account;
     transfer->row.order.metadata = metadata_of(*transfer, transfers.message_id());
     rows.add(std::move(transfer->row));
-    if (file.rows.size() == rows_without_counting)
-      refuse_if_too_many(path, Pain001Stream(content),
-                         [](const Pain001Transfer& one) { return one.row.number; });
+    rows.count_if_large(
+        path, [&] { return Pain001Stream(content); },
+        [](const Pain001Transfer& one) { return one.row.number; });
   }
+  file.rows = std::move(rows).take();
   check_whole(transfers, ignore_totals);
   file.format = transfers.version().empty() ? "pain.001" : transfers.version();
   for (const Text& warning : transfers.warnings()) file.warnings.push_back(in_own(warning));
