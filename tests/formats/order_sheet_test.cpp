@@ -1,6 +1,6 @@
 #include "formats/order_sheet.hpp"
 
-#include "tests/formats/shared_files.hpp"
+#include "tests/shared_files.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "formats/decimal_sum.hpp"
 #include "tests/formats/saved_files.hpp"
-#include "tests/formats/shared_files.hpp"
+#include "tests/shared_files.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
@@ -301,16 +301,15 @@ BOOST_AUTO_TEST_CASE(what_we_write_reads_back_the_same) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_we_write_is_valid_against_the_schemas) {
-  const auto specs = tests::shared_folder("specs/iso20022");
-  if (!specs) return;
+BOOST_AUTO_TEST_CASE(what_we_write_is_valid_against_the_schemas, *tests::needs_shared("specs/iso20022")) {
+  const auto specs = tests::shared_path("specs/iso20022");
   const auto file = example_file();
   BOOST_TEST(
-      valid_against(write_pain001(file, Pain001Version::v03), (*specs / "pain.001.001.03.xsd").string()));
+      valid_against(write_pain001(file, Pain001Version::v03), (specs / "pain.001.001.03.xsd").string()));
   BOOST_TEST(
-      valid_against(write_pain001(file, Pain001Version::v09), (*specs / "pain.001.001.09.xsd").string()));
+      valid_against(write_pain001(file, Pain001Version::v09), (specs / "pain.001.001.09.xsd").string()));
   const auto example = tests::file_text(tests::source_folder() / "examples/pain001-2026-11-20.xml");
-  BOOST_TEST(valid_against(example, (*specs / "pain.001.001.09.xsd").string()));
+  BOOST_TEST(valid_against(example, (specs / "pain.001.001.09.xsd").string()));
 }
 
 BOOST_AUTO_TEST_CASE(our_example_is_read_without_a_warning) {
@@ -321,11 +320,10 @@ BOOST_AUTO_TEST_CASE(our_example_is_read_without_a_warning) {
   for (const auto& t : file.transfers) BOOST_TEST(!t.row.refusal);
 }
 
-BOOST_AUTO_TEST_CASE(every_sample_is_read_with_its_counts_and_sums) {
-  const auto samples = tests::shared_folder("samples/pain001");
-  if (!samples) return;
+BOOST_AUTO_TEST_CASE(every_sample_is_read_with_its_counts_and_sums, *tests::needs_shared("samples/pain001")) {
+  const auto samples = tests::shared_path("samples/pain001");
   std::size_t read_files = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(*samples)) {
+  for (const auto& entry : std::filesystem::directory_iterator(samples)) {
     if (entry.path().extension() != ".xml") continue;
     const auto name = entry.path().filename().string();
     const auto summary = json::parse(tests::file_text(entry.path().string() + ".summary.json"));

@@ -2,12 +2,11 @@
 
 #include "apps/tools/sandbox/hub_routes.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tests/shared_files.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
 
-#include <cstdlib>
-#include <fstream>
 #include <regex>
 #include <string>
 
@@ -22,12 +21,7 @@ constexpr Micros second = 1'000'000;
 
 /// Recorded at a real hub: central-settlement 17.3.4 with central-ledger 19.5.5. Each has a request and its
 /// answer.
-Json recorded_answers() {
-  const char* source = std::getenv("SETTLED_SOURCE");
-  BOOST_REQUIRE_MESSAGE(source, "SETTLED_SOURCE names the source tree");
-  std::ifstream in(std::string(source) + "/tests/data/mojaloop_hub_answers.json");
-  return Json::parse(in);
-}
+constexpr const char* recorded_answers = "peers/mojaloop/hub-answers.json";
 
 /// Times differ from run to run. Their form does not.
 std::string without_times(const std::string& json) {
@@ -61,10 +55,10 @@ struct Fixture {
 };
 }  // namespace
 
-BOOST_FIXTURE_TEST_CASE(it_answers_as_the_recorded_hub, Fixture) {
+BOOST_FIXTURE_TEST_CASE(it_answers_as_the_recorded_hub, Fixture, *needs_shared(recorded_answers)) {
   transfer("9500");
   int compared = 0;
-  for (const Json& one : recorded_answers()) {
+  for (const Json& one : Json::parse(file_text(shared_path(recorded_answers)))) {
     before(one);
     const std::string path = one["path"];
     const auto reply = send(one["method"], "/v2" + path, one["body"].is_null() ? "" : one["body"].dump());

@@ -8,8 +8,7 @@ import { resolve } from 'node:path';
 
 const [folder, command, ...words] = process.argv.slice(2);
 const require = createRequire(resolve(folder, 'package.json'));
-const document = readFileSync(new URL('outbound-v2_1_0.openapi.yaml', import.meta.url), 'utf8')
-  .replace('minimum: 1s', 'minimum: 1'); // the only mistake that Ajv does not forgive
+const document = readFileSync(resolve(folder, 'outbound.yaml'), 'utf8');
 const api = await require('json-schema-ref-parser').dereference(require('js-yaml').load(document));
 const ajv = new (require('ajv'))({ strict: false, validateFormats: false, allErrors: true });
 
