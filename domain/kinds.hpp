@@ -62,7 +62,7 @@ std::optional<SettlementOrder> successor_of(const Settlement& s, bool booked_lat
 /// The same order for another connector. REQUIRES: a connector has provably not paid it.
 SettlementOrder next_try_of(const Settlement& s);
 
-/// The state as the documents of wallets and payments name it: "CONFIRMED", "REFUNDED" …
+/// The state as the routes of transfers and payments name it: "CONFIRMED", "REFUNDED" …
 std::string_view public_state(const Settlement& s);
 std::string_view public_state(Status status);
 

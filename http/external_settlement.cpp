@@ -1,6 +1,5 @@
 // Settlements of a payment scheme's hub: participants say that they have settled, and people see who is
-// missing. The names in the first two routes are those of the document "external settlement notification"
-// (docs/api.md).
+// missing. The first two routes have the hub's style of names, in camel case (docs/api/hub.md).
 #include "domain/mandate.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
@@ -56,7 +55,7 @@ HubNotice read_notice(JsonFields& fields) {
 
 std::string amount_text(const Money& money) { return format_amount(std::abs(money.minor), money.currency); }
 
-/// The notice with the names of the document, without the closing brace.
+/// The notice with its names in camel case, without the closing brace.
 void append_notice(std::string& out, const HubNotice& notice) {
   out += '{';
   append_json_member(out, "participantId", notice.participant);

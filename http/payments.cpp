@@ -1,5 +1,5 @@
-// Payments from and to wallets at operators, such as MTN MoMo: start, follow, cancel and refund them. Their
-// names and states are those of the payment document (docs/api.md), and not those of settlements.
+// Payments from and to wallets at operators, such as MTN MoMo: start, follow, cancel and refund them. They
+// have other names and states than settlements (docs/api/wallets.md).
 #include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "domain/written_phone.hpp"

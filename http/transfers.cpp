@@ -1,5 +1,5 @@
-// Transfers between wallets: send, refund, look up; and what one costs. Their names and states are those of
-// the wallet document (docs/api.md), and not those of settlements.
+// Transfers between wallets: send, refund, look up; and what one costs. They have other names and states
+// than settlements (docs/api/wallets.md).
 #include "domain/fees.hpp"
 #include "domain/kinds.hpp"
 #include "domain/written_phone.hpp"

@@ -9,7 +9,7 @@ std::vector<Setting<MojaloopSdkSettings>> settings() {
   using S = MojaloopSdkSettings;
   auto url = setting::text<S>("url", &S::base_url, "https://… (http:// in development, to this machine)");
   url.variables = {"MOJALOOP_SDK_URL"};
-  // The documents write it with a slash at its end.
+  // People often write it with a slash at its end.
   url.set = [set = url.set](S& s, const RawValue& raw) {
     auto wrong = set(s, raw);
     while (s.base_url.ends_with('/')) s.base_url.pop_back();

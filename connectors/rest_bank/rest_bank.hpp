@@ -1,4 +1,4 @@
-// The connector "rest_bank": a bank with a signed JSON API (B4-75…91).
+// The connector "rest_bank": a bank with a signed JSON API.
 //
 // What the bank promises, and what this connector therefore concludes from an answer to a send:
 //   200 201 202  the payment, with our reference, amount and currency: COMPLETED, PENDING or REJECTED

@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(a_payment_that_is_on_us_needs_no_connector) {
 BOOST_AUTO_TEST_CASE(the_page_for_operators_has_a_row_for_each_setting_of_a_connector) {
   const char* source = std::getenv("SETTLED_SOURCE");
   BOOST_REQUIRE_MESSAGE(source, "SETTLED_SOURCE names the source tree");
-  std::ifstream in(std::string(source) + "/docs/operations.md");
+  std::ifstream in(std::string(source) + "/docs/connectors.md");
   const std::string page{std::istreambuf_iterator<char>(in), {}};
   for (const ConnectorSchema& type : connector_schemas()) {
     const ConnectorConfig defaults{.type = connector_schemas().front().type, .own = type.defaults};
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(the_page_for_operators_has_a_row_for_each_setting_of_a_conn
       if (const auto bar = allowed.find('|'); bar != std::string::npos) allowed.insert(bar, 1, '\\');
       const auto row = "| `" + setting.name + "` | " + (value.empty() ? "" : "`" + value + "` ") + "| " +
                        allowed + " | " + setting.meaning + " |";
-      BOOST_TEST(page.find(row + '\n') != std::string::npos, "docs/operations.md needs: " << row);
+      BOOST_TEST(page.find(row + '\n') != std::string::npos, "docs/connectors.md needs: " << row);
     }
   }
 }

@@ -145,8 +145,8 @@ BOOST_AUTO_TEST_CASE(every_page_that_a_source_names_is_there) {
 }
 
 // "`tests/…_test.cpp`: *this_claim*, *that_claim*": each is a test of that file.
-BOOST_AUTO_TEST_CASE(every_test_that_the_coverage_page_names_is_in_its_file) {
-  const auto page = text_of(root() / "docs/coverage.md");
+BOOST_AUTO_TEST_CASE(every_test_that_the_page_of_promises_names_is_in_its_file) {
+  const auto page = text_of(root() / "docs/promises.md");
   const std::regex named(R"(`(tests/[a-z0-9_/]+\.cpp)`: ((?:\*[a-z0-9_]+\*(?:, )?)+))"),
       claim(R"(\*([a-z0-9_]+)\*)");
   std::size_t found = 0;

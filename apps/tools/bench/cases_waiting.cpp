@@ -158,7 +158,7 @@ std::vector<Result> rollback(Lab& lab) {
                 two_digits(median(column(rounds, "released_p50_ms"))) +
                 " ms; from due to the client's final answer, bank and HTTP included, p99 " +
                 two_digits(median(column(rounds, "whole_way_p99_ms"))) +
-                " ms; issue 3 promises 200 ms: " + (p99 < 200 ? "kept" : "NOT KEPT");
+                " ms; within 200 ms: " + (p99 < 200 ? "yes" : "NO");
   stand.drain();
   result.broken = faults_in_books(lab.cluster(), stand.database());
   const auto rolled = stand.count("status = 'ROLLED_BACK'");
