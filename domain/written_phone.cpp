@@ -73,7 +73,7 @@ const NumberPlan* plan_of(std::string_view digits, const NumberPlans& plans) {
   return at == plans.end() ? nullptr : &*at;
 }
 
-const NumberPlan* plan_at(PhoneHome home, const NumberPlans& plans) {
+const NumberPlan* plan_at(const PhoneHome& home, const NumberPlans& plans) {
   if (!home.country.empty()) return plan_of(home.country, plans);
   if (home.currency.empty() || std::ranges::count(plans, home.currency, &NumberPlan::currency) != 1)
     return nullptr;
@@ -147,7 +147,7 @@ Result<PhoneNumber> at_home(std::string_view text, std::string_view digits, cons
 }
 }  // namespace
 
-Result<PhoneNumber> phone_from(std::string_view text, const NumberPlans& plans, PhoneHome home) {
+Result<PhoneNumber> phone_from(std::string_view text, const NumberPlans& plans, const PhoneHome& home) {
   const auto number = dialled(text);
   if (!number)
     return shortened_number(text) ? wrong_phone(say("amount_shortened", excerpt(text)), say("number_format"))

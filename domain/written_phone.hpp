@@ -19,7 +19,7 @@ struct PhoneHome {
 /// and a number that has lost its first 0. A number with its country code needs only the right length here,
 /// because a wallet of this ledger may have it: see `cannot_exist`. Errors: invalid_value.
 Result<PhoneNumber> phone_from(std::string_view text, const NumberPlans& plans = known_number_plans(),
-                               PhoneHome home = {});
+                               const PhoneHome& home = {});
 
 /// Refuses a number with first digits that its country does not have. Ask before money goes to an operator,
 /// and before a wallet is opened.

@@ -46,6 +46,7 @@ LoadedConfig load(const std::vector<std::string>& flags, const std::vector<std::
   std::vector<const char*> argv{"settled"};
   for (const auto& flag : flags) argv.push_back(flag.c_str());
   std::vector<const char*> envp;
+  envp.reserve(environment.size() + 1);
   for (const auto& variable : environment) envp.push_back(variable.c_str());
   envp.push_back(nullptr);
   return load_config(static_cast<int>(argv.size()), argv.data(), envp.data(), connector_schemas());

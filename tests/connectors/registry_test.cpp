@@ -68,8 +68,8 @@ BOOST_AUTO_TEST_CASE(the_page_for_operators_has_a_row_for_each_setting_of_a_conn
       const auto value = setting.show(defaults);
       auto allowed = setting.allowed;
       if (const auto bar = allowed.find('|'); bar != std::string::npos) allowed.insert(bar, 1, '\\');
-      const auto row = "| `" + setting.name + "` | " + (value.empty() ? "" : "`" + value + "` ") + "| " +
-                       allowed + " | " + setting.meaning + " |";
+      auto row = "| `" + setting.name + "` | " + (value.empty() ? "" : "`" + value + "` ") + "| ";
+      row.append(allowed).append(" | ").append(setting.meaning).append(" |");
       BOOST_TEST(page.find(row + '\n') != std::string::npos, "docs/connectors.md needs: " << row);
     }
   }
