@@ -9,13 +9,25 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
-# Up to 24 files of a folder are compiled as one (docs/decisions/0037-the-files-of-a-folder-are-compiled-together.md).
+# The files of a folder are compiled as one (docs/decisions/0037-the-files-of-a-folder-are-compiled-together.md).
 option(CMAKE_UNITY_BUILD "compile the files of a folder together" ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 
 include(cmake/packages.cmake)
 include(cmake/options.cmake)
 include(cmake/migrations.cmake)
+
+# Each sub-folder is compiled by itself, so that a new file changes what is compiled together in its folder only.
+function(settled_compile_by_folder target)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source ${sources})
+    get_filename_component(folder ${source} DIRECTORY)
+    file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${folder})
+    string(MAKE_C_IDENTIFIER ${folder} group)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+endfunction()
 
 # settled_library(NAME [DIR folder] [LINK target...]): every .cpp of the folder, which is NAME unless
 # DIR says another.
@@ -32,6 +44,7 @@ function(settled_library name)
     return()
   endif()
   add_library(settled_${name} STATIC ${sources})
+  settled_compile_by_folder(settled_${name})
   target_include_directories(settled_${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(settled_${name} PUBLIC settled_options ${arg_LINK})
 endfunction()
