@@ -1,8 +1,8 @@
 #include "actors/bank_watch.hpp"
 
 #include "actors/rail_condition.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_rails.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/rails.hpp"
 
 #include <algorithm>
 #include <utility>

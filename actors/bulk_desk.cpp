@@ -1,7 +1,7 @@
 #include "actors/bulk_desk.hpp"
 
 #include "actors/bulk_trial.hpp"
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/bulk.hpp"
 
 #include <caf/send.hpp>
 

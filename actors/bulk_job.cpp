@@ -1,7 +1,7 @@
 #include "actors/bulk_job.hpp"
 
 #include "domain/bulk_check.hpp"
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/bulk.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "actors/bulk_reader.hpp"
 
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
 

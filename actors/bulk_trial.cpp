@@ -1,6 +1,6 @@
 #include "actors/bulk_trial.hpp"
 
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/bulk.hpp"
 
 namespace settled {
 namespace {

@@ -1,7 +1,7 @@
 #include "actors/hub_settlement.hpp"
 
-#include "text/catalogue_hub.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/hub.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>

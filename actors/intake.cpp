@@ -1,7 +1,7 @@
 #include "actors/intake_parts.hpp"
 #include "domain/kinds.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,5 +1,5 @@
 #include "actors/intake_parts.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <chrono>

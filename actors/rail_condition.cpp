@@ -1,7 +1,7 @@
 #include "actors/rail_condition.hpp"
 
-#include "text/catalogue.hpp"
-#include "text/catalogue_rails.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/rails.hpp"
 
 namespace settled {
 namespace {

@@ -3,9 +3,9 @@
 #include "domain/kinds.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/catalogue_rails.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/catalogue/rails.hpp"
 #include "text/time.hpp"
 
 namespace settled {

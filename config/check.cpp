@@ -3,8 +3,8 @@
 #include "config/schema.hpp"
 #include "domain/bank.hpp"
 #include "telemetry/failpoint.hpp"
-#include "text/hex.hpp"
-#include "text/plain_text.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

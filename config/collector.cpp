@@ -1,8 +1,8 @@
 #include "config/collector.hpp"
 
 #include "config/address.hpp"
-#include "text/hex.hpp"
-#include "text/plain_text.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
 #include <cstdint>

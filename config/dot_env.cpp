@@ -1,6 +1,6 @@
 #include "config/dot_env.hpp"
 
-#include "text/encodings.hpp"
+#include "text/encoding/encodings.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "config/address.hpp"
 #include "telemetry/database_url.hpp"
-#include "text/plain_text.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "connectors/bank_url.hpp"
 
 #include "config/address.hpp"
-#include "text/plain_text.hpp"
+#include "text/encoding/plain_text.hpp"
 
 namespace settled {
 

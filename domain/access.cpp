@@ -2,9 +2,9 @@
 
 #include "domain/bank.hpp"
 #include "domain/record_fields.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_hub.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/hub.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

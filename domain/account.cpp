@@ -1,6 +1,6 @@
 #include "domain/account.hpp"
 
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <array>
 

@@ -1,8 +1,8 @@
 #include "domain/bulk.hpp"
 
 #include "domain/account.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/json/json_text.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -2,12 +2,12 @@
 
 #include "domain/account.hpp"
 #include "domain/written_phone.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/plain_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 

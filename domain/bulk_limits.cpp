@@ -1,7 +1,7 @@
 #include "domain/bulk_limits.hpp"
 
 #include "domain/record_fields.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 namespace {

@@ -1,6 +1,6 @@
 #include "domain/calendar.hpp"
 
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <array>

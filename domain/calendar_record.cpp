@@ -1,8 +1,8 @@
 // A holiday calendar as JSON, in both directions.
 #include "domain/record_fields.hpp"
 #include "domain/rule_records.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 namespace {

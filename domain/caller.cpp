@@ -1,7 +1,7 @@
 #include "domain/caller.hpp"
 
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 

@@ -1,7 +1,7 @@
 #include "domain/decisions.hpp"
 
 #include "domain/record_fields.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 

@@ -1,5 +1,5 @@
 #pragma once
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <array>
 #include <cstdint>

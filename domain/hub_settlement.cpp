@@ -1,6 +1,6 @@
 #include "domain/hub_settlement.hpp"
 
-#include "text/catalogue_hub.hpp"
+#include "text/catalogue/hub.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -4,9 +4,9 @@
 #include "domain/funding.hpp"
 #include "domain/record_fields.hpp"
 #include "domain/written_amount.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 
 #include "domain/access.hpp"
 #include "domain/written_phone.hpp"
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 namespace settled {
 namespace {

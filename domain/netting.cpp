@@ -1,7 +1,7 @@
 #include "domain/netting.hpp"
 
 #include "domain/bank.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <map>

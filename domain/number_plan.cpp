@@ -2,8 +2,8 @@
 
 #include "domain/money.hpp"
 #include "domain/record_fields.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 #include "domain/bank.hpp"
 #include "domain/fees.hpp"
 #include "domain/record_fields.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>

@@ -2,9 +2,9 @@
 
 #include "domain/bank.hpp"
 #include "domain/written_amount.hpp"
-#include "text/catalogue.hpp"
-#include "text/plain_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,13 +1,13 @@
 #include "domain/party.hpp"
 
 #include "domain/written_amount.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
-#include "text/hex.hpp"
-#include "text/plain_text.hpp"
-#include "text/unicode.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -9,7 +9,7 @@
 #include "domain/digest.hpp"
 #include "domain/refusal.hpp"
 #include "domain/scope.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_value.hpp"
 #include "text/time.hpp"
 
 #include <cstdint>

@@ -1,9 +1,9 @@
 #include "domain/record_fields.hpp"
 
 #include "domain/order_fields.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,8 +1,8 @@
 #include "domain/risk.hpp"
 
-#include "text/catalogue_risk.hpp"
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/catalogue/risk.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 #include <algorithm>
 #include <functional>

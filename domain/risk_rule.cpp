@@ -2,8 +2,8 @@
 #include "domain/record_fields.hpp"
 #include "domain/risk.hpp"
 #include "domain/written_phone.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_risk.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/risk.hpp"
 
 #include <algorithm>
 #include <array>

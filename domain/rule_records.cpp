@@ -2,7 +2,7 @@
 
 #include "domain/default_windows.hpp"
 #include "domain/record_fields.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

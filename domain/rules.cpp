@@ -3,7 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "domain/order_fields.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "domain/screening.hpp"
 
 #include "domain/bank.hpp"
-#include "text/catalogue.hpp"
-#include "text/unicode.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/unicode.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

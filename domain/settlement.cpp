@@ -1,7 +1,7 @@
 #include "domain/settlement.hpp"
 
 #include "domain/bank.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "domain/record_fields.hpp"
 #include "domain/written_amount.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 namespace {

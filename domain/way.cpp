@@ -1,9 +1,9 @@
 #include "domain/way.hpp"
 
 #include "domain/record_fields.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,10 +1,10 @@
 // A settlement window as JSON, in both directions.
 #include "domain/record_fields.hpp"
 #include "domain/rule_records.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 #include "text/time.hpp"
-#include "text/utf8.hpp"
 
 #include <algorithm>
 

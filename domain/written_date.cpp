@@ -1,7 +1,7 @@
 #include "domain/written_date.hpp"
 
 #include "domain/settlement.hpp"
-#include "text/unicode.hpp"
+#include "text/encoding/unicode.hpp"
 #include "text/words.hpp"
 
 #include <vector>

@@ -1,10 +1,10 @@
 #include "domain/written_phone.hpp"
 
 #include "domain/written_amount.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/plain_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "formats/csv.hpp"
 
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <istream>

@@ -1,7 +1,7 @@
 #include "formats/file_kind.hpp"
 
 #include "formats/pieces.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/files.hpp"
 
 #include <array>
 

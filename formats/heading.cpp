@@ -2,11 +2,11 @@
 
 #include "formats/file_kind.hpp"
 #include "formats/workbook.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/plain_text.hpp"
-#include "text/unicode.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

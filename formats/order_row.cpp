@@ -1,6 +1,6 @@
 #include "formats/order_row.hpp"
 
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <cstdint>
 

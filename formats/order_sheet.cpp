@@ -2,12 +2,12 @@
 
 #include "domain/order_fields.hpp"
 #include "formats/file_kind.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
-#include "text/plain_text.hpp"
-#include "text/unicode.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,12 +2,12 @@
 #include "domain/written_amount.hpp"
 #include "formats/decimal_sum.hpp"
 #include "formats/pain001.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/hex.hpp"
-#include "text/plain_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <pugixml.hpp>
 

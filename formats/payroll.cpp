@@ -3,11 +3,11 @@
 #include "formats/file_kind.hpp"
 #include "formats/pain001.hpp"
 #include "formats/table.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/plain_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // Reads a text from its start to its end, piece by piece.
 #pragma once
 #include "domain/file_bytes.hpp"
-#include "text/encodings.hpp"
+#include "text/encoding/encodings.hpp"
 
 #include <functional>
 #include <istream>

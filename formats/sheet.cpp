@@ -3,8 +3,8 @@
 #include "formats/csv.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/pieces.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 namespace {

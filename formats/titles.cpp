@@ -2,8 +2,8 @@
 
 #include "domain/written_amount.hpp"
 #include "domain/written_date.hpp"
-#include "text/plain_text.hpp"
-#include "text/unicode.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -5,8 +5,8 @@
 #include "formats/workbook_values.hpp"
 #include "formats/xml_stream.hpp"
 #include "formats/zip_file.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/words.hpp"
 
 #include <pugixml.hpp>

@@ -1,7 +1,7 @@
 #include "formats/workbook_values.hpp"
 
+#include "text/encoding/utf8.hpp"
 #include "text/time.hpp"
-#include "text/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "formats/xml_stream.hpp"
 
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/unicode.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/unicode.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <pugixml.hpp>
 

@@ -2,8 +2,8 @@
 
 #include "domain/access.hpp"
 #include "http/json_values.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 namespace {

@@ -11,8 +11,8 @@
 #include "http/resources.hpp"
 #include "http/timelines.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
-#include "text/hex.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/hex.hpp"
 
 namespace settled {
 namespace {

@@ -1,8 +1,8 @@
 #include "http/answers.hpp"
 
 #include "messages/operating.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 namespace {

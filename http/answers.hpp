@@ -2,7 +2,7 @@
 #pragma once
 #include "http/json_out.hpp"
 #include "http/ticket.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <exception>
 #include <string>

@@ -3,7 +3,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/resources.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

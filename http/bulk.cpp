@@ -1,4 +1,6 @@
 // Files of payments: approve them, watch them, and get their results. http/bulk_upload.cpp reads a new one.
+#include "text/catalogue/bulk.hpp"
+
 #include "formats/workbook.hpp"
 #include "http/bulk_json.hpp"
 #include "http/bulk_sheets.hpp"
@@ -9,8 +11,7 @@
 #include "http/json_in_operating.hpp"
 #include "http/json_values.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
 

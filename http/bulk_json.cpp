@@ -1,9 +1,9 @@
 #include "http/bulk_json.hpp"
 
 #include "http/json_out.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
 #include "text/sentence.hpp"
 
 #include <algorithm>

@@ -3,10 +3,10 @@
 #include "formats/csv.hpp"
 #include "formats/workbook.hpp"
 #include "http/bulk_json.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/encodings.hpp"
-#include "text/unicode.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/encoding/encodings.hpp"
+#include "text/encoding/unicode.hpp"
 
 #include <algorithm>
 #include <sstream>

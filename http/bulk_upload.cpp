@@ -4,13 +4,13 @@
 #include "formats/payroll.hpp"
 #include "http/bulk_json.hpp"
 #include "http/multipart.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 #include "text/closest_name.hpp"
-#include "text/plain_text.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <map>

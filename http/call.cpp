@@ -1,9 +1,9 @@
 #include "http/call.hpp"
 
 #include "domain/bank.hpp"
-#include "text/plain_text.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/time.hpp"
-#include "text/utf8.hpp"
 
 #include <chrono>
 

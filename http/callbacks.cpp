@@ -7,8 +7,8 @@
 #include "http/desk.hpp"
 #include "http/resources.hpp"
 #include "security/hmac.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_value.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_value.hpp"
 
 #include <string>
 

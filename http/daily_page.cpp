@@ -1,8 +1,8 @@
 #include "http/daily_page.hpp"
 
 #include "formats/csv.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 #include "text/payment_words.hpp"
 
 #include <algorithm>

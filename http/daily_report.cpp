@@ -4,8 +4,8 @@
 #include "http/daily_page.hpp"
 #include "http/desk.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 
 namespace settled {
 namespace {

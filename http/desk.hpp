@@ -3,7 +3,7 @@
 #pragma once
 #include "http/answers.hpp"
 #include "http/front_actor.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <chrono>
 #include <utility>

@@ -2,8 +2,8 @@
 #include "http/openapi.hpp"
 #include "http/problem.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -7,8 +7,8 @@
 #include "http/partner_view.hpp"
 #include "http/resources.hpp"
 #include "http/timelines.hpp"
-#include "text/catalogue.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <caf/send.hpp>
 

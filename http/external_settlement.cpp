@@ -6,7 +6,7 @@
 #include "http/json_values.hpp"
 #include "http/records.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue_hub.hpp"
+#include "text/catalogue/hub.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -6,7 +6,7 @@
 #include "http/resources.hpp"
 #include "port/server.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <boost/system/system_error.hpp>
 #include <caf/send.hpp>

@@ -4,9 +4,9 @@
 #include "http/query.hpp"
 #include "port/trace.hpp"
 #include "security/access_key.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <type_traits>

@@ -3,7 +3,7 @@
 #include "http/desk.hpp"
 #include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <fmt/format.h>
 

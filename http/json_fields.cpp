@@ -2,7 +2,7 @@
 
 #include "domain/order_fields.hpp"
 #include "http/json_in.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
 
 #include <algorithm>

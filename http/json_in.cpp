@@ -3,7 +3,7 @@
 #include "domain/funding.hpp"
 #include "domain/order_fields.hpp"
 #include "http/json_values.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 

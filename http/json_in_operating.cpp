@@ -3,8 +3,8 @@
 #include "domain/bank.hpp"
 #include "domain/rule_records.hpp"
 #include "http/json_values.hpp"
-#include "text/catalogue.hpp"
-#include "text/plain_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <unordered_set>
 

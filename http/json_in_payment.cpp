@@ -3,10 +3,10 @@
 #include "domain/bank.hpp"
 #include "domain/order_fields.hpp"
 #include "http/json_values.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <functional>

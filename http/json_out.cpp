@@ -2,7 +2,7 @@
 
 #include "domain/order_fields.hpp"
 #include "domain/risk.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <fmt/format.h>
 

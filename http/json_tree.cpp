@@ -1,8 +1,8 @@
 #include "http/json_tree.hpp"
 
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 #include "text/words.hpp"
 
 #include <simdjson.h>

@@ -3,8 +3,8 @@
 #include "domain/bank.hpp"
 #include "domain/written_amount.hpp"
 #include "domain/written_phone.hpp"
-#include "text/catalogue.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <charconv>
 

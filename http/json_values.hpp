@@ -6,8 +6,8 @@
 #include "domain/phone.hpp"
 #include "http/json_fields.hpp"
 #include "http/json_in.hpp"
-#include "text/catalogue.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "http/key_ring.hpp"
 
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -7,9 +7,9 @@
 #include "http/resources.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
 
 namespace settled {
 namespace {

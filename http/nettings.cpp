@@ -6,7 +6,7 @@
 #include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
 #include "http/work_lists.hpp"
-#include "text/plain_text.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
 

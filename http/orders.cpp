@@ -9,7 +9,7 @@
 #include "http/json_in_operating.hpp"
 #include "http/partner_view.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <fmt/format.h>
 

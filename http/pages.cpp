@@ -1,7 +1,7 @@
 #include "http/pages.hpp"
 
 #include "http/problem.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <fstream>

@@ -2,8 +2,8 @@
 
 #include "domain/bank.hpp"
 #include "http/json_out.hpp"
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 #include <algorithm>
 #include <array>

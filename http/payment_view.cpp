@@ -2,7 +2,7 @@
 
 #include "domain/kinds.hpp"
 #include "http/json_out.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,7 @@
 // Payments from and to wallets at operators, such as MTN MoMo: start, follow, cancel and refund them. They
 // have other names and states than settlements (docs/api/wallets.md).
+#include "text/catalogue/payments.hpp"
+
 #include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "domain/written_phone.hpp"
@@ -13,8 +15,7 @@
 #include "http/payment_view.hpp"
 #include "http/resources.hpp"
 #include "http/timelines.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 namespace {

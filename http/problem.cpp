@@ -1,8 +1,8 @@
 #include "http/problem.hpp"
 
 #include "port/trace.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 #include "text/sentence.hpp"
 
 #include <fmt/format.h>

@@ -1,9 +1,9 @@
 #include "http/query.hpp"
 
 #include "http/json_in.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

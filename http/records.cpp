@@ -11,8 +11,8 @@
 #include "http/resources.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
 
 namespace settled {
 namespace {

@@ -4,9 +4,9 @@
 #include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
 #include "http/sums.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

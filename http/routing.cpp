@@ -5,8 +5,8 @@
 #include "http/desk.hpp"
 #include "http/json_in_payment.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 
 #include <map>
 #include <set>

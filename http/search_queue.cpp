@@ -1,6 +1,6 @@
 #include "http/search_queue.hpp"
 
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <utility>
 

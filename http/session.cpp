@@ -4,7 +4,7 @@
 #include "http/json_values.hpp"
 #include "http/resources.hpp"
 #include "security/access_key.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <array>

@@ -6,7 +6,7 @@
 #include "http/partner_view.hpp"
 #include "http/resources.hpp"
 #include "http/timelines.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -7,7 +7,7 @@
 #include "http/desk.hpp"
 #include "http/partner_view.hpp"
 #include "http/resources.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,6 +1,6 @@
 #include "http/sums.hpp"
 
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 

@@ -11,9 +11,9 @@
 #include "http/partner_view.hpp"
 #include "http/resources.hpp"
 #include "http/timelines.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/encoding/utf8.hpp"
 
 namespace settled {
 namespace {

@@ -2,7 +2,7 @@
 #include "http/json_in_operating.hpp"
 #include "http/resources.hpp"
 #include "http/rule_changes.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 namespace {

@@ -4,7 +4,7 @@
 #include "http/desk.hpp"
 #include "http/resources.hpp"
 #include "http/sums.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #pragma once
 #include "http/routes.hpp"
 #include "messages/operating.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <string_view>
 #include <vector>

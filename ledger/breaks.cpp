@@ -1,6 +1,6 @@
 #include "ledger/breaks.hpp"
 
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

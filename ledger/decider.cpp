@@ -5,10 +5,10 @@
 #include "domain/kinds.hpp"
 #include "domain/order_fields.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/plain_text.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/encoding/plain_text.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>

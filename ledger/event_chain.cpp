@@ -1,7 +1,7 @@
 #include "ledger/event_chain.hpp"
 
 #include "security/digest.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "ledger/incidents.hpp"
 
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

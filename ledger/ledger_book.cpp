@@ -6,10 +6,10 @@
 #include "ledger/bank_reference.hpp"
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>

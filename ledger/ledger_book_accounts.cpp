@@ -3,8 +3,8 @@
 #include "domain/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

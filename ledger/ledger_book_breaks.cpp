@@ -11,11 +11,11 @@
 #include "domain/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 #include "text/time.hpp"
-#include "text/utf8.hpp"
 
 #include <algorithm>
 

@@ -5,9 +5,9 @@
 #include "ledger/bank_reference.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 
 namespace settled {
 namespace {

@@ -2,7 +2,7 @@
 // that both have seen. A payment that has changed since then is left out.
 #include "ledger/ledger_book.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 

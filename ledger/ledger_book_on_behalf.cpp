@@ -4,7 +4,7 @@
 #include "domain/kinds.hpp"
 #include "domain/mandate.hpp"
 #include "ledger/ledger_book.hpp"
-#include "text/catalogue_controls.hpp"
+#include "text/catalogue/controls.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "domain/bank.hpp"
 #include "domain/kinds.hpp"
 #include "ledger/ledger_book.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 

@@ -3,9 +3,9 @@
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "domain/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Payments that rules against fraud hold or refuse.
 #include "ledger/ledger_book.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_risk.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/risk.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include "domain/bank.hpp"
 #include "domain/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 

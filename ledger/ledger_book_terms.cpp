@@ -1,9 +1,9 @@
 // Changes of an account. A credit line makes money available without an entry, and a tier changes limits. So
 // in production each waits for a second person; all else holds at once.
 #include "ledger/ledger_book.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -4,10 +4,10 @@
 #include "domain/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/catalogue_payments.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

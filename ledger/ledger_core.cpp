@@ -3,7 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/masking.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>

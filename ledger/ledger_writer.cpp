@@ -4,7 +4,7 @@
 #include "ledger/in_halves.hpp"
 #include "ledger/pending_operation.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
 

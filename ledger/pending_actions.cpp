@@ -1,6 +1,6 @@
 #include "ledger/pending_actions.hpp"
 
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <string>

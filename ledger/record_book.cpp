@@ -6,9 +6,9 @@
 #include "domain/masking.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
-#include "text/json_text.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "domain/kinds.hpp"
 #include "domain/phone.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 namespace {

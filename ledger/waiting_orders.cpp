@@ -1,6 +1,6 @@
 #include "ledger/waiting_orders.hpp"
 
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 namespace settled {
 

@@ -10,8 +10,8 @@
 #include "port/head.hpp"
 #include "port/response_text.hpp"
 #include "port/trace.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>

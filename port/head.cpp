@@ -1,6 +1,6 @@
 #include "port/head.hpp"
 
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 #include <array>

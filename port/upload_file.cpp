@@ -1,6 +1,6 @@
 #include "port/upload_file.hpp"
 
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/bulk.hpp"
 
 #include <cerrno>
 #include <cstdlib>

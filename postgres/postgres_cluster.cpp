@@ -1,6 +1,6 @@
 #include "postgres/postgres_cluster.hpp"
 
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,6 +1,6 @@
 #include "postgres/private_postgres.hpp"
 
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <pqxx/pqxx>
 

@@ -3,8 +3,8 @@
 #include "port/trace.hpp"
 #include "security/hmac.hpp"
 #include "telemetry/log.hpp"
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <future>

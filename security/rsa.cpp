@@ -1,6 +1,6 @@
 #include "security/rsa.hpp"
 
-#include "text/base64.hpp"
+#include "text/encoding/base64.hpp"
 
 #include <openssl/evp.h>
 #include <openssl/rsa.h>

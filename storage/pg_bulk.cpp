@@ -7,7 +7,7 @@
 #include "storage/pg_bulk_twins.hpp"
 #include "storage/pg_connect.hpp"
 #include "storage/pg_settlement_row.hpp"
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/bulk.hpp"
 
 #include <pqxx/pqxx>
 

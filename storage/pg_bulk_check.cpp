@@ -7,10 +7,10 @@
 #include "storage/pg_bulk_files.hpp"
 #include "storage/pg_bulk_rows.hpp"
 #include "storage/pg_bulk_twins.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 
 #include <pqxx/pqxx>
 

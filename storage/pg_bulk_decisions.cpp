@@ -5,8 +5,8 @@
 #include "storage/pg_bulk_rows.hpp"
 #include "storage/pg_bulk_twins.hpp"
 #include "storage/pg_settlement_row.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <pqxx/pqxx>
 

@@ -1,7 +1,7 @@
 #include "storage/pg_bulk_events.hpp"
 
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
 
 #include <pqxx/pqxx>
 

@@ -2,11 +2,11 @@
 
 #include "storage/pg_columns.hpp"
 #include "storage/pg_settlement_row.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 #include <pqxx/pqxx>
 

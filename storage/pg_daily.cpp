@@ -3,7 +3,7 @@
 #include "storage/pg_columns.hpp"
 #include "storage/pg_period.hpp"
 #include "storage/pg_sums.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_value.hpp"
 
 #include <pqxx/pqxx>
 

@@ -5,7 +5,7 @@
 #include "storage/pg_array.hpp"
 #include "storage/pg_incidents.hpp"
 #include "storage/pg_parameters.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 namespace {

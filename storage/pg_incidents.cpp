@@ -1,8 +1,8 @@
 #include "storage/pg_incidents.hpp"
 
 #include "storage/pg_parameters.hpp"
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 #include <algorithm>
 #include <charconv>

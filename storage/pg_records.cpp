@@ -3,7 +3,7 @@
 #include "storage/pg_columns.hpp"
 #include "storage/pg_parameters.hpp"
 #include "storage/pg_sums.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "telemetry/log.hpp"
 
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>

@@ -1,6 +1,6 @@
 #include "tests/json_schema.hpp"
 
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <nlohmann/json.hpp>
 

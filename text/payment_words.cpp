@@ -1,6 +1,6 @@
 #include "text/payment_words.hpp"
 
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/payments.hpp"
 
 #include <array>
 #include <string>

@@ -1,6 +1,6 @@
 #include "text/sentence.hpp"
 
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/files.hpp"
 
 namespace settled {
 namespace {

@@ -1,7 +1,7 @@
 #include "text/text.hpp"
 
-#include "text/catalogues.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/all.hpp"
+#include "text/json/json_text.hpp"
 #include "text/say.hpp"
 
 namespace settled {

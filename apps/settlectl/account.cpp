@@ -2,10 +2,10 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_titles.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/titles.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -3,9 +3,9 @@
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue_controls.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_titles.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

@@ -2,7 +2,7 @@
 #pragma once
 #include "apps/settlectl/context.hpp"
 #include "domain/file_bytes.hpp"
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "apps/settlectl/api_json.hpp"
 
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue_ctl.hpp"
+#include "text/catalogue/ctl.hpp"
 
 #include <nlohmann/json.hpp>
 

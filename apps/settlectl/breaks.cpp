@@ -2,8 +2,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_titles.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

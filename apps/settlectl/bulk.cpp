@@ -1,13 +1,14 @@
 // settlectl bulk: files of payments to wallets, from the upload to the result.
+#include "text/catalogue/bulk.hpp"
+
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/input_file.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "formats/payroll.hpp"
 #include "port/limits.hpp"
-#include "text/catalogue_bulk.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/hex.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

@@ -4,7 +4,7 @@
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue_ctl.hpp"
+#include "text/catalogue/ctl.hpp"
 #include "text/time.hpp"
 
 #include <CLI/CLI.hpp>

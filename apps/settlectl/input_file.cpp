@@ -3,8 +3,8 @@
 #include "apps/settlectl/context.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "port/limits.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_files.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/files.hpp"
 #include "text/closest_name.hpp"
 #include "text/sentence.hpp"
 

@@ -4,7 +4,7 @@
 #include "apps/settlectl/terminal.hpp"
 #include "domain/order_fields.hpp"
 #include "storage/migrations.hpp"
-#include "text/catalogue_ctl.hpp"
+#include "text/catalogue/ctl.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -8,10 +8,10 @@
 #include "formats/file_kind.hpp"
 #include "formats/order_sheet.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/catalogue_titles.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

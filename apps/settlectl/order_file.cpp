@@ -8,10 +8,10 @@
 #include "formats/file_kind.hpp"
 #include "formats/order_sheet.hpp"
 #include "formats/pain001.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/json_text.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
 #include <nlohmann/json.hpp>

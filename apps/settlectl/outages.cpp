@@ -3,8 +3,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_rails.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/rails.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

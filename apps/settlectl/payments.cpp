@@ -1,10 +1,11 @@
 // settlectl pay, payment: money from and to wallets at operators, such as MTN MoMo.
+#include "text/catalogue/payments.hpp"
+
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/way.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_payments.hpp"
+#include "text/catalogue/ctl.hpp"
 #include "text/payment_words.hpp"
 
 #include <CLI/CLI.hpp>

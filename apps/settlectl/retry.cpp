@@ -3,9 +3,9 @@
 #include "apps/settlectl/settle_rows.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/order_fields.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_titles.hpp"
-#include "text/hex.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/titles.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <nlohmann/json.hpp>
 

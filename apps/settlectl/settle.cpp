@@ -5,10 +5,10 @@
 #include "apps/settlectl/settle_run.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "formats/order_sheet.hpp"
-#include "text/catalogue.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_files.hpp"
-#include "text/catalogue_titles.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/titles.hpp"
 
 #include <nlohmann/json.hpp>
 

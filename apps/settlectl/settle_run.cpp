@@ -3,8 +3,8 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/refusal.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/hex.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <nlohmann/json.hpp>
 

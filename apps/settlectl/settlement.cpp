@@ -3,8 +3,8 @@
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/order_fields.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_titles.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/titles.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,6 @@
 #include "apps/settlectl/terminal.hpp"
 
-#include "text/catalogue_ctl.hpp"
+#include "text/catalogue/ctl.hpp"
 
 #include <algorithm>
 #include <cstdio>

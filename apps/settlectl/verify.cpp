@@ -7,8 +7,8 @@
 #include "config/config.hpp"
 #include "formats/csv.hpp"
 #include "storage/pg_connect.hpp"
-#include "text/catalogue_ctl.hpp"
-#include "text/catalogue_titles.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/titles.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -2,7 +2,7 @@
 #include "apps/settlectl/api_client.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue_ctl.hpp"
+#include "text/catalogue/ctl.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,7 +1,7 @@
 #include "connectors/at_money/at_money.hpp"
 
 #include "connectors/operators/operator_answer.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <charconv>
 #include <utility>

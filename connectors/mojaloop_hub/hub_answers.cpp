@@ -1,7 +1,7 @@
 #include "connectors/mojaloop_hub/hub_answers.hpp"
 
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -4,9 +4,9 @@
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "connectors/mojaloop_sdk/transfer_memory.hpp"
 #include "security/hmac.hpp"
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <atomic>

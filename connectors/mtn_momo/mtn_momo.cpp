@@ -2,8 +2,8 @@
 
 #include "connectors/operators/operator_answer.hpp"
 #include "security/digest.hpp"
-#include "text/base64.hpp"
-#include "text/json_text.hpp"
+#include "text/encoding/base64.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <charconv>

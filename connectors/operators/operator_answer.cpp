@@ -1,6 +1,6 @@
 #include "connectors/operators/operator_answer.hpp"
 
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 

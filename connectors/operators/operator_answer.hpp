@@ -1,7 +1,7 @@
 // The JSON answer of an operator, read as from a stranger: short texts in printable characters.
 #pragma once
 #include "domain/money.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_value.hpp"
 
 #include <optional>
 #include <string>

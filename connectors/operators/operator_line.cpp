@@ -1,8 +1,8 @@
 #include "connectors/operators/operator_line.hpp"
 
-#include "text/plain_text.hpp"
-#include "text/unicode.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <utility>

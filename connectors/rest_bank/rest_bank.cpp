@@ -4,9 +4,9 @@
 #include "connectors/failed_call.hpp"
 #include "connectors/rest_bank/bank_answer.hpp"
 #include "security/hmac.hpp"
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
-#include "text/plain_text.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <array>
 #include <stdexcept>

@@ -3,8 +3,8 @@
 #include "connectors/operators/operator_answer.hpp"
 #include "security/hmac.hpp"
 #include "security/rsa.hpp"
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>

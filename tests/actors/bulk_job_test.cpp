@@ -3,7 +3,7 @@
 
 #include "domain/written_phone.hpp"
 #include "tests/sim/virtual_actors.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -3,7 +3,7 @@
 #include "connectors/mtn_momo/mtn_momo.hpp"
 #include "tests/connectors/raw_server.hpp"
 #include "tests/connectors/wallet_rail.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_value.hpp"
 
 #include <atomic>
 #include <cstdlib>

@@ -1,6 +1,6 @@
 #include "domain/screening.hpp"
 
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,7 +3,7 @@
 #include "security/digest.hpp"
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

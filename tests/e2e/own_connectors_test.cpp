@@ -5,7 +5,7 @@
 #include "tests/e2e/settlectl.hpp"
 #include "tests/sandbox/sandbox_process.hpp"
 #include "tests/sandbox/temp_dir.hpp"
-#include "text/base64.hpp"
+#include "text/encoding/base64.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

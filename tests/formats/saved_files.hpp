@@ -1,7 +1,7 @@
 // Makes files as other programs save them, and reads a payroll as the check does.
 #pragma once
 #include "formats/payroll.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <string>
 #include <vector>

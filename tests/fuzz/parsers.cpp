@@ -20,7 +20,7 @@
 #include "http/query.hpp"
 #include "port/head.hpp"
 #include "port/trace.hpp"
-#include "text/base64.hpp"
+#include "text/encoding/base64.hpp"
 
 #include <array>
 #include <sstream>

@@ -3,7 +3,7 @@
 #pragma once
 #include "domain/kinds.hpp"
 #include "messages/actors.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>

@@ -3,7 +3,7 @@
 
 #include "domain/rule_records.hpp"
 #include "http/digest.hpp"
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <boost/test/unit_test.hpp>
 

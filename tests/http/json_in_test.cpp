@@ -4,7 +4,7 @@
 #include "http/account_fields.hpp"
 #include "http/digest.hpp"
 #include "http/json_tree.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <boost/test/unit_test.hpp>
 

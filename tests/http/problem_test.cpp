@@ -4,7 +4,7 @@
 #include "domain/account.hpp"
 #include "domain/limits.hpp"
 #include "http/json_out.hpp"
-#include "text/catalogue.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

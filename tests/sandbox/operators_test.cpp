@@ -3,7 +3,7 @@
 #include "apps/tools/sandbox/customer.hpp"
 #include "apps/tools/sandbox/server.hpp"
 #include "tests/sandbox/temp_dir.hpp"
-#include "text/base64.hpp"
+#include "text/encoding/base64.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <httplib.h>

@@ -1,6 +1,6 @@
 // A pair of RSA keys, as the other side has it.
 #pragma once
-#include "text/base64.hpp"
+#include "text/encoding/base64.hpp"
 
 #include <openssl/evp.h>
 #include <openssl/rsa.h>

@@ -1,6 +1,7 @@
+#include "text/catalogue/hub.hpp"
+
 #include "storage/pg_hub.hpp"
 #include "tests/database_fixture.hpp"
-#include "text/catalogue_hub.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <caf/actor_system.hpp>

@@ -2,7 +2,7 @@
 #include "storage/pg_connect.hpp"
 #include "storage/pg_incidents.hpp"
 #include "tests/storage/house_impl.hpp"
-#include "text/catalogue_rails.hpp"
+#include "text/catalogue/rails.hpp"
 
 namespace settled {
 BOOST_AUTO_TEST_SUITE(incidents_test)

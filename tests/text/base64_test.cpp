@@ -1,4 +1,4 @@
-#include "text/base64.hpp"
+#include "text/encoding/base64.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,6 @@
 // Every row of the catalogues, in all languages.
-#include "text/catalogue.hpp"
-
-#include "text/catalogues.hpp"
+#include "text/catalogue/all.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <boost/test/unit_test.hpp>
 

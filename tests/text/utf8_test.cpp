@@ -1,7 +1,7 @@
 // Values from outside, as they are shown in sentences and in files.
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
-#include "text/plain_text.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <boost/test/unit_test.hpp>
 

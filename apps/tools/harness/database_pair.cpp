@@ -1,7 +1,7 @@
 #include "apps/tools/harness/database_pair.hpp"
 
 #include "apps/tools/harness/running_settled.hpp"
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <pqxx/pqxx>
 

@@ -1,7 +1,7 @@
 #include "apps/tools/sandbox/bank.hpp"
 
 #include "security/hmac.hpp"
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
 #include <nlohmann/json.hpp>
 #include <simdjson.h>

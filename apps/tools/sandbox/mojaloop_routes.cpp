@@ -3,7 +3,7 @@
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
 #include "security/hmac.hpp"
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 #include "text/time.hpp"
 
 #include <nlohmann/json.hpp>

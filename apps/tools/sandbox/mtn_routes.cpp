@@ -2,10 +2,10 @@
 #include "apps/tools/sandbox/customer.hpp"
 #include "apps/tools/sandbox/operators.hpp"
 #include "domain/ids.hpp"
-#include "text/base64.hpp"
-#include "text/hex.hpp"
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/encoding/base64.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 #include <algorithm>
 #include <array>

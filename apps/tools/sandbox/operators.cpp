@@ -3,7 +3,7 @@
 #include "apps/tools/sandbox/customer.hpp"
 #include "domain/written_amount.hpp"
 #include "security/hmac.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_value.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,8 +2,8 @@
 // session come as they are.
 #include "apps/tools/sandbox/customer.hpp"
 #include "apps/tools/sandbox/operators.hpp"
-#include "text/json_text.hpp"
-#include "text/json_value.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 #include <memory>
 

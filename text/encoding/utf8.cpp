@@ -1,6 +1,6 @@
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
-#include "text/plain_text.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-// Texts about people's files and the values in them. text/catalogue.hpp says how one is written.
+// Texts about people's files and the values in them. text/catalogue/general.hpp says how one is written.
 #pragma once
 #include "text/say.hpp"
 

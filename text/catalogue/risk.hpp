@@ -1,4 +1,4 @@
-// Texts about the rules that look for fraud. text/catalogue.hpp says how one is written.
+// Texts about the rules that look for fraud. text/catalogue/general.hpp says how one is written.
 #pragma once
 #include "text/say.hpp"
 

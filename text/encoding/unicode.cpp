@@ -1,6 +1,6 @@
-#include "text/unicode.hpp"
+#include "text/encoding/unicode.hpp"
 
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,7 +1,7 @@
-#include "text/plain_text.hpp"
+#include "text/encoding/plain_text.hpp"
 
-#include "text/catalogue.hpp"
-#include "text/utf8.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-// Texts that settlectl prints. text/catalogue.hpp says how one is written.
+// Texts that settlectl prints. text/catalogue/general.hpp says how one is written.
 #pragma once
 #include "text/say.hpp"
 

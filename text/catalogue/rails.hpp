@@ -1,4 +1,4 @@
-// Texts about connections to banks, and about payments that a bank does not take. text/catalogue.hpp says how
+// Texts about connections to banks, and about payments that a bank does not take. text/catalogue/general.hpp says how
 // one is written.
 #pragma once
 #include "text/say.hpp"

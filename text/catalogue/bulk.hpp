@@ -1,4 +1,4 @@
-// Texts about files of many payments. text/catalogue.hpp says how one is written.
+// Texts about files of many payments. text/catalogue/general.hpp says how one is written.
 #pragma once
 #include "text/say.hpp"
 

@@ -1,6 +1,6 @@
-#include "text/json_text.hpp"
+#include "text/json/json_text.hpp"
 
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-// Texts about payments from and to wallets at operators. text/catalogue.hpp says how one is written.
+// Texts about payments from and to wallets at operators. text/catalogue/general.hpp says how one is written.
 #pragma once
 #include "text/say.hpp"
 

@@ -1,6 +1,6 @@
-#include "text/encodings.hpp"
+#include "text/encoding/encodings.hpp"
 
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "text/hex.hpp"
+#include "text/encoding/hex.hpp"
 
 namespace settled {
 namespace {

@@ -1,6 +1,6 @@
 // The catalogue of texts that several parts of the program use, in all languages. A row is a phrase: its id,
 // then its words in English and in French. text/say.hpp makes a text of it. A subject with texts of its own
-// has a file of its own, such as text/catalogue_payments.hpp. text/catalogues.cpp lists them.
+// has a file of its own, such as text/catalogue/payments.hpp. text/catalogue/all.cpp lists them.
 //
 // Style: say what is wrong, with the value; then what to do next. A text is shown behind the name of its
 // field

@@ -1,4 +1,4 @@
-// Titles of the columns in settlectl's tables. text/catalogue.hpp says how one is written.
+// Titles of the columns in settlectl's tables. text/catalogue/general.hpp says how one is written.
 #pragma once
 #include "text/say.hpp"
 

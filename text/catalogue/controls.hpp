@@ -1,4 +1,4 @@
-// Texts of the controls: two people, daily sums, shares, and breaks about money. text/catalogue.hpp says how
+// Texts of the controls: two people, daily sums, shares, and breaks about money. text/catalogue/general.hpp says how
 // one is written.
 #pragma once
 #include "text/say.hpp"

@@ -1,6 +1,6 @@
-#include "text/json_value.hpp"
+#include "text/json/json_value.hpp"
 
-#include "text/utf8.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <cstdint>

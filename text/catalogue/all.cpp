@@ -1,0 +1,23 @@
+#include "text/catalogue/all.hpp"
+
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/hub.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/catalogue/rails.hpp"
+#include "text/catalogue/risk.hpp"
+#include "text/catalogue/titles.hpp"
+
+namespace settled {
+
+std::span<const std::span<const Phrase>> catalogues() {
+  static constexpr std::array<std::span<const Phrase>, 10> all{
+      catalogue,     payment_catalogue, risk_catalogue,    bulk_catalogue, hub_catalogue,
+      ctl_catalogue, title_catalogue,   control_catalogue, rail_catalogue, file_catalogue};
+  return all;
+}
+
+}  // namespace settled
