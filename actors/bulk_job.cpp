@@ -1,6 +1,6 @@
 #include "actors/bulk_job.hpp"
 
-#include "domain/bulk_check.hpp"
+#include "domain/bulk/bulk_check.hpp"
 #include "text/catalogue/bulk.hpp"
 
 #include <algorithm>

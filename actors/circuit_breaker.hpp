@@ -1,7 +1,7 @@
 // CIRCUIT BREAKER: stands before one connector, and decides when each payment may go to the bank.
 //
 // Spawned by   runtime/, one per connector.
-// Remembers    the breaker's state (domain/breaker), which begins as CLOSED, and the settlements that wait
+// Remembers    the breaker's state (domain/rails/breaker), which begins as CLOSED, and the settlements that wait
 //              for the bank. Nothing here has to survive a restart.
 // Queue        A payment whose intent is recorded waits for a place until its `not_after`. After that it is
 //              answered with not_sent, and its settlement waits in line with AwaitRail: the money is held,
@@ -11,7 +11,7 @@
 // OPEN         A payment is answered with not_sent at once, an inquiry with unknown. From time to time the
 //              breaker asks the bank about one payment. If the bank answers, one payment may go.
 // Suspects     One bad payment does not open the breaker, and one payee's bank does not keep it open
-//              (domain/suspects). A trial goes to the payment that has failed least. Payments to a stalled
+//              (domain/rails/suspects). A trial goes to the payment that has failed least. Payments to a stalled
 //              bank wait aside, and the others go past them.
 // Verdicts     that it hears about a waiting payment go to that payment's settlement.
 // Sends stop   in quarantine, while the ledger is wrong or not checked yet, and while people hold the
@@ -19,9 +19,9 @@
 // On failure   the supervisor restarts it. Settlements whose answer was lost treat the outcome as unknown and
 //              ask the bank.
 #pragma once
-#include "domain/breaker.hpp"
 #include "domain/clock.hpp"
-#include "domain/suspects.hpp"
+#include "domain/rails/breaker.hpp"
+#include "domain/rails/suspects.hpp"
 #include "messages/actors.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

@@ -23,7 +23,7 @@
 #include "actors/in_flight_table.hpp"
 #include "actors/recovery.hpp"
 #include "actors/settlement.hpp"
-#include "domain/routing.hpp"
+#include "domain/rails/routing.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

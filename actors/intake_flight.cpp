@@ -1,5 +1,5 @@
 #include "actors/intake_parts.hpp"
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "telemetry/failpoint.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "actors/settlement.hpp"
 
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/general.hpp"

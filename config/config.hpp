@@ -4,10 +4,10 @@
 #pragma once
 #include "config/environment.hpp"
 #include "config/secret.hpp"
-#include "domain/funding.hpp"
-#include "domain/hub_settlement.hpp"
-#include "domain/limits.hpp"
-#include "domain/settlement.hpp"
+#include "domain/hub/hub_settlement.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/rules/limits.hpp"
+#include "domain/settlements/settlement.hpp"
 
 #include <algorithm>
 #include <any>

@@ -1,7 +1,7 @@
 // The interface of all connectors. A connector translates. It never decides whether to send again, which the
 // settlement's actor does, and it never blocks its caller.
 #pragma once
-#include "domain/rail.hpp"
+#include "domain/rails/rail.hpp"
 
 #include <chrono>
 #include <cstdint>

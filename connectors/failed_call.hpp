@@ -5,7 +5,7 @@
 // Each payment would meet them, and only a person can end them. So no payment fails for them.
 #pragma once
 #include "connectors/http_client.hpp"
-#include "domain/rail.hpp"
+#include "domain/rails/rail.hpp"
 
 namespace settled {
 

@@ -1,6 +1,6 @@
 // The hub of a payment scheme, as the actors see it. connectors/mojaloop_hub speaks with a real one.
 #pragma once
-#include "domain/hub_settlement.hpp"
+#include "domain/hub/hub_settlement.hpp"
 
 #include <cstdint>
 #include <functional>

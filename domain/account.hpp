@@ -52,7 +52,7 @@ struct Account {
   AccountKind kind = AccountKind::vostro;
   std::string bank;       // BIC; empty for accounts that belong to no bank
   PhoneNumber phone;      // of a wallet
-  std::int16_t tier = 0;  // of a wallet: how well its owner is known; domain/wallet_limits.hpp has its limits
+  std::int16_t tier = 0;  // of a wallet: how well its owner is known; domain/rules/wallet_limits.hpp has its limits
   Currency currency;
   std::string name;
   AccountStatus status = AccountStatus::open;

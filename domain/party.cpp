@@ -1,6 +1,6 @@
 #include "domain/party.hpp"
 
-#include "domain/written_amount.hpp"
+#include "domain/written/written_amount.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"

@@ -1,4 +1,4 @@
-// Phone numbers with their country code (MSISDN). domain/written_phone.hpp reads what people write.
+// Phone numbers with their country code (MSISDN). domain/written/written_phone.hpp reads what people write.
 #pragma once
 #include "domain/refusal.hpp"
 

@@ -1,6 +1,6 @@
 // Tells what a file is by its content. Its name says nothing.
 #pragma once
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "domain/refusal.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // Finds the table in a file: its sheet, its delimiter, the row with the titles, and the column of each field.
 #pragma once
-#include "domain/file_choices.hpp"
+#include "domain/bulk/file_choices.hpp"
 #include "formats/sheet.hpp"
 #include "formats/titles.hpp"
 

@@ -1,7 +1,7 @@
 // One order from a file: its row, and either the order or the reason why it cannot be one.
 #pragma once
 #include "domain/refusal.hpp"
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 
 #include <cstddef>
 #include <optional>

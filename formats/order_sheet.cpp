@@ -1,6 +1,6 @@
 #include "formats/order_sheet.hpp"
 
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "formats/file_kind.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"

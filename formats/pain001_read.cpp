@@ -1,5 +1,5 @@
-#include "domain/order_fields.hpp"
-#include "domain/written_amount.hpp"
+#include "domain/settlements/order_fields.hpp"
+#include "domain/written/written_amount.hpp"
 #include "formats/decimal_sum.hpp"
 #include "formats/pain001.hpp"
 #include "text/catalogue/bulk.hpp"

@@ -1,8 +1,8 @@
 // Reads a file of payments to wallets, such as salaries: a sheet (formats/table.hpp), or pain.001.
 #pragma once
-#include "domain/bulk_check.hpp"
-#include "domain/file_bytes.hpp"
-#include "domain/file_choices.hpp"
+#include "domain/bulk/bulk_check.hpp"
+#include "domain/bulk/file_bytes.hpp"
+#include "domain/bulk/file_choices.hpp"
 #include "formats/titles.hpp"
 
 #include <memory>

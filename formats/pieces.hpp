@@ -1,6 +1,6 @@
 // Reads a text from its start to its end, piece by piece.
 #pragma once
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "text/encoding/encodings.hpp"
 
 #include <functional>

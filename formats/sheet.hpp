@@ -1,6 +1,6 @@
 // The rows of one sheet, from a text file or from a workbook. formats/table.hpp finds the table in them.
 #pragma once
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "domain/refusal.hpp"
 
 #include <cstddef>

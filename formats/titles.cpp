@@ -1,7 +1,7 @@
 #include "formats/titles.hpp"
 
-#include "domain/written_amount.hpp"
-#include "domain/written_date.hpp"
+#include "domain/written/written_amount.hpp"
+#include "domain/written/written_date.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/words.hpp"

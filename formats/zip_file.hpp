@@ -1,6 +1,6 @@
 // Reads and writes ZIP files with libzip. The reader unpacks a part piece by piece.
 #pragma once
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "formats/pieces.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "http/account_fields.hpp"
 
-#include "domain/access.hpp"
+#include "domain/access/access.hpp"
 #include "http/json_values.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/json/json_text.hpp"

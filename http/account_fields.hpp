@@ -2,7 +2,7 @@
 // table.
 #pragma once
 #include "domain/account.hpp"
-#include "domain/number_plan.hpp"
+#include "domain/written/number_plan.hpp"
 #include "http/json_fields.hpp"
 #include "http/json_in.hpp"
 

@@ -1,7 +1,7 @@
 // Accounts: open, list, change and fund them; their entries.
-#include "domain/decisions.hpp"
-#include "domain/funding.hpp"
-#include "domain/written_phone.hpp"
+#include "domain/records/decisions.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/written/written_phone.hpp"
 #include "http/account_fields.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"

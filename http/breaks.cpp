@@ -1,5 +1,5 @@
 // Breaks: where our books and a bank disagree, or a doubt lasts too long.
-#include "domain/decisions.hpp"
+#include "domain/records/decisions.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_in_operating.hpp"

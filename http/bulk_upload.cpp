@@ -1,6 +1,6 @@
 #include "http/bulk_upload.hpp"
 
-#include "domain/written_phone.hpp"
+#include "domain/written/written_phone.hpp"
 #include "formats/payroll.hpp"
 #include "http/bulk_json.hpp"
 #include "http/multipart.hpp"

@@ -1,8 +1,8 @@
 // A request that passed the gate, and how the functions of a route read it: ids in paths, parameters,
 // cursors, bodies. What is wrong goes to the call's errors; the client gets all of them in one answer.
 #pragma once
-#include "domain/access.hpp"
-#include "domain/number_plan.hpp"
+#include "domain/access/access.hpp"
+#include "domain/written/number_plan.hpp"
 #include "http/json_in.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"

@@ -1,6 +1,6 @@
 #include "http/digest.hpp"
 
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 
 #include <algorithm>
 #include <initializer_list>

@@ -1,6 +1,6 @@
 // What was asked, as a digest.
 #pragma once
-#include "domain/netting.hpp"
+#include "domain/settlements/netting.hpp"
 #include "http/json_in.hpp"
 #include "messages/operating.hpp"
 #include "security/digest.hpp"

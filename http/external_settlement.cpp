@@ -1,6 +1,6 @@
 // Settlements of a payment scheme's hub: participants say that they have settled, and people see who is
 // missing. The first two routes have the hub's style of names, in camel case (docs/api/hub.md).
-#include "domain/mandate.hpp"
+#include "domain/access/mandate.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_values.hpp"

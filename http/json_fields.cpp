@@ -1,6 +1,6 @@
 #include "http/json_fields.hpp"
 
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "http/json_in.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"

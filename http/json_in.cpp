@@ -1,7 +1,7 @@
 #include "http/json_in.hpp"
 
-#include "domain/funding.hpp"
-#include "domain/order_fields.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "http/json_values.hpp"
 #include "text/catalogue/general.hpp"
 

@@ -2,7 +2,7 @@
 // is wrong with a body is told at once.
 #pragma once
 #include "domain/account.hpp"
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 #include "http/json_in_operating.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "http/json_values.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/plain_text.hpp"

@@ -1,9 +1,9 @@
 // What operators send: reasons, verdicts, approvals, changes of accounts, banks and calendars, obligations to
 // net. Everything that is wrong with a body is told at once.
 #pragma once
-#include "domain/action.hpp"
-#include "domain/netting.hpp"
-#include "domain/rules.hpp"
+#include "domain/rules/rules.hpp"
+#include "domain/settlements/action.hpp"
+#include "domain/settlements/netting.hpp"
 #include "http/json_in.hpp"
 #include "messages/operating.hpp"
 

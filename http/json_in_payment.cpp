@@ -1,7 +1,7 @@
 #include "http/json_in_payment.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "http/json_values.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"

@@ -1,8 +1,8 @@
 // Payments over operators, as clients order them. Everything that is wrong with a body is told at once, by
 // field.
 #pragma once
-#include "domain/number_plan.hpp"
-#include "domain/way.hpp"
+#include "domain/wallets/way.hpp"
+#include "domain/written/number_plan.hpp"
 #include "http/json_in.hpp"
 
 #include <cstddef>

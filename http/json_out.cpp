@@ -1,7 +1,7 @@
 #include "http/json_out.hpp"
 
-#include "domain/order_fields.hpp"
-#include "domain/risk.hpp"
+#include "domain/rules/risk.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "text/json/json_text.hpp"
 
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "http/json_values.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/written_amount.hpp"
-#include "domain/written_phone.hpp"
+#include "domain/written/written_amount.hpp"
+#include "domain/written/written_phone.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
 

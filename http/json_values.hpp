@@ -1,9 +1,9 @@
 // The values that bodies are made of, read from a field each: what is wrong is noted with the field's name.
 #pragma once
-#include "domain/calendar.hpp"
+#include "domain/calendars/calendar.hpp"
 #include "domain/money.hpp"
-#include "domain/number_plan.hpp"
 #include "domain/phone.hpp"
+#include "domain/written/number_plan.hpp"
 #include "http/json_fields.hpp"
 #include "http/json_in.hpp"
 #include "text/catalogue/general.hpp"

@@ -1,6 +1,6 @@
 // Forms with files, as browsers and HTTP libraries send them: multipart/form-data (RFC 7578).
 #pragma once
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 
 #include <cstddef>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "http/openapi.hpp"
 
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "formats/workbook.hpp"
 #include "http/account_fields.hpp"
 #include "http/openapi_schemas.hpp"

@@ -1,5 +1,5 @@
 // The JSON Schemas that several resources use. The others are in the resource files. The fields of an order
-// come from domain/order_fields.cpp.
+// come from domain/settlements/order_fields.cpp.
 #pragma once
 
 namespace settled {

@@ -2,7 +2,7 @@
 #include "http/orders.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"

@@ -1,6 +1,6 @@
 #include "http/payment_view.hpp"
 
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "http/json_out.hpp"
 #include "text/json/json_text.hpp"
 

@@ -3,8 +3,8 @@
 #include "text/catalogue/payments.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/kinds.hpp"
-#include "domain/written_phone.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"

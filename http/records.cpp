@@ -1,9 +1,9 @@
-// Records: settings that people change while the program runs (domain/record.hpp).
+// Records: settings that people change while the program runs (domain/records/record.hpp).
 #include "http/records.hpp"
 
-#include "domain/access_key.hpp"
-#include "domain/mandate.hpp"
-#include "domain/rule_records.hpp"
+#include "domain/access/access_key.hpp"
+#include "domain/access/mandate.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_in_operating.hpp"

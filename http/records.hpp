@@ -1,6 +1,6 @@
 // What all routes share that change a record.
 #pragma once
-#include "domain/record.hpp"
+#include "domain/records/record.hpp"
 #include "http/routes.hpp"
 #include "http/ticket.hpp"
 

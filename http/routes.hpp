@@ -2,8 +2,8 @@
 // routes, the functions that read their requests and make their answers, and the JSON Schema of their bodies.
 // Requests are routed by these rows, and the OpenAPI document is made of them.
 #pragma once
+#include "domain/access/scope.hpp"
 #include "domain/refusal.hpp"
-#include "domain/scope.hpp"
 #include "port/exchange.hpp"
 
 #include <cstdint>

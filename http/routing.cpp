@@ -1,6 +1,6 @@
 // Why a payment took its way, and which way the last payments would have taken with other weights. Both are
-// computed from the facts that were recorded with each choice (domain/way.hpp).
-#include "domain/way.hpp"
+// computed from the facts that were recorded with each choice (domain/wallets/way.hpp).
+#include "domain/wallets/way.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json_in_payment.hpp"

@@ -2,7 +2,7 @@
 // it.
 #pragma once
 #include "domain/bank.hpp"
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/records.hpp"

@@ -4,7 +4,7 @@
 // Sessions are in memory only: after a restart, people sign in again.
 #pragma once
 #include "domain/digest.hpp"
-#include "domain/record.hpp"
+#include "domain/records/record.hpp"
 
 #include <map>
 #include <mutex>

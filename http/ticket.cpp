@@ -1,6 +1,6 @@
 #include "http/ticket.hpp"
 
-#include "domain/access.hpp"
+#include "domain/access/access.hpp"
 
 namespace settled {
 

@@ -1,8 +1,8 @@
 // Transfers between wallets: send, refund, look up; and what one costs. They have other names and states
 // than settlements (docs/api/wallets.md).
-#include "domain/fees.hpp"
-#include "domain/kinds.hpp"
-#include "domain/written_phone.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/wallets/fees.hpp"
+#include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/digest.hpp"

@@ -3,7 +3,7 @@
 // class answers without a walk through all orders that wait.
 #pragma once
 #include "domain/ids.hpp"
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 
 #include <boost/unordered/unordered_flat_map.hpp>
 

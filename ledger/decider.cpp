@@ -1,9 +1,9 @@
 #include "ledger/decider.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/decisions.hpp"
-#include "domain/kinds.hpp"
-#include "domain/order_fields.hpp"
+#include "domain/records/decisions.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"

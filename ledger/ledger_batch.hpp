@@ -1,7 +1,7 @@
 // The rows of one group commit. LedgerBook adds them with each decision; the store writes one statement per
 // table.
 #pragma once
-#include "domain/incident.hpp"
+#include "domain/rails/incident.hpp"
 #include "messages/operating.hpp"
 #include "messages/records.hpp"
 

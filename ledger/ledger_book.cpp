@@ -1,8 +1,8 @@
 // Orders and their steps.
 #include "ledger/ledger_book.hpp"
 
-#include "domain/kinds.hpp"
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"

@@ -12,10 +12,10 @@
 // functions of the book, because most of them change several of these at once. Netting keeps no state between
 // two requests, so it has no class.
 #pragma once
-#include "domain/access.hpp"
-#include "domain/decisions.hpp"
-#include "domain/funding.hpp"
-#include "domain/operators.hpp"
+#include "domain/access/access.hpp"
+#include "domain/records/decisions.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/wallets/operators.hpp"
 #include "ledger/awaited_accounts.hpp"
 #include "ledger/breaks.hpp"
 #include "ledger/daily_sums.hpp"

@@ -1,6 +1,6 @@
 // Accounts: how one is opened and funded.
-#include "domain/access.hpp"
-#include "domain/rule_records.hpp"
+#include "domain/access/access.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"

@@ -7,8 +7,8 @@
 //   no_verdict        given up here, no answer there      book the payment, or close
 //
 // The others move no money when they are closed: a doubt ends by its decision, and its break comes back.
-#include "domain/decisions.hpp"
-#include "domain/kinds.hpp"
+#include "domain/records/decisions.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/controls.hpp"

@@ -1,7 +1,7 @@
 // The kinds of money: which accounts each one moves, and what the ledger opens when one has ended.
-#include "domain/fees.hpp"
-#include "domain/kinds.hpp"
-#include "domain/wallet_limits.hpp"
+#include "domain/rules/wallet_limits.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/wallets/fees.hpp"
 #include "ledger/bank_reference.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"

@@ -1,8 +1,8 @@
 // What a client of the house does in another participant's name: payments, nettings, notices to the hub. Up
 // to a daily sum it acts alone. Above it two people decide.
+#include "domain/access/mandate.hpp"
 #include "domain/bank.hpp"
-#include "domain/kinds.hpp"
-#include "domain/mandate.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "text/catalogue/controls.hpp"
 

@@ -1,8 +1,8 @@
 // Screening. An order may name a party by a number, a BIC or an account. The ledger resolves each to the same
 // party, so that the way of naming it makes no difference.
-#include "domain/access.hpp"
+#include "domain/access/access.hpp"
 #include "domain/bank.hpp"
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "text/catalogue/general.hpp"
 

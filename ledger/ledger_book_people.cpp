@@ -1,5 +1,5 @@
 // Decisions of two people about one settlement.
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"

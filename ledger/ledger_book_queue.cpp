@@ -1,6 +1,6 @@
 // Orders that wait without a hold: for their settlement window, for funds, for room at their bank, or for a
 // decision of two people.
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/general.hpp"

@@ -1,6 +1,6 @@
 // Rules: settlement windows, calendars and profiles of banks. Each change becomes a version of a record.
 #include "domain/bank.hpp"
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "ledger/ledger_book.hpp"
 #include "text/catalogue/general.hpp"
 

@@ -1,7 +1,7 @@
 // What LedgerBook needs besides the recorded ledger: the time, new ids, and rules that are not its own.
 #pragma once
 #include "domain/clock.hpp"
-#include "domain/way.hpp"
+#include "domain/wallets/way.hpp"
 #include "ledger/ledger_store.hpp"
 
 #include <functional>

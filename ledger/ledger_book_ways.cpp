@@ -1,7 +1,7 @@
 // Payments from and to wallets at operators: which operator and connector take one, which accounts it moves,
 // and what happens to money that comes too late.
-#include "domain/fees.hpp"
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/wallets/fees.hpp"
 #include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/controls.hpp"

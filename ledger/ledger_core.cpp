@@ -1,7 +1,7 @@
 #include "ledger/ledger_core.hpp"
 
+#include "domain/access/masking.hpp"
 #include "domain/bank.hpp"
-#include "domain/masking.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/json/json_text.hpp"
 

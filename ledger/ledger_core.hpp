@@ -4,7 +4,7 @@
 // None of them refuses: LedgerBook has checked the request before.
 #pragma once
 #include "domain/clock.hpp"
-#include "domain/postings.hpp"
+#include "domain/settlements/postings.hpp"
 #include "ledger/account_table.hpp"
 #include "ledger/event_chain.hpp"
 

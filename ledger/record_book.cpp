@@ -1,9 +1,9 @@
 #include "ledger/record_book.hpp"
 
-#include "domain/access.hpp"
-#include "domain/access_key.hpp"
-#include "domain/decisions.hpp"
-#include "domain/masking.hpp"
+#include "domain/access/access.hpp"
+#include "domain/access/access_key.hpp"
+#include "domain/access/masking.hpp"
+#include "domain/records/decisions.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"

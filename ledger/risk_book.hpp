@@ -7,7 +7,7 @@
 // The payments of the last 24 hours are kept for this, as long as there is a rule. After a restart the store
 // reads them again (LedgerSnapshot::recent_payments). The very first rule counts from its approval on.
 #pragma once
-#include "domain/risk.hpp"
+#include "domain/rules/risk.hpp"
 
 #include <cstddef>
 #include <deque>

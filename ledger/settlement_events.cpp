@@ -1,7 +1,7 @@
 #include "ledger/settlement_events.hpp"
 
-#include "domain/kinds.hpp"
 #include "domain/phone.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {

@@ -1,7 +1,7 @@
 // The events of a settlement: their kinds, and their payloads as JSON. Clients, operators and auditors read
 // them.
 #pragma once
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "messages/settling.hpp"
 
 #include <string>
@@ -11,9 +11,9 @@ namespace settled {
 
 /// "settlement.completed".
 std::string event_kind(Status status);
-/// The way of a payment over operators, with its reasons (domain/way.hpp).
+/// The way of a payment over operators, with its reasons (domain/wallets/way.hpp).
 inline constexpr std::string_view routed_event = "settlement.routed";
-/// The rules against fraud that have fired: `explained` in domain/risk.hpp.
+/// The rules against fraud that have fired: `explained` in domain/rules/risk.hpp.
 inline constexpr std::string_view assessed_event = "settlement.assessed";
 
 /// A new order, in the state that its first commit records.

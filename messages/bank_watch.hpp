@@ -1,11 +1,11 @@
 // Messages about connections to banks and their outages. The API asks actors/bank_watch, which asks the
 // circuit breakers, the database and the ledger writer.
 #pragma once
-#include "domain/breaker.hpp"
-#include "domain/caller.hpp"
-#include "domain/connector_hold.hpp"
-#include "domain/incident.hpp"
-#include "domain/settlement.hpp"
+#include "domain/access/caller.hpp"
+#include "domain/rails/breaker.hpp"
+#include "domain/rails/connector_hold.hpp"
+#include "domain/rails/incident.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
 
 #include <optional>

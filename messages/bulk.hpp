@@ -2,9 +2,9 @@
 // checks a new file, and an actor of actors/bulk_job pays an approved one. storage/pg_bulk has the jobs and
 // their rows.
 #pragma once
-#include "domain/bulk.hpp"
-#include "domain/caller.hpp"
-#include "domain/file_bytes.hpp"
+#include "domain/access/caller.hpp"
+#include "domain/bulk/bulk.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "messages/hub.hpp"
 #include "messages/operating.hpp"
 

@@ -1,8 +1,8 @@
 // Messages about settlements of a payment scheme's hub. The API asks actors/hub_desk, which knows the actor
 // of each settlement. storage/pg_hub keeps what they learn.
 #pragma once
-#include "domain/caller.hpp"
-#include "domain/hub_settlement.hpp"
+#include "domain/access/caller.hpp"
+#include "domain/hub/hub_settlement.hpp"
 #include "messages/local.hpp"
 
 #include <cstdint>

@@ -1,9 +1,9 @@
 // Messages for operators: decisions that need two people, accounts, banks, settlement windows, netting, jobs
 // and work lists. The API sends them to actors/intake, ledger/ledger_writer or actors/scheduler.
 #pragma once
-#include "domain/netting.hpp"
-#include "domain/record.hpp"
-#include "domain/rules.hpp"
+#include "domain/records/record.hpp"
+#include "domain/rules/rules.hpp"
+#include "domain/settlements/netting.hpp"
 #include "messages/accounts.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>

@@ -2,8 +2,8 @@
 // on to the connector. Each one carries the whole settlement. The connector writes the bank's message only
 // when it can send it.
 #pragma once
-#include "domain/rail.hpp"
-#include "domain/settlement.hpp"
+#include "domain/rails/rail.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
 
 namespace settled {

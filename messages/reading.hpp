@@ -1,6 +1,6 @@
 // Questions about recorded data. The API asks, and storage/pg_reader answers from the database.
 #pragma once
-#include "domain/amount_range.hpp"
+#include "domain/written/amount_range.hpp"
 #include "messages/settling.hpp"
 #include "messages/views.hpp"
 

@@ -1,9 +1,9 @@
-// Messages about records: settings that people change while the program runs (domain/record.hpp). The API
+// Messages about records: settings that people change while the program runs (domain/records/record.hpp). The API
 // sends them to ledger/ledger_writer.
 #pragma once
-#include "domain/caller.hpp"
-#include "domain/hub_settlement.hpp"
-#include "domain/record.hpp"
+#include "domain/access/caller.hpp"
+#include "domain/hub/hub_settlement.hpp"
+#include "domain/records/record.hpp"
 #include "messages/local.hpp"
 
 #include <string>
@@ -41,7 +41,7 @@ struct DecideRecord {
 };
 
 /// A client of the house wants to send a notice to the hub in a participant's name. Answered with
-/// RecordsFound: the history of the notice's record (domain/mandate.hpp). The notice may go on unless that
+/// RecordsFound: the history of the notice's record (domain/access/mandate.hpp). The notice may go on unless that
 /// record waits for a second person. Refusal: forbidden.
 struct RecordNotice {
   Caller caller;

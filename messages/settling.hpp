@@ -1,13 +1,13 @@
 // Messages about settlements. The API hands orders to actors/intake, and ledger/ledger_writer records them.
 // actors/settlement then takes each one to its end, and the ledger writer records every step.
 #pragma once
+#include "domain/access/caller.hpp"
 #include "domain/account.hpp"
-#include "domain/action.hpp"
-#include "domain/caller.hpp"
 #include "domain/digest.hpp"
-#include "domain/rail.hpp"
-#include "domain/rules.hpp"
-#include "domain/settlement.hpp"
+#include "domain/rails/rail.hpp"
+#include "domain/rules/rules.hpp"
+#include "domain/settlements/action.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
 #include "messages/views.hpp"
 

@@ -1,7 +1,7 @@
 // A request as the port hands it on, and the ways to answer it: once, from any thread, without blocking.
 // Nothing here depends on the HTTP library.
 #pragma once
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 namespace settled {
 
-struct Client;  // domain/access.hpp
+struct Client;  // domain/access/access.hpp
 
 /// Compares two texts. Ignores the case of ASCII letters.
 bool same_ignoring_case(std::string_view a, std::string_view b);

@@ -1,6 +1,6 @@
 // Keeps the large body of an upload on the disk. The file has no name, so a crash leaves nothing behind.
 #pragma once
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "port/limits.hpp"
 #include "text/text.hpp"
 

@@ -1,6 +1,6 @@
 // Which connectors people hold. The ledger writer tells it of each change, and all threads may ask.
 #pragma once
-#include "domain/connector_hold.hpp"
+#include "domain/rails/connector_hold.hpp"
 
 #include <atomic>
 #include <map>

@@ -2,7 +2,7 @@
 #pragma once
 #include "actors/scheduler.hpp"
 #include "config/config.hpp"
-#include "domain/rules.hpp"
+#include "domain/rules/rules.hpp"
 
 namespace settled {
 /// Reads the blocked list. Throws a StartFailure that names every wrong line.

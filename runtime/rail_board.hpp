@@ -1,8 +1,8 @@
 // How the connectors to operators of wallets are doing. Connectors and circuit breakers report from their
-// threads; the ledger writer asks for each payment, and chooses its way by it (domain/way.hpp).
+// threads; the ledger writer asks for each payment, and chooses its way by it (domain/wallets/way.hpp).
 #pragma once
-#include "domain/breaker.hpp"
-#include "domain/way.hpp"
+#include "domain/rails/breaker.hpp"
+#include "domain/wallets/way.hpp"
 
 #include <chrono>
 #include <deque>

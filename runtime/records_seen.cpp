@@ -1,7 +1,7 @@
 #include "runtime/records_seen.hpp"
 
-#include "domain/access.hpp"
-#include "domain/access_key.hpp"
+#include "domain/access/access.hpp"
+#include "domain/access/access_key.hpp"
 #include "runtime/data_folder.hpp"
 #include "telemetry/log.hpp"
 

@@ -1,7 +1,7 @@
 // Keeps in the data folder the newest version of each record that this node has seen, without its value.
 // After a restore it knows which changes the backup has lost: keys, clients, limits, windows.
 #pragma once
-#include "domain/record.hpp"
+#include "domain/records/record.hpp"
 
 #include <cstdint>
 #include <filesystem>

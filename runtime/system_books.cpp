@@ -1,6 +1,6 @@
 #include "actors/figures.hpp"
 #include "actors/scheduler.hpp"
-#include "domain/access_key.hpp"
+#include "domain/access/access_key.hpp"
 #include "ledger/ledger_writer.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/installation.hpp"

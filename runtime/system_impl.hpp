@@ -4,8 +4,8 @@
 #pragma once
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
-#include "domain/bulk_check.hpp"
-#include "domain/routing.hpp"
+#include "domain/bulk/bulk_check.hpp"
+#include "domain/rails/routing.hpp"
 #include "http/front.hpp"
 #include "http/published.hpp"
 #include "postgres/private_postgres.hpp"

@@ -3,7 +3,7 @@
 #include "actors/connector.hpp"
 #include "actors/intake.hpp"
 #include "connectors/registry.hpp"
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/connector_registry.hpp"
 #include "telemetry/log.hpp"

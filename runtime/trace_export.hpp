@@ -11,7 +11,7 @@
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
 #include "domain/clock.hpp"
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "http/ticket.hpp"
 
 #include <chrono>

@@ -1,6 +1,6 @@
 #include "security/access_key.hpp"
 
-#include "domain/access_key.hpp"
+#include "domain/access/access_key.hpp"
 #include "security/digest.hpp"
 
 #include <openssl/rand.h>

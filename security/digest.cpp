@@ -1,6 +1,6 @@
 #include "security/digest.hpp"
 
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "domain/refusal.hpp"
 
 #include <openssl/crypto.h>

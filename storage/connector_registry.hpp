@@ -1,6 +1,6 @@
 // Records the configured rails in the database. A checker needs them to judge whether a resend was allowed.
 #pragma once
-#include "domain/rail.hpp"
+#include "domain/rails/rail.hpp"
 
 #include <string>
 #include <vector>

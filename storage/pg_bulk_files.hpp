@@ -1,7 +1,7 @@
 // The bytes of the files of payments, as they were uploaded.
 #pragma once
-#include "domain/bulk.hpp"
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/bulk.hpp"
+#include "domain/bulk/file_bytes.hpp"
 
 #include <string>
 

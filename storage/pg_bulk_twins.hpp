@@ -1,6 +1,6 @@
 // Finds the files that pay the same as a file, so that no payroll is paid twice unseen.
 #pragma once
-#include "domain/bulk.hpp"
+#include "domain/bulk/bulk.hpp"
 
 #include <pqxx/transaction_base>
 

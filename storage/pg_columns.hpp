@@ -1,6 +1,6 @@
 // Describes each column of a table once: its name, its type, how it is written and how it is read.
 #pragma once
-#include "domain/calendar.hpp"
+#include "domain/calendars/calendar.hpp"
 #include "domain/money.hpp"
 #include "domain/party.hpp"
 #include "domain/phone.hpp"

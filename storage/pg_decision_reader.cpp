@@ -1,8 +1,8 @@
 #include "storage/pg_decision_reader.hpp"
 
-#include "domain/funding.hpp"
-#include "domain/rule_records.hpp"
-#include "domain/written_amount.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/rules/rule_records.hpp"
+#include "domain/written/written_amount.hpp"
 #include "ledger/breaks.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_decision_writer.hpp"

@@ -1,6 +1,6 @@
 #include "storage/pg_decision_writer.hpp"
 
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "ledger/event_chain.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_incidents.hpp"

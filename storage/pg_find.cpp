@@ -1,7 +1,7 @@
 #include "storage/pg_find.hpp"
 
 #include "domain/phone.hpp"
-#include "domain/written_phone.hpp"
+#include "domain/written/written_phone.hpp"
 #include "storage/pg_connect.hpp"
 #include "storage/pg_settlement_row.hpp"
 #include "storage/pg_settlement_search.hpp"

@@ -1,6 +1,6 @@
 #include "storage/pg_payments.hpp"
 
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
 #include "storage/pg_event.hpp"
 #include "storage/pg_parameters.hpp"

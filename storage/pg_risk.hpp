@@ -1,6 +1,6 @@
 // What the rules against fraud need from the database: recent payments, and who has never paid whom.
 #pragma once
-#include "domain/risk.hpp"
+#include "domain/rules/risk.hpp"
 #include "storage/pg_columns.hpp"
 
 #include <pqxx/pqxx>

@@ -1,6 +1,6 @@
 #include "storage/pg_settlement_row.hpp"
 
-#include "domain/calendar.hpp"
+#include "domain/calendars/calendar.hpp"
 
 #include <algorithm>
 #include <array>

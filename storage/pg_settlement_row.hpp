@@ -2,7 +2,7 @@
 // tables.
 #pragma once
 #include "domain/account.hpp"
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "storage/pg_columns.hpp"
 
 namespace settled {

@@ -1,7 +1,7 @@
 #include "storage/verify.hpp"
 
 #include "domain/ids.hpp"
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "ledger/bank_reference.hpp"
 #include "storage/pg_connect.hpp"
 #include "storage/pg_verify.hpp"

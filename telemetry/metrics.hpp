@@ -81,7 +81,7 @@ class Metrics {
   /// `route` is the pattern ("/api/v1/settlements/{id}"), never the path.
   void http_request(std::string_view route, std::string_view method, int status, double seconds);
 
-  /// `operation`: send, inquire, health; `status`: an outcome of domain/rail.hpp.
+  /// `operation`: send, inquire, health; `status`: an outcome of domain/rails/rail.hpp.
   void connector_call(std::string_view connector, std::string_view operation, std::string_view status,
                       double seconds);
   void connector_failed(std::string_view connector, std::string_view error_code);

@@ -1,6 +1,6 @@
 // What tests of several folders share: a currency, and how Boost.Test prints an outcome.
 #pragma once
-#include "domain/rail.hpp"
+#include "domain/rails/rail.hpp"
 
 #include <ostream>
 

@@ -1,7 +1,7 @@
 // An HTTP client for the server, with one connection. Only the .cpp includes cpp-httplib.
 #pragma once
 #include "apps/settlectl/context.hpp"
-#include "domain/file_bytes.hpp"
+#include "domain/bulk/file_bytes.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <functional>

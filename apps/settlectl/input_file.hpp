@@ -1,7 +1,7 @@
 // A file that a person names on the command line, and the flags that say how to read it.
 #pragma once
-#include "domain/file_bytes.hpp"
-#include "domain/file_choices.hpp"
+#include "domain/bulk/file_bytes.hpp"
+#include "domain/bulk/file_choices.hpp"
 #include "formats/titles.hpp"
 
 #include <string>

@@ -2,7 +2,7 @@
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "storage/migrations.hpp"
 #include "text/catalogue/ctl.hpp"
 

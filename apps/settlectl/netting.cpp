@@ -1,5 +1,5 @@
 // settlectl net: shows the net of many obligations, or of the orders that wait, and settles them at once.
-#include "domain/netting.hpp"
+#include "domain/settlements/netting.hpp"
 
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"

@@ -3,7 +3,7 @@
 #include "apps/settlectl/context.hpp"
 #include "apps/settlectl/input_file.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "formats/csv.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/order_sheet.hpp"

@@ -1,6 +1,6 @@
 // Reads a file of orders, a sheet or pain.001, into rows for `settlectl settle`.
 #pragma once
-#include "domain/file_choices.hpp"
+#include "domain/bulk/file_choices.hpp"
 #include "formats/order_row.hpp"
 
 #include <fstream>

@@ -4,7 +4,7 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "domain/way.hpp"
+#include "domain/wallets/way.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/payment_words.hpp"
 

@@ -2,7 +2,7 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/settle_rows.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "domain/order_fields.hpp"
+#include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/encoding/hex.hpp"

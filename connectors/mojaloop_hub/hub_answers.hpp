@@ -1,7 +1,7 @@
 // The JSON of Mojaloop's central-settlement and central-ledger. Their answers are read leniently where
 // releases differ: numbers may be texts, and unknown members are ignored. Amounts are read exactly.
 #pragma once
-#include "domain/hub_settlement.hpp"
+#include "domain/hub/hub_settlement.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,7 +1,7 @@
 // What an answer of the Mojaloop SDK says, read as from a stranger, and what it proves.
 #pragma once
 #include "connectors/http_client.hpp"
-#include "domain/rail.hpp"
+#include "domain/rails/rail.hpp"
 
 #include <optional>
 #include <string>

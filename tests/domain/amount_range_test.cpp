@@ -1,4 +1,4 @@
-#include "domain/amount_range.hpp"
+#include "domain/written/amount_range.hpp"
 
 #include <boost/test/unit_test.hpp>
 

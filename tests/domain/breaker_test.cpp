@@ -1,4 +1,4 @@
-#include "domain/breaker.hpp"
+#include "domain/rails/breaker.hpp"
 
 #include <boost/test/unit_test.hpp>
 

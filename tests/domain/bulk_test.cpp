@@ -1,7 +1,7 @@
 // What is wrong with the rows of a file, and what the good ones become.
-#include "domain/bulk_check.hpp"
-#include "domain/bulk_limits.hpp"
-#include "domain/written_phone.hpp"
+#include "domain/bulk/bulk_check.hpp"
+#include "domain/bulk/bulk_limits.hpp"
+#include "domain/written/written_phone.hpp"
 
 #include <boost/test/unit_test.hpp>
 

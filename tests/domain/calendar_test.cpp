@@ -1,4 +1,4 @@
-#include "domain/calendar.hpp"
+#include "domain/calendars/calendar.hpp"
 
 #include <boost/test/unit_test.hpp>
 

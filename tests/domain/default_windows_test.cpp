@@ -1,4 +1,4 @@
-#include "domain/default_windows.hpp"
+#include "domain/calendars/default_windows.hpp"
 
 #include "runtime/time_zone.hpp"
 

@@ -1,4 +1,4 @@
-#include "domain/fees.hpp"
+#include "domain/wallets/fees.hpp"
 
 #include "domain/account.hpp"
 

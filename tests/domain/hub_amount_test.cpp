@@ -1,4 +1,4 @@
-#include "domain/hub_amount.hpp"
+#include "domain/hub/hub_amount.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,4 @@
-#include "domain/hub_settlement.hpp"
+#include "domain/hub/hub_settlement.hpp"
 
 #include <boost/test/unit_test.hpp>
 

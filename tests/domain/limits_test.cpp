@@ -1,6 +1,6 @@
-#include "domain/limits.hpp"
+#include "domain/rules/limits.hpp"
 
-#include "domain/written_amount.hpp"
+#include "domain/written/written_amount.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,4 @@
-#include "domain/netting.hpp"
+#include "domain/settlements/netting.hpp"
 
 #include <boost/test/unit_test.hpp>
 

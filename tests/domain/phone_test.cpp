@@ -1,6 +1,6 @@
-#include "domain/operators.hpp"
-#include "domain/rail.hpp"
-#include "domain/written_phone.hpp"
+#include "domain/rails/rail.hpp"
+#include "domain/wallets/operators.hpp"
+#include "domain/written/written_phone.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // What each kind of rule against fraud says of a payment.
-#include "domain/risk.hpp"
+#include "domain/rules/risk.hpp"
 
 #include <boost/test/unit_test.hpp>
 

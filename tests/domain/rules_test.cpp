@@ -1,4 +1,4 @@
-#include "domain/rules.hpp"
+#include "domain/rules/rules.hpp"
 
 #include "runtime/time_zone.hpp"
 

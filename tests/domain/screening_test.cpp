@@ -1,4 +1,4 @@
-#include "domain/screening.hpp"
+#include "domain/rules/screening.hpp"
 
 #include "text/encoding/utf8.hpp"
 

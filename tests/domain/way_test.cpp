@@ -1,6 +1,6 @@
-#include "domain/way.hpp"
+#include "domain/wallets/way.hpp"
 
-#include "domain/operators.hpp"
+#include "domain/wallets/operators.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,4 @@
-#include "domain/window.hpp"
+#include "domain/calendars/window.hpp"
 
 #include "runtime/time_zone.hpp"
 

@@ -1,5 +1,5 @@
 // Amounts as people and programs write them have one meaning, or are refused.
-#include "domain/written_amount.hpp"
+#include "domain/written/written_amount.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // What a partner's client may do: pay for its own bank, see its own bank's things, and nothing else. And how
 // its key is made, changed and ended.
-#include "domain/access.hpp"
+#include "domain/access/access.hpp"
 #include "http/routes.hpp"
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"

@@ -1,7 +1,7 @@
 // Simple but working actors for intake, ledger, reader and health, over a ledger in memory. They show what
 // the front asks, and how it presents the answers.
 #pragma once
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "messages/actors.hpp"
 #include "text/catalogue/general.hpp"
 

@@ -1,7 +1,7 @@
 // What operators may get wrong in a body is told by name, with a pointer to the place.
 #include "http/json_in_operating.hpp"
 
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "http/digest.hpp"
 #include "text/encoding/utf8.hpp"
 

@@ -2,7 +2,7 @@
 #include "http/problem.hpp"
 
 #include "domain/account.hpp"
-#include "domain/limits.hpp"
+#include "domain/rules/limits.hpp"
 #include "http/json_out.hpp"
 #include "text/catalogue/general.hpp"
 

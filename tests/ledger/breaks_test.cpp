@@ -1,5 +1,5 @@
 // For each kind of break about money, and each kind of settlement, two people have a booking that ends it.
-#include "domain/decisions.hpp"
+#include "domain/records/decisions.hpp"
 #include "security/digest.hpp"
 #include "tests/ledger/payments_by_hand.hpp"
 

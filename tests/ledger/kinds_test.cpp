@@ -1,6 +1,6 @@
 // Wallets, refunds, and money that is collected at one bank and paid on at another. Each commit passes the
 // rules of the database (MemoryBooks::check).
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 
 #include "ledger/bank_reference.hpp"
 #include "tests/ledger/ledger_by_hand.hpp"

@@ -1,6 +1,6 @@
 #include "ledger/ledger_writer.hpp"
 
-#include "domain/written_phone.hpp"
+#include "domain/written/written_phone.hpp"
 #include "ledger/bank_reference.hpp"
 #include "tests/storage/two_banks.hpp"
 

@@ -1,7 +1,7 @@
 #include "tests/ledger/memory_ledger_store.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/funding.hpp"
+#include "domain/rules/funding.hpp"
 
 #include <algorithm>
 #include <set>

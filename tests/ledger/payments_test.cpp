@@ -1,6 +1,6 @@
 // Payments from and to wallets at operators: the way that the ledger chooses, what it books, and what becomes
 // of money that comes too late. Each commit passes the rules of the database (MemoryBooks::check).
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "security/digest.hpp"
 #include "tests/ledger/payments_by_hand.hpp"
 

@@ -1,6 +1,6 @@
 #include "ledger/record_book.hpp"
 
-#include "domain/record_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "security/digest.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // Windows, calendars and banks as records, with the two people that production asks for.
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
 
-#include "domain/default_windows.hpp"
+#include "domain/calendars/default_windows.hpp"
 #include "security/digest.hpp"
 #include "tests/ledger/ledger_by_hand.hpp"
 

@@ -1,6 +1,6 @@
 #include "tests/sim/scenario.hpp"
 
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "tests/sim/sim_books.hpp"
 #include "tests/sim/sim_clients.hpp"
 #include "tests/sim/sim_payroll.hpp"

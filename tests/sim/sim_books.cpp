@@ -1,7 +1,7 @@
 #include "tests/sim/sim_books.hpp"
 
-#include "domain/kinds.hpp"
-#include "domain/postings.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/settlements/postings.hpp"
 #include "ledger/event_chain.hpp"
 #include "security/digest.hpp"
 

@@ -1,6 +1,6 @@
 #include "tests/sim/sim_clients.hpp"
 
-#include "domain/kinds.hpp"
+#include "domain/settlements/kinds.hpp"
 
 #include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>

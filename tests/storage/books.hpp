@@ -2,7 +2,7 @@
 // and not by our ledger writer. So the checker is tested against the rules of the schema, not against the
 // code that it checks.
 #pragma once
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "ledger/bank_reference.hpp"
 #include "postgres/private_postgres.hpp"
 #include "storage/migrate.hpp"

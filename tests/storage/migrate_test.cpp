@@ -1,5 +1,5 @@
 // Databases of older versions, and empty ones, get the same schema.
-#include "domain/rule_records.hpp"
+#include "domain/rules/rule_records.hpp"
 #include "postgres/postgres_cluster.hpp"
 #include "storage/migrations.hpp"
 #include "storage/pg_ledger_store.hpp"

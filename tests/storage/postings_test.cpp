@@ -1,5 +1,5 @@
-// What a settlement posts is written down twice: in domain/postings.cpp, and in SQL for the checks.
-#include "domain/postings.hpp"
+// What a settlement posts is written down twice: in domain/settlements/postings.cpp, and in SQL for the checks.
+#include "domain/settlements/postings.hpp"
 
 #include "tests/database_fixture.hpp"
 

@@ -1,5 +1,5 @@
 // Records as PostgreSQL keeps them.
-#include "domain/access.hpp"
+#include "domain/access/access.hpp"
 #include "tests/storage/writer_impl.hpp"
 
 #include <boost/test/unit_test.hpp>

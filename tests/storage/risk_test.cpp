@@ -1,5 +1,5 @@
 // Rules against fraud over PostgreSQL: what a new ledger writer reads, and who has never paid whom.
-#include "domain/written_phone.hpp"
+#include "domain/written/written_phone.hpp"
 #include "tests/storage/house_impl.hpp"
 
 namespace settled {

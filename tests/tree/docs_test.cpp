@@ -1,6 +1,6 @@
 // The pages must be true of the code: states, paths, routes and problem codes are compared with what is
 // there.
-#include "domain/settlement.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "http/problem.hpp"
 #include "http/routes.hpp"
 

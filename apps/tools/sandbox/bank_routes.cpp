@@ -3,8 +3,8 @@
 #include "apps/tools/sandbox/json_fields.hpp"
 #include "apps/tools/sandbox/teller.hpp"
 #include "domain/bank.hpp"
-#include "domain/settlement.hpp"
-#include "domain/written_amount.hpp"
+#include "domain/settlements/settlement.hpp"
+#include "domain/written/written_amount.hpp"
 #include "security/hmac.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "apps/tools/sandbox/hub_books.hpp"
 
 #include "apps/tools/sandbox/hub.hpp"
-#include "domain/hub_amount.hpp"
+#include "domain/hub/hub_amount.hpp"
 
 #include <nlohmann/json.hpp>
 

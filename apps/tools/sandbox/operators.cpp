@@ -1,7 +1,7 @@
 #include "apps/tools/sandbox/operators.hpp"
 
 #include "apps/tools/sandbox/customer.hpp"
-#include "domain/written_amount.hpp"
+#include "domain/written/written_amount.hpp"
 #include "security/hmac.hpp"
 #include "text/json/json_value.hpp"
 

@@ -1,0 +1,113 @@
+#include "domain/access/access_key.hpp"
+
+#include "domain/access/access.hpp"
+#include "domain/records/record_fields.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace settled {
+namespace {
+/// A removed client takes its keys with it. If a client of this name comes back, it gets new ones. So does a
+/// system that two people have made a person: one admin has seen its keys.
+bool ended_with_client(const Records& records, std::string_view client, Micros made_at) {
+  bool was_person = false;
+  for (const Record& version : records.history(client_type.name, client)) {
+    if (version.state != RecordState::in_force) continue;
+    const bool person = is_person(version);
+    const bool becomes_person = person && !was_person && !version.approved_by.empty();
+    if (version.removed() ? version.at >= made_at : becomes_person && version.at > made_at) return true;
+    was_person = person;
+  }
+  return false;
+}
+
+bool is_key_of_another_person(const Record& change, const Records& records) {
+  if (records.in_force(change.kind, change.name, change.at)) return false;  // only its end changes
+  const auto client = text_of(json_value_from(change.value).value_or(JsonValue{}), "client");
+  const Record* holder = records.in_force(client_type.name, client, change.at);
+  return client != change.changed_by && (is_built_in(client) || (holder && is_person(*holder)));
+}
+
+Micros micros_in(const JsonValue& value, std::string_view name) {
+  const auto digits = text_of(value, name);
+  Micros micros = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), micros);
+  return micros;
+}
+
+void check_key(const RecordCheck& check) {
+  RecordFields fields(check.value, "",
+                      {"client", "digest", "expires_at", "made_alone_by", "replaces", "overlap"},
+                      check.problems);
+  const auto before = access_key_from(check.records, check.name);
+  const JsonValue* digest = check.value.member("digest");
+  if (before && !before->proposed && digest && digest->text != hex_of(before->digest))
+    check.problems.push_back({Errc::invalid_value, "", say("key_id_taken")});
+  const auto client = fields.text("client", true);
+  if (client.empty() || is_built_in(client) || check.records.in_force(client_type.name, client, check.now))
+    return;
+  fields.refuse("client", Errc::invalid_value, say("no_client", excerpt(client)),
+                say("name_of_record", client_type.name));
+}
+}  // namespace
+
+const RecordType key_type{.name = "key",
+                          .purpose = "the digest of a key that proves a client",
+                          .check = check_key,
+                          .changed_with = Scope::clients_write,
+                          .widens = is_key_of_another_person,
+                          .at_once = true,
+                          .own_routes = true};
+
+std::string value_of(const AccessKey& key) {
+  JsonObject value;
+  value.text("client", key.client)
+      .text("digest", hex_of(key.digest))
+      .number("expires_at", key.expires_at)
+      .text("made_alone_by", key.made_alone_by);
+  if (!key.replaces.empty()) value.text("replaces", key.replaces).number("overlap", key.overlap);
+  return value.done();
+}
+
+std::optional<AccessKey> access_key_from(const Records& records, std::string_view id) {
+  const auto versions = records.history(key_type.name, id);
+  if (versions.empty()) return std::nullopt;
+  AccessKey key{.id = std::string(id),
+                .client = {},
+                .created_by = versions.front().changed_by,
+                .created_at = versions.front().at};
+  for (const Record& version : versions) {
+    key.proposed = version.state == RecordState::proposed;
+    if (version.removed() || version.state == RecordState::rejected) {
+      key.revoked_at = version.at;
+      continue;
+    }
+    const auto value = json_value_from(version.value).value();
+    key.client = text_of(value, "client");
+    key.digest = digest_from(text_of(value, "digest")).value();
+    key.expires_at = micros_in(value, "expires_at");
+    key.replaces = text_of(value, "replaces");
+    key.overlap = micros_in(value, "overlap");
+    // An older record does not say it: its maker has seen the key.
+    key.made_alone_by = value.member("made_alone_by")  ? text_of(value, "made_alone_by")
+                        : key.created_by == key.client ? ""
+                                                       : key.created_by;
+    if (&version == &versions.front()) key.made_until = key.expires_at;
+  }
+  if (key.revoked_at == 0 && ended_with_client(records, key.client, key.created_at))
+    key.revoked_at = key.created_at;
+  return key;
+}
+
+std::vector<AccessKey> access_keys(const Records& records) {
+  std::vector<AccessKey> keys;
+  for (const auto id : records.names(key_type.name)) keys.push_back(*access_key_from(records, id));
+  std::sort(keys.begin(), keys.end(),
+            [](const auto& a, const auto& b) { return a.created_at < b.created_at; });
+  return keys;
+}
+}  // namespace settled

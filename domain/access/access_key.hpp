@@ -1,0 +1,45 @@
+// The key that proves a client to the API. A client may have several, so that a new one can be in use before
+// the old one ends. Nothing else depends on a key: orders and decisions belong to the client.
+#pragma once
+#include "domain/digest.hpp"
+#include "domain/records/record.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace settled {
+
+struct AccessKey {
+  std::string id;  // the visible part of the key: "a1b2c3d4" of sk_live_a1b2c3d4…
+  std::string client;
+  Digest digest{};        // SHA-256 of the key. The key itself is stored nowhere
+  Micros expires_at = 0;  // 0: never
+  Micros made_until = 0;  // the same when it was made; a key that was replaced expires earlier
+  std::string created_by;
+  Micros created_at = 0;
+  Micros revoked_at = 0;  // 0: it is not revoked
+  /// It waits for its second half, and proves nothing yet. `digest` is that of the first half.
+  bool proposed = false;
+  /// Another client that has seen the whole key, or the key that has made it. Empty: none has.
+  std::string made_alone_by = {};
+  /// Of a rotation: the key before, and how long that one stays valid beside this one.
+  std::string replaces = {};
+  Micros overlap = 0;
+
+  void end_by(Micros at) { expires_at = expires_at == 0 ? at : std::min(expires_at, at); }
+};
+inline constexpr std::string_view key_start = "sk_live_";
+
+/// The value of its record, as JSON.
+std::string value_of(const AccessKey& key);
+/// Of its record; nothing if there never was such a key.
+std::optional<AccessKey> access_key_from(const Records& records, std::string_view id);
+/// All keys that ever were, the oldest first.
+std::vector<AccessKey> access_keys(const Records& records);
+
+extern const RecordType key_type;
+
+}  // namespace settled

@@ -1,0 +1,104 @@
+#include "domain/access/mandate.hpp"
+
+#include "domain/access/access.hpp"
+#include "domain/records/record_fields.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/written/written_amount.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+FundingLimits read_mandate(const JsonValue& value, std::vector<Refusal>& problems) {
+  RecordFields fields(value, "", {"daily_max"}, problems);
+  FundingLimits sums;
+  const JsonValue* listed = fields.find("daily_max", true, JsonValue::Kind::object);
+  if (!listed) return sums;
+  for (const JsonValue& one : listed->below) {
+    const auto place = "daily_max/" + excerpt(one.name);
+    if (!fields.is(one, place, JsonValue::Kind::text)) continue;
+    if (auto refusal = read_funding_limit(one.name + '=' + one.text, sums))
+      fields.refuse(place, std::move(*refusal));
+  }
+  return sums;
+}
+
+FundingLimits sums_of(const Record* mandate) {
+  std::vector<Refusal> problems;
+  if (!mandate) return {};
+  return read_mandate(json_value_from(mandate->value).value_or(JsonValue{}), problems);
+}
+
+void check_mandate(const RecordCheck& check) {
+  if (!is_built_in(check.name) && !check.records.in_force(client_type.name, check.name, check.now))
+    check.problems.push_back({Errc::invalid_value, "path:name", say("no_client", excerpt(check.name)),
+                              say("name_of_record", client_type.name)});
+  read_mandate(check.value, check.problems);
+}
+
+bool raises_a_sum(const Record& change, const Records& records) {
+  const auto before = sums_of(records.in_force(change.kind, change.name, change.at));
+  const auto after = sums_of(&change);
+  return std::any_of(after.begin(), after.end(), [&](const auto& sum) {
+    return !before.contains(sum.first) || before.at(sum.first) < sum.second;
+  });
+}
+}  // namespace
+
+const RecordType mandate_type{
+    .name = "mandate",
+    .purpose = "what a client of the house may do alone in another's name, in a day",
+    .check = check_mandate,
+    .changed_with = Scope::clients_write,
+    .widens = raises_a_sum,
+    .at_once = true};
+
+std::optional<std::int64_t> mandated(const Records& records, std::string_view client, Currency currency,
+                                     Micros now) {
+  const auto sums = sums_of(records.in_force(mandate_type.name, client, now));
+  const auto at = sums.find(currency);
+  return at == sums.end() ? std::nullopt : std::optional(at->second);
+}
+
+const RecordType notice_type{.name = "hub_notice",
+                             .purpose = "a notice to the hub that the house sends in a participant's name",
+                             .check = [](const RecordCheck&) {},
+                             .two_people = true,
+                             .at_once = true,
+                             .changed_at = "POST /external-settlement/{settlementId}"};
+
+std::string record_name_of(const HubNotice& notice) {
+  // A path has room for 64 characters, and participant and reference may need more. The value has both.
+  constexpr std::uint64_t offset_basis = 0xcbf29ce484222325, prime = 0x100000001b3;  // FNV-1a
+  std::uint64_t hash = offset_basis;
+  for (const char c : value_of(notice)) hash = (hash ^ static_cast<unsigned char>(c)) * prime;
+  return std::to_string(notice.settlement) + '-' + std::to_string(hash);
+}
+
+std::string value_of(const HubNotice& notice) {
+  return JsonObject{}
+      .number("settlement", notice.settlement)
+      .text("participant", notice.participant)
+      .text("amount", format_amount(notice.amount.minor, notice.amount.currency))
+      .text("currency", notice.amount.currency.code())
+      .text("reference", notice.reference)
+      .text("type", to_string(notice.direction))
+      .done();
+}
+
+HubNotice notice_from(const Record& record) {
+  const auto value = json_value_from(record.value).value_or(JsonValue{});
+  const auto currency = currency_from(text_of(value, "currency"));
+  ensure(static_cast<bool>(currency), "a recorded notice has a currency");
+  return {.id = {},
+          .settlement = std::stoll(text_of(value, "settlement")),
+          .participant = text_of(value, "participant"),
+          .amount = *positive_amount(text_of(value, "amount"), *currency),
+          .reference = text_of(value, "reference"),
+          .direction = hub_direction_from(text_of(value, "type")).value_or(HubDirection::not_said),
+          .caller = record.changed_by};
+}
+}  // namespace settled

@@ -1,0 +1,130 @@
+#include "domain/bulk/bulk.hpp"
+
+#include "domain/account.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/json/json_text.hpp"
+#include "text/words.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+constexpr std::array<std::string_view, 8> bulk_states{"CHECKING", "CHECKED", "REFUSED", "APPROVED",
+                                                      "RUNNING",  "PAUSED",  "STOPPED", "DONE"};
+static_assert(bulk_states.size() == static_cast<std::size_t>(BulkState::DONE) + 1);
+constexpr std::array<std::string_view, 3> policies{"continue", "stop_on_error", "all_or_nothing"};
+constexpr std::array<std::string_view, 6> item_states{"REJECTED", "VALIDATED", "SUBMITTED",
+                                                      "UNKNOWN",  "COMPLETED", "FAILED"};
+static_assert(item_states.size() == static_cast<std::size_t>(BulkItemStatus::FAILED) + 1);
+
+void put(std::uint8_t* place, std::uint64_t number) {
+  for (int i = 7; i >= 0; --i, number >>= 8) place[i] = static_cast<std::uint8_t>(number);
+}
+}  // namespace
+
+std::string_view to_string(BulkState state) { return bulk_states.at(static_cast<std::size_t>(state)); }
+std::optional<BulkState> bulk_state_from(std::string_view text) {
+  return named<BulkState>(bulk_states, text);
+}
+std::string_view to_string(BulkPolicy policy) { return policies.at(static_cast<std::size_t>(policy)); }
+std::optional<BulkPolicy> bulk_policy_from(std::string_view text) {
+  return named<BulkPolicy>(policies, text);
+}
+std::string_view to_string(BulkItemStatus status) { return item_states.at(static_cast<std::size_t>(status)); }
+
+std::string_view public_status(BulkState state) {
+  switch (state) {
+    case BulkState::CHECKING:
+    case BulkState::CHECKED:
+      return "PENDING";
+    case BulkState::APPROVED:
+    case BulkState::RUNNING:
+    case BulkState::PAUSED:
+      return "PROCESSING";
+    case BulkState::DONE:
+      return "COMPLETED";
+    case BulkState::REFUSED:
+    case BulkState::STOPPED:
+      return "FAILED";
+  }
+  return "";
+}
+
+std::string_view event_kind(BulkStep step) {
+  constexpr std::array<std::string_view, 6> kinds{
+      "bulk.approved", "", "bulk.paused", "bulk.resumed", "bulk.stopped", "bulk.finished"};
+  static_assert(kinds.size() == static_cast<std::size_t>(BulkStep::finish) + 1);
+  return kinds.at(static_cast<std::size_t>(step));
+}
+
+Text note_of(const Refusal& why) {
+  return why.allowed.empty() ? why.detail : say_file("cause_and_remedy", why.detail, why.allowed);
+}
+
+Caller BulkJob::uploader() const {
+  Caller caller;
+  caller.client = uploaded_by;
+  caller.key = uploaded_with;
+  return caller;
+}
+
+Money BulkJob::amount() const {
+  Money all{0, currency};
+  for (const BulkTotal& total : totals) all.minor = must_add(all.minor, total.amount);
+  return all;
+}
+
+Money BulkJob::needed() const {
+  Money all{0, currency};
+  for (const BulkTotal& total : totals) all.minor = must_add(all.minor, must_add(total.amount, total.fee));
+  return all;
+}
+
+BulkItemStatus item_status(const BulkRow& row, const Settlement* payment) {
+  if (!payment) {
+    if (row.errors.empty()) return BulkItemStatus::VALIDATED;
+    return row.refused ? BulkItemStatus::FAILED : BulkItemStatus::REJECTED;
+  }
+  if (payment->status == Status::COMPLETED && !payment->compensated_by) return BulkItemStatus::COMPLETED;
+  if (final_status(payment->status)) return BulkItemStatus::FAILED;
+  return payment->unknown_since != 0 ? BulkItemStatus::UNKNOWN : BulkItemStatus::SUBMITTED;
+}
+
+std::string bulk_key_start(BulkId job) { return "bulk " + job.text() + ' '; }
+std::string bulk_key(BulkId job, std::int64_t row) { return bulk_key_start(job) + std::to_string(row); }
+
+Digest bulk_digest(BulkId job, const BulkRow& row) {
+  Digest digest{};
+  std::copy(job.uuid.bytes.begin(), job.uuid.bytes.end(), digest.begin());
+  put(digest.data() + 16, row.payee_number());
+  put(digest.data() + 24, static_cast<std::uint64_t>(row.amount));
+  return digest;
+}
+
+SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
+  ensure(row.errors.empty() && row.payee_number() != 0 && row.amount > 0,
+         "only good rows of a file are sent");
+  SettlementOrder order;
+  order.amount = {row.amount, job.currency};
+  order.purpose = row.purpose;
+  order.account = job.account;
+  order.job = job.id;
+  // With the name, so that it is compared with the blocked parties.
+  JsonObject metadata;
+  metadata.number("bulk_row", row.number);
+  if (!row.reference.empty()) metadata.text("reference", row.reference);
+  if (!row.name.empty()) metadata.text("name", row.name);
+  order.metadata = metadata.done();
+  if (row.operator_code == in_house) {
+    order.kind = OrderKind::transfer;
+    order.to_bank = row.payee.text();
+  } else {
+    order.kind = OrderKind::payout;
+    order.payee_phone = row.payee;
+    order.payee_party = row.party;
+    if (row.party) order.to_bank = row.operator_code;  // in another scheme, the id may be another person
+    order.obligation_id = row.reference;
+  }
+  return order;
+}
+}  // namespace settled

@@ -1,0 +1,71 @@
+#include "domain/bulk/file_choices.hpp"
+
+#include "domain/records/record_fields.hpp"
+#include "text/json/json_text.hpp"
+
+namespace settled {
+namespace {
+using Names = std::map<std::string, std::string>;
+
+std::string json_of_names(const Names& names) {
+  JsonObject json;
+  for (const auto& [field, title] : names) json.text(field, title);
+  return json.done();
+}
+
+std::span<const JsonValue> parts_of(const JsonValue& object, std::string_view name) {
+  const JsonValue* found = object.member(name);
+  return found ? std::span(found->below) : std::span<const JsonValue>();
+}
+
+Names names_in(const JsonValue& object, std::string_view name) {
+  Names names;
+  for (const JsonValue& one : parts_of(object, name)) names[one.name] = one.text;
+  return names;
+}
+}  // namespace
+
+std::string json_of(const FileChoices& choices) {
+  return JsonObject{}
+      .text("sheet", choices.sheet)
+      .raw("columns", json_of_names(choices.columns))
+      .text("decimal", to_string(choices.decimal))
+      .text("country", choices.country)
+      .done();
+}
+
+FileChoices file_choices_from(std::string_view json) {
+  const auto value = json_value_from(json).value_or(JsonValue{});
+  return {.sheet = text_of(value, "sheet"),
+          .columns = names_in(value, "columns"),
+          .decimal = decimal_sign_from(text_of(value, "decimal")).value_or(DecimalSign::unknown),
+          .country = text_of(value, "country")};
+}
+
+std::string json_of(const FileLayout& layout) {
+  const auto as_string = [](const std::string& title) {
+    std::string json;
+    append_json_string(json, title);
+    return json;
+  };
+  return JsonObject{}
+      .raw("sheet", layout.sheet.empty() ? "null" : as_string(layout.sheet))
+      .raw("columns", json_of_names(layout.titles))
+      .raw("columns_left_out", json_array(layout.columns_left_out, as_string))
+      .raw("rows_left_out",
+           json_array(layout.rows_left_out, [](std::int64_t row) { return std::to_string(row); }))
+      .done();
+}
+
+FileLayout file_layout_from(std::string_view json) {
+  const auto value = json_value_from(json).value_or(JsonValue{});
+  const JsonValue* sheet = value.member("sheet");
+  FileLayout layout{.sheet = sheet && sheet->kind == JsonValue::Kind::text ? sheet->text : "",
+                    .titles = names_in(value, "columns")};
+  for (const JsonValue& title : parts_of(value, "columns_left_out"))
+    layout.columns_left_out.push_back(title.text);
+  for (const JsonValue& row : parts_of(value, "rows_left_out"))
+    layout.rows_left_out.push_back(std::stoll(row.text));
+  return layout;
+}
+}  // namespace settled

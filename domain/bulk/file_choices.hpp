@@ -1,0 +1,37 @@
+// What a client says about its file, and what the reader has found in it.
+#pragma once
+#include "domain/written/written_amount.hpp"
+#include "domain/written/written_date.hpp"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace settled {
+
+/// Answers to what a file leaves open. None is needed for a file that has one meaning.
+struct FileChoices {
+  std::string sheet = {};  // of a workbook, by its name
+  /// For a field, the title or the letter of its column. "none" leaves the field out.
+  std::map<std::string, std::string> columns = {};
+  DecimalSign decimal = DecimalSign::unknown;
+  DateOrder dates = DateOrder::unknown;
+  std::string country = {};  // the code for phone numbers without one, such as "221"
+};
+
+struct FileLayout {
+  std::string sheet = {};                          // of a workbook
+  std::map<std::string, std::string> titles = {};  // for each field that has a column: its title in the file
+  std::vector<std::string> columns_left_out = {};  // their titles
+  std::vector<std::int64_t> rows_left_out = {};    // the first ones of those with a total or a remark
+};
+
+/// As a job stores them. A payroll has no dates.
+std::string json_of(const FileChoices& choices);
+FileChoices file_choices_from(std::string_view json);
+/// As a job stores it, and as the API shows it.
+std::string json_of(const FileLayout& layout);
+FileLayout file_layout_from(std::string_view json);
+
+}  // namespace settled

@@ -1,0 +1,39 @@
+// Chooses the rail of an order: the first one in the configuration whose banks and methods match.
+#pragma once
+#include "domain/settlements/settlement.hpp"
+
+#include <string>
+#include <vector>
+
+namespace settled {
+
+struct RailRule {
+  std::string connector;
+  std::vector<std::string> banks;  // BICs of the banks that it pays, or collects from; "*" is every bank
+  std::vector<Method> methods;     // empty: every method
+  /// True: the payee's bank also has its vostro here. The order is a transfer in our ledger, and no message
+  /// leaves.
+  bool on_us = false;
+  /// True: `banks` are operators of wallets. The ledger chooses among such rails (domain/wallets/way.hpp).
+  bool wallets = false;
+  bool collects = true;    // with `wallets`: can it ask a customer for money?
+  bool pays = true;        // with `wallets`: can it pay to a wallet?
+  bool any_party = false;  // with `wallets`: also to one that is named by another id than its number
+};
+
+/// Could this rail take a payment over operators? The ledger chooses among those that can.
+bool may_carry(const RailRule& rail, const SettlementOrder& order);
+
+/// Returns the index of the rail, or nullopt if no rail serves this bank with this method. For a collection,
+/// the bank is the payer's. Money that stays in our ledger needs no rail. For a payment over operators it is
+/// any rail that may take it.
+std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order);
+
+/// Returns how many more settlements may be in flight on rail `which`. All rails together may have `most`.
+/// Half of these places are open to every rail. The other half is divided equally among the rails that send
+/// to a bank, so that one bank that takes nothing cannot block the others.
+/// `load` is the number in flight now, per rail. Entries beyond `rails` have no reserved places.
+std::size_t room_on_rail(const std::vector<RailRule>& rails, const std::vector<std::size_t>& load,
+                         std::size_t which, std::size_t most);
+
+}  // namespace settled

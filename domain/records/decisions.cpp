@@ -1,0 +1,57 @@
+#include "domain/records/decisions.hpp"
+
+#include "domain/records/record_fields.hpp"
+#include "text/json/json_text.hpp"
+
+namespace settled {
+
+const RecordType account_terms_type{.name = "account_terms",
+                                    .purpose = "a credit line or a tier of an account",
+                                    .check = [](const RecordCheck&) {},
+                                    .two_people = true,
+                                    .at_once = true,
+                                    .changed_at = "PATCH /api/v1/accounts/{id}"};
+
+std::string value_of(const AccountTerms& terms, const AccountTerms& today, const std::string& holder,
+                     Currency currency) {
+  JsonObject value;
+  value.text("holder", holder).text("currency", currency.code());
+  if (terms.floor)
+    value.text("floor", format_amount(*terms.floor, currency))
+        .text("floor_before", format_amount(today.floor.value_or(0), currency));
+  if (terms.tier) value.number("tier", *terms.tier).number("tier_before", today.tier.value_or(0));
+  return value.done();
+}
+
+AccountTerms account_terms_from(const Record& record, Currency currency) {
+  const auto value = json_value_from(record.value).value_or(JsonValue{});
+  AccountTerms terms;
+  // No floor is above zero.
+  if (const auto floor = text_of(value, "floor"); !floor.empty())
+    terms.floor = -*parse_amount(floor.substr(floor.starts_with('-') ? 1 : 0), currency);
+  if (const auto tier = text_of(value, "tier"); !tier.empty()) terms.tier = std::stoi(tier);
+  return terms;
+}
+
+const RecordType break_closing_type{
+    .name = "break_closing",
+    .purpose = "the end of a break about money, and where its difference is booked",
+    .check = [](const RecordCheck&) {},
+    .two_people = true,
+    .at_once = true,
+    .changed_at = "POST /api/v1/breaks/{id}/close"};
+
+std::string break_closing_value(std::string_view kind, SettlementId settlement, const std::string& book_to,
+                                const std::string& booking) {
+  return JsonObject{}
+      .text("kind", kind)
+      .text("settlement", settlement.text())
+      .text("book_to", book_to)
+      .text("booking", booking)
+      .done();
+}
+
+std::string book_to_of(const Record& closing) {
+  return text_of(json_value_from(closing.value).value_or(JsonValue{}), "book_to");
+}
+}  // namespace settled

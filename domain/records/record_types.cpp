@@ -1,0 +1,30 @@
+// All types of records. A new one is a line here.
+#include "domain/access/access.hpp"
+#include "domain/access/access_key.hpp"
+#include "domain/access/mandate.hpp"
+#include "domain/bulk/bulk_limits.hpp"
+#include "domain/rails/connector_hold.hpp"
+#include "domain/records/decisions.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/rules/risk.hpp"
+#include "domain/rules/rule_records.hpp"
+#include "domain/rules/wallet_limits.hpp"
+#include "domain/wallets/fees.hpp"
+#include "domain/wallets/operators.hpp"
+#include "domain/wallets/way.hpp"
+#include "domain/written/number_plan.hpp"
+
+#include <array>
+
+namespace settled {
+
+std::span<const RecordType> record_types() {
+  static const std::array all{participant_type,   client_type,        key_type,         fee_schedule_type,
+                              wallet_limits_type, operator_type,      routing_type,     connector_hold_type,
+                              funding_type,       risk_rule_type,     bulk_limits_type, window_type,
+                              calendar_type,      bank_type,          mandate_type,     notice_type,
+                              account_terms_type, break_closing_type, number_plan_type};
+  return all;
+}
+
+}  // namespace settled

@@ -1,0 +1,214 @@
+#include "domain/rules/rules.hpp"
+
+#include "domain/bank.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/settlements/order_fields.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/time.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+
+std::optional<Refusal> check_amount(const SettlementOrder& order, const AmountLimits& limits) {
+  const auto breach = limits.check(order.amount);
+  if (!breach) return std::nullopt;
+  const bool below = breach->side == LimitBreach::Side::below_min;
+  return Refusal{below ? Errc::amount_below_min : Errc::amount_above_max, "/amount", breach->detail,
+                 below ? say("at_least", format_for_people(breach->limit, order.amount.currency))
+                       : say("at_most", format_for_people(breach->limit, order.amount.currency))};
+}
+
+/// Compares all screened fields with the blocked list and returns the surest hit. The list may name a bank by
+/// its BIC.
+std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedList& blocked) {
+  if (blocked.size() == 0) return std::nullopt;
+  std::optional<ScreeningHit> surest;
+  const auto look = [&](const std::string& name) {
+    const auto hits = blocked.screen(name);
+    if (hits && !hits->empty() && (!surest || hits->front().kind < surest->kind)) surest = hits->front();
+  };
+  for (const OrderField& field : order_fields()) {
+    if (!field.screened) continue;
+    const auto value = field.text(order);
+    if (field.form != OrderField::Form::object)
+      look(value);
+    else
+      for (const auto& text : texts_in(value)) look(text);
+  }
+  for (const PhoneNumber phone : {order.payer_phone, order.payee_phone})
+    if (phone) look(phone.text());
+  if (order.payee_party) look(order.payee_party.id);
+  return surest;
+}
+
+Text words_of(const ScreeningHit& hit) {
+  return say("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason);
+}
+}  // namespace
+
+std::string_view to_string(BankStatus status) {
+  return status == BankStatus::active ? "active" : "suspended";
+}
+std::optional<BankStatus> bank_status_from(std::string_view text) {
+  if (text == "active") return BankStatus::active;
+  if (text == "suspended") return BankStatus::suspended;
+  return std::nullopt;
+}
+
+namespace {
+/// Is this one more, and not a change of one that is there?
+template <class Named>
+bool one_too_many(const std::vector<Named>& there, const std::string& name, std::size_t most) {
+  return there.size() >= most &&
+         std::none_of(there.begin(), there.end(), [&](const Named& each) { return each.name == name; });
+}
+}  // namespace
+
+std::vector<Refusal> problems(const Rules& rules, const WindowDefinition& window,
+                              const ZoneOffset& zone_offset) {
+  auto out = problems(window, rules.calendars, zone_offset);
+  if (one_too_many(rules.windows, window.name, windows_max))
+    out.push_back({Errc::invalid_value, "path:name", say("too_many_windows", rules.windows.size()),
+                   say("windows_max", windows_max)});
+  return out;
+}
+
+std::vector<Refusal> problems(const Rules& rules, const Calendar& calendar) {
+  auto out = problems(calendar);
+  if (one_too_many(rules.calendars, calendar.name, calendars_max))
+    out.push_back({Errc::invalid_value, "path:name", say("too_many_calendars", rules.calendars.size()),
+                   say("calendars_max", calendars_max)});
+  return out;
+}
+
+bool suspended(const Rules& rules, const std::string& bic) {
+  const auto as = [&](const std::string& spelling) {
+    const auto profile = rules.banks.find(spelling);
+    return profile != rules.banks.end() && profile->second.status == BankStatus::suspended;
+  };
+  return !rules.banks.empty() && (as(bic) || as(other_spelling(bic)));
+}
+
+std::optional<Refusal> check_banks(const SettlementOrder& order, const Rules& rules) {
+  for (const auto& [bic, field] : {std::pair{order.from_bank, "/from_bank"}, {order.to_bank, "/to_bank"}})
+    if (suspended(rules, bic))
+      return Refusal{Errc::bank_suspended, field, say("bank_suspended", bic), say("active_bank")};
+  return std::nullopt;
+}
+
+namespace {
+Admission judge_within(const SettlementOrder& order, const Rules& rules, const Policy& policy,
+                       const WindowOutlook& outlook) {
+  Admission a;
+  const auto refuse = [&](Refusal refusal) {
+    a.refusal = std::move(refusal);
+    return a;
+  };
+  const auto& [window, today] = outlook;
+  a.settlement_date = order.settlement_date;
+  if (a.settlement_date.empty())
+    a.settlement_date =
+        to_string(window.state == WindowState::open ? std::min(today, window.value_date) : today);
+  if (auto refusal = check_amount(order, policy.limits)) return refuse(std::move(*refusal));
+  if (auto refusal = check_banks(order, rules)) return refuse(std::move(*refusal));
+
+  const auto asked_date = date_from(order.settlement_date);
+  if (asked_date && *asked_date < today)
+    return refuse({Errc::date_past, "/settlement_date",
+                   say("date_past", order.settlement_date, to_string(today)),
+                   say("or_later", to_string(today))});
+  const Date last = today + std::chrono::days{settlement_days_ahead};
+  if (asked_date && *asked_date > last)
+    return refuse({Errc::invalid_value, "/settlement_date",
+                   say("date_far", order.settlement_date, settlement_days_ahead),
+                   say("from_to", to_string(today), to_string(last))});
+  if (window.state == WindowState::none)
+    return refuse({Errc::window_closed, "/currency", window.reason, say("kind_with_window")});
+  a.next_cut_off = window.next_cut_off * one_second;
+  a.value_date = to_string(window.value_date);
+  const auto wish =
+      order.outside_window == Otherwise::by_policy ? policy.outside_window : order.outside_window;
+  if (window.state != WindowState::open) {
+    if (wish == Otherwise::refuse)
+      return refuse(
+          {Errc::window_closed, "/outside_window", window.reason, say("queue_instead", a.value_date)});
+    a.waiting = Waiting::window;
+    a.waiting_detail = window.reason;
+    a.release_at = window.opens_at * one_second;
+  }
+  const auto short_wish =
+      order.insufficient_funds == Otherwise::by_policy ? policy.insufficient_funds : order.insufficient_funds;
+  a.queue_if_short = short_wish == Otherwise::queue;
+  if (auto why = held_because(order, policy.blocked); !why.empty()) {
+    a.waiting = Waiting::compliance;
+    a.waiting_detail = std::move(why);
+  }
+  return a;
+}
+}  // namespace
+
+Text held_because(const SettlementOrder& order, const BlockedList& blocked) {
+  const auto hit = screen(order, blocked);
+  return hit ? words_of(*hit) : Text();
+}
+
+Text held_because(const std::string& name, const BlockedList& blocked) {
+  const auto hits = blocked.screen(name);
+  return hits && !hits->empty() ? words_of(hits->front()) : Text();
+}
+
+WindowAnswer Judge::window(const WindowQuestion& question, const Rules& rules, const Policy& policy,
+                           const ZoneOffset& zone_offset) {
+  if (!timetable_)
+    timetable_.emplace(policy.windows_always_open ? std::vector{always_open()} : rules.windows,
+                       rules.calendars, zone_offset);
+  return timetable_->decide(question);
+}
+
+WindowOutlook Judge::outlook(const SettlementOrder& order, const Rules& rules, const Policy& policy,
+                             std::int64_t now_us, const ZoneOffset& zone_offset) {
+  WindowOutlook out;
+  out.window =
+      window({order.amount.currency, order.method, now_us / one_second, date_from(order.settlement_date)},
+             rules, policy, zone_offset);
+  // Without a window, today is the day in UTC.
+  const auto offset = zone_offset(out.window.zone, now_us / one_second).value_or(std::chrono::seconds{0});
+  out.today = std::chrono::floor<std::chrono::days>(
+      std::chrono::sys_seconds{std::chrono::seconds{now_us / one_second} + offset});
+  return out;
+}
+
+namespace {
+/// Money that stays in our ledger, or goes over operators of wallets, waits for no window. It has the day of
+/// its commit in UTC.
+Admission judge_without_window(const SettlementOrder& order, const Policy& policy, std::int64_t now_us) {
+  Admission a;
+  a.settlement_date = a.value_date = rfc3339(now_us).substr(0, 10);
+  if (order.kind == OrderKind::refund || order.kind == OrderKind::repayment) return a;
+  if (auto refusal = check_amount(order, policy.limits)) {
+    a.refusal = std::move(*refusal);
+  } else if (auto why = held_because(order, policy.blocked); !why.empty()) {
+    a.waiting = Waiting::compliance;
+    a.waiting_detail = std::move(why);
+  }
+  return a;
+}
+}  // namespace
+
+Admission Judge::operator()(const SettlementOrder& order, const Rules& rules, const Policy& policy,
+                            std::int64_t now_us, const ZoneOffset& zone_offset) {
+  if (!has_window(order) || order.kind == OrderKind::repayment)
+    return judge_without_window(order, policy, now_us);
+  if (const auto now = now_us / one_second; now != second_) {
+    known_.clear();
+    second_ = now;
+  }
+  const Kind kind{order.amount.currency, order.method, order.settlement_date};
+  auto known = known_.find(kind);
+  if (known == known_.end())
+    known = known_.emplace(kind, outlook(order, rules, policy, now_us, zone_offset)).first;
+  return judge_within(order, rules, policy, known->second);
+}
+}  // namespace settled

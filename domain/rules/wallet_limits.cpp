@@ -1,0 +1,51 @@
+#include "domain/rules/wallet_limits.hpp"
+
+#include "domain/records/record_fields.hpp"
+#include "domain/written/written_amount.hpp"
+#include "text/catalogue/general.hpp"
+
+namespace settled {
+namespace {
+WalletLimits limits_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
+  RecordFields fields(value, "", {"transfer_max", "balance_max"}, problems);
+  const auto read = [&](std::string_view name, std::int64_t& limit) {
+    const auto text = fields.text(name, false, 20);
+    if (text.empty()) return;
+    const auto money = positive_amount(text, currency);
+    if (money)
+      limit = money->minor;
+    else
+      fields.refuse(name, money.refusal());
+  };
+  WalletLimits limits;
+  read("transfer_max", limits.transfer_max);
+  read("balance_max", limits.balance_max);
+  return limits;
+}
+
+void check_wallet_limits(const RecordCheck& check) {
+  const auto currency = currency_from(std::string_view(check.name).substr(0, 3));
+  const bool has_tier =
+      check.name.size() == 5 && check.name[3] == '-' && check.name[4] >= '0' && check.name[4] <= '9';
+  if (!currency || !has_tier)
+    check.problems.push_back({Errc::invalid_value, "path:name", say("not_a_tier"), say("tier_form")});
+  else
+    limits_from(*currency, check.value, check.problems);
+}
+}  // namespace
+
+const RecordType wallet_limits_type{.name = "wallet_limits",
+                                    .purpose = "how much the wallets of a tier may hold and send",
+                                    .check = check_wallet_limits,
+                                    .two_people = true};
+
+WalletLimits wallet_limits(const Records& records, Currency currency, std::int16_t tier, Micros now) {
+  const auto name = std::string(currency.code()) + '-' + std::to_string(tier);
+  const Record* found = records.in_force(wallet_limits_type.name, name, now);
+  if (!found) return {};
+  std::vector<Refusal> problems;
+  const auto limits = limits_from(currency, json_value_from(found->value).value_or(JsonValue{}), problems);
+  ensure(problems.empty(), "recorded limits were checked");
+  return limits;
+}
+}  // namespace settled

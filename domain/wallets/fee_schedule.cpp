@@ -1,0 +1,140 @@
+#include "domain/account.hpp"
+#include "domain/records/record_fields.hpp"
+#include "domain/wallets/fees.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace settled {
+namespace {
+constexpr std::size_t bands_max = 50;
+/// So that a balance, a fee and an amount together fit into 64 bits.
+constexpr std::int64_t fee_amount_max = 1'000'000'000'000'000'000;
+
+FeeBand band_from(const JsonValue& value, const std::string& pointer, Currency currency,
+                  std::vector<Refusal>& problems) {
+  RecordFields fields(value, pointer, {"up_to", "flat", "percent", "min", "max"}, problems);
+  const auto amount = [&](std::string_view name) -> std::optional<std::int64_t> {
+    const auto text = fields.text(name, false, 20);
+    if (text.empty()) return std::nullopt;
+    auto minor = parse_amount(text, currency);
+    if (minor && *minor > fee_amount_max)
+      minor = Refusal{Errc::amount_above_max, "", say("amount_too_large", text),
+                      say("at_most", format_amount(fee_amount_max, currency))};
+    if (minor) return *minor;
+    fields.refuse(name, std::move(minor.refusal()));
+    return std::nullopt;
+  };
+  FeeBand band{.up_to = amount("up_to"),
+               .flat = amount("flat").value_or(0),
+               .min = amount("min").value_or(0),
+               .max = amount("max")};
+  if (const auto percent = fields.text("percent", false, 8); !percent.empty()) {
+    if (const auto share = per_million_from(percent))
+      band.per_million = *share;
+    else
+      fields.refuse("percent", Errc::invalid_value, say("not_a_percentage", percent), say("percentage_form"));
+  }
+  if (band.max && *band.max < band.min)
+    fields.refuse("max", Errc::invalid_value, say("fee_max_below_min"), say("at_least_min"));
+  return band;
+}
+
+/// Reads a schedule, and notes everything that is wrong with it.
+FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
+  FeeSchedule schedule{.currency = currency};
+  RecordFields fields(value, "", {"paid_by", "bands"}, problems);
+  const auto payer = fields.text("paid_by", false, 10);
+  schedule.payee_pays = payer == "receiver";
+  if (!payer.empty() && !schedule.payee_pays && payer != "sender")
+    fields.refuse_word("paid_by", payer, verbatim("sender, receiver"));
+  const JsonValue* bands = fields.find("bands", true, JsonValue::Kind::array);
+  if (!bands) return schedule;
+  if (bands->below.empty() || bands->below.size() > bands_max)
+    fields.refuse("bands", Errc::invalid_value, say("band_count", bands->below.size()),
+                  say("band_limit", bands_max));
+  for (std::size_t i = 0; i < bands->below.size(); ++i) {
+    const auto name = "bands/" + std::to_string(i);
+    schedule.bands.push_back(band_from(bands->below[i], '/' + name, currency, problems));
+    if (i == 0) continue;
+    const auto& before = schedule.bands[i - 1].up_to;
+    const auto& here = schedule.bands[i].up_to;
+    if (!before || (here && *here <= *before))
+      fields.refuse(name, Errc::invalid_value, say("bands_unordered"), say("bands_form"));
+  }
+  return schedule;
+}
+
+/// By Charged.
+constexpr std::array<std::string_view, 3> name_endings{"", "-collect", "-payout"};
+
+void check_schedule(const RecordCheck& check) {
+  const auto hyphen = check.name.find('-');
+  const auto ending =
+      hyphen == std::string::npos ? std::string_view() : std::string_view(check.name).substr(hyphen);
+  const auto currency = currency_from(std::string_view(check.name).substr(0, hyphen));
+  if (!currency)
+    return check.problems.push_back(
+        {currency.refusal().code, "path:name", currency.refusal().detail, say("schedule_currency")});
+  if (std::find(name_endings.begin(), name_endings.end(), ending) == name_endings.end())
+    return check.problems.push_back({Errc::invalid_value, "path:name", say("not_allowed", check.name),
+                                     say_payment("schedule_names", currency->code())});
+  const auto schedule = schedule_from(*currency, check.value, check.problems);
+  // The customer approves one amount, and pays exactly that.
+  if (ending == name_endings[1] && !schedule.payee_pays)
+    check.problems.push_back(
+        {Errc::invalid_value, "/paid_by", say_payment("collection_fee_payer"), verbatim("receiver")});
+  if (ending == name_endings[2] && schedule.payee_pays)
+    check.problems.push_back(
+        {Errc::invalid_value, "/paid_by", say_payment("payout_fee_payer"), verbatim("sender")});
+}
+}  // namespace
+
+std::optional<std::int64_t> per_million_from(std::string_view percent) {
+  const auto point = std::min(percent.find('.'), percent.size());
+  std::string digits(percent.substr(0, point));
+  const auto decimals = percent.substr(std::min(point + 1, percent.size()));
+  if (digits.empty() || decimals.size() > 4 || (point < percent.size() && decimals.empty()))
+    return std::nullopt;
+  digits.append(decimals).append(4 - decimals.size(), '0');
+  std::int64_t value = 0;
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+  if (error != std::errc{} || end != digits.data() + digits.size() || value < 0 || value > 1'000'000)
+    return std::nullopt;
+  return value;
+}
+
+const RecordType fee_schedule_type{.name = "fee_schedule",
+                                   .purpose = "what transfers and payments in a currency cost",
+                                   .check = check_schedule,
+                                   .two_people = true};
+
+std::optional<FeeSchedule> fee_schedule(const Records& records, Currency currency, Micros now, Charged what) {
+  const auto name = std::string(currency.code()).append(name_endings.at(static_cast<std::size_t>(what)));
+  const Record* found = records.in_force(fee_schedule_type.name, name, now);
+  if (!found) return std::nullopt;
+  std::vector<Refusal> problems;
+  auto schedule = schedule_from(currency, json_value_from(found->value).value_or(JsonValue{}), problems);
+  ensure(problems.empty(), "a recorded fee schedule was checked");
+  return schedule;
+}
+
+Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Charged what) {
+  const Currency currency = amount.currency;
+  if (amount.minor > largest_balance)
+    return Refusal{Errc::amount_overflow, "/amount",
+                   say("amount_too_large", format_amount(amount.minor, currency)),
+                   say("at_most", format_amount(largest_balance, currency))};
+  const auto schedule = fee_schedule(records, currency, now, what);
+  if (!schedule) return Fee{.payee_pays = what == Charged::collection};
+  const Fee fee{fee_of(*schedule, amount.minor), schedule->payee_pays};
+  if (fee.payee_pays && fee.minor >= amount.minor)
+    return Refusal{Errc::amount_below_min, "/amount",
+                   say("fee_takes_all", format_for_people(fee.minor, currency)),
+                   say("more_than", format_amount(fee.minor, currency))};
+  return fee;
+}
+}  // namespace settled

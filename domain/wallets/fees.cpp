@@ -1,0 +1,28 @@
+#include "domain/wallets/fees.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// amount × numerator / denominator, rounded to the nearest, a half up. No intermediate value overflows.
+/// REQUIRES: all are at least 0, and the result fits.
+std::int64_t share(std::int64_t amount, std::int64_t numerator, std::int64_t denominator) {
+  __extension__ using Wide = __int128;
+  const Wide exact = Wide{amount} * numerator;
+  return static_cast<std::int64_t>((2 * exact + denominator) / (Wide{2} * denominator));
+}
+}  // namespace
+
+std::int64_t fee_of(const FeeSchedule& schedule, std::int64_t amount) {
+  const auto band = std::find_if(schedule.bands.begin(), schedule.bands.end(),
+                                 [&](const FeeBand& b) { return !b.up_to || amount <= *b.up_to; });
+  if (band == schedule.bands.end()) return 0;
+  auto fee = must_add(band->flat, share(amount, band->per_million, 1'000'000));
+  fee = std::max(fee, band->min);
+  return band->max ? std::min(fee, *band->max) : fee;
+}
+
+std::int64_t refunded_fee(std::int64_t fee, std::int64_t amount, std::int64_t before, std::int64_t now) {
+  return share(fee, now, amount) - share(fee, before, amount);
+}
+}  // namespace settled

@@ -1,0 +1,57 @@
+// Fee schedules: what a transfer or a payment costs, and who pays it.
+#pragma once
+#include "domain/money.hpp"
+#include "domain/records/record.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace settled {
+
+/// The fee for amounts up to `up_to`: flat + the share of the amount, and then at least `min` and at most
+/// `max`. All but `per_million` are minor units.
+struct FeeBand {
+  std::optional<std::int64_t> up_to;  // none: every larger amount
+  std::int64_t flat = 0;
+  std::int64_t per_million = 0;  // 1.25 % is 12'500
+  std::int64_t min = 0;
+  std::optional<std::int64_t> max;
+};
+
+/// Of transfers or payments in this currency.
+struct FeeSchedule {
+  Currency currency;
+  bool payee_pays = false;
+  std::vector<FeeBand> bands;  // ascending by `up_to`; only the last one may have none
+};
+
+enum class Charged : std::uint8_t { transfer, collection, payout };
+/// The schedules are records (domain/wallets/fee_schedule.cpp). The one for transfers has the name of its currency,
+/// "XOF"; the ones for payments from and to wallets at operators are "XOF-collect" and "XOF-payout".
+extern const RecordType fee_schedule_type;
+/// What a transfer costs.
+struct Fee {
+  std::int64_t minor = 0;
+  bool payee_pays = false;
+};
+/// The schedule that holds at this time. Nothing: there is no fee.
+std::optional<FeeSchedule> fee_schedule(const Records& records, Currency currency, Micros now, Charged what);
+/// By the schedule that holds at this time. Refuses amounts that no account can hold, and those that would
+/// leave the payee nothing.
+Result<Fee> fee_for(const Records& records, const Money& amount, Micros now,
+                    Charged what = Charged::transfer);
+
+/// "1.25" is 12'500 millionths. Nothing: it is no percentage from 0 to 100 with at most four decimals.
+std::optional<std::int64_t> per_million_from(std::string_view percent);
+
+/// The share is rounded to the nearest minor unit, a half up. 0 if the amount is above all bands.
+std::int64_t fee_of(const FeeSchedule& schedule, std::int64_t amount);
+
+/// The part of the fee that goes back with a refund. `before` and `now` are what was refunded before, and
+/// with this refund. The parts of several refunds add up to the same share of the fee as the refunds of the
+/// amount, and after the last refund to the whole fee.
+std::int64_t refunded_fee(std::int64_t fee, std::int64_t amount, std::int64_t before, std::int64_t now);
+
+}  // namespace settled
