@@ -2,7 +2,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "domain/wallets/way.hpp"
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 
 #include <functional>
 #include <string>

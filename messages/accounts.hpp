@@ -1,4 +1,4 @@
-// Messages about accounts. The API asks; ledger/ledger_writer creates and funds them.
+// Messages about accounts. The API asks; ledger/commit/ledger_writer creates and funds them.
 #pragma once
 #include "messages/settling.hpp"
 

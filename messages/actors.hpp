@@ -30,7 +30,7 @@ using SettlementActor =
     caf::typed_actor<caf::replies_to<AwaitSettlement>::with<SettlementFound>, caf::reacts_to<NextStep>,
                      caf::reacts_to<PatienceOver>, caf::reacts_to<SettlementMoved>>;
 
-/// ledger/ledger_writer: the only actor that changes balances. It answers only after the commit.
+/// ledger/commit/ledger_writer: the only actor that changes balances. It answers only after the commit.
 using LedgerActor = caf::typed_actor<
     caf::replies_to<OpenSettlements>::with<Submissions>,
     caf::replies_to<AdvanceSettlement>::with<SettlementFound>,

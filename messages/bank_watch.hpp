@@ -83,7 +83,7 @@ struct IncidentPage {
 };
 
 /// A connection has another state, or an outage begins or ends. Each is an event. An outage that begins opens
-/// an incident, unless one is open. Sent by actors/bank_watch to ledger/ledger_writer. Answered with
+/// an incident, unless one is open. Sent by actors/bank_watch to ledger/commit/ledger_writer. Answered with
 /// IncidentFound: the open incident of this connector; without an id there is none.
 struct ReportConnector {
   enum class Outage : std::uint8_t { no_change, begins, ends };
@@ -98,7 +98,7 @@ inline std::string to_string(ReportConnector::Outage outage) {
          : outage == ReportConnector::Outage::ends ? "ends"
                                                    : "no_change";
 }
-/// Gives an open incident another owner, or adds a note. Sent by the API to ledger/ledger_writer. Answered
+/// Gives an open incident another owner, or adds a note. Sent by the API to ledger/commit/ledger_writer. Answered
 /// with IncidentFound. Refusal: already_resolved.
 struct ChangeIncident {
   Caller caller;

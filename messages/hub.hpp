@@ -63,7 +63,7 @@ struct KeepHubStep {
   HubStepTaken step;
 };
 
-/// Adds an event about something that is not in the ledger. Sent to ledger/ledger_writer. Answered with
+/// Adds an event about something that is not in the ledger. Sent to ledger/commit/ledger_writer. Answered with
 /// EventNoted.
 struct NoteEvent {
   std::string kind;     // "hub.settled"

@@ -1,5 +1,5 @@
 // Messages for operators: decisions that need two people, accounts, banks, settlement windows, netting, jobs
-// and work lists. The API sends them to actors/intake, ledger/ledger_writer or actors/scheduler.
+// and work lists. The API sends them to actors/intake, ledger/commit/ledger_writer or actors/scheduler.
 #pragma once
 #include "domain/records/record.hpp"
 #include "domain/rules/rules.hpp"
@@ -65,7 +65,7 @@ struct ActionAnswered {
 };
 
 /// Cancels an order that waits without a hold, or that holds money and of which nothing ever left. The API
-/// sends it to actors/intake, which passes it on to ledger/ledger_writer and tells the order's actor.
+/// sends it to actors/intake, which passes it on to ledger/commit/ledger_writer and tells the order's actor.
 /// Answered with ActionAnswered, without an action. Refusals: not_found, already_resolved, illegal_transition
 /// (also in quarantine).
 struct CancelSettlement {
@@ -75,7 +75,7 @@ struct CancelSettlement {
 };
 
 /// Tries to start every order that waits without a hold, the most urgent first, then the oldest. Sent by
-/// actors/intake to ledger/ledger_writer. Answered with Released.
+/// actors/intake to ledger/commit/ledger_writer. Answered with Released.
 struct ReleaseWaiting {
   /// The state of the windows for every currency and method of a waiting order.
   struct Gate {
@@ -110,7 +110,7 @@ struct Released {
 /// each payment that was sent before then, was accepted by the bank and has not ended. A payment gets no
 /// second break, and none while its connector has an open incident. Also opens one for money that has been in
 /// transit since before then. Sent by actors/scheduler to
-/// ledger/ledger_writer. Answered with Count.
+/// ledger/commit/ledger_writer. Answered with Count.
 struct EscalateUnknowns {
   Micros unknown_before = 0;
   /// Collections that we gave up, and about which their operators have said nothing for too long.
@@ -160,7 +160,7 @@ struct NettingWindow {
 /// `by_window` it settles waiting orders instead: all selected ones or none. Their banks need funds for the
 /// net amount only.
 ///
-/// The API sends it to actors/intake, which checks the blocked list and passes it on to ledger/ledger_writer.
+/// The API sends it to actors/intake, which checks the blocked list and passes it on to ledger/commit/ledger_writer.
 /// Answered with NettingBooked. Refusals: unknown_bank, account_closed, netting_infeasible,
 /// idempotency_mismatch, amount_overflow; for obligations also bank_suspended, blocked_party,
 /// already_resolved (netted before); with `by_window` also nothing_to_net, illegal_transition (in
@@ -183,7 +183,7 @@ struct NettingBooked {
   std::vector<SettlementPtr> ended;     // with `by_window`: the orders that this request settled
 };
 /// Asks which obligations the selected orders are, and what every bank can pay. Changes nothing. Answered by
-/// ledger/ledger_writer with NettingWindowFound. Refusal: nothing_to_net.
+/// ledger/commit/ledger_writer with NettingWindowFound. Refusal: nothing_to_net.
 struct ReadNettingWindow {
   NettingWindow window;
 };
@@ -192,13 +192,13 @@ struct NettingWindowFound {
   std::vector<Means> means;
   Refusal refusal;
 };
-/// Asks what every bank can pay now. Answered by ledger/ledger_writer with MeansFound.
+/// Asks what every bank can pay now. Answered by ledger/commit/ledger_writer with MeansFound.
 struct ReadMeans {};
 struct MeansFound {
   std::vector<Means> means;
 };
 
-/// Asks for the rules that the ledger has recorded. Sent by actors/intake to ledger/ledger_writer. Answered
+/// Asks for the rules that the ledger has recorded. Sent by actors/intake to ledger/commit/ledger_writer. Answered
 /// with RulesFound.
 struct ReadRules {};
 struct RulesFound {
@@ -207,7 +207,7 @@ struct RulesFound {
   Records changed = {};  // the versions of the changed rule; the newest may wait for a second person
 };
 /// Changes one rule: exactly one member is set. The API sends it to actors/intake, which checks it and passes
-/// it on to ledger/ledger_writer. Answered with RulesFound: all rules after the change.
+/// it on to ledger/commit/ledger_writer. Answered with RulesFound: all rules after the change.
 struct ChangeRules {
   Caller caller;
   std::optional<WindowDefinition> put_window;
@@ -296,7 +296,7 @@ struct CheckInvariants {
                          // time to payments
 };
 inline constexpr auto database_away = caf::sec::cannot_connect_to_node;
-/// An error of ledger/ledger_writer: this request fails by itself, and the writer goes on.
+/// An error of ledger/commit/ledger_writer: this request fails by itself, and the writer goes on.
 inline constexpr auto not_recorded = caf::sec::invalid_argument;
 /// Asks for the last check. Answered by actors/scheduler with InvariantReport.
 struct ReadInvariants {};

@@ -42,7 +42,7 @@ struct ReadWays {  // answer: WaysFound
   int limit = 1'000;
   SettlementId payment = {};
 };
-/// Asks ledger/ledger_writer which ways these payments would take now. Nothing is recorded.
+/// Asks ledger/commit/ledger_writer which ways these payments would take now. Nothing is recorded.
 struct PlanWays {  // answer: WaysFound, without ids
   std::vector<SettlementOrder> payments;
 };

@@ -1,5 +1,5 @@
 // Messages about records: settings that people change while the program runs (domain/records/record.hpp). The API
-// sends them to ledger/ledger_writer.
+// sends them to ledger/commit/ledger_writer.
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"

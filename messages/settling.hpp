@@ -1,4 +1,4 @@
-// Messages about settlements. The API hands orders to actors/intake, and ledger/ledger_writer records them.
+// Messages about settlements. The API hands orders to actors/intake, and ledger/commit/ledger_writer records them.
 // actors/settlement then takes each one to its end, and the ledger writer records every step.
 #pragma once
 #include "domain/access/caller.hpp"
@@ -57,7 +57,7 @@ struct AwaitSettlement {
 };
 
 /// Records orders. The key, the accounts, the hold and the intent to send are written in one commit. Sent by
-/// actors/intake to ledger/ledger_writer. Answered with Submissions.
+/// actors/intake to ledger/commit/ledger_writer. Answered with Submissions.
 struct OpenSettlements {
   struct Item {
     SettlementId id;
@@ -72,11 +72,11 @@ struct OpenSettlements {
   std::vector<Item> items;
 };
 
-class RiskBook;  // ledger/risk_book.hpp
+class RiskBook;  // ledger/state/risk_book.hpp
 
 /// Asks what the ledger's rules would say of these orders now: suspended banks, blocked parties, rules
 /// against fraud. Funds are not looked at, and nothing is recorded. Each order counts for those after it. A
-/// long list comes in portions, each with the `tried` of the answer before. Answered by ledger/ledger_writer
+/// long list comes in portions, each with the `tried` of the answer before. Answered by ledger/commit/ledger_writer
 /// with OrdersTried.
 struct TryOrders {
   std::vector<SettlementOrder> orders;
@@ -107,7 +107,7 @@ inline std::string to_string(Attempt::Kind kind) {
 /// ROLLED_BACK. With `postpone` the order waits on for its bank and keeps its hold: until another cut-off, or
 /// with a warning.
 ///
-/// Sent by actors/settlement to ledger/ledger_writer. Answered with SettlementFound: the settlement as
+/// Sent by actors/settlement to ledger/commit/ledger_writer. Answered with SettlementFound: the settlement as
 /// recorded. `advanced` is true if this request has moved it.
 struct AdvanceSettlement {
   SettlementId id;
@@ -136,7 +136,7 @@ struct SettlementFound {
 };
 
 /// Asks for all settlements that are not final, oldest first. actors/intake sends it when it starts, and
-/// whenever an answer of the ledger writer was lost. Answered by ledger/ledger_writer with InFlight.
+/// whenever an answer of the ledger writer was lost. Answered by ledger/commit/ledger_writer with InFlight.
 struct ReadInFlight {};
 struct InFlight {
   std::vector<SettlementPtr> settlements;

@@ -3,7 +3,7 @@
 // operators. Several threads use it.
 #pragma once
 #include "domain/clock.hpp"
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 #include "messages/operating.hpp"
 #include "runtime/high_water.hpp"
 #include "runtime/records_seen.hpp"

@@ -1,7 +1,7 @@
 #include "actors/figures.hpp"
 #include "actors/scheduler.hpp"
 #include "domain/access/access_key.hpp"
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/installation.hpp"
 #include "storage/pg_keeper.hpp"

@@ -1,7 +1,7 @@
 #include "storage/pg_batch_writer.hpp"
 
-#include "ledger/event_chain.hpp"
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
+#include "ledger/state/event_chain.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_batch_statements.hpp"
 #include "storage/pg_decision_writer.hpp"

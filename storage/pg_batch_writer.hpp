@@ -1,6 +1,6 @@
 // Writes a LedgerBatch with a fixed number of prepared statements, whatever the batch's size.
 #pragma once
-#include "ledger/ledger_batch.hpp"
+#include "ledger/state/ledger_batch.hpp"
 #include "storage/pg_connect.hpp"
 
 #include <cstdint>

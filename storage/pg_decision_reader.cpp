@@ -3,7 +3,7 @@
 #include "domain/rules/funding.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "domain/written/written_amount.hpp"
-#include "ledger/breaks.hpp"
+#include "ledger/state/breaks.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_decision_writer.hpp"
 #include "storage/pg_incidents.hpp"

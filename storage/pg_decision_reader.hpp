@@ -1,7 +1,7 @@
 // Reads the decisions of people that the ledger writer needs when it takes over: pending actions, open
 // breaks, windows, calendars and banks.
 #pragma once
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 
 #include <pqxx/pqxx>
 

@@ -1,7 +1,7 @@
 #include "storage/pg_decision_writer.hpp"
 
 #include "domain/rules/rule_records.hpp"
-#include "ledger/event_chain.hpp"
+#include "ledger/state/event_chain.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_incidents.hpp"
 #include "storage/pg_parameters.hpp"

@@ -1,6 +1,6 @@
 // Writes the decisions of people: few rows, one statement each, in the batch's own transaction.
 #pragma once
-#include "ledger/ledger_batch.hpp"
+#include "ledger/state/ledger_batch.hpp"
 
 #include <pqxx/pqxx>
 

@@ -1,6 +1,6 @@
 #include "storage/pg_lease.hpp"
 
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 
 #include <pqxx/pqxx>
 

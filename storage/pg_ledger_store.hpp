@@ -2,7 +2,7 @@
 // that the writer's epoch is still valid. It also records the batch's number, which shows whether a COMMIT
 // without an answer happened.
 #pragma once
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 
 #include <chrono>
 #include <cstdint>

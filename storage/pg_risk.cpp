@@ -1,6 +1,6 @@
 #include "storage/pg_risk.hpp"
 
-#include "ledger/risk_book.hpp"
+#include "ledger/state/risk_book.hpp"
 #include "storage/pg_array.hpp"
 #include "storage/pg_columns.hpp"
 

@@ -4,7 +4,7 @@
 // A rule says how much is too much, and what happens then: the payment waits for two people, or it is
 // refused. Rules are records; without records there are none.
 //
-// `assess` is a function of facts: the payment, and sums of the payments before it. ledger/risk_book.hpp has
+// `assess` is a function of facts: the payment, and sums of the payments before it. ledger/state/risk_book.hpp has
 // the sums.
 #pragma once
 #include "domain/records/record.hpp"

@@ -2,7 +2,7 @@
 // the test moves.
 #pragma once
 #include "actors/intake.hpp"
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 #include "tests/actors/scripted_rail.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
 

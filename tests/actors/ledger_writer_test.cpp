@@ -1,4 +1,4 @@
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 
 #include "tests/ledger/memory_ledger_store.hpp"
 #include "tests/sim/virtual_actors.hpp"

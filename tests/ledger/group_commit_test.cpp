@@ -1,5 +1,5 @@
 // The contract of GroupCommit, over a database that commits when the test says so.
-#include "ledger/group_commit.hpp"
+#include "ledger/commit/group_commit.hpp"
 
 #include <boost/test/unit_test.hpp>
 

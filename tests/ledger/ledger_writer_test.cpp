@@ -1,4 +1,4 @@
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 
 #include "domain/written/written_phone.hpp"
 #include "ledger/bank_reference.hpp"

@@ -5,7 +5,7 @@
 // It writes a whole batch or nothing, like a transaction. The rules of the real database are in
 // storage/migrations. tests/storage/ledger_store_test.cpp runs the same tests with both stores.
 #pragma once
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 
 #include <array>
 #include <functional>

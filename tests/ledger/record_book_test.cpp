@@ -1,4 +1,4 @@
-#include "ledger/record_book.hpp"
+#include "ledger/state/record_book.hpp"
 
 #include "domain/records/record_fields.hpp"
 #include "security/digest.hpp"

@@ -1,5 +1,5 @@
 // The windows of rules against fraud, and what becomes of payments that a rule holds or refuses.
-#include "ledger/risk_book.hpp"
+#include "ledger/state/risk_book.hpp"
 
 #include "security/digest.hpp"
 #include "tests/ledger/ledger_by_hand.hpp"

@@ -2,7 +2,7 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/postings.hpp"
-#include "ledger/event_chain.hpp"
+#include "ledger/state/event_chain.hpp"
 #include "security/digest.hpp"
 
 #include <map>

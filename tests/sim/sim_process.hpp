@@ -4,7 +4,7 @@
 #include "actors/circuit_breaker.hpp"
 #include "actors/connector.hpp"
 #include "actors/intake.hpp"
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 #include "messages/bulk.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
 #include "tests/sim/sim_bank.hpp"

@@ -1,6 +1,6 @@
 // What every ledger store promises its writer, shown on both: PostgreSQL, and the memory that stands in for
 // it in tests and simulation. Whatever the database refuses, the memory must refuse too.
-#include "ledger/event_chain.hpp"
+#include "ledger/state/event_chain.hpp"
 #include "storage/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"

@@ -1,5 +1,5 @@
 // What a batch writes of its settlements is what is read again, whichever values its rows have in common.
-#include "ledger/event_chain.hpp"
+#include "ledger/state/event_chain.hpp"
 #include "storage/pg_batch_statements.hpp"
 #include "storage/pg_ledger_store.hpp"
 #include "storage/pg_settlement_row.hpp"

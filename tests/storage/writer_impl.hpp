@@ -1,6 +1,6 @@
 // A ledger writer over a real PostgreSQL.
 #pragma once
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 #include "storage/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 

@@ -3,7 +3,7 @@
 #include "actors/intake.hpp"
 #include "apps/tools/bench/cases.hpp"
 #include "apps/tools/bench/core_books.hpp"
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 #include "runtime/clock.hpp"
 
 #include <caf/actor_system.hpp>

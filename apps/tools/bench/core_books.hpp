@@ -2,7 +2,7 @@
 // without gaps, and no balance below the floor. So the case measures the actors and the decisions of the
 // ledger book.
 #pragma once
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>

@@ -1,4 +1,4 @@
-#include "ledger/transit.hpp"
+#include "ledger/state/transit.hpp"
 
 #include <algorithm>
 

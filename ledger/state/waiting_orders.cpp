@@ -1,4 +1,4 @@
-#include "ledger/waiting_orders.hpp"
+#include "ledger/state/waiting_orders.hpp"
 
 #include "text/catalogue/general.hpp"
 

@@ -1,6 +1,6 @@
 // Which orders wait without a hold, in which sequence they get their turn, and how many one client may have.
 #pragma once
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
 
 #include <compare>
 #include <cstddef>

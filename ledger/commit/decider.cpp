@@ -1,4 +1,4 @@
-#include "ledger/decider.hpp"
+#include "ledger/commit/decider.hpp"
 
 #include "domain/bank.hpp"
 #include "domain/records/decisions.hpp"

@@ -1,4 +1,4 @@
-#include "ledger/breaks.hpp"
+#include "ledger/state/breaks.hpp"
 
 #include "text/json/json_text.hpp"
 

@@ -1,4 +1,4 @@
-#include "ledger/group_commit.hpp"
+#include "ledger/commit/group_commit.hpp"
 
 #include "telemetry/failpoint.hpp"
 

@@ -1,4 +1,4 @@
-#include "ledger/pending_actions.hpp"
+#include "ledger/state/pending_actions.hpp"
 
 #include "text/json/json_text.hpp"
 

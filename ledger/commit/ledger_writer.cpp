@@ -1,8 +1,8 @@
-#include "ledger/ledger_writer.hpp"
+#include "ledger/commit/ledger_writer.hpp"
 
-#include "ledger/group_commit.hpp"
-#include "ledger/in_halves.hpp"
-#include "ledger/pending_operation.hpp"
+#include "ledger/commit/group_commit.hpp"
+#include "ledger/commit/in_halves.hpp"
+#include "ledger/commit/pending_operation.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/general.hpp"
 

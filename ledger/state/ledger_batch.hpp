@@ -86,7 +86,7 @@ struct CompensationRow {
 
 struct OpenBreakRow {
   BreakId id;
-  std::string kind;  // ledger/breaks.hpp lists them
+  std::string kind;  // ledger/state/breaks.hpp lists them
   SettlementPtr settlement;
   std::string detail;
   Micros at = 0;
@@ -134,7 +134,7 @@ struct RepaidRow {
   std::int64_t amount = 0;
 };
 
-/// What a client has done alone on one day (ledger/daily_sums.hpp).
+/// What a client has done alone on one day (ledger/state/daily_sums.hpp).
 struct DailySumRow {
   std::string client, purpose;
   std::string day;  // YYYY-MM-DD

@@ -1,4 +1,4 @@
-#include "ledger/record_book.hpp"
+#include "ledger/state/record_book.hpp"
 
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"

@@ -19,8 +19,8 @@
 //
 // All functions are called from one thread, the ledger writer's.
 #pragma once
-#include "ledger/ledger_store.hpp"
-#include "ledger/request_batch.hpp"
+#include "ledger/commit/ledger_store.hpp"
+#include "ledger/commit/request_batch.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -1,6 +1,6 @@
 // A request of any operation in the queue of the ledger writer. A new operation needs no class of its own.
 #pragma once
-#include "ledger/decider.hpp"
+#include "ledger/commit/decider.hpp"
 
 #include <caf/sec.hpp>
 #include <caf/typed_response_promise.hpp>

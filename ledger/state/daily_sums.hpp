@@ -1,6 +1,6 @@
 // What each client has done alone today (UTC), for the sums above which two people decide.
 #pragma once
-#include "ledger/ledger_batch.hpp"
+#include "ledger/state/ledger_batch.hpp"
 
 #include <string>
 #include <vector>

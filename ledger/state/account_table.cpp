@@ -1,4 +1,4 @@
-#include "ledger/account_table.hpp"
+#include "ledger/state/account_table.hpp"
 
 #include "domain/bank.hpp"
 

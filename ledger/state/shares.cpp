@@ -1,4 +1,4 @@
-#include "ledger/shares.hpp"
+#include "ledger/state/shares.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // orders that expire while they are open.
 #pragma once
 #include "domain/clock.hpp"
-#include "ledger/ledger_core.hpp"
+#include "ledger/state/ledger_core.hpp"
 #include "messages/bank_watch.hpp"
 
 #include <string>

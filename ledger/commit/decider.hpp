@@ -4,8 +4,8 @@
 // has a function here if it needs more: a new id, a row of the database, or the rule that a settlement takes
 // one step in a batch.
 #pragma once
+#include "ledger/commit/request_batch.hpp"
 #include "ledger/ledger_book.hpp"
-#include "ledger/request_batch.hpp"
 
 #include <optional>
 #include <string>

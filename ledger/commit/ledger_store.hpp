@@ -1,9 +1,9 @@
 // The ledger writer's database: PostgreSQL (storage/pg_ledger_store.hpp), or memory in tests and simulation.
 #pragma once
 #include "domain/rules/risk.hpp"
-#include "ledger/account_table.hpp"
-#include "ledger/ledger_batch.hpp"
-#include "ledger/transit.hpp"
+#include "ledger/state/account_table.hpp"
+#include "ledger/state/ledger_batch.hpp"
+#include "ledger/state/transit.hpp"
 
 #include <memory>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "ledger/incidents.hpp"
+#include "ledger/state/incidents.hpp"
 
 #include "text/catalogue/general.hpp"
 #include "text/json/json_text.hpp"

@@ -1,7 +1,7 @@
 // Decisions that one person has asked for and a second person has not approved yet. A settlement has at most
 // one. Besides, it may be in lists.
 #pragma once
-#include "ledger/ledger_core.hpp"
+#include "ledger/state/ledger_core.hpp"
 #include "messages/operating.hpp"
 
 #include <map>

@@ -5,14 +5,14 @@
 // Remembers    nothing that the store does not have. A new writer takes a new epoch and loads the ledger.
 // Batches      Requests that arrive during a commit form the next batch. There is no timer: an idle writer
 //              commits at once. It decides a large batch while the last one is being written
-//              (ledger/group_commit.hpp).
+//              (ledger/commit/group_commit.hpp).
 // Answers      only what is durable. If the database is away, the writer waits for it; so do the clients.
 // Refusals     If the database refuses a batch, the writer loads the ledger again and halves the batch, until
 //              the bad request is alone. Only that client gets an error.
 // On failure   answers all requests with an error, and ends. The supervisor decides what follows.
 #pragma once
+#include "ledger/commit/request_batch.hpp"
 #include "ledger/ledger_book_settings.hpp"
-#include "ledger/request_batch.hpp"
 #include "messages/actors.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

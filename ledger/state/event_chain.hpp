@@ -1,6 +1,6 @@
 // The hash chain over events: each hash covers the event and the hash before. So a changed event is found.
 #pragma once
-#include "ledger/ledger_batch.hpp"
+#include "ledger/state/ledger_batch.hpp"
 
 #include <string>
 #include <string_view>

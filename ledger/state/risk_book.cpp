@@ -1,4 +1,4 @@
-#include "ledger/risk_book.hpp"
+#include "ledger/state/risk_book.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // Requests on their way through the ledger writer: they are decided together, become durable together, and
 // are answered then.
 #pragma once
-#include "ledger/ledger_batch.hpp"
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
+#include "ledger/state/ledger_batch.hpp"
 #include "messages/operating.hpp"
 
 #include <boost/unordered/unordered_flat_map.hpp>

@@ -1,4 +1,4 @@
-#include "ledger/event_chain.hpp"
+#include "ledger/state/event_chain.hpp"
 
 #include "security/digest.hpp"
 #include "text/json/json_text.hpp"

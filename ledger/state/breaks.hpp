@@ -1,8 +1,8 @@
 // Open breaks: disagreements between our ledger and a bank, and payments that are in doubt for too long. A
 // settlement has at most one open break of each kind.
 #pragma once
-#include "ledger/ledger_core.hpp"
-#include "ledger/ledger_store.hpp"
+#include "ledger/commit/ledger_store.hpp"
+#include "ledger/state/ledger_core.hpp"
 
 #include <array>
 #include <map>

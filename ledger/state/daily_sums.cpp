@@ -1,4 +1,4 @@
-#include "ledger/daily_sums.hpp"
+#include "ledger/state/daily_sums.hpp"
 
 #include "text/time.hpp"
 

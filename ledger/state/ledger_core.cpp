@@ -1,4 +1,4 @@
-#include "ledger/ledger_core.hpp"
+#include "ledger/state/ledger_core.hpp"
 
 #include "domain/access/masking.hpp"
 #include "domain/bank.hpp"

@@ -1,7 +1,7 @@
 // Records: settings that people change while the program runs. Each change is checked by its type. If money
 // depends on it, a second person approves it.
 #pragma once
-#include "ledger/ledger_core.hpp"
+#include "ledger/state/ledger_core.hpp"
 #include "messages/records.hpp"
 
 #include <span>

@@ -5,8 +5,8 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "domain/settlements/postings.hpp"
-#include "ledger/account_table.hpp"
-#include "ledger/event_chain.hpp"
+#include "ledger/state/account_table.hpp"
+#include "ledger/state/event_chain.hpp"
 
 #include <cstdint>
 #include <map>
