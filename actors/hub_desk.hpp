@@ -3,7 +3,7 @@
 //
 // Spawned by   runtime/, one per process.
 // Remembers    the actors, and whether the hub answers.
-// On failure   it is restarted. Its settlements end with it, and are started again from storage/pg_hub.
+// On failure   it is restarted. Its settlements end with it, and are started again from storage/hub/pg_hub.
 #pragma once
 #include "actors/hub_settlement.hpp"
 

@@ -2,7 +2,7 @@
 // participants have settled.
 //
 // Spawned by   actors/hub_desk, one for each settlement that is open or asked for.
-// Remembers    nothing that storage/pg_hub does not have. It loads that first.
+// Remembers    nothing that storage/hub/pg_hub does not have. It loads that first.
 // Judges       a notice by what the hub says. If the hub does not answer, the notice is kept as unverified,
 //              and is judged when the hub answers.
 // Closes       step by step. It reads the hub before and after each step, and records the intent before the

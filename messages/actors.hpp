@@ -77,13 +77,13 @@ using HubSettlementActor = caf::typed_actor<caf::replies_to<SubmitHubNotice>::wi
 using HubDeskActor = HubSettlementActor::extend<caf::replies_to<ListHubCases>::with<HubCasesFound>,
                                                 caf::replies_to<ReadHealth>::with<HealthReport>>;
 
-/// storage/pg_hub: keeps what is known of the hub's settlements.
+/// storage/hub/pg_hub: keeps what is known of the hub's settlements.
 using HubBooksActor = caf::typed_actor<
     caf::replies_to<ReadHubCase>::with<HubCasesFound>, caf::replies_to<ListHubCases>::with<HubCasesFound>,
     caf::replies_to<KeepHubCase>::with<HubCaseKept>, caf::replies_to<KeepHubNotices>::with<HubNoticesKept>,
     caf::replies_to<KeepHubStep>::with<HubCaseKept>>;
 
-/// storage/pg_reader: answers questions from the database, never from memory.
+/// storage/read/pg_reader: answers questions from the database, never from memory.
 using ReaderActor = caf::typed_actor<
     caf::replies_to<ReadSettlement>::with<SettlementFound>,
     caf::replies_to<ListSettlements>::with<SettlementPage>, caf::replies_to<ReadTimeline>::with<EventPage>,
@@ -99,7 +99,7 @@ using ReaderActor = caf::typed_actor<
     caf::replies_to<ListPayments>::with<PaymentPage>, caf::replies_to<ReadPaymentTimeline>::with<EventPage>,
     caf::replies_to<ReadWays>::with<WaysFound>>;
 
-/// storage/pg_keeper: checks the ledger, archives old holds and records when each job ran.
+/// storage/check/pg_keeper: checks the ledger, archives old holds and records when each job ran.
 using KeeperActor =
     caf::typed_actor<caf::replies_to<CheckInvariants>::with<InvariantReport>,
                      caf::replies_to<ArchiveFinished>::with<Count>, caf::replies_to<KeepDays>::with<Count>,

@@ -41,7 +41,7 @@ struct CheckRail {
   SettlementPtr settlement;
 };
 
-/// Asks what each bank has of our money. Answered by storage/pg_reader with MoneyAtBanks.
+/// Asks what each bank has of our money. Answered by storage/read/pg_reader with MoneyAtBanks.
 struct ReadMoneyAtBanks {};
 struct MoneyAtBank {
   std::string connector;
@@ -59,12 +59,12 @@ struct MoneyAtBanks {
   }
 };
 /// Asks for a payment about which the bank can be asked: the one that has been in doubt the longest, or else
-/// the newest. Answered by storage/pg_reader with SettlementFound.
+/// the newest. Answered by storage/read/pg_reader with SettlementFound.
 struct ReadPaymentToAsk {
   std::string connector;
 };
 
-/// Asks for a page of incidents, newest first. Empty members match everything. Answered by storage/pg_reader
+/// Asks for a page of incidents, newest first. Empty members match everything. Answered by storage/read/pg_reader
 /// with IncidentPage.
 struct ListIncidents {
   std::string state;  // "open" or "closed"

@@ -1,5 +1,5 @@
 // Messages about files of payments. The API sends them to actors/bulk_desk. An actor of actors/bulk_reader
-// checks a new file, and an actor of actors/bulk_job pays an approved one. storage/pg_bulk has the jobs and
+// checks a new file, and an actor of actors/bulk_job pays an approved one. storage/bulk/pg_bulk has the jobs and
 // their rows.
 #pragma once
 #include "domain/access/caller.hpp"
@@ -212,7 +212,7 @@ struct BulkEvents {
   std::vector<NoteEvent> events;
 };
 
-/// storage/pg_bulk: the jobs and their rows in the database.
+/// storage/bulk/pg_bulk: the jobs and their rows in the database.
 using BulkStoreActor = caf::typed_actor<
     caf::replies_to<BeginBulk>::with<BulkFound>, caf::replies_to<FindPayees>::with<PayeesFound>,
     caf::replies_to<KeepBulkRows>::with<Count>, caf::replies_to<EndBulkCheck>::with<BulkFound>,

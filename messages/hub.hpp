@@ -1,5 +1,5 @@
 // Messages about settlements of a payment scheme's hub. The API asks actors/hub_desk, which knows the actor
-// of each settlement. storage/pg_hub keeps what they learn.
+// of each settlement. storage/hub/pg_hub keeps what they learn.
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"

@@ -289,7 +289,7 @@ struct InvariantView {
   std::int64_t violations = 0;
   std::string example;  // one violation: the subject, the expected value and the found one
 };
-/// Checks all rules of the ledger, which takes a while. Answered by storage/pg_keeper with InvariantReport.
+/// Checks all rules of the ledger, which takes a while. Answered by storage/check/pg_keeper with InvariantReport.
 /// The error `database_away` is no sign of a wrong ledger: without the database no process can write to it.
 struct CheckInvariants {
   bool at_once = false;  // the caller waits for the result; otherwise the check makes pauses, to leave CPU
@@ -310,22 +310,22 @@ struct InvariantReport {
   bool stale = false;   // three checks should have run since the last one
 };
 
-/// Moves holds that ended before `before` to the archive. Answered by storage/pg_keeper with Count.
+/// Moves holds that ended before `before` to the archive. Answered by storage/check/pg_keeper with Count.
 struct ArchiveFinished {
   Micros before = 0;
 };
 /// Asks for ended settlements that the bank may see differently: all that two people resolved since `since`,
 /// and up to 200 others that were rolled back after a send since then. Whatever their age, also those that
 /// still need a verdict: up to 2,000 that a customer may still approve, and up to 200 that two people
-/// resolved. Answered by storage/pg_keeper with WatchEnded.
+/// resolved. Answered by storage/check/pg_keeper with WatchEnded.
 struct ReadEnded {
   Micros since = 0;
 };
-/// Records the run of a job. Sent by actors/scheduler to storage/pg_keeper. Answered with Count.
+/// Records the run of a job. Sent by actors/scheduler to storage/check/pg_keeper. Answered with Count.
 struct KeepJob {
   JobView job;
 };
-/// Asks for the recorded runs of all jobs. Answered by storage/pg_keeper with JobsReport.
+/// Asks for the recorded runs of all jobs. Answered by storage/check/pg_keeper with JobsReport.
 struct ReadKeptJobs {};
 
 /// The work lists in the database.
@@ -341,7 +341,7 @@ enum class RecordKind : std::uint8_t {
 std::string_view to_string(RecordKind kind);
 /// Asks for a page of a work list, newest first. `state` and `subject` are filters, unless they are empty.
 /// The subject is a settlement, or with `by_account` an account.
-struct ListRecords {  // answer: RecordPage, by storage/pg_reader
+struct ListRecords {  // answer: RecordPage, by storage/read/pg_reader
   RecordKind kind = RecordKind::fund_locks;
   std::string state;
   Uuid subject;
@@ -351,7 +351,7 @@ struct ListRecords {  // answer: RecordPage, by storage/pg_reader
   std::string connector = {}, bank = {};  // only for fund_locks, unknowns, breaks and held_orders
 };
 /// How many items match, and how much money they are about, by currency.
-struct SumRecords {  // answer: GroupSums, by storage/pg_reader
+struct SumRecords {  // answer: GroupSums, by storage/read/pg_reader
   ListRecords list;
 };
 /// Each item is a JSON object.

@@ -1,4 +1,4 @@
-// Questions about payments from and to wallets at operators. storage/pg_reader answers them.
+// Questions about payments from and to wallets at operators. storage/read/pg_reader answers them.
 #pragma once
 #include "messages/reading.hpp"
 

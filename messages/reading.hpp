@@ -1,4 +1,4 @@
-// Questions about recorded data. The API asks, and storage/pg_reader answers from the database.
+// Questions about recorded data. The API asks, and storage/read/pg_reader answers from the database.
 #pragma once
 #include "domain/written/amount_range.hpp"
 #include "messages/settling.hpp"

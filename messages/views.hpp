@@ -1,4 +1,4 @@
-// Entries, events and sums, as storage/pg_reader returns them.
+// Entries, events and sums, as storage/read/pg_reader returns them.
 #pragma once
 #include "domain/money.hpp"
 #include "text/time.hpp"

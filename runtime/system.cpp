@@ -4,7 +4,7 @@
 #include "runtime/sandbox_connectors.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/migrate.hpp"
-#include "storage/pg_connect.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "telemetry/log.hpp"
 
 #include <caf/scoped_actor.hpp>

@@ -3,10 +3,10 @@
 #include "domain/access/access_key.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "runtime/system_impl.hpp"
+#include "storage/check/pg_keeper.hpp"
 #include "storage/installation.hpp"
-#include "storage/pg_keeper.hpp"
-#include "storage/pg_ledger_store.hpp"
-#include "storage/pg_reader.hpp"
+#include "storage/read/pg_reader.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "telemetry/log.hpp"
 
 #include <caf/scoped_actor.hpp>

@@ -3,8 +3,8 @@
 #include "domain/bulk/bulk_limits.hpp"
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
-#include "storage/pg_bulk.hpp"
-#include "storage/pg_bulk_files.hpp"
+#include "storage/bulk/pg_bulk.hpp"
+#include "storage/bulk/pg_bulk_files.hpp"
 #include "telemetry/log.hpp"
 
 #include <caf/send.hpp>

@@ -3,7 +3,7 @@
 #include "config/load.hpp"
 #include "connectors/mojaloop_hub/mojaloop_hub.hpp"
 #include "runtime/system_impl.hpp"
-#include "storage/pg_hub.hpp"
+#include "storage/hub/pg_hub.hpp"
 #include "telemetry/log.hpp"
 
 namespace settled {

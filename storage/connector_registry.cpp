@@ -1,6 +1,6 @@
 #include "storage/connector_registry.hpp"
 
-#include "storage/pg_connect.hpp"
+#include "storage/pg/pg_connect.hpp"
 
 #include <pqxx/pqxx>
 

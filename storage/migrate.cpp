@@ -1,7 +1,7 @@
 #include "storage/migrate.hpp"
 
 #include "storage/migrations.hpp"
-#include "storage/pg_connect.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "telemetry/failpoint.hpp"
 
 #include <pqxx/pqxx>

@@ -3,7 +3,7 @@
 #pragma once
 #include "postgres/private_postgres.hpp"
 #include "storage/migrate.hpp"
-#include "storage/pg_connect.hpp"
+#include "storage/pg/pg_connect.hpp"
 
 #include <pqxx/pqxx>
 

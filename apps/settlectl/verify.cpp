@@ -1,12 +1,12 @@
-// settlectl verify: runs the checks of storage/verify.hpp and prints the result.
-#include "storage/verify.hpp"
+// settlectl verify: runs the checks of storage/check/verify.hpp and prints the result.
+#include "storage/check/verify.hpp"
 
 #include "apps/settlectl/api_client.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "config/config.hpp"
 #include "formats/csv.hpp"
-#include "storage/pg_connect.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/titles.hpp"
 

@@ -1,4 +1,4 @@
-// The ledger writer's database: PostgreSQL (storage/pg_ledger_store.hpp), or memory in tests and simulation.
+// The ledger writer's database: PostgreSQL (storage/write/pg_ledger_store.hpp), or memory in tests and simulation.
 #pragma once
 #include "domain/rules/risk.hpp"
 #include "ledger/state/account_table.hpp"

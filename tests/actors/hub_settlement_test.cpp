@@ -70,7 +70,7 @@ struct FakeHub final : Hub {
 };
 const Names whole_way{"PS_TRANSFERS_RECORDED", "PS_TRANSFERS_RESERVED", "PS_TRANSFERS_COMMITTED", "SETTLED"};
 
-/// What storage/pg_hub has in the database.
+/// What storage/hub/pg_hub has in the database.
 struct MemoryHubBooks {
   std::map<std::int64_t, HubCase> cases;
 

@@ -2,7 +2,7 @@
 // driven over its port, killed at will, started again on the same folder, and judged from outside.
 #pragma once
 #include "apps/tools/harness/running_settled.hpp"
-#include "storage/verify.hpp"
+#include "storage/check/verify.hpp"
 
 #include <atomic>
 #include <chrono>

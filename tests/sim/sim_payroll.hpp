@@ -17,7 +17,7 @@ class SimPayroll {
   SimPayroll(VirtualActors& world, const LedgerActor& ledger, std::shared_ptr<const MemoryBooks> books,
              std::function<bool()> fails);
 
-  /// A store for one process. It follows the rules of storage/pg_bulk.cpp.
+  /// A store for one process. It follows the rules of storage/bulk/pg_bulk.cpp.
   BulkStoreActor spawn_store();
   const BulkJob& job() const { return job_; }
   bool ended() const { return job_.state == BulkState::DONE || job_.state == BulkState::STOPPED; }

@@ -5,8 +5,8 @@
 #include "domain/settlements/settlement.hpp"
 #include "ledger/bank_reference.hpp"
 #include "postgres/private_postgres.hpp"
+#include "storage/check/verify.hpp"
 #include "storage/migrate.hpp"
-#include "storage/verify.hpp"
 
 #include <fmt/format.h>
 #include <pqxx/pqxx>

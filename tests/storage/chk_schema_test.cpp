@@ -2,7 +2,7 @@
 // invariant, and each invariant finds what it is there for.
 #include "ledger/ledger_book.hpp"
 #include "storage/connector_registry.hpp"
-#include "storage/pg_ledger_store.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 #include "tests/storage/chk_invariants.hpp"
 

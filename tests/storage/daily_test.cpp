@@ -1,7 +1,7 @@
 // The daily report over a real PostgreSQL: what it adds up, that it is compared with the ledger, and that it
 // is kept.
-#include "storage/pg_connect.hpp"
-#include "storage/pg_daily.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/read/pg_daily.hpp"
 #include "tests/storage/books.hpp"
 
 #include <boost/test/unit_test.hpp>

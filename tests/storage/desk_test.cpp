@@ -1,6 +1,6 @@
 // The questions of people at the desk, over a real PostgreSQL: filters and sums, a search for anything, the
 // report of a shift, the statement of an account.
-#include "storage/pg_reader.hpp"
+#include "storage/read/pg_reader.hpp"
 #include "tests/storage/books.hpp"
 
 #include <boost/test/unit_test.hpp>

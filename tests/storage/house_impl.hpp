@@ -1,6 +1,6 @@
 // A ledger writer over PostgreSQL, with banks whose orders wait, are netted, and are decided by people.
 #pragma once
-#include "storage/verify.hpp"
+#include "storage/check/verify.hpp"
 #include "tests/storage/writer_impl.hpp"
 #include "tests/values.hpp"
 

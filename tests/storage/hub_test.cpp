@@ -1,6 +1,6 @@
 #include "text/catalogue/hub.hpp"
 
-#include "storage/pg_hub.hpp"
+#include "storage/hub/pg_hub.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

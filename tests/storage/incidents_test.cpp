@@ -1,6 +1,6 @@
 // Incidents, and the money at the banks, as the database has them.
-#include "storage/pg_connect.hpp"
-#include "storage/pg_incidents.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/rows/pg_incidents.hpp"
 #include "tests/storage/house_impl.hpp"
 #include "text/catalogue/rails.hpp"
 

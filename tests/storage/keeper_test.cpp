@@ -1,5 +1,5 @@
-#include "storage/pg_keeper.hpp"
-#include "storage/pg_verify.hpp"
+#include "storage/check/pg_keeper.hpp"
+#include "storage/check/pg_verify.hpp"
 #include "tests/storage/books.hpp"
 
 #include <boost/test/unit_test.hpp>

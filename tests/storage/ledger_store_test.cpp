@@ -1,7 +1,7 @@
 // What every ledger store promises its writer, shown on both: PostgreSQL, and the memory that stands in for
 // it in tests and simulation. Whatever the database refuses, the memory must refuse too.
 #include "ledger/state/event_chain.hpp"
-#include "storage/pg_ledger_store.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
 

@@ -2,7 +2,7 @@
 #include "domain/rules/rule_records.hpp"
 #include "postgres/postgres_cluster.hpp"
 #include "storage/migrations.hpp"
-#include "storage/pg_ledger_store.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,8 +1,8 @@
 // What the writer's memory says while the database is there and does not work.
-#include "storage/pg_ledger_store.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 
-#include "storage/pg_connect.hpp"
-#include "storage/pg_settlement_row.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,8 +1,8 @@
 // The frequent questions must not read the whole table. The server itself counts the rows that each one
 // reads, so the test holds for the statements as they are sent, and takes no time into account.
-#include "storage/pg_ledger_store.hpp"
-#include "storage/pg_payments.hpp"
-#include "storage/pg_settlement_search.hpp"
+#include "storage/read/pg_payments.hpp"
+#include "storage/read/pg_settlement_search.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,8 +1,8 @@
 // What a batch writes of its settlements is what is read again, whichever values its rows have in common.
 #include "ledger/state/event_chain.hpp"
-#include "storage/pg_batch_statements.hpp"
-#include "storage/pg_ledger_store.hpp"
-#include "storage/pg_settlement_row.hpp"
+#include "storage/pg/pg_batch_statements.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

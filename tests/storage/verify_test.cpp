@@ -1,6 +1,6 @@
-#include "storage/verify.hpp"
+#include "storage/check/verify.hpp"
 
-#include "storage/pg_verify.hpp"
+#include "storage/check/pg_verify.hpp"
 #include "tests/storage/books.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // A ledger writer over a real PostgreSQL.
 #pragma once
 #include "ledger/commit/ledger_writer.hpp"
-#include "storage/pg_ledger_store.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <caf/all.hpp>

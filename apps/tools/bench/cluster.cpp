@@ -1,7 +1,7 @@
 #include "apps/tools/bench/cluster.hpp"
 
-#include "storage/pg_verify.hpp"
-#include "storage/verify.hpp"
+#include "storage/check/pg_verify.hpp"
+#include "storage/check/verify.hpp"
 
 #include <pqxx/pqxx>
 

@@ -2,7 +2,7 @@
 // without an answer is no failure, because its outcome is open. The judge reads it in memory. People can read
 // it as JSON lines in history.jsonl.
 #pragma once
-#include "storage/verify.hpp"
+#include "storage/check/verify.hpp"
 
 #include <atomic>
 #include <chrono>

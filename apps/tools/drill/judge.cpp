@@ -1,7 +1,7 @@
 #include "apps/tools/drill/judge.hpp"
 
 #include "domain/ids.hpp"
-#include "storage/pg_connect.hpp"
+#include "storage/pg/pg_connect.hpp"
 
 #include <nlohmann/json.hpp>
 #include <pqxx/pqxx>

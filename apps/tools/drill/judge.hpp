@@ -1,4 +1,4 @@
-// The drill's verdict. It compares the ledger with itself and with the bank's log (storage/verify.hpp), and
+// The drill's verdict. It compares the ledger with itself and with the bank's log (storage/check/verify.hpp), and
 // both with what the clients wrote down.
 #pragma once
 #include "apps/tools/drill/history.hpp"

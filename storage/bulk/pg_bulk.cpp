@@ -1,0 +1,180 @@
+#include "storage/bulk/pg_bulk.hpp"
+
+#include "storage/bulk/pg_bulk_check.hpp"
+#include "storage/bulk/pg_bulk_decisions.hpp"
+#include "storage/bulk/pg_bulk_events.hpp"
+#include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/bulk/pg_bulk_twins.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+#include "text/catalogue/bulk.hpp"
+
+#include <pqxx/pqxx>
+
+namespace settled {
+namespace {
+using PgBulkSelf = BulkStoreActor::stateful_pointer<PgBulkState>;
+
+// The file is checked.
+
+BulkFound answer(pqxx::work& tx, const BeginBulk& q) { return begin_bulk_check(tx, q); }
+PayeesFound answer(pqxx::work& tx, const FindPayees& q) { return find_bulk_payees(tx, q); }
+Count answer(pqxx::work& tx, const KeepBulkRows& q) { return keep_bulk_rows(tx, q); }
+Count answer(pqxx::work& tx, const DropBulk& q) { return drop_bulk_job(tx, q); }
+BulkFound answer(pqxx::work& tx, const EndBulkCheck& q) { return end_bulk_check(tx, q); }
+
+BulkFound answer(pqxx::work& tx, const ChangeBulk& q) { return change_bulk_job(tx, q); }
+
+// The job is paid.
+
+BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
+  if (q.at_start) {
+    for (const BulkJob& job : read_bulk_jobs(tx, "state = 'CHECKING' and file_size = 0"))
+      answer(tx, DropBulk{job.id});
+    tx.exec_params0("delete from bulk_portions where process_start < $1", q.process_start);
+  }
+  // Any row may have been paid after the backup was made, also by a re-run that the backup has lost.
+  if (q.restored)
+    tx.exec0(R"(
+        insert into bulk_portions(job, first_row) select id, 0 from bulk_jobs
+        where state <> 'REFUSED' and id not in (select job from bulk_portions where last_row is null))");
+  BulkPage page;
+  for (BulkJob& job : read_bulk_jobs(tx, "state in ('APPROVED','RUNNING') order by id"))
+    if (q.restored)
+      answer(tx, ChangeBulk{.job = job.id, .step = BulkStep::pause, .note = say_bulk("bulk_restored")});
+    else
+      page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+  for (BulkJob& job : read_bulk_jobs(tx, "state = 'CHECKING' and file_size > 0 order by id"))
+    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+  for (BulkJob& job : read_stopping_bulk_jobs(tx))
+    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+  return page;
+}
+
+/// Rows that have not been sent in this job, and that an operator has paid in an earlier one after all.
+std::vector<BulkRow> paid_meanwhile(pqxx::work& tx, const BulkJob& job) {
+  const auto start = bulk_key_start(job.id);
+  std::vector<BulkRow> rows;
+  for (const auto& row : tx.exec_params(R"(
+         with recursive earlier(id) as (
+           select $1::uuid union all select j.rerun_of from earlier join bulk_jobs j using (id)),
+         tries as (
+           select s.parent, s.idem_key from breaks b join settlement_transactions s on s.id = b.settlement_id
+           where b.kind = 'late_success' and s.job in (select id from earlier)
+           union all
+           select s.parent, s.idem_key from tries join settlement_transactions s on s.id = tries.parent)
+         select distinct n from tries, substr(idem_key, length($2::text) + 1) as n
+         where parent is null
+           and not exists (select from settlement_transactions s where s.caller = $3 and s.idem_key = $2::text || n))",
+                                        to_string(job.rerun_of.uuid), start, job.approved_by))
+    rows.push_back({.number = row[0].as<std::int64_t>(),
+                    .errors = {{.code = Errc::already_resolved, .reason = say_bulk("bulk_paid_after_all")}}});
+  return rows;
+}
+
+BulkRows answer(pqxx::work& tx, const ReadUnsentRows& q) {
+  if (auto job = read_bulk_job(tx, q.job); job && job->rerun_of) {
+    const auto refused = refuse_bulk_rows(tx, job->id, paid_meanwhile(tx, *job));
+    if (refused > 0)
+      tx.exec_params0("update bulk_jobs set refused = refused + $2 where id = $1::uuid",
+                      to_string(job->id.uuid), refused);
+  }
+  return read_bulk_rows(tx, q);
+}
+
+BulkRows answer(pqxx::work& tx, const ReadFailedRows& q) { return read_bulk_rows(tx, q); }
+
+BulkPortionBegun answer(pqxx::work& tx, const BeginBulkPortion& q) {
+  const auto begun = tx.exec_params(R"(
+      insert into bulk_portions(job, first_row, last_row, process_start)
+      select id, $2, $3, $4 from bulk_jobs where id = $1::uuid and state = 'RUNNING' for share
+      returning id)",
+                                    to_string(q.job.uuid), q.first_row, q.last_row, q.process_start);
+  return {begun.empty() ? 0 : begun[0][0].as<std::int64_t>()};
+}
+
+BulkFound answer(pqxx::work& tx, const KeepBulkPortion& q) {
+  auto job = read_bulk_job(tx, q.job, true);
+  if (!job) return no_bulk_job(q.job);
+  tx.exec_params0("delete from bulk_portions where id = $1", q.portion);
+  job->refused += refuse_bulk_rows(tx, q.job, q.refused);
+  job->last_row = std::max(job->last_row, q.last_row);
+  write_bulk_job(tx, *job);
+  return {.found = BulkView{.job = std::move(*job), .counts = {}, .available = {}}, .refusals = {}};
+}
+
+OpenBulkPayments answer(pqxx::work& tx, const ReadOpenBulkPayments& q) {
+  return read_open_bulk_payments(tx, q.job);
+}
+
+BulkEvents answer(pqxx::work& tx, const ReadBulkEvents&) { return read_bulk_events(tx); }
+
+// Questions.
+
+BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
+  auto job = read_bulk_job(tx, q.job);
+  if (!job || !job->shown()) return no_bulk_job(q.job);
+  if (job->state == BulkState::CHECKED) job->twins = twins_of(tx, *job);
+  return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
+}
+
+BulkPage answer(pqxx::work& tx, const ListBulks& q) {
+  BulkPage page;
+  const auto before = q.before ? " and id < '" + to_string(q.before) + "'" : std::string();
+  for (BulkJob& job : read_bulk_jobs(tx, "(state <> 'CHECKING' or announced)" + before +
+                                             " order by id desc limit " + std::to_string(q.limit + 1)))
+    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+  if (page.jobs.size() > static_cast<std::size_t>(q.limit)) {
+    page.jobs.resize(static_cast<std::size_t>(q.limit));
+    page.next = page.jobs.back().job.id.uuid;
+  }
+  return page;
+}
+
+BulkItemPage answer(pqxx::work& tx, const ReadBulkItems& q) { return read_bulk_items(tx, q); }
+
+/// Answers on the connection. If it has died since the last time, or dies now, tries once more on a new one.
+template <class Question>
+auto ask(PgBulkSelf self, const Question& q)
+    -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
+  auto& db = self->state.db;
+  for (bool fresh = false;; fresh = true) {
+    try {
+      if (!db) {
+        fresh = true;
+        db = pg_connect(self->state.database_url);
+      }
+      pqxx::work tx(*db);
+      auto answered = answer(tx, q);
+      tx.commit();
+      return answered;
+    } catch (const std::exception& e) {
+      db.reset();
+      if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
+    }
+  }
+}
+}  // namespace
+
+BulkStoreActor::behavior_type pg_bulk(PgBulkSelf self, std::string database_url) {
+  self->state.database_url = std::move(database_url);
+  return {
+      [=](const BeginBulk& q) { return ask(self, q); },
+      [=](const FindPayees& q) { return ask(self, q); },
+      [=](const KeepBulkRows& q) { return ask(self, q); },
+      [=](const EndBulkCheck& q) { return ask(self, q); },
+      [=](const DropBulk& q) { return ask(self, q); },
+      [=](const ReadRunningBulks& q) { return ask(self, q); },
+      [=](const ReadUnsentRows& q) { return ask(self, q); },
+      [=](const ReadFailedRows& q) { return ask(self, q); },
+      [=](const BeginBulkPortion& q) { return ask(self, q); },
+      [=](const KeepBulkPortion& q) { return ask(self, q); },
+      [=](const ChangeBulk& q) { return ask(self, q); },
+      [=](const ReadOpenBulkPayments& q) { return ask(self, q); },
+      [=](const ReadBulkEvents& q) { return ask(self, q); },
+      [=](const ReadBulk& q) { return ask(self, q); },
+      [=](const ListBulks& q) { return ask(self, q); },
+      [=](const ReadBulkItems& q) { return ask(self, q); },
+  };
+}
+}  // namespace settled

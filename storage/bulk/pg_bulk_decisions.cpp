@@ -1,0 +1,183 @@
+#include "storage/bulk/pg_bulk_decisions.hpp"
+
+#include "security/digest.hpp"
+#include "storage/bulk/pg_bulk_events.hpp"
+#include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/bulk/pg_bulk_twins.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/general.hpp"
+
+#include <pqxx/pqxx>
+
+#include <algorithm>
+#include <chrono>
+
+namespace settled {
+namespace {
+Micros time_of_decision() {
+  using namespace std::chrono;
+  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+}
+
+/// Until the end of the transaction. So of two approvals at once, the second sees what the first one pays.
+void wait_for_other_approvals(pqxx::transaction_base& tx) {
+  tx.exec("select pg_advisory_xact_lock(hashtextextended('settled bulk approval', 0))");
+}
+
+/// A file that was approved, and is the same byte for byte.
+std::optional<BulkId> paid_before(pqxx::transaction_base& tx, const BulkJob& job) {
+  const auto rows = tx.exec_params(
+      "select id from bulk_jobs where account = $1::uuid and digest = $2 and approved_by <> '' order by id "
+      "limit 1",
+      to_string(job.account.uuid), pqxx::binarystring(job.digest.data(), job.digest.size()));
+  return rows.empty() ? std::nullopt : std::optional(BulkId{uuid_from(rows[0][0].c_str()).value()});
+}
+
+std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  if (!q.allow_repeat)
+    if (const auto before = paid_before(tx, job))
+      return Refusal{Errc::obligation_exists, "/allow_repeat", say_bulk("bulk_paid_before", before->text()),
+                     say_bulk("bulk_allow_repeat")};
+  for (const BulkJob::Twin& twin : job.twins) {
+    const auto why = say_bulk("bulk_pays_again", twin.job.text(), twin.rows);
+    if (!q.allow_repeat)
+      return Refusal{Errc::obligation_exists, "/allow_repeat", why, say_bulk("bulk_allow_repeat")};
+    if (q.repeat_of && std::ranges::count(*q.repeat_of, twin.job) == 0)
+      return Refusal{Errc::obligation_exists, "/repeat_of", why, say_bulk("bulk_repeat_of")};
+  }
+  return std::nullopt;
+}
+
+std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  const auto needed = job.needed();
+  const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
+  if (!same_digest(job.digest, q.digest))
+    return Refusal{Errc::digest_mismatch, "/digest", say_bulk("bulk_digest", job.id.text()),
+                   say_bulk("bulk_shown_digest", job.id.text())};
+  if (q.caller.client == job.first_person && needed.minor > q.alone_max)
+    return Refusal{Errc::same_person, "",
+                   say_bulk("bulk_second_person", shown(needed.minor), shown(q.alone_max)),
+                   say_bulk("bulk_another_person")};
+  if (!job.first_person.empty() && needed.minor > q.alone_max)
+    if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
+  if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
+  const auto payer = read_paying_account(tx, job);
+  const auto has = payer ? available(*payer) : 0;
+  if (has < needed.minor)
+    return Refusal{Errc::insufficient_funds, "",
+                   say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
+                   say_bulk("bulk_fund")};
+  if (job.policy != BulkPolicy::all_or_nothing) return std::nullopt;
+  for (const BulkTotal& total : job.totals) {
+    if (total.operator_code == in_house) continue;
+    std::int64_t there = 0;
+    for (const auto& row : tx.exec_params(
+             "select " + account_columns +
+                 " from accounts where kind = 'nostro' and status = 'open' and bank = $1 and currency = $2",
+             total.operator_code, std::string(job.currency.code())))
+      there = must_add(there, available(account_from_row(row)));
+    if (there < total.amount)
+      return Refusal{Errc::insufficient_funds, "",
+                     say_bulk("bulk_short", shown(total.amount), total.operator_code, shown(there)),
+                     say_bulk("bulk_fund")};
+  }
+  return std::nullopt;
+}
+
+Refusal wrong_state(const BulkJob& job, const char* field, Text allowed) {
+  return {Errc::illegal_transition, field,
+          job.replaced_by ? say_bulk("bulk_replaced", job.id.text(), job.replaced_by.text())
+                          : say_bulk("bulk_wrong_state", job.id.text(), to_string(job.state)),
+          std::move(allowed)};
+}
+
+/// The same request has been carried out before, and its answer was lost.
+bool done_before(const BulkJob& job, const ChangeBulk& q) {
+  if (q.step == BulkStep::approve)
+    return job.approved_by == q.caller.client && same_digest(job.digest, q.digest);
+  return std::any_of(bulk_transitions.begin(), bulk_transitions.end(),
+                     [&](const BulkTransition& t) { return t.on == q.step && t.to == job.state; });
+}
+
+/// Returns false if a second person has to approve it, too.
+bool sign(BulkJob& job, const ChangeBulk& q) {
+  if (job.first_person.empty() && job.needed().minor > q.alone_max) {
+    job.first_person = q.caller.client;
+    job.note = say_bulk("bulk_one_of_two", q.caller.client);
+    return false;
+  }
+  job.approved_by = q.caller.client;
+  job.seconded = !job.first_person.empty() && !cannot_be_second(q.caller, job.first_person, job.uploaded_at);
+  job.approved_at = time_of_decision();
+  return true;
+}
+
+void stop_job(pqxx::transaction_base& tx, BulkJob& job, const Caller& caller) {
+  job.stopped_by = caller.client;
+  job.stopped_with = caller.key;
+  // Nothing of it was sent, so its rows can go into another job.
+  if (job.rerun_of && job.approved_by.empty())
+    tx.exec_params0("update bulk_rows set rerun_in = null where job = $1::uuid and rerun_in = $2::uuid",
+                    to_string(job.rerun_of.uuid), to_string(job.id.uuid));
+}
+
+void record_change(pqxx::transaction_base& tx, const BulkJob& job, std::string_view event,
+                   const Caller& caller) {
+  write_bulk_job(tx, job);
+  if (!event.empty()) keep_bulk_event(tx, event, job, caller);
+}
+}  // namespace
+
+BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
+  if (q.step == BulkStep::approve) wait_for_other_approvals(tx);
+  auto job = read_bulk_job(tx, q.job, true);
+  if (!job || !job->shown()) return no_bulk_job(q.job);
+  const auto shown = [&] { return BulkFound{.found = view_bulk_job(tx, std::move(*job)), .refusals = {}}; };
+  const auto to = next(job->state, q.step);
+  if (!to)
+    return done_before(*job, q) ? shown()
+                                : bulk_refused(wrong_state(*job, "path:id", say_bulk("bulk_verbs")));
+  if (q.step == BulkStep::approve) {
+    job->twins = twins_of(tx, *job);
+    if (auto refusal = refuse_approval(tx, *job, q)) return bulk_refused(std::move(*refusal));
+    if (!sign(*job, q)) {
+      record_change(tx, *job, "bulk.signed", q.caller);
+      return shown();
+    }
+  }
+  if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
+  if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);
+  job->state = *to;
+  job->note = q.note;
+  if (*to == BulkState::RUNNING && job->started_at == 0) job->started_at = time_of_decision();
+  if (*to == BulkState::STOPPED || *to == BulkState::DONE) job->ended_at = time_of_decision();
+  record_change(tx, *job, event_kind(q.step), q.caller);
+  if (q.step == BulkStep::approve)
+    for (BulkJob& draft : drafts_corrected_by(tx, *job))
+      replace_draft(tx, std::move(draft), job->id, q.caller);
+  return shown();
+}
+
+std::optional<Refusal> refuse_replacement(pqxx::transaction_base& tx, const BulkJob& job) {
+  if (!job.replaces) return std::nullopt;
+  const auto draft = read_bulk_job(tx, job.replaces, true);
+  if (!draft || draft->state == BulkState::CHECKING)
+    return Refusal{Errc::not_found, "replaces", say_bulk("bulk_no_job", job.replaces.text()),
+                   say_bulk("bulk_a_draft")};
+  if (!draft->approved_by.empty() || draft->replaced_by)
+    return wrong_state(*draft, "replaces", say_bulk("bulk_a_draft"));
+  return std::nullopt;
+}
+
+void replace_draft(pqxx::transaction_base& tx, BulkJob draft, BulkId by, const Caller& caller) {
+  draft.replaced_by = by;
+  if (draft.state == BulkState::CHECKED) {
+    stop_job(tx, draft, caller);
+    draft.state = BulkState::STOPPED;
+    draft.ended_at = time_of_decision();
+    draft.note = say_bulk("bulk_replaced", draft.id.text(), by.text());
+  }
+  record_change(tx, draft, "bulk.replaced", caller);
+}
+}  // namespace settled

@@ -1,0 +1,206 @@
+// What has become of the rows of a file: their settlements.
+#include "domain/account.hpp"
+#include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/pg/pg_columns.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+
+#include <pqxx/pqxx>
+
+#include <algorithm>
+#include <iterator>
+#include <unordered_map>
+
+namespace settled {
+namespace {
+using Of = PgArray::Of;
+
+/// With $1 the job and $2 the place of the row in its keys: the rows that have a problem now.
+const std::string with_trouble = R"(
+  with trouble as (
+    select n from bulk_rows where job = $1::uuid and errors <> ''
+    union
+    select substr(idem_key, $2)::bigint from settlement_transactions
+    where job = $1::uuid and parent is null
+      and (status in ('FAILED','ROLLED_BACK') or unknown_since is not null)) )";
+/// As the index open_settlements has it.
+const std::string payment_is_open =
+    "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
+/// A portion without a process only records a doubt: nothing of it will reach the ledger.
+const std::string portions_on_their_way = "select job from bulk_portions where process_start is not null";
+/// Cursors from here on are of rows without a problem.
+constexpr std::int64_t second_part = 1'000'000'000'000;
+}  // namespace
+
+BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
+  BulkView view{.job = std::move(job), .counts = {}, .available = {}};
+  view.available.currency = view.job.currency;
+  if (const auto payer = read_paying_account(tx, view.job)) view.available.minor = available(*payer);
+  if (view.job.approved_by.empty()) return view;
+  // A payment that goes on over another operator has a parent, which was rolled back and does not count.
+  const auto row = tx.exec_params1(R"(
+      select count(*) filter (where status not in ('COMPLETED','FAILED','ROLLED_BACK')),
+             count(*) filter (where unknown_since is not null),
+             count(*) filter (where status = 'COMPLETED' and compensated_by is null),
+             count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent) + count(compensated_by),
+             coalesce(sum(amount) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
+             coalesce(sum(fee) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
+             count(*) filter (where failure_code = 'cancelled'),
+             count(*) filter (where parent is null and failure_code <> 'cancelled'
+                                and (attempts > 0 or status in ('EXECUTING','CONFIRMING','COMPLETED')))
+      from settlement_transactions where job = $1::uuid)",
+                                   to_string(view.job.id.uuid));
+  view.counts = {.open = row[0].as<std::int64_t>(),
+                 .in_doubt = row[1].as<std::int64_t>(),
+                 .paid = row[2].as<std::int64_t>(),
+                 .failed = row[3].as<std::int64_t>() + view.job.refused,
+                 .cancelled = row[6].as<std::int64_t>(),
+                 .had_left = row[7].as<std::int64_t>(),
+                 .paid_amount = row[4].as<std::int64_t>(),
+                 .fee = row[5].as<std::int64_t>()};
+  return view;
+}
+
+// The portions first: a portion is deleted after its settlements are committed.
+OpenBulkPayments read_open_bulk_payments(pqxx::transaction_base& tx, BulkId id) {
+  OpenBulkPayments open;
+  const auto job = read_bulk_job(tx, id);
+  if (!job) return open;
+  // Earlier versions did not record who has stopped a job.
+  open.stopped_by.client = job->stopped_by.empty() ? std::string(runtime_client) : job->stopped_by;
+  open.stopped_by.key = job->stopped_with;
+  open.more_may_come =
+      !tx.exec_params(portions_on_their_way + " and job = $1::uuid", to_string(id.uuid)).empty();
+  for (const auto& row : tx.exec_params("select id from settlement_transactions where job = $1::uuid and " +
+                                            payment_is_open + " order by id",
+                                        to_string(id.uuid)))
+    open.payments.push_back({uuid_from(row[0].c_str()).value()});
+  return open;
+}
+
+std::vector<BulkJob> read_stopping_bulk_jobs(pqxx::transaction_base& tx) {
+  return read_bulk_jobs(tx, "state = 'STOPPED' and id in (" + portions_on_their_way +
+                                " union select job from settlement_transactions where " + payment_is_open +
+                                ')');
+}
+
+namespace {
+/// The rows of a page, and the cursor of the next one.
+BulkRows rows_of_page(pqxx::transaction_base& tx, const ReadBulkItems& q, std::int64_t& next) {
+  const auto job = to_string(q.job.uuid);
+  const auto cut = [&](std::vector<BulkRow>& rows, std::int64_t part) {
+    if (rows.size() <= static_cast<std::size_t>(q.limit)) return;
+    rows.resize(static_cast<std::size_t>(q.limit));
+    next = part + rows.back().number;
+  };
+  if (!q.problems_first) {
+    auto page = bulk_rows_from(tx.exec_params(
+        "select " + bulk_row_columns + " from bulk_rows where job = $1::uuid and n > $2 order by n limit $3",
+        job, q.after, q.limit + 1));
+    cut(page.rows, 0);
+    return page;
+  }
+  const auto place = bulk_key_start(q.job).size() + 1;
+  BulkRows page;
+  if (q.after < second_part) {
+    page = bulk_rows_from(
+        tx.exec_params(with_trouble + "select " + bulk_row_columns +
+                           " from bulk_rows where job = $1::uuid and n > $3 and n in (select n from "
+                           "trouble) order by n limit $4",
+                       job, place, q.after, q.limit + 1));
+    cut(page.rows, 0);
+    if (next != 0) return page;
+  }
+  auto others = bulk_rows_from(
+      tx.exec_params(with_trouble + "select " + bulk_row_columns +
+                         " from bulk_rows where job = $1::uuid and n > $3 and n not in (select n "
+                         "from trouble) order by n limit $4",
+                     job, place, std::max<std::int64_t>(0, q.after - second_part), q.limit + 1));
+  page.rows.insert(page.rows.end(), std::make_move_iterator(others.rows.begin()),
+                   std::make_move_iterator(others.rows.end()));
+  // A page that ends among the first rows begins the second part again: its cursor is before its first row.
+  const auto first_others = page.rows.size() - others.rows.size();
+  const auto limit = static_cast<std::size_t>(q.limit);
+  if (page.rows.size() > limit) {
+    page.rows.resize(limit);
+    next = second_part + (limit > first_others ? page.rows.back().number : 0);
+  }
+  return page;
+}
+
+/// The last settlement of each row, by row.
+std::unordered_map<std::int64_t, SettlementPtr> payments_of(pqxx::transaction_base& tx, const BulkJob& job,
+                                                            const std::vector<BulkRow>& rows) {
+  std::unordered_map<std::int64_t, SettlementPtr> payments;
+  if (job.approved_by.empty()) return payments;
+  PgArray keys(Of::text);
+  std::vector<std::int64_t> places;
+  for (const BulkRow& row : rows) {
+    keys.text(bulk_key(job.id, row.number));
+    places.push_back(row.number);
+  }
+  std::unordered_map<Uuid, std::int64_t> tried;  // rows whose payment may have gone on over another operator
+  const auto note = [&](const pqxx::row& found, std::int64_t row) {
+    SettlementPtr payment(settlement_from_row(found));
+    if (payment->status == Status::ROLLED_BACK) tried.emplace(payment->id.uuid, row);
+    payments.insert_or_assign(row, std::move(payment));
+  };
+  for (const auto& found : tx.exec_params(
+           "select s.*, wanted.n as bulk_row from (select unnest($2::text[]) as key, unnest($3::bigint[]) as "
+           "n) "
+           "wanted, lateral (select " +
+               settlement_columns +
+               " from settlement_transactions where caller = $1 and idem_key = wanted.key limit 1) s",
+           job.approved_by, pqxx::binarystring(keys.bytes()), bulk_row_numbers(places)))
+    note(found, found["bulk_row"].as<std::int64_t>());
+  while (!tried.empty()) {
+    PgArray parents(Of::uuid);
+    for (const auto& [id, row] : tried) parents.uuid(id);
+    const auto before = std::exchange(tried, {});
+    for (const auto& found : tx.exec_params(
+             "select " + settlement_columns + " from settlement_transactions where parent = any($1::uuid[])",
+             pqxx::binarystring(parents.bytes())))
+      note(found, before.at(uuid_from(found["parent"].c_str()).value()));
+  }
+  return payments;
+}
+
+/// The fee of a quote is recorded only in the timeline. A payment may have had several quotes, so the event
+/// must name the transfer that has paid.
+void add_payee_fees(pqxx::transaction_base& tx, std::vector<BulkItem>& items) {
+  PgArray ids(Of::uuid), references(Of::text);
+  std::vector<BulkItem*> paid_outside;
+  for (BulkItem& item : items) {
+    if (item.row.operator_code == in_house || item.status() != BulkItemStatus::COMPLETED) continue;
+    ids.uuid((*item.payment)->id.uuid);
+    references.text((*item.payment)->bank_reference);
+    paid_outside.push_back(&item);
+  }
+  if (paid_outside.empty()) return;
+  for (const auto& row :
+       tx.exec_params(R"(
+         select t.place, e.fee from unnest($1::uuid[], $2::text[]) with ordinality t(id, reference, place),
+         lateral (select payload::json ->> 'payee_fee' as fee from events
+                  where subject = t.id and payload like '%"payee_fee":%'
+                    and payload::json ->> 'bank_reference' = t.reference
+                  order by seq desc limit 1) e)",
+                      pqxx::binarystring(ids.bytes()), pqxx::binarystring(references.bytes())))
+    paid_outside.at(row[0].as<std::size_t>() - 1)->payee_fee = row[1].c_str();
+}
+}  // namespace
+
+BulkItemPage read_bulk_items(pqxx::transaction_base& tx, const ReadBulkItems& q) {
+  BulkItemPage page;
+  page.job = read_bulk_job(tx, q.job);
+  if (!page.job) return page;
+  auto rows = rows_of_page(tx, q, page.next);
+  const auto payments = payments_of(tx, *page.job, rows.rows);
+  for (BulkRow& row : rows.rows) {
+    const auto payment = payments.find(row.number);
+    page.items.push_back(
+        {.row = std::move(row),
+         .payment = payment == payments.end() ? std::nullopt : std::optional(payment->second)});
+  }
+  add_payee_fees(tx, page.items);
+  return page;
+}
+}  // namespace settled

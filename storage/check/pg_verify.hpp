@@ -1,0 +1,25 @@
+// The checks of storage/check/verify.hpp that are written in SQL.
+#pragma once
+#include <span>
+#include <string>
+
+namespace settled {
+
+/// `sql` selects what is wrong as three texts: subject, expected, found. In them, "set:<uuid>", "acc:<uuid>"
+/// and "jrn:<uuid>" are shown as TypeIDs.
+struct SqlCheck {
+  const char* name;
+  const char* sql;
+};
+/// The rules of the ledger. The running service checks them too, and sends nothing while one is broken.
+std::span<const SqlCheck> sql_checks();
+/// What only `verify` looks for: a wrong payment in correct books. To stop all other payments would not mend
+/// it.
+std::span<const SqlCheck> sql_audits();
+/// For the session that runs the checks. They read whole tables. If a table was small when it was last
+/// analysed (on the first day: never), the server's plan would compare each row with each row.
+inline constexpr const char* for_whole_tables = "set enable_nestloop = off";
+/// Replaces each "acc:0192f0c1-…" by "acc_01j9…".
+std::string with_type_ids(std::string text);
+
+}  // namespace settled

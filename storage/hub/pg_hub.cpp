@@ -1,0 +1,258 @@
+#include "storage/hub/pg_hub.hpp"
+
+#include "storage/pg/pg_columns.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/pg/pg_parameters.hpp"
+
+#include <pqxx/pqxx>
+
+#include <algorithm>
+#include <map>
+#include <thread>
+
+namespace settled {
+namespace {
+using PgHubSelf = HubBooksActor::stateful_pointer<PgHubState>;
+constexpr auto pause = std::chrono::milliseconds(100);
+
+Micros time_of(const pqxx::field& field) { return field.is_null() ? 0 : micros_from(field.c_str()); }
+
+/// A recorded word that this version does not know is a fault of ours.
+template <class T>
+T known(const T& found) {
+  ensure(static_cast<bool>(found), "a recorded word is one that we know");
+  return found;
+}
+Money money_of(const pqxx::row& row, const char* amount) {
+  return {row[amount].as<std::int64_t>(), *known(currency_from(row["currency"].c_str()))};
+}
+
+// Reading.
+
+HubNotice notice_from(const pqxx::row& row) {
+  const std::string why = row["why"].c_str();
+  return {.id = *known(uuid_from(row["id"].c_str())),
+          .settlement = row["settlement"].as<std::int64_t>(),
+          .participant = row["participant"].c_str(),
+          .amount = money_of(row, "amount"),
+          .reference = row["reference"].c_str(),
+          .direction = *known(hub_direction_from(row["direction"].c_str())),
+          .caller = row["caller"].c_str(),
+          .at = time_of(row["at"]),
+          .verdict = *known(hub_verdict_from(row["verdict"].c_str())),
+          .why = Text::from_stored(why).value_or(verbatim(why)),
+          .evidence = row["evidence"].as<bool>()};
+}
+
+HubAccount hub_account_from(const pqxx::row& row) {
+  HubAccount one{.id = row["account"].as<std::int64_t>(),
+                 .participant = row["participant"].as<std::int64_t>(),
+                 .name = row["name"].c_str(),
+                 .state = *known(hub_state_from(row["state"].c_str())),
+                 .net = {},
+                 .rest = row["rest"].as<std::int32_t>()};
+  if (const std::string amount = row["unknown_amount"].c_str(); !amount.empty())
+    one.unknown = UnknownMoney{amount, row["currency"].c_str()};
+  else
+    one.net = money_of(row, "net");
+  return one;
+}
+
+HubCase case_from(const pqxx::row& row) {
+  HubCase one{.id = row["id"].as<std::int64_t>(),
+              .read_at = time_of(row["read_at"]),
+              .quorum_at = time_of(row["quorum_at"]),
+              .reminded_at = time_of(row["reminded_at"]),
+              .late_at = time_of(row["late_at"]),
+              .trouble = row["trouble"].c_str()};
+  one.hub.id = one.id;
+  one.hub.created_at = time_of(row["created_at"]);
+  if (const std::string state = row["state"].c_str(); !state.empty())
+    one.hub.state = *known(hub_state_from(state));
+  return one;
+}
+
+/// Adds the accounts, notices and steps of these settlements.
+void read_parts(pqxx::work& tx, std::vector<HubCase>& cases) {
+  std::map<std::int64_t, HubCase*> by_id;
+  std::string ids;
+  for (HubCase& one : cases) {
+    by_id.emplace(one.id, &one);
+    ids += (ids.empty() ? "" : ",") + std::to_string(one.id);
+  }
+  if (ids.empty()) return;
+  const auto of = [&](const pqxx::row& row) -> HubCase& {
+    return *by_id.at(row["settlement"].as<std::int64_t>());
+  };
+  for (const auto& row :
+       tx.exec("select * from hub_accounts where settlement in (" + ids + ") order by settlement, account"))
+    of(row).hub.accounts.push_back(hub_account_from(row));
+  for (const auto& row : tx.exec("select * from hub_notices where settlement in (" + ids + ") order by id"))
+    of(row).notices.push_back(notice_from(row));
+  for (const auto& row :
+       tx.exec("select * from hub_steps where settlement in (" + ids + ") order by settlement, number"))
+    of(row).steps.push_back({.number = row["number"].as<std::int64_t>(),
+                             .to = *known(hub_state_from(row["to_state"].c_str())),
+                             .intended_at = time_of(row["intended_at"]),
+                             .answered_at = time_of(row["answered_at"]),
+                             .answer = row["answer"].c_str()});
+}
+
+HubCasesFound answer(pqxx::work& tx, const ReadHubCase& q) {
+  HubCasesFound found;
+  for (const auto& row : tx.exec_params("select * from hub_settlements where id = $1", q.settlement))
+    found.cases.push_back(case_from(row));
+  read_parts(tx, found.cases);
+  return found;
+}
+
+HubCasesFound answer(pqxx::work& tx, const ListHubCases& q) {
+  HubCasesFound found;
+  const std::string open = q.only_open ? "and state not in ('SETTLED', 'ABORTED') " : "";
+  for (const auto& row : tx.exec_params("select * from hub_settlements where ($1::bigint = 0 or id < $1) " +
+                                            open + "order by id desc limit $2",
+                                        q.before, q.limit + 1))
+    found.cases.push_back(case_from(row));
+  if (found.cases.size() > static_cast<std::size_t>(q.limit)) {
+    found.cases.resize(static_cast<std::size_t>(q.limit));
+    found.next = found.cases.back().id;
+  }
+  read_parts(tx, found.cases);
+  return found;
+}
+
+// Writing.
+
+HubCaseKept answer(pqxx::work& tx, const KeepHubCase& q) {
+  const HubCase& one = q.facts;
+  tx.exec_params0(
+      "insert into hub_settlements(id, state, created_at, read_at, quorum_at, reminded_at, late_at, trouble) "
+      "values ($1, $2, " +
+          time_param(3) + ", " + time_param(4) + ", " + time_param(5) + ", " + time_param(6) + ", " +
+          time_param(7) + R"(, $8)
+        on conflict (id) do update
+        set state = excluded.state, created_at = excluded.created_at, read_at = excluded.read_at,
+            quorum_at = excluded.quorum_at, reminded_at = excluded.reminded_at, late_at = excluded.late_at,
+            trouble = excluded.trouble)",
+      one.id, one.read_at == 0 ? std::string() : std::string(to_string(one.hub.state)), one.hub.created_at,
+      one.read_at, one.quorum_at, one.reminded_at, one.late_at, one.trouble);
+  for (const HubAccount& account : one.hub.accounts)
+    tx.exec_params0(R"(
+        insert into hub_accounts(settlement, account, participant, name, state, net, currency, rest,
+                                 unknown_amount)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+        on conflict (settlement, account) do update
+        set participant = excluded.participant, name = excluded.name, state = excluded.state,
+            net = excluded.net, currency = excluded.currency, rest = excluded.rest,
+            unknown_amount = excluded.unknown_amount)",
+                    one.id, account.id, account.participant, account.name,
+                    std::string(to_string(account.state)), account.net.minor,
+                    account.unknown ? account.unknown->currency : std::string(account.net.currency.code()),
+                    account.rest, account.unknown ? account.unknown->amount : std::string());
+  for (const HubNotice& notice : q.judged)
+    tx.exec_params0("update hub_notices set verdict = $2, why = $3 where id = $1 and verdict = 'unverified'",
+                    to_string(notice.id), std::string(to_string(notice.verdict)), notice.why.stored());
+  return {};
+}
+
+/// The notice that stands under this reference.
+HubNotice standing(pqxx::work& tx, const HubNotice& asked) {
+  return notice_from(tx.exec_params1(
+      "select * from hub_notices where participant = $1 and reference = $2 and verdict <> 'refused'",
+      asked.participant, asked.reference));
+}
+
+HubNoticesKept answer(pqxx::work& tx, const KeepHubNotices& q) {
+  HubNoticesKept kept;
+  for (const HubNotice& notice : q.notices) {
+    // The hub may have said nothing about its settlement yet.
+    tx.exec_params0("insert into hub_settlements(id) values ($1) on conflict do nothing", notice.settlement);
+    const auto added = tx.exec_params(
+        "insert into hub_notices(id, settlement, participant, amount, currency, reference, direction, "
+        "caller, "
+        "at, verdict, why) values ($1, $2, $3, $4, $5, $6, $7, $8, " +
+            time_param(9) + ", $10, $11) on conflict do nothing returning id",
+        to_string(notice.id), notice.settlement, notice.participant, notice.amount.minor,
+        std::string(notice.amount.currency.code()), notice.reference,
+        std::string(to_string(notice.direction)), notice.caller, notice.at,
+        std::string(to_string(notice.verdict)), notice.why.stored());
+    if (!added.empty() || notice.verdict == HubVerdict::refused) {
+      kept.answers.push_back({.notice = notice});
+      continue;
+    }
+    // Perhaps our own, whose commit had happened although its answer was lost.
+    auto before = standing(tx, notice);
+    const bool ours = before.id == notice.id;
+    kept.answers.push_back({.notice = std::move(before), .replayed = !ours});
+  }
+  return kept;
+}
+
+HubCaseKept answer(pqxx::work& tx, const KeepHubStep& q) {
+  const HubStepTaken& step = q.step;
+  tx.exec_params0(
+      "insert into hub_steps(settlement, number, to_state, intended_at, answered_at, answer) values ($1, $2, "
+      "$3, " +
+          time_param(4) + ", " + time_param(5) +
+          ", $6) on conflict (settlement, number) do update set answered_at = excluded.answered_at, answer = "
+          "excluded.answer",
+      q.settlement, step.number, std::string(to_string(step.to)), step.intended_at, step.answered_at,
+      step.answer);
+  return {};
+}
+
+// The actor.
+
+/// A process that has lost the ledger must not write here any more.
+void expect_ours(pqxx::work& tx, const std::string& owner) {
+  if (owner.empty()) return;
+  if (tx.exec_params("select 1 from ledger_writers where owner = $1", owner).empty())
+    throw std::logic_error("another settled process owns the ledger");
+}
+
+/// The server stops, starts or is full, or the connection is lost: the same work may succeed later.
+bool passing(const std::exception& e) {
+  if (dynamic_cast<const pqxx::broken_connection*>(&e) || dynamic_cast<const pqxx::in_doubt_error*>(&e))
+    return true;
+  const auto* error = dynamic_cast<const pqxx::sql_error*>(&e);
+  if (!error) return false;
+  const auto& state = error->sqlstate();
+  return state.empty() || state.starts_with("08") || state.starts_with("53") || state.starts_with("57") ||
+         state.starts_with("40");
+}
+
+template <class Question>
+constexpr bool writes = !std::is_same_v<Question, ReadHubCase> && !std::is_same_v<Question, ListHubCases>;
+
+template <class Question>
+auto ask(PgHubSelf self, const Question& q) -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
+  auto& state = self->state;
+  for (const auto until = std::chrono::steady_clock::now() + state.settings.patience;;) {
+    try {
+      if (!state.db) state.db = std::shared_ptr<PgConnection>(pg_connect(state.settings.database_url));
+      pqxx::work tx(*static_cast<PgConnection*>(state.db.get()));
+      if (writes<Question>) expect_ours(tx, state.settings.owner);
+      auto done = answer(tx, q);
+      tx.commit();
+      return done;
+    } catch (const std::exception& e) {
+      state.db.reset();
+      if (!passing(e) || std::chrono::steady_clock::now() >= until)
+        return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
+      std::this_thread::sleep_for(pause);
+    }
+  }
+}
+}  // namespace
+
+HubBooksActor::behavior_type pg_hub(PgHubSelf self, PgHubSettings settings) {
+  self->state.settings = std::move(settings);
+  return {
+      [=](const ReadHubCase& q) { return ask(self, q); },
+      [=](const ListHubCases& q) { return ask(self, q); },
+      [=](const KeepHubCase& q) { return ask(self, q); },
+      [=](const KeepHubNotices& q) { return ask(self, q); },
+      [=](const KeepHubStep& q) { return ask(self, q); },
+  };
+}
+}  // namespace settled

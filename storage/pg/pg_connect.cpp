@@ -1,0 +1,165 @@
+#include "storage/pg/pg_connect.hpp"
+
+#include "telemetry/database_url.hpp"
+#include "telemetry/mutant.hpp"
+
+#include <pqxx/pqxx>
+
+#include <filesystem>
+#include <fstream>
+#include <libpq-fe.h>
+#include <sched.h>
+#include <string_view>
+#include <sys/socket.h>
+
+namespace settled {
+namespace {
+/// True if process ids mean the same to that process and to us. A server in a container has ids of its own.
+bool counts_as_we_do(pid_t process) {
+  std::error_code none;
+  const auto theirs = std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/ns/pid", none);
+  return !none && theirs == std::filesystem::read_symlink("/proc/self/ns/pid", none);
+}
+
+/// 0 if there is no such process.
+pid_t parent_of(pid_t process) {
+  std::ifstream in("/proc/" + std::to_string(process) + "/stat");
+  std::string stat;
+  std::getline(in, stat);
+  // "123 (any name) S 45 …"
+  const auto name_ends = stat.rfind(')');
+  return name_ends == std::string::npos || stat.size() < name_ends + 5
+             ? 0
+             : static_cast<pid_t>(std::strtol(stat.c_str() + name_ends + 4, nullptr, 10));
+}
+
+using ConnectionOptions = std::unique_ptr<PQconninfoOption, decltype(&PQconninfoFree)>;
+
+/// asyncpg writes "?ssl=require". libpq knows `ssl` only with the value `true`.
+void read_ssl_as_sslmode(std::string& url) {
+  const auto query = url.find('?');
+  if (url.find("://") == std::string::npos || query == std::string::npos) return;
+  for (const std::string mode : {"disable", "allow", "prefer", "require", "verify-ca", "verify-full"})
+    for (const char* before : {"?", "&"})
+      if (const auto at = (url + '&').find(before + ("ssl=" + mode) + '&', query); at != std::string::npos)
+        url.insert(at + std::string_view("?ssl").size(), "mode");
+}
+
+ConnectionOptions options_of(std::string url) {
+  const auto scheme = url.find("://");
+  if (const auto plus = url.find('+'); scheme != std::string::npos && plus < scheme)
+    url.erase(plus, scheme - plus);
+  if (const auto misread = misread_in(url); !misread.empty())
+    throw WrongDatabaseUrl("The database URL " + misread);
+  read_ssl_as_sslmode(url);
+  char* error = nullptr;
+  ConnectionOptions options(PQconninfoParse(url.c_str(), &error), PQconninfoFree);
+  if (options) return options;
+  std::string why = error ? error : "it is not a connection URL";
+  PQfreemem(error);
+  // libpq repeats the word that it could not read. This may be half of a password that contains a blank.
+  if (redacted_url(url) != url) why = "put a value with blanks in quotes: password='…'";
+  throw WrongDatabaseUrl("The database URL cannot be read: " + why);
+}
+
+bool holds_password(const PQconninfoOption& option) {
+  return option.val && std::string_view(option.keyword).ends_with("password");  // also sslpassword
+}
+
+/// "host='…' user='…'"
+std::string words_of(const PQconninfoOption* options, bool with_passwords) {
+  std::string text;
+  for (const auto* o = options; o->keyword; ++o) {
+    if (!o->val || (!with_passwords && holds_password(*o))) continue;
+    if (!text.empty()) text += ' ';
+    text += o->keyword;
+    text += "='";
+    for (const char* c = o->val; *c; ++c) {
+      if (*c == '\'' || *c == '\\') text += '\\';
+      text += *c;
+    }
+    text += '\'';
+  }
+  return text;
+}
+}  // namespace
+
+std::string connection_string(const std::string& database_url, PgServer server) {
+  // Without these limits, libpq waits up to 15 minutes when the network is cut.
+  return "tcp_user_timeout=4000 connect_timeout=3 keepalives_idle=2 keepalives_interval=1 "
+         "keepalives_count=3 " +
+         words_of(options_of(database_url).get(), true) +
+         // Last, so that the URL cannot change them. The text that we hash must be the text that is stored.
+         " client_encoding=UTF8 target_session_attrs=" +
+         (server == PgServer::writable ? "read-write" : "primary");
+}
+
+std::string without_password(const std::string& database_url) {
+  const auto options = options_of(database_url);
+  for (const auto* o = options.get(); o->keyword; ++o)
+    if (holds_password(*o)) return words_of(options.get(), false);
+  return database_url;
+}
+
+PgConnection::PgConnection(const std::string& options) : connection_base(policy_), policy_(options) {
+  init();
+}
+PgConnection::~PgConnection() noexcept { close(); }
+
+std::unique_ptr<PgConnection> pg_connect_plainly(const std::string& database_url, PgServer server) {
+  std::unique_ptr<PgConnection> db;
+  try {
+    db = std::make_unique<PgConnection>(connection_string(database_url, server));
+  } catch (const pqxx::broken_connection& e) {
+    // libpq has no code for this refusal.
+    const std::string why = e.what();
+    if (why.find("session is read-only") == std::string::npos &&
+        why.find("server is in hot standby mode") == std::string::npos)
+      throw;
+    throw pqxx::broken_connection(
+        "the database's address leads to a standby, or to a server that only reads. Point the address at the "
+        "primary, or promote the standby. PostgreSQL says: " +
+        why);
+  }
+  // libpqxx must not reconnect by itself. After a lost session, we first find out whether its COMMIT
+  // happened. (The function is deprecated because later versions of libpqxx never reconnect by themselves.)
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+  db->inhibit_reactivation(true);
+#pragma GCC diagnostic pop
+  return db;
+}
+
+std::unique_ptr<PgConnection> pg_connect(const std::string& database_url, PgServer server) {
+  auto db = pg_connect_plainly(database_url, server);
+  pqxx::nontransaction session(*db);
+  session.exec(
+      "set statement_timeout = '30s'; set lock_timeout = '5s'; set idle_in_transaction_session_timeout = "
+      "'5s'; "
+      "set synchronous_commit = on; set timezone = 'UTC'; set datestyle = 'ISO'; set jit = off; "
+      // The second lane's transaction begins before the first lane's commit, and must still see it.
+      "set default_transaction_isolation = 'read committed'; "
+      // The server must notice a cut network, too. Otherwise a dead session of ours would keep its lock for
+      // hours.
+      "set tcp_keepalives_idle = 2; set tcp_keepalives_interval = 1; set tcp_keepalives_count = 3; "
+      "set tcp_user_timeout = 4000; set client_connection_check_interval = '2s'");
+  if (mutant("async_commit")) session.exec("set synchronous_commit = off");
+  return db;
+}
+
+bool stand_back(const PgConnection& session) {
+  // The process at the other end of a unix socket is the one that listens: the postmaster. Only if `process`
+  // is its child do we know that the id means the same process on our side.
+  ucred listener{};
+  socklen_t size = sizeof listener;
+  if (::getsockopt(PQsocket(session.handle()), SOL_SOCKET, SO_PEERCRED, &listener, &size) != 0) return false;
+  const pid_t process = PQbackendPID(session.handle());
+  if (listener.pid <= 0 || process <= 0 || parent_of(process) != listener.pid) return false;
+  if (!counts_as_we_do(listener.pid)) return false;
+  // The nice value would not help. If the kernel groups processes by session, it counts only among the
+  // server's own processes.
+  constexpr sched_param none{};
+  return ::sched_setscheduler(process, SCHED_IDLE, &none) == 0;
+}
+
+}  // namespace settled

@@ -1,0 +1,73 @@
+// How we connect to PostgreSQL: time-outs that notice a dead server, and settings that make commits durable.
+#pragma once
+#include <pqxx/connection>
+
+#include <cstdint>
+#include <memory>
+#include <stdexcept>
+#include <string>
+#include <unordered_map>
+
+namespace settled {
+
+/// SQLSTATEs that several files use.
+inline constexpr const char* statement_cancelled = "57014";  // also by its own time limit
+inline constexpr const char* lock_not_available = "55P03";
+
+/// A database URL that cannot be read. The message contains no part of a password.
+struct WrongDatabaseUrl : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// The server that a session insists on, whatever the URL says. It is never a standby, whose answers are old.
+enum class PgServer : std::uint8_t {
+  writable,
+  primary,  // also for a role that may only read
+};
+
+/// `database_url` as libpq's keywords, with time-outs where it has none. A URL with a driver suffix
+/// (postgresql+asyncpg://) is accepted, too, and its `ssl` is read as `sslmode`. Throws WrongDatabaseUrl.
+std::string connection_string(const std::string& database_url, PgServer server = PgServer::writable);
+/// The same database without its password, for a program that gets the password elsewhere (PGPASSWORD,
+/// ~/.pgpass). A URL without a password stays as it is. Throws WrongDatabaseUrl.
+std::string without_password(const std::string& database_url);
+
+/// A connection of libpqxx that also gives us libpq's handle. pg_pipeline needs it, because libpqxx 6 has no
+/// pipeline mode.
+class PgConnection final : public pqxx::connection_base {
+ public:
+  explicit PgConnection(const std::string& options);
+  ~PgConnection() noexcept;
+  pg_conn* handle() const { return policy_.handle_of; }
+
+  /// The statements that storage/pg/pg_batch_statements has prepared in this session.
+  struct Prepared {
+    std::unordered_map<std::string, std::string> names;  // by statement and shape
+    std::size_t count = 0;
+  } prepared;
+
+ private:
+  struct Policy final : pqxx::connect_direct {
+    using connect_direct::connect_direct;
+    handle do_startconnect(handle before) override {
+      return handle_of = connect_direct::do_startconnect(before);
+    }
+    handle handle_of = nullptr;
+  };
+  Policy policy_;
+};
+
+/// Opens a session with the server's own settings. Throws what libpqxx throws. If the address leads to a
+/// standby, the pqxx::broken_connection says so.
+std::unique_ptr<PgConnection> pg_connect_plainly(const std::string& database_url,
+                                                 PgServer server = PgServer::writable);
+/// The same, with time limits for statements and locks. REQUIRES: PostgreSQL 14 or later.
+std::unique_ptr<PgConnection> pg_connect(const std::string& database_url,
+                                         PgServer server = PgServer::writable);
+
+/// From now on, the server runs this session only when no other process needs the processor. For work that
+/// reads whole tables while payments are made. Returns false and does nothing if the server is on another
+/// machine, or if we may not slow down its processes.
+bool stand_back(const PgConnection& session);
+
+}  // namespace settled

@@ -1,0 +1,68 @@
+#include "storage/pg/pg_copy.hpp"
+
+#include <pqxx/except>
+
+#include <algorithm>
+#include <libpq-fe.h>
+#include <memory>
+
+namespace settled {
+namespace {
+using Answer = std::unique_ptr<PGresult, decltype(&PQclear)>;
+
+[[noreturn]] void fail(pg_conn* db, const PGresult* answer, const std::string& query) {
+  const char* state = answer ? PQresultErrorField(answer, PG_DIAG_SQLSTATE) : nullptr;
+  if (!state || PQstatus(db) == CONNECTION_BAD) throw pqxx::broken_connection(PQerrorMessage(db));
+  throw pqxx::sql_error(PQresultErrorMessage(answer), query, state);
+}
+
+/// The character that a backslash and this letter stand for. All others stand for themselves.
+char unescaped(char letter) {
+  constexpr std::string_view letters = "bfnrtv", characters = "\b\f\n\r\t\v";
+  const auto at = letters.find(letter);
+  return at == letters.npos ? letter : characters[at];
+}
+
+/// Replaces escaped characters, and returns the end of the shorter text.
+char* unescape(char* begin, char* end) {
+  char* to = std::find(begin, end, '\\');
+  for (const char* from = to; from != end; ++from) {
+    const bool escape = *from == '\\' && from + 1 != end;
+    *to++ = escape ? unescaped(*++from) : *from;
+  }
+  return to;
+}
+}  // namespace
+
+void split_copy_line(std::span<char> line, std::vector<PgText>& values) {
+  values.clear();
+  char* const end = line.data() + line.size();
+  for (char* begin = line.data();;) {
+    char* const tab = std::find(begin, end, '\t');
+    if (std::string_view(begin, tab) == "\\N")
+      values.emplace_back();
+    else
+      values.emplace_back(std::string_view(begin, unescape(begin, tab)));
+    if (tab == end) return;
+    begin = tab + 1;
+  }
+}
+
+void copy_out(pg_conn* db, const std::string& query, const std::function<void(std::span<const PgText>)>& f) {
+  const auto copy = "copy (" + query + ") to stdout";
+  if (const Answer begun(PQexec(db, copy.c_str()), PQclear); PQresultStatus(begun.get()) != PGRES_COPY_OUT)
+    fail(db, begun.get(), copy);
+  std::vector<PgText> values;
+  for (char* line = nullptr;;) {
+    const int size = PQgetCopyData(db, &line, 0);
+    if (size < 0) break;  // the end, or an error: the next answer says which
+    const std::unique_ptr<char, decltype(&PQfreemem)> owned(line, PQfreemem);
+    split_copy_line({line, static_cast<std::size_t>(size) - 1}, values);
+    f(values);
+  }
+  const Answer ended(PQgetResult(db), PQclear);
+  while (const Answer rest{PQgetResult(db), PQclear}) {
+  }
+  if (PQresultStatus(ended.get()) != PGRES_COMMAND_OK) fail(db, ended.get(), copy);
+}
+}  // namespace settled

@@ -1,0 +1,136 @@
+#include "storage/read/pg_payments.hpp"
+
+#include "domain/settlements/kinds.hpp"
+#include "ledger/settlement_events.hpp"
+#include "storage/pg/pg_parameters.hpp"
+#include "storage/rows/pg_event.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+
+#include <pqxx/pqxx>
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// With $1, an id in a chain: the id of its first settlement. A chain has a few.
+constexpr const char* first_of_chain = R"(
+  with recursive up(id, parent) as (
+    select id, parent from settlement_transactions where id = $1::uuid
+    union all
+    select s.id, s.parent from up join settlement_transactions s on s.id = up.parent)
+  select id from up where parent is null)";
+
+std::optional<Uuid> first_leg(pqxx::transaction_base& tx, SettlementId id) {
+  const auto rows = tx.exec_params(first_of_chain, to_string(id.uuid));
+  return rows.empty() ? std::nullopt : uuid_from(rows[0][0].c_str());
+}
+
+/// The ids as PostgreSQL writes an array: "{a,b}".
+std::string array_of(const std::vector<Uuid>& ids) {
+  std::string out = "{";
+  for (const Uuid& id : ids) out += (out.size() > 1 ? "," : "") + to_string(id);
+  return out + '}';
+}
+
+/// The payments that begin with these settlements, in their order.
+std::vector<PaymentView> whole_payments(pqxx::transaction_base& tx, const std::vector<Uuid>& first) {
+  std::vector<PaymentView> payments(first.size());
+  const auto rows = tx.exec_params(
+      "with recursive chain(first, id) as (select id, id from unnest($1::uuid[]) t(id) "
+      "union all select chain.first, s.id from chain join settlement_transactions s on "
+      "s.parent = chain.id) select " +
+          settlement_columns + ", first from chain join settlement_transactions using (id) order by id",
+      array_of(first));
+  for (const auto& row : rows) {
+    const auto at = std::find(first.begin(), first.end(), uuid_from(row["first"].c_str()).value());
+    payments[static_cast<std::size_t>(at - first.begin())].legs.push_back(settlement_from_row(row));
+  }
+  return payments;
+}
+
+}  // namespace
+
+PaymentPage read_payment(pqxx::transaction_base& tx, const ReadPayment& q) {
+  const auto first = first_leg(tx, q.id);
+  if (!first) return {};
+  PaymentPage page{.payments = whole_payments(tx, {*first})};
+  if (!at_operators(page.payments[0].legs.at(0).order)) return {};
+  return page;
+}
+
+PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
+  const auto phone = [](PhoneNumber number) { return static_cast<std::int64_t>(number.digits()); };
+  const auto rows = tx.exec_params(
+      R"(
+      select id from settlement_transactions p
+      where parent is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
+        and ($1::uuid is null or id < $1::uuid)
+        and ($2::bigint = 0 or payer_msisdn = $2::bigint) and ($3::bigint = 0 or payee_msisdn = $3::bigint)
+        and ($4::bigint = 0 or $4::bigint in (payer_msisdn, payee_msisdn))
+        and ($5 = '' or currency = $5)
+        and ($6 = '' or $6 in (from_bank, to_bank) or exists (
+          select from settlement_transactions next where next.parent = p.id and $6 in (next.from_bank, next.to_bank)))
+        and ($7 = '' or obligation_id = $7) and ($8::uuid is null or own_account = $8::uuid)
+        and ($9::bigint = 0 or created_at >= to_timestamp(0) + $9::bigint * interval '1 microsecond')
+        and ($10::bigint = 0 or created_at < to_timestamp(0) + $10::bigint * interval '1 microsecond')
+        and ($12 = '' or owner = $12)
+      order by id desc limit $11)",
+      or_null(q.before), phone(q.payer), phone(q.payee), phone(q.either), q.currency, q.operator_code,
+      q.reference, or_null(q.account.uuid), q.created.from, q.created.to, q.limit + 1, q.only_owner);
+  std::vector<Uuid> first;
+  for (const auto& row : rows) first.push_back(uuid_from(row[0].c_str()).value());
+  PaymentPage page;
+  if (first.size() > static_cast<std::size_t>(q.limit)) {
+    first.resize(static_cast<std::size_t>(q.limit));
+    page.next = first.back();
+  }
+  if (!first.empty()) page.payments = whole_payments(tx, first);
+  return page;
+}
+
+EventPage read_payment_timeline(pqxx::transaction_base& tx, const ReadPaymentTimeline& q) {
+  const auto first = first_leg(tx, q.id);
+  EventPage page;
+  if (!first) return page;
+  for (const auto& row : tx.exec_params(std::string("select ") + event_columns + R"(
+             where subject in (
+               with recursive chain(id) as (
+                 select $1::uuid union all
+                 select s.id from chain join settlement_transactions s on s.parent = chain.id)
+               select id from chain)
+             and seq > $2 order by seq limit $3)",
+                                        to_string(*first), q.after, q.limit + 1))
+    page.events.push_back(event_from_row(row));
+  if (page.events.size() > static_cast<std::size_t>(q.limit)) {
+    page.events.resize(static_cast<std::size_t>(q.limit));
+    page.next = page.events.back().seq;
+  }
+  return page;
+}
+
+WaysFound read_ways(pqxx::transaction_base& tx, const ReadWays& q) {
+  const std::string kind(routed_event);
+  pqxx::result rows;
+  if (!q.payment) {
+    rows = tx.exec_params(R"(
+      select s.id, e.payload
+      from (select id from settlement_transactions
+            where parent is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
+            order by id desc limit $1) s
+      join events e on e.subject = s.id and e.kind = $2
+      order by s.id desc)",
+                          q.limit, kind);
+  } else if (const auto first = first_leg(tx, q.payment)) {
+    rows = tx.exec_params(R"(
+      with recursive chain(id) as (
+        select $1::uuid union all
+        select s.id from chain join settlement_transactions s on s.parent = chain.id)
+      select e.subject, e.payload from events e
+      where e.subject in (select id from chain) and e.kind = $2 order by e.seq limit $3)",
+                          to_string(*first), kind, q.limit);
+  }
+  WaysFound found;
+  for (const auto& row : rows) found.choices.push_back({{uuid_from(row[0].c_str()).value()}, row[1].c_str()});
+  return found;
+}
+}  // namespace settled

@@ -1,0 +1,246 @@
+#include "storage/read/pg_reader.hpp"
+
+#include "storage/pg/pg_connect.hpp"
+#include "storage/pg/pg_parameters.hpp"
+#include "storage/read/pg_daily.hpp"
+#include "storage/read/pg_find.hpp"
+#include "storage/read/pg_payments.hpp"
+#include "storage/read/pg_records.hpp"
+#include "storage/read/pg_settlement_search.hpp"
+#include "storage/read/pg_shift.hpp"
+#include "storage/rows/pg_event.hpp"
+#include "storage/rows/pg_incidents.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+
+#include <pqxx/pqxx>
+
+namespace settled {
+namespace {
+using PgReaderSelf = ReaderActor::stateful_pointer<PgReaderState>;
+
+/// A query asks for one item more than the page has. If it gets one, another page follows.
+template <class Item, class Page, class Next>
+void cut_page(std::vector<Item>& items, int limit, Page& page, Next next) {
+  if (items.size() <= static_cast<std::size_t>(limit)) return;
+  items.resize(static_cast<std::size_t>(limit));
+  next(page, items.back());
+}
+
+SettlementFound read(pqxx::work& tx, const ReadSettlement& q) {
+  const auto rows = tx.exec_params(
+      "select " + settlement_columns + " from settlement_transactions where id = $1", to_string(q.id.uuid));
+  SettlementFound answer{.found = !rows.empty()};
+  if (answer.found) answer.settlement = settlement_from_row(rows[0]);
+  return answer;
+}
+
+SettlementPage read(pqxx::work& tx, const ListSettlements& q) { return search_settlements(tx, q); }
+
+AccountPage read(pqxx::work& tx, const ReadAccount& q) {
+  AccountPage page;
+  for (const auto& row :
+       tx.exec_params("select " + account_columns + " from accounts where id = $1", to_string(q.id.uuid)))
+    page.accounts.push_back(account_from_row(row));
+  return page;
+}
+
+AccountPage read(pqxx::work& tx, const ListAccounts& q) {
+  AccountPage page;
+  for (const auto& row : tx.exec_params("select " + account_columns + R"(
+             from accounts
+             where ($1 = '' or kind = $1) and ($2 = '' or bank = any(spellings($2))) and ($3 = '' or currency = $3)
+               and ($4::uuid is null or id > $4::uuid) and ($6::bigint = 0 or msisdn = $6::bigint)
+               and ($7 = '' or (bank = any(spellings($7)) and kind = 'vostro') or (owner <> '' and owner = $8))
+             order by id limit $5)",
+                                        q.kind, q.bank, q.currency, or_null(q.after), q.limit + 1,
+                                        q.phone.digits(), q.only_bank, q.only_owner))
+    page.accounts.push_back(account_from_row(row));
+  cut_page(page.accounts, q.limit, page, [](auto& p, const auto& last) { p.next = last.id.uuid; });
+  return page;
+}
+
+EntryPage read(pqxx::work& tx, const ReadEntries& q) {
+  EntryPage page;
+  for (const auto& row : tx.exec_params(
+           R"(
+             select e.version, e.journal_id, e.amount, e.balance_after, (extract(epoch from e.at) * 1000000)::bigint,
+                    exists (select from settlement_transactions s where s.id = e.journal_id)
+             from ledger_entries e
+             where e.account_id = $1 and ($2::bigint = 0 or e.version < $2::bigint)
+             order by e.version desc limit $3)",
+           to_string(q.account.uuid), q.before, q.limit + 1)) {
+    const Uuid journal = uuid_from(row[1].c_str()).value();
+    page.entries.push_back(
+        {.version = row[0].as<std::int64_t>(),
+         .journal = row[5].as<bool>() ? SettlementId{journal}.text() : JournalId{journal}.text(),
+         .amount = row[2].as<std::int64_t>(),
+         .balance_after = row[3].as<std::int64_t>(),
+         .at = row[4].as<std::int64_t>()});
+  }
+  cut_page(page.entries, q.limit, page, [](auto& p, const auto& last) { p.next = last.version; });
+  return page;
+}
+
+EventPage read(pqxx::work& tx, const ReadTimeline& q) {
+  EventPage page;
+  for (const auto& row :
+       tx.exec_params(std::string("select ") + event_columns + R"(
+             where subject = $1 and seq > $2 and
+               ($4 = '' or kind ~ '^(settlement|account)[.]' and
+                 (exists (select from settlement_transactions where id = $1 and
+                            (spellings($4) && array[from_bank, to_bank] or
+                             nullif($5, '') in (owner, case status when 'COMPLETED' then payee_owner end)))
+                  or exists (select from accounts where id = $1 and
+                               (bank = any(spellings($4)) and accounts.kind = 'vostro' or owner = nullif($5, '')))))
+             order by seq limit $3)",
+                      to_string(q.subject), q.after, q.limit + 1, q.only_bank, q.only_owner))
+    page.events.push_back(event_from_row(row));
+  cut_page(page.events, q.limit, page, [](auto& p, const auto& last) { p.next = last.seq; });
+  return page;
+}
+
+EventPage read(pqxx::work& tx, const ReadEvents& q) {
+  EventPage page;
+  for (const auto& row :
+       tx.exec_params(std::string("select ") + (q.with_banks ? event_columns_with_banks : event_columns) +
+                          "where stream = $1 and seq > $2 order by seq limit $3",
+                      q.stream, q.after, q.limit))
+    page.events.push_back(event_from_row(row));
+  return page;
+}
+
+struct LastEventOf {
+  ReadLastEvent question;
+  const std::string& owner;
+};
+EventsCommitted read(pqxx::work& tx, const LastEventOf& q) {
+  const int stream = q.question.stream;
+  const auto rows = tx.exec_params(
+      "select last_seq, owner, (extract(epoch from clock_timestamp()) * 1000000)::bigint "
+      "from ledger_writers where writer = $1",
+      stream);
+  if (rows.empty()) return {.stream = stream, .last_seq = 0};
+  if (!q.owner.empty() && q.owner != rows[0][1].c_str())
+    throw std::runtime_error("another settled process writes these books");
+  return {
+      .stream = stream, .last_seq = rows[0][0].as<std::int64_t>(), .database_time = rows[0][2].as<Micros>()};
+}
+
+RecordPage read(pqxx::work& tx, const ListRecords& q) { return read_records(tx, q); }
+IncidentPage read(pqxx::work& tx, const ListIncidents& q) { return read_incidents(tx, q); }
+MoneyAtBanks read(pqxx::work& tx, const ReadMoneyAtBanks&) { return read_money_at_banks(tx); }
+
+SettlementFound read(pqxx::work& tx, const ReadPaymentToAsk& q) {
+  for (const char* which :
+       {"settlement_transactions where connector = $1 and unknown_since is not null order by unknown_since",
+        // The newest of this connector may be old, and there is no index for it.
+        "(select * from settlement_transactions order by id desc limit 10000) newest "
+        "where connector = $1 and attempts > 0 order by id desc"}) {
+    const auto rows =
+        tx.exec_params("select " + settlement_columns + " from " + which + " limit 1", q.connector);
+    if (!rows.empty()) return {.found = true, .settlement = settlement_from_row(rows[0])};
+  }
+  return {};
+}
+GroupSums read(pqxx::work& tx, const SumSettlements& q) { return sum_settlements(tx, q.filters); }
+GroupSums read(pqxx::work& tx, const SumRecords& q) { return sum_records(tx, q.list); }
+FoundThings read(pqxx::work& tx, const FindText& q) { return find_text(tx, q); }
+ShiftReport read(pqxx::work& tx, const ReadShift& q) { return read_shift(tx, q); }
+DayReport read(pqxx::work& tx, const ReadDay& q) { return read_day(tx, q); }
+StatementFound read(pqxx::work& tx, const ReadStatement& q) { return read_statement(tx, q); }
+
+PaymentPage read(pqxx::work& tx, const ReadPayment& q) { return read_payment(tx, q); }
+PaymentPage read(pqxx::work& tx, const ListPayments& q) { return list_payments(tx, q); }
+EventPage read(pqxx::work& tx, const ReadPaymentTimeline& q) { return read_payment_timeline(tx, q); }
+WaysFound read(pqxx::work& tx, const ReadWays& q) { return read_ways(tx, q); }
+
+template <class Question, class... Others>
+constexpr bool is_one_of = (std::is_same_v<Question, Others> || ...);
+/// These read as many rows as their filters leave.
+template <class Question>
+constexpr bool is_search =
+    is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
+              ReadShift, ReadDay, ReadStatement, ListPayments, ReadWays>;
+
+/// For a question that searches among the settlements, the filters that need the index settlement_search.
+const ListSettlements* filters_of(const ListSettlements& q) { return &q; }
+const ListSettlements* filters_of(const SumSettlements& q) { return &q.filters; }
+const ListSettlements* filters_of(const FindText&) {
+  static const ListSettlements any{.status = {}, .bank = "any"};
+  return &any;
+}
+template <class Question>
+const ListSettlements* filters_of(const Question&) {
+  return nullptr;
+}
+
+/// Answers one question. If the connection has died since the last one, it tries once more on a new
+/// connection.
+template <class Question>
+auto ask(PgReaderSelf self, const Question& q)
+    -> caf::result<decltype(read(std::declval<pqxx::work&>(), q))> {
+  auto& state = self->state;
+  for (bool fresh = false;; fresh = true) {
+    try {
+      if (!state.db) {
+        fresh = true;
+        state.db = std::shared_ptr<PgConnection>(pg_connect(state.database_url));
+        // The client waits 10 s at most. A slow question must not delay the others for longer.
+        pqxx::nontransaction(*static_cast<PgConnection*>(state.db.get()))
+            .exec("set statement_timeout = '5s'");
+      }
+      auto& db = *static_cast<PgConnection*>(state.db.get());
+      if (const auto* filters = filters_of(q)) prepare_search(db, *filters, state.search_knows_pages);
+      pqxx::work tx(db);
+      // A search gets one core at most, and not for long, because orders need the cores.
+      if constexpr (is_search<Question>)
+        tx.exec0("set local statement_timeout = '2s'; set local max_parallel_workers_per_gather = 0");
+      auto answer = read(tx, q);
+      tx.commit();
+      return answer;
+    } catch (const pqxx::sql_error& e) {
+      // Cancelled at its time limit: another try would take as long.
+      if (e.sqlstate() != statement_cancelled) state.db.reset();
+      if (is_search<Question> && e.sqlstate() == statement_cancelled)
+        return caf::make_error(search_too_long, std::string("database: ") + e.what());
+      if (fresh || e.sqlstate() == statement_cancelled)
+        return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
+    } catch (const std::exception& e) {
+      state.db.reset();
+      if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
+    }
+  }
+}
+}  // namespace
+
+ReaderActor::behavior_type pg_reader(PgReaderSelf self, std::string database_url, std::string owner) {
+  self->state.database_url = std::move(database_url);
+  self->state.owner = std::move(owner);
+  return {
+      [=](const ReadSettlement& q) { return ask(self, q); },
+      [=](const ListSettlements& q) { return ask(self, q); },
+      [=](const ReadTimeline& q) { return ask(self, q); },
+      [=](const ReadAccount& q) { return ask(self, q); },
+      [=](const ListAccounts& q) { return ask(self, q); },
+      [=](const ReadEntries& q) { return ask(self, q); },
+      [=](const ListRecords& q) { return ask(self, q); },
+      [=](const ReadEvents& q) { return ask(self, q); },
+      [=](const ReadLastEvent& q) {
+        return ask(self, LastEventOf{q, self->state.owner});
+      },
+      [=](const ReadMoneyAtBanks& q) { return ask(self, q); },
+      [=](const ReadPaymentToAsk& q) { return ask(self, q); },
+      [=](const ListIncidents& q) { return ask(self, q); },
+      [=](const SumSettlements& q) { return ask(self, q); },
+      [=](const SumRecords& q) { return ask(self, q); },
+      [=](const FindText& q) { return ask(self, q); },
+      [=](const ReadShift& q) { return ask(self, q); },
+      [=](const ReadDay& q) { return ask(self, q); },
+      [=](const ReadStatement& q) { return ask(self, q); },
+      [=](const ReadPayment& q) { return ask(self, q); },
+      [=](const ListPayments& q) { return ask(self, q); },
+      [=](const ReadPaymentTimeline& q) { return ask(self, q); },
+      [=](const ReadWays& q) { return ask(self, q); },
+  };
+}
+}  // namespace settled

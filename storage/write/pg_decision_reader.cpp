@@ -1,0 +1,188 @@
+#include "storage/write/pg_decision_reader.hpp"
+
+#include "domain/rules/funding.hpp"
+#include "domain/rules/rule_records.hpp"
+#include "domain/written/written_amount.hpp"
+#include "ledger/state/breaks.hpp"
+#include "storage/pg/pg_array.hpp"
+#include "storage/rows/pg_incidents.hpp"
+#include "storage/write/pg_decision_writer.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+template <class T>
+T known(std::optional<T> value, const char* what) {
+  ensure(value.has_value(), what);
+  return *value;
+}
+
+OperatorAction action_from(const pqxx::row& row) {
+  OperatorAction a;
+  a.id = {known(uuid_from(row[0].c_str()), "a recorded id is a uuid")};
+  const std::string_view kind = row[1].c_str();
+  a.kind = kind == "resolve"      ? ActionKind::resolve
+           : kind == "compensate" ? ActionKind::compensate
+                                  : ActionKind::decide;
+  if (!row[2].is_null()) a.settlement = {known(uuid_from(row[2].c_str()), "a recorded id is a uuid")};
+  auto list = row[10].as_array();
+  for (auto item = list.get_next(); item.first != pqxx::array_parser::done; item = list.get_next())
+    if (item.first == pqxx::array_parser::string_value)
+      a.settlements.push_back({known(uuid_from(item.second), "a recorded id is a uuid")});
+  a.verdict = row[3].c_str();
+  a.reason = row[4].c_str();
+  a.bank_reference = row[5].c_str();
+  a.shown = row[6].c_str();
+  const pqxx::binarystring digest(row[7]);
+  std::copy_n(digest.begin(), std::min(digest.size(), a.digest.size()), a.digest.begin());
+  a.requested_by = row[8].c_str();
+  a.requested_at = row[9].as<std::int64_t>();
+  return a;
+}
+
+Records read_records(pqxx::transaction_base& tx) {
+  Records records;
+  for (const auto& row : tx.exec(R"(
+         select kind, name, version, state, coalesce(value, ''),
+                (extract(epoch from valid_from) * 1000000)::bigint, changed_by, approved_by, reason,
+                (extract(epoch from at) * 1000000)::bigint
+         from records order by kind, name, version)"))
+    records.add({.kind = row[0].c_str(),
+                 .name = row[1].c_str(),
+                 .version = row[2].as<std::int64_t>(),
+                 .state = known(record_state_from(row[3].c_str()), "a recorded state is one we know"),
+                 .value = row[4].c_str(),
+                 .valid_from = row[5].as<std::int64_t>(),
+                 .changed_by = row[6].c_str(),
+                 .approved_by = row[7].c_str(),
+                 .reason = row[8].c_str(),
+                 .at = row[9].as<std::int64_t>()});
+  return records;
+}
+}  // namespace
+
+TransitLegs read_transit(pqxx::transaction_base& tx) {
+  // From each open settlement back to the completed one that has brought its money: a collection, or a payout
+  // that was compensated.
+  const auto rows = tx.exec(R"(
+      with recursive chain(leg, amount, since, step) as (
+          select id, amount, created_at, parent from settlement_transactions
+          where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
+            and kind in ('payout','reversal') and own_account is null
+        union all
+          select c.leg, c.amount, s.created_at, s.parent
+          from chain c join settlement_transactions s on s.id = c.step where s.status <> 'COMPLETED')
+      select c.leg, s.id, case s.kind when 'collection' then s.debit_account else s.credit_account end, c.amount,
+             (extract(epoch from c.since) * 1000000)::bigint
+      from chain c join settlement_transactions s on s.id = c.step where s.status = 'COMPLETED')");
+  TransitLegs legs;
+  for (const auto& row : rows) {
+    const auto id = [&](int column) {
+      return known(uuid_from(row[column].c_str()), "a recorded id is a uuid");
+    };
+    legs.emplace(SettlementId{id(0)},
+                 InTransit{{id(1)}, {id(2)}, row[3].as<std::int64_t>(), row[4].as<Micros>()});
+  }
+  return legs;
+}
+
+BreakHistory read_break_history(pqxx::transaction_base& tx, SettlementId settlement) {
+  const auto row = tx.exec_params1(R"(
+      select exists (select from breaks where settlement_id = $1 and kind in ('late_success','no_verdict')),
+             exists (select from breaks where settlement_id = $1 and kind = 'late_refusal'),
+             exists (select from journal_entries where caller = $2 and idem_key = $3),
+             exists (select from journal_entries where caller = $2 and idem_key = $4))",
+                                   to_string(settlement.uuid), std::string(runtime_client),
+                                   adjustment_key(Breaks::late_success, settlement),
+                                   adjustment_key(Breaks::late_refusal, settlement));
+  return {row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(), row[3].as<bool>()};
+}
+
+std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
+                                         const std::string& reference) {
+  for (const auto& row :
+       tx.exec_params("select id, reference from journal_entries "
+                      "where account_id = $1 and letters_of(reference) = letters_of($2) and reference <> ''",
+                      to_string(account.uuid), reference))
+    if (same_reference(row[1].c_str(), reference))
+      return KnownFunding{.journal = {known(uuid_from(row[0].c_str()), "a recorded id is a uuid")}};
+  return std::nullopt;
+}
+
+std::optional<KnownNetting> read_netting(pqxx::transaction_base& tx, const std::string& caller,
+                                         const std::string& key) {
+  const auto rows = tx.exec_params(R"(
+      select n.id, n.request_digest, o ->> 'id', o ->> 'from', o ->> 'to', o ->> 'amount', o ->> 'currency'
+      from nettings n, json_array_elements(n.obligations::json) with ordinality as list(o, place)
+      where n.caller = $1 and n.idem_key = $2
+      order by place)",
+                                   caller, key);
+  if (rows.empty()) return std::nullopt;
+  KnownNetting known_one;
+  known_one.journal = {known(uuid_from(rows[0][0].c_str()), "a recorded id is a uuid")};
+  const pqxx::binarystring digest(rows[0][1]);
+  std::copy_n(digest.begin(), std::min(digest.size(), known_one.request_digest.size()),
+              known_one.request_digest.begin());
+  for (const auto& row : rows) {
+    const auto currency = currency_from(row[6].c_str());
+    ensure(static_cast<bool>(currency), "a recorded currency is one we know");
+    const auto amount = positive_amount(row[5].c_str(), *currency);
+    ensure(static_cast<bool>(amount), "a recorded amount is one");
+    known_one.obligations.push_back({row[2].c_str(), row[3].c_str(), row[4].c_str(), *amount});
+  }
+  return known_one;
+}
+
+std::optional<NettedBefore> read_netted(pqxx::transaction_base& tx,
+                                        const std::vector<Obligation>& obligations) {
+  PgArray ids(PgArray::Of::text), payers(PgArray::Of::text), payees(PgArray::Of::text);
+  for (const Obligation& o : obligations) {
+    ids.text(o.id);
+    payers.text(o.from);
+    payees.text(o.to);
+  }
+  const auto rows = tx.exec_params(
+      R"(
+      select w.place, n.netting_id
+      from unnest($1::text[], $2::text[], $3::text[]) with ordinality as w(id, payer, payee, place)
+      join netted_obligations n
+        on n.obligation_id = any(array(select stored from untrimmed_obligations u where u.id = w.id) || w.id)
+       and n.from_bank = any(spellings(w.payer)) and n.to_bank = any(spellings(w.payee))
+      order by w.place limit 1)",
+      pqxx::binarystring(ids.bytes()), pqxx::binarystring(payers.bytes()),
+      pqxx::binarystring(payees.bytes()));
+  if (rows.empty()) return std::nullopt;
+  return NettedBefore{rows[0][0].as<std::size_t>() - 1,
+                      {known(uuid_from(rows[0][1].c_str()), "a recorded id is a uuid")}};
+}
+
+void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
+  for (const auto& row : tx.exec(R"(
+         select id, kind, settlement_id, verdict, reason, bank_reference, shown, digest, requested_by,
+                (extract(epoch from requested_at) * 1000000)::bigint, settlements
+         from operator_actions where state = 'pending')"))
+    snapshot.pending_actions.push_back(action_from(row));
+  for (const auto& row : tx.exec(
+           "select id, kind, coalesce(settlement_id, id), bank, reference from breaks where state = 'open'"))
+    snapshot.open_breaks.push_back({{known(uuid_from(row[0].c_str()), "a recorded id is a uuid")},
+                                    row[1].c_str(),
+                                    {known(uuid_from(row[2].c_str()), "a recorded id is a uuid")},
+                                    row[3].c_str(),
+                                    row[4].c_str()});
+  for (const auto& row : tx.exec(R"(
+         select s.id
+         from settlement_transactions s join operator_actions a on a.settlement_id = s.id
+         where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved' and s.status = 'PENDING')"))
+    snapshot.released.push_back({known(uuid_from(row[0].c_str()), "a recorded id is a uuid")});
+  for (const auto& row : tx.exec("select client, purpose, day, total, currency from daily_sums"))
+    snapshot.daily_sums.push_back({row[0].c_str(),
+                                   row[1].c_str(),
+                                   row[2].c_str(),
+                                   {row[3].as<std::int64_t>(), *currency_from(row[4].c_str())}});
+  snapshot.records = read_records(tx);
+  snapshot.open_incidents = read_open_incidents(tx);
+  if (snapshot.records.names(window_type.name).empty() && snapshot.records.names(calendar_type.name).empty())
+    write_default_rules(tx, snapshot.records);
+}
+}  // namespace settled

@@ -1,0 +1,203 @@
+#include "storage/write/pg_decision_writer.hpp"
+
+#include "domain/rules/rule_records.hpp"
+#include "ledger/state/event_chain.hpp"
+#include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_parameters.hpp"
+#include "storage/rows/pg_incidents.hpp"
+#include "text/json/json_text.hpp"
+
+namespace settled {
+namespace {
+
+pqxx::binarystring bytes(const Digest& digest) { return {digest.data(), digest.size()}; }
+
+/// "{0192f0c1-…,0192f0c2-…}"
+std::string ids_text(const std::vector<SettlementId>& ids) {
+  std::string text = "{";
+  for (const SettlementId id : ids) text += (text.size() > 1 ? "," : "") + to_string(id.uuid);
+  return text + '}';
+}
+
+void insert_action(pqxx::transaction_base& tx, const OperatorAction& a) {
+  tx.exec_params(
+      "insert into operator_actions(id, kind, state, settlement_id, verdict, reason, bank_reference, shown, "
+      "digest, requested_by, requested_at, settlements) values ($1, $2, 'pending', $3, $4, $5, $6, $7, $8, "
+      "$9, " +
+          time_param(10) + ", $11)",
+      to_string(a.id.uuid), std::string(to_string(a.kind)),
+      a.settlement ? std::optional(to_string(a.settlement.uuid)) : std::nullopt, a.verdict, a.reason,
+      a.bank_reference, a.shown, bytes(a.digest), a.requested_by, a.requested_at, ids_text(a.settlements));
+}
+
+void end_action(pqxx::transaction_base& tx, const OperatorAction& a) {
+  const auto ended = tx.exec_params(
+      R"(
+      update operator_actions
+      set state = $2, approved_by = $3, approved_at = case when $4::bigint = 0 then null else )" +
+          time_param(4) + " end where id = $1 and state = 'pending'",
+      to_string(a.id.uuid), std::string(to_string(a.state)), a.approved_by, a.approved_at);
+  ensure(ended.affected_rows() == 1, "an action ends once");
+}
+
+void insert_compensation(pqxx::transaction_base& tx, const CompensationRow& c) {
+  const Settlement& s = c.settlement;
+  tx.exec_params(
+      "insert into compensation_transactions(id, settlement_id, action_id, debit_account, credit_account, "
+      "amount, currency, reason, at) values ($1, $2, $3, $4, $5, $6, $7, $8, " +
+          time_param(9) + ")",
+      to_string(c.id.uuid), to_string(s.id.uuid), to_string(c.action.uuid), to_string(s.credit_account.uuid),
+      to_string(s.debit_account.uuid), s.order.amount.minor, std::string(s.order.amount.currency.code()),
+      c.reason, c.at);
+  const auto marked = tx.exec_params(
+      "update settlement_transactions set compensated_by = $2 where id = $1 and status = 'COMPLETED' and "
+      "compensated_by is null",
+      to_string(s.id.uuid), to_string(c.id.uuid));
+  ensure(marked.affected_rows() == 1, "a settlement is compensated once");
+}
+
+void write_break(pqxx::transaction_base& tx, const OpenBreakRow& b) {
+  tx.exec_params(
+      "insert into breaks(id, kind, settlement_id, reference, connector, bank, currency, amount, detail, "
+      "state, opened_at) values ($1::uuid, $2, nullif($3::uuid, $1::uuid), $4, $5, $6, $7, $8, $9, 'open', " +
+          time_param(10) + ")",
+      to_string(b.id.uuid), b.kind, to_string(b.settlement->id.uuid), b.settlement->reference,
+      b.settlement->connector, b.settlement->order.to_bank,
+      std::string(b.settlement->order.amount.currency.code()), b.settlement->order.amount.minor, b.detail,
+      b.at);
+}
+void write_break(pqxx::transaction_base& tx, const ClosedBreakRow& b) {
+  const auto closed = tx.exec_params(
+      "update breaks set state = 'closed', closed_by = $2, close_reason = $3, closed_at = " + time_param(4) +
+          " where id = $1 and state = 'open'",
+      to_string(b.id.uuid), b.by, b.reason, b.at);
+  ensure(closed.affected_rows() == 1, "a break is closed once");
+}
+
+/// The released hold now counts as posted. It may already be in the archive.
+void post_ended_hold(pqxx::transaction_base& tx, const BookedLateRow& b) {
+  pqxx::result::size_type posted = 0;
+  for (const std::string table : {"fund_locks", "fund_locks_archive"})
+    posted += tx.exec_params("update " + table + " set state = 'posted', ended_at = " + time_param(2) +
+                                 " where settlement_id = $1 and state in ('released', 'expired')",
+                             to_string(b.settlement.uuid), b.at)
+                  .affected_rows();
+  ensure(posted == 1, "what is booked late has a hold that was given back");
+}
+
+/// Changes columns that `change_settlements` leaves out.
+void send_back(pqxx::transaction_base& tx, const PaidTooLateRow& row) {
+  const auto changed = tx.exec_params(
+      "update settlement_transactions set credit_account = $2, own_account = null, fee = 0, "
+      "payee_pays_fee = false, fee_account = null where id = $1 and status = 'COMPLETED'",
+      to_string(row.settlement.uuid), to_string(row.credit_account.uuid));
+  ensure(changed.affected_rows() == 1, "what was paid too late is completed");
+}
+
+void count_repayment(pqxx::transaction_base& tx, const RepaidRow& row) {
+  const auto changed = tx.exec_params(
+      "update settlement_transactions set refunded = refunded + $2 where id = $1 and status = "
+      "'COMPLETED'",
+      to_string(row.collection.uuid), row.amount);
+  ensure(changed.affected_rows() == 1, "what is repaid was collected");
+}
+
+std::string obligations_json(const std::vector<Obligation>& obligations) {
+  std::string json = "[";
+  for (const Obligation& o : obligations) {
+    if (json.size() > 1) json += ',';
+    json += JsonObject{}
+                .text("id", o.id)
+                .text("from", o.from)
+                .text("to", o.to)
+                .text("amount", format_amount(o.amount.minor, o.amount.currency))
+                .text("currency", o.amount.currency.code())
+                .done();
+  }
+  return json + ']';
+}
+
+/// Changes two columns that `change_settlements` leaves out, so that this frequent statement stays small.
+void change_netted(pqxx::transaction_base& tx, const std::vector<NettedRow>& netted) {
+  if (netted.empty()) return;
+  PgArray ids(PgArray::Of::uuid), accounts(PgArray::Of::uuid);
+  for (const NettedRow& row : netted) {
+    ids.uuid(row.settlement.uuid);
+    accounts.uuid(row.credit_account.uuid);
+  }
+  const auto changed = tx.exec_params(
+      "update settlement_transactions s set credit_account = t.account, connector = $3 "
+      "from unnest($1::uuid[], $2::uuid[]) t(id, account) where s.id = t.id and s.status = 'COMPLETED'",
+      pqxx::binarystring(ids.bytes()), pqxx::binarystring(accounts.bytes()), std::string(netting_connector));
+  ensure(static_cast<std::size_t>(changed.affected_rows()) == netted.size(), "what was netted is completed");
+}
+
+void insert_netting(pqxx::transaction_base& tx, const NettingRow& n) {
+  tx.exec_params(
+      "insert into nettings(id, caller, idem_key, request_digest, obligations, positions, at) "
+      "values ($1, $2, $3, $4, $5, $6, " +
+          time_param(7) + ")",
+      to_string(n.id.uuid), n.caller, n.idempotency_key, bytes(n.request_digest),
+      obligations_json(n.obligations), n.positions, n.at);
+  PgArray ids(PgArray::Of::text), payers(PgArray::Of::text), payees(PgArray::Of::text);
+  for (const Obligation& o : n.owed) {
+    ids.text(o.id);
+    payers.text(o.from);
+    payees.text(o.to);
+  }
+  tx.exec_params0(
+      "insert into netted_obligations(obligation_id, from_bank, to_bank, netting_id) "
+      "select *, $4::uuid from unnest($1::text[], $2::text[], $3::text[])" +
+          std::string(n.by_window ? " on conflict do nothing" : ""),
+      pqxx::binarystring(ids.bytes()), pqxx::binarystring(payers.bytes()), pqxx::binarystring(payees.bytes()),
+      to_string(n.id.uuid));
+}
+
+void write_daily_sum(pqxx::transaction_base& tx, const DailySumRow& sum) {
+  tx.exec_params(
+      "insert into daily_sums(client, purpose, currency, day, total) values ($1, $2, $3, $4, $5) "
+      "on conflict (client, purpose, currency) do update set day = excluded.day, total = excluded.total",
+      sum.client, sum.purpose, std::string(sum.total.currency.code()), sum.day, sum.total.minor);
+}
+
+void insert_record(pqxx::transaction_base& tx, const Record& r) {
+  tx.exec_params(
+      "insert into records(kind, name, version, state, value, valid_from, changed_by, approved_by, reason, "
+      "at) "
+      "values ($1, $2, $3, $4, $5, " +
+          time_param(6) + ", $7, $8, $9, " + time_param(10) + ")",
+      r.kind, r.name, r.version, std::string(to_string(r.state)),
+      r.removed() ? std::nullopt : std::optional(r.value), r.valid_from, r.changed_by, r.approved_by,
+      r.reason, r.at);
+}
+}  // namespace
+
+bool has_decisions(const LedgerBatch& b) {
+  return !(b.ended_actions.empty() && b.new_actions.empty() && b.compensations.empty() && b.breaks.empty() &&
+           b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.nettings.empty() &&
+           b.netted.empty() && b.records.empty() && b.incidents.empty() && b.daily_sums.empty());
+}
+
+void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
+  for (const OperatorAction& a : batch.ended_actions) end_action(tx, a);
+  for (const OperatorAction& a : batch.new_actions) insert_action(tx, a);
+  for (const CompensationRow& c : batch.compensations) insert_compensation(tx, c);
+  for (const auto& change : batch.breaks) std::visit([&](const auto& row) { write_break(tx, row); }, change);
+  for (const BookedLateRow& b : batch.booked_late) post_ended_hold(tx, b);
+  for (const PaidTooLateRow& row : batch.paid_too_late) send_back(tx, row);
+  for (const RepaidRow& row : batch.repaid) count_repayment(tx, row);
+  for (const NettingRow& n : batch.nettings) insert_netting(tx, n);
+  change_netted(tx, batch.netted);
+  for (const Record& record : batch.records) insert_record(tx, record);
+  for (const auto& [id, incident] : batch.incidents) write_incident(tx, incident);
+  for (const auto& [key, sum] : batch.daily_sums) write_daily_sum(tx, sum);
+}
+
+void write_default_rules(pqxx::transaction_base& tx, Records& records) {
+  const auto now = tx.exec1("select (extract(epoch from now()) * 1000000)::bigint")[0].as<Micros>();
+  for (Record& record : default_rule_records(now)) {
+    insert_record(tx, record);
+    records.add(std::move(record));
+  }
+}
+}  // namespace settled

@@ -1,0 +1,84 @@
+#include "storage/write/pg_risk.hpp"
+
+#include "ledger/state/risk_book.hpp"
+#include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_columns.hpp"
+
+namespace settled {
+namespace {
+// Looks at the last payments of one payer only, because an agent may have made very many. A number may pay
+// from its wallet at an operator, or from the one in our ledger.
+constexpr const char* never_paid = R"(
+  select w.payer, w.payee
+  from unnest($1::bigint[], $2::bigint[]) as w(payer, payee)
+  where not exists (
+      select from (select payee_msisdn, kind, status from settlement_transactions
+                   where payer_msisdn = w.payer order by id desc limit 1000) s
+      where s.payee_msisdn = w.payee and s.kind = 'payout' and s.status = 'COMPLETED')
+    and not exists (
+      select from accounts a
+      cross join lateral (select journal_id from ledger_entries
+                          where account_id = a.id order by version desc limit 1000) e
+      join settlement_transactions s on s.id = e.journal_id
+      left join accounts b on b.id = s.credit_account and b.kind = 'wallet'
+      where a.kind = 'wallet' and a.msisdn = w.payer and s.debit_account = a.id
+        and s.kind in ('transfer', 'payout') and w.payee in (s.payee_msisdn, b.msisdn)))";
+}  // namespace
+
+std::string recent_payments_query(pqxx::transaction_base& tx) {
+  // Ids begin with their time, so the primary key finds these rows.
+  const auto newest = tx.exec("select id from settlement_transactions order by id desc limit 1");
+  const auto last = newest.empty() ? std::optional(Uuid{}) : uuid_from(newest[0][0].c_str());
+  constexpr std::int64_t day_ms = risk_window_max / 1'000, in_queue_ms = 60'000;
+  const auto since =
+      make_uuid_v7(std::max<std::int64_t>(0, unix_ms_of(last.value()) - day_ms - in_queue_ms), 0, 0);
+  return R"(
+    select s.created_at, s.kind, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
+           case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end, s.amount, s.currency,
+           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party
+    from settlement_transactions s left join accounts own on own.id = s.own_account
+    where s.id > ')" +
+         to_string(since) + R"(' and s.parent is null and s.opened_as <> 'FAILED'
+      and (s.kind = 'transfer' or s.payer_msisdn is not null or s.payee_msisdn is not null
+           or s.payee_party is not null)
+    order by s.id desc limit )" +
+         std::to_string(RiskBook::payments_max);
+}
+
+RiskPayment risk_payment_from(std::span<const PgText> row) {
+  const auto text = [&](std::size_t column) { return row[column].value_or(""); };
+  const auto phone = [&](std::size_t column) {
+    return PhoneNumber(integer_from<std::uint64_t>(row[column]));
+  };
+  const auto kind = order_kind_from(text(1));
+  const auto currency = currency_from(text(8));
+  ensure(kind && currency, "a recorded payment has a kind and a currency that we know");
+  const Settlement s{.id = {uuid_from(text(11)).value()},
+                     .order = {.from_bank = std::string(text(2)),
+                               .to_bank = std::string(text(3)),
+                               .amount = {integer_from<std::int64_t>(row[7]), *currency},
+                               .metadata = std::string(text(6)),
+                               .kind = *kind,
+                               .payer_phone = phone(4),
+                               .payee_phone = phone(5),
+                               .payee_party = recorded_party(text(15)),
+                               .account = {uuid_from(text(9)).value_or(Uuid{})},
+                               .owner = std::string(text(12))},
+                     .status = status_from(text(13)).value(),
+                     .locked_at = row[14] ? micros_from(text(14)) : 0};
+  return as_counted(risk_payment(s.order, micros_from(text(0)), phone(10)), s);
+}
+
+std::vector<RiskPair> read_new_pairs(pqxx::transaction_base& tx, std::span<const RiskPair> pairs) {
+  PgArray payers(PgArray::Of::int8), payees(PgArray::Of::int8);
+  for (const RiskPair& pair : pairs) {
+    payers.int8(static_cast<std::int64_t>(pair.payer.digits()));
+    payees.int8(static_cast<std::int64_t>(pair.payee.digits()));
+  }
+  std::vector<RiskPair> found;
+  for (const auto& row :
+       tx.exec_params(never_paid, pqxx::binarystring(payers.bytes()), pqxx::binarystring(payees.bytes())))
+    found.push_back({PhoneNumber(row[0].as<std::uint64_t>()), PhoneNumber(row[1].as<std::uint64_t>())});
+  return found;
+}
+}  // namespace settled
