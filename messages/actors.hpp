@@ -14,7 +14,7 @@
 
 namespace settled {
 
-/// actors/intake: accepts orders, has them recorded, and supervises the actor of every settlement in flight.
+/// actors/intake/intake: accepts orders, has them recorded, and supervises the actor of every settlement in flight.
 using IntakeActor = caf::typed_actor<
     caf::replies_to<SubmitSettlements>::with<Submissions>,
     caf::replies_to<AwaitSettlement>::with<SettlementFound>, caf::reacts_to<AskedOnce>,
@@ -50,11 +50,11 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<PlanWays>::with<WaysFound>, caf::replies_to<TryOrders>::with<OrdersTried>,
     caf::replies_to<RecordNotice>::with<RecordsFound>, caf::replies_to<ReadInFlight>::with<InFlight>>;
 
-/// actors/connector: exchanges messages with one bank.
+/// actors/rails/connector: exchanges messages with one bank.
 using ConnectorActor = caf::typed_actor<caf::replies_to<SendPayment>::with<RailAnswer>,
                                         caf::replies_to<InquirePayment>::with<RailAnswer>>;
 
-/// actors/circuit_breaker: stands before a connector. Settlements and health talk to it, not to the
+/// actors/rails/circuit_breaker: stands before a connector. Settlements and health talk to it, not to the
 /// connector.
 using RailActor = ConnectorActor::extend<caf::replies_to<AwaitRail>::with<RailAnswer>,
                                          caf::replies_to<ReadHealth>::with<HealthReport>>;
@@ -63,17 +63,17 @@ using RailActor = ConnectorActor::extend<caf::replies_to<AwaitRail>::with<RailAn
 using WatchedRailActor = caf::typed_actor<caf::replies_to<ReadRail>::with<RailStatus>,
                                           caf::replies_to<CheckRail>::with<RailAnswer>>;
 
-/// actors/bank_watch: knows the state of each connection to a bank, and records outages.
+/// actors/rails/bank_watch: knows the state of each connection to a bank, and records outages.
 using BankWatchActor = caf::typed_actor<caf::replies_to<ReadConnectors>::with<ConnectorsFound>,
                                         caf::replies_to<CheckConnector>::with<ConnectorsFound>,
                                         caf::replies_to<HoldConnector>::with<ConnectorsFound>>;
 
-/// actors/hub_settlement: one for each settlement of the hub that is open or asked for. It takes the notices
+/// actors/hub/hub_settlement: one for each settlement of the hub that is open or asked for. It takes the notices
 /// of its participants, and closes it at the hub when enough of them have settled.
 using HubSettlementActor = caf::typed_actor<caf::replies_to<SubmitHubNotice>::with<HubNoticeAnswered>,
                                             caf::replies_to<ReadHubCase>::with<HubCasesFound>>;
 
-/// actors/hub_desk: finds or starts the actor of a settlement, and looks for new ones at the hub.
+/// actors/hub/hub_desk: finds or starts the actor of a settlement, and looks for new ones at the hub.
 using HubDeskActor = HubSettlementActor::extend<caf::replies_to<ListHubCases>::with<HubCasesFound>,
                                                 caf::replies_to<ReadHealth>::with<HealthReport>>;
 

@@ -1,4 +1,4 @@
-// Messages about connections to banks and their outages. The API asks actors/bank_watch, which asks the
+// Messages about connections to banks and their outages. The API asks actors/rails/bank_watch, which asks the
 // circuit breakers, the database and the ledger writer.
 #pragma once
 #include "domain/access/caller.hpp"
@@ -12,7 +12,7 @@
 
 namespace settled {
 
-/// Asks for the state of one connection. Answered by actors/circuit_breaker with RailStatus.
+/// Asks for the state of one connection. Answered by actors/rails/circuit_breaker with RailStatus.
 struct ReadRail {};
 struct RailStatus {
   BreakerState breaker = BreakerState::CLOSED;
@@ -35,7 +35,7 @@ struct RailStatus {
   /// A CheckRail of that time has no answer, and the bank has answered nothing since. 0: there is none.
   Micros unreached_since = 0;
 };
-/// Asks the bank about this payment now, even if the breaker would wait. Answered by actors/circuit_breaker
+/// Asks the bank about this payment now, even if the breaker would wait. Answered by actors/rails/circuit_breaker
 /// with RailAnswer.
 struct CheckRail {
   SettlementPtr settlement;
@@ -83,7 +83,7 @@ struct IncidentPage {
 };
 
 /// A connection has another state, or an outage begins or ends. Each is an event. An outage that begins opens
-/// an incident, unless one is open. Sent by actors/bank_watch to ledger/commit/ledger_writer. Answered with
+/// an incident, unless one is open. Sent by actors/rails/bank_watch to ledger/commit/ledger_writer. Answered with
 /// IncidentFound: the open incident of this connector; without an id there is none.
 struct ReportConnector {
   enum class Outage : std::uint8_t { no_change, begins, ends };
@@ -134,7 +134,7 @@ struct ConnectorView {
   ConnectorHold hold;
   IncidentId incident;  // the open one
 };
-/// Each of these is answered by actors/bank_watch with ConnectorsFound. Refusal: not_found, which names the
+/// Each of these is answered by actors/rails/bank_watch with ConnectorsFound. Refusal: not_found, which names the
 /// connectors that there are.
 struct ReadConnectors {
   std::string name;  // empty: all

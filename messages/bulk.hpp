@@ -1,5 +1,5 @@
-// Messages about files of payments. The API sends them to actors/bulk_desk. An actor of actors/bulk_reader
-// checks a new file, and an actor of actors/bulk_job pays an approved one. storage/bulk/pg_bulk has the jobs and
+// Messages about files of payments. The API sends them to actors/bulk/bulk_desk. An actor of actors/bulk/bulk_reader
+// checks a new file, and an actor of actors/bulk/bulk_job pays an approved one. storage/bulk/pg_bulk has the jobs and
 // their rows.
 #pragma once
 #include "domain/access/caller.hpp"
@@ -110,7 +110,7 @@ struct BulkMoved {
   BulkView now;
 };
 
-/// actors/bulk_desk: takes files of payments, and has the approved ones paid.
+/// actors/bulk/bulk_desk: takes files of payments, and has the approved ones paid.
 using BulkDeskActor = caf::typed_actor<
     caf::replies_to<UploadBulk>::with<BulkFound>, caf::replies_to<ChangeBulk>::with<BulkFound>,
     caf::replies_to<RerunBulk>::with<BulkFound>, caf::replies_to<ReadBulk>::with<BulkFound>,

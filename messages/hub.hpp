@@ -1,4 +1,4 @@
-// Messages about settlements of a payment scheme's hub. The API asks actors/hub_desk, which knows the actor
+// Messages about settlements of a payment scheme's hub. The API asks actors/hub/hub_desk, which knows the actor
 // of each settlement. storage/hub/pg_hub keeps what they learn.
 #pragma once
 #include "domain/access/caller.hpp"
@@ -41,7 +41,7 @@ struct HubCasesFound {
   Refusal refusal = {};
 };
 
-// What actors/hub_settlement has written down. Each is answered when it is durable.
+// What actors/hub/hub_settlement has written down. Each is answered when it is durable.
 
 /// The facts about a settlement, without its notices and steps; and the verdicts on notices that were
 /// unverified. Answered with HubCaseKept.

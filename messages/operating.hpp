@@ -1,5 +1,5 @@
 // Messages for operators: decisions that need two people, accounts, banks, settlement windows, netting, jobs
-// and work lists. The API sends them to actors/intake, ledger/commit/ledger_writer or actors/scheduler.
+// and work lists. The API sends them to actors/intake/intake, ledger/commit/ledger_writer or actors/scheduler.
 #pragma once
 #include "domain/records/record.hpp"
 #include "domain/rules/rules.hpp"
@@ -65,7 +65,7 @@ struct ActionAnswered {
 };
 
 /// Cancels an order that waits without a hold, or that holds money and of which nothing ever left. The API
-/// sends it to actors/intake, which passes it on to ledger/commit/ledger_writer and tells the order's actor.
+/// sends it to actors/intake/intake, which passes it on to ledger/commit/ledger_writer and tells the order's actor.
 /// Answered with ActionAnswered, without an action. Refusals: not_found, already_resolved, illegal_transition
 /// (also in quarantine).
 struct CancelSettlement {
@@ -75,7 +75,7 @@ struct CancelSettlement {
 };
 
 /// Tries to start every order that waits without a hold, the most urgent first, then the oldest. Sent by
-/// actors/intake to ledger/commit/ledger_writer. Answered with Released.
+/// actors/intake/intake to ledger/commit/ledger_writer. Answered with Released.
 struct ReleaseWaiting {
   /// The state of the windows for every currency and method of a waiting order.
   struct Gate {
@@ -160,7 +160,7 @@ struct NettingWindow {
 /// `by_window` it settles waiting orders instead: all selected ones or none. Their banks need funds for the
 /// net amount only.
 ///
-/// The API sends it to actors/intake, which checks the blocked list and passes it on to ledger/commit/ledger_writer.
+/// The API sends it to actors/intake/intake, which checks the blocked list and passes it on to ledger/commit/ledger_writer.
 /// Answered with NettingBooked. Refusals: unknown_bank, account_closed, netting_infeasible,
 /// idempotency_mismatch, amount_overflow; for obligations also bank_suspended, blocked_party,
 /// already_resolved (netted before); with `by_window` also nothing_to_net, illegal_transition (in
@@ -198,7 +198,7 @@ struct MeansFound {
   std::vector<Means> means;
 };
 
-/// Asks for the rules that the ledger has recorded. Sent by actors/intake to ledger/commit/ledger_writer. Answered
+/// Asks for the rules that the ledger has recorded. Sent by actors/intake/intake to ledger/commit/ledger_writer. Answered
 /// with RulesFound.
 struct ReadRules {};
 struct RulesFound {
@@ -206,7 +206,7 @@ struct RulesFound {
   Refusal refusal;       // why a change was not made
   Records changed = {};  // the versions of the changed rule; the newest may wait for a second person
 };
-/// Changes one rule: exactly one member is set. The API sends it to actors/intake, which checks it and passes
+/// Changes one rule: exactly one member is set. The API sends it to actors/intake/intake, which checks it and passes
 /// it on to ledger/commit/ledger_writer. Answered with RulesFound: all rules after the change.
 struct ChangeRules {
   Caller caller;
@@ -218,7 +218,7 @@ struct ChangeRules {
   std::optional<HolidayRule> put_holiday;
   std::optional<Date> drop_holiday;
 };
-/// Asks which session an order would go into. Answered by actors/intake with WindowFound.
+/// Asks which session an order would go into. Answered by actors/intake/intake with WindowFound.
 struct ReadWindow {
   Currency currency;
   Method method = Method::LOCAL_ACH;
@@ -228,7 +228,7 @@ struct WindowFound {
   WindowAnswer answer;
 };
 
-/// Asks about the recovery after the last start. Answered by actors/intake with RecoveryReport.
+/// Asks about the recovery after the last start. Answered by actors/intake/intake with RecoveryReport.
 struct ReadRecovery {};
 struct RecoveryReport {
   bool done = false;
@@ -241,16 +241,16 @@ struct RecoveryReport {
   std::int64_t parked = 0;
 };
 
-/// Gives parked settlements an actor again. Sent by actors/scheduler to actors/intake. Answered with Count.
+/// Gives parked settlements an actor again. Sent by actors/scheduler to actors/intake/intake. Answered with Count.
 struct RetryParked {};
 /// Finds holds in FUNDS_LOCKED that were placed before `locked_before` and whose settlement has no actor.
-/// Each one gets an actor, which lets the hold expire. Sent by actors/scheduler to actors/intake. Answered
+/// Each one gets an actor, which lets the hold expire. Sent by actors/scheduler to actors/intake/intake. Answered
 /// with Count.
 struct LookAfterLocks {
   Micros locked_before = 0;
 };
 /// Asks the banks again about settlements that have ended, in case a bank sees them differently: for example,
-/// it has paid after a ROLLED_BACK. Sent by actors/scheduler to actors/intake. Answered with Count: how many
+/// it has paid after a ROLLED_BACK. Sent by actors/scheduler to actors/intake/intake. Answered with Count: how many
 /// are asked about.
 struct WatchEnded {
   std::vector<Settlement> settlements;

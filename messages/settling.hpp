@@ -1,4 +1,4 @@
-// Messages about settlements. The API hands orders to actors/intake, and ledger/commit/ledger_writer records them.
+// Messages about settlements. The API hands orders to actors/intake/intake, and ledger/commit/ledger_writer records them.
 // actors/settlement then takes each one to its end, and the ledger writer records every step.
 #pragma once
 #include "domain/access/caller.hpp"
@@ -25,7 +25,7 @@ struct NewSettlement {
   std::string former_key = {};
 };
 
-/// The orders of one request. The API sends them to actors/intake, which answers with one Submission per
+/// The orders of one request. The API sends them to actors/intake/intake, which answers with one Submission per
 /// order, in the same order.
 struct SubmitSettlements {
   Caller caller;
@@ -50,14 +50,14 @@ struct Submissions {
 };
 
 /// Waits until the settlement is final or `patience` is over. Answered with SettlementFound: the settlement
-/// as it is then. The API sends it to actors/intake.
+/// as it is then. The API sends it to actors/intake/intake.
 struct AwaitSettlement {
   SettlementId id;
   std::chrono::milliseconds patience{0};
 };
 
 /// Records orders. The key, the accounts, the hold and the intent to send are written in one commit. Sent by
-/// actors/intake to ledger/commit/ledger_writer. Answered with Submissions.
+/// actors/intake/intake to ledger/commit/ledger_writer. Answered with Submissions.
 struct OpenSettlements {
   struct Item {
     SettlementId id;
@@ -135,7 +135,7 @@ struct SettlementFound {
   SettlementPtr next = {};
 };
 
-/// Asks for all settlements that are not final, oldest first. actors/intake sends it when it starts, and
+/// Asks for all settlements that are not final, oldest first. actors/intake/intake sends it when it starts, and
 /// whenever an answer of the ledger writer was lost. Answered by ledger/commit/ledger_writer with InFlight.
 struct ReadInFlight {};
 struct InFlight {
@@ -143,7 +143,7 @@ struct InFlight {
 };
 
 /// After a start, a settlement has asked its bank for the first time, with or without an answer. Sent by
-/// actors/settlement to actors/intake, which counts how many still have to ask and lets the next one begin.
+/// actors/settlement to actors/intake/intake, which counts how many still have to ask and lets the next one begin.
 /// `done` is false if the answer decided nothing, so that the settlement will ask again. With an empty id,
 /// the intake reminds itself to read the settlements in flight again.
 struct AskedOnce {
@@ -151,12 +151,12 @@ struct AskedOnce {
   bool done = true;
 };
 /// A settlement has ended, and the same commit has opened the next one of its chain. Sent by
-/// actors/settlement to actors/intake. If `next` has no id, the answer of the ledger writer was lost, and the
+/// actors/settlement to actors/intake/intake. If `next` has no id, the answer of the ledger writer was lost, and the
 /// intake looks there.
 struct SettlementFollows {
   SettlementPtr next;
 };
-/// Two people decided, so the ledger has moved the settlement without its actor. Sent by actors/intake to
+/// Two people decided, so the ledger has moved the settlement without its actor. Sent by actors/intake/intake to
 /// actors/settlement.
 struct SettlementMoved {
   SettlementPtr settlement;

@@ -1,5 +1,5 @@
 // Files of payments: their store, and the desk that has them paid.
-#include "actors/bulk_desk.hpp"
+#include "actors/bulk/bulk_desk.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"

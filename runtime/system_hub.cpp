@@ -1,5 +1,5 @@
 // The hub of a payment scheme: its client, the actors of its settlements, and what they report.
-#include "actors/hub_desk.hpp"
+#include "actors/hub/hub_desk.hpp"
 #include "config/load.hpp"
 #include "connectors/mojaloop_hub/mojaloop_hub.hpp"
 #include "runtime/system_impl.hpp"

@@ -2,7 +2,7 @@
 // example by bank transfer, and say so with a notice. When enough of them have, the settlement is closed at
 // the hub.
 //
-// These are the rules, without I/O. actors/hub_settlement asks them what to do next.
+// These are the rules, without I/O. actors/hub/hub_settlement asks them what to do next.
 #pragma once
 #include "domain/hub/hub_amount.hpp"
 #include "domain/ids.hpp"

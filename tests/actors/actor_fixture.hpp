@@ -1,7 +1,7 @@
 // A ledger in memory with a real ledger writer, a rail that answers as the test says, and a clock that only
 // the test moves.
 #pragma once
-#include "actors/intake.hpp"
+#include "actors/intake/intake.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "tests/actors/scripted_rail.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"

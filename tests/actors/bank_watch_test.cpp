@@ -1,4 +1,4 @@
-#include "actors/bank_watch.hpp"
+#include "actors/rails/bank_watch.hpp"
 
 #include "tests/actors/actor_fixture.hpp"
 

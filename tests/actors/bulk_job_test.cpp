@@ -1,5 +1,5 @@
 // The actor that has a file paid, over a store and an intake in memory.
-#include "actors/bulk_job.hpp"
+#include "actors/bulk/bulk_job.hpp"
 
 #include "domain/written/written_phone.hpp"
 #include "tests/sim/virtual_actors.hpp"

@@ -1,6 +1,6 @@
-#include "actors/circuit_breaker.hpp"
+#include "actors/rails/circuit_breaker.hpp"
 
-#include "actors/rail_condition.hpp"
+#include "actors/rails/rail_condition.hpp"
 #include "tests/actors/scripted_rail.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,4 +1,4 @@
-#include "actors/hub_desk.hpp"
+#include "actors/hub/hub_desk.hpp"
 #include "tests/sim/virtual_actors.hpp"
 
 #include <boost/test/unit_test.hpp>

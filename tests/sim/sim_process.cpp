@@ -1,6 +1,6 @@
 #include "tests/sim/sim_process.hpp"
 
-#include "actors/bulk_desk.hpp"
+#include "actors/bulk/bulk_desk.hpp"
 #include "runtime/supervisor.hpp"
 #include "tests/sim/lossy_rail.hpp"
 

@@ -1,9 +1,9 @@
 // One settled process without its port. It has the actors that runtime/system.cpp starts, with their
 // supervisors, over a ledger in memory and a simulated bank. It can be killed and started again.
 #pragma once
-#include "actors/circuit_breaker.hpp"
-#include "actors/connector.hpp"
-#include "actors/intake.hpp"
+#include "actors/intake/intake.hpp"
+#include "actors/rails/circuit_breaker.hpp"
+#include "actors/rails/connector.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "messages/bulk.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"

@@ -1,6 +1,6 @@
 // core: runs the intake, the ledger writer and the ledger book in this process, over a ledger in memory. All
 // orders are on us. So it measures the actors and the decisions, without HTTP and without a database.
-#include "actors/intake.hpp"
+#include "actors/intake/intake.hpp"
 #include "apps/tools/bench/cases.hpp"
 #include "apps/tools/bench/core_books.hpp"
 #include "ledger/commit/ledger_writer.hpp"

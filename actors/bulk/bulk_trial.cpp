@@ -1,4 +1,4 @@
-#include "actors/bulk_trial.hpp"
+#include "actors/bulk/bulk_trial.hpp"
 
 #include "text/catalogue/bulk.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/in_flight_table.hpp"
+#include "actors/intake/in_flight_table.hpp"
 
 #include <utility>
 

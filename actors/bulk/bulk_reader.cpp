@@ -1,4 +1,4 @@
-#include "actors/bulk_reader.hpp"
+#include "actors/bulk/bulk_reader.hpp"
 
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"

@@ -1,4 +1,4 @@
-#include "actors/connector.hpp"
+#include "actors/rails/connector.hpp"
 
 #include "telemetry/failpoint.hpp"
 

@@ -1,6 +1,6 @@
-#include "actors/circuit_breaker.hpp"
+#include "actors/rails/circuit_breaker.hpp"
 
-#include "actors/rail_condition.hpp"
+#include "actors/rails/rail_condition.hpp"
 #include "telemetry/mutant.hpp"
 
 #include <algorithm>
@@ -531,7 +531,7 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
         go_on(self);
       },
       [=](const ReadRail&) {
-        self->state.suspects.forget_old(now(self->state));  // actors/bank_watch asks once a second
+        self->state.suspects.forget_old(now(self->state));  // actors/rails/bank_watch asks once a second
         return status_of(self->state);
       },
       [=](const CheckRail& check) -> caf::result<RailAnswer> {

@@ -1,6 +1,6 @@
-#include "actors/bulk_desk.hpp"
+#include "actors/bulk/bulk_desk.hpp"
 
-#include "actors/bulk_trial.hpp"
+#include "actors/bulk/bulk_trial.hpp"
 #include "text/catalogue/bulk.hpp"
 
 #include <caf/send.hpp>

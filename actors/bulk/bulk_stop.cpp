@@ -1,4 +1,4 @@
-#include "actors/bulk_stop.hpp"
+#include "actors/bulk/bulk_stop.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "actors/recovery.hpp"
+#include "actors/intake/recovery.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // HUB SETTLEMENT: takes the notices about one settlement of the hub, and closes it there when enough
 // participants have settled.
 //
-// Spawned by   actors/hub_desk, one for each settlement that is open or asked for.
+// Spawned by   actors/hub/hub_desk, one for each settlement that is open or asked for.
 // Remembers    nothing that storage/hub/pg_hub does not have. It loads that first.
 // Judges       a notice by what the hub says. If the hub does not answer, the notice is kept as unverified,
 //              and is judged when the hub answers.

@@ -1,4 +1,4 @@
-#include "actors/hub_settlement.hpp"
+#include "actors/hub/hub_settlement.hpp"
 
 #include "text/catalogue/hub.hpp"
 #include "text/json/json_text.hpp"

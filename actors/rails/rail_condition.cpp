@@ -1,4 +1,4 @@
-#include "actors/rail_condition.hpp"
+#include "actors/rails/rail_condition.hpp"
 
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/rails.hpp"

@@ -1,4 +1,4 @@
-#include "actors/intake_parts.hpp"
+#include "actors/intake/intake_parts.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"

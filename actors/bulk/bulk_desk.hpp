@@ -11,10 +11,10 @@
 //              reason.
 // On failure   the supervisor spawns it again. The actors of its jobs end with it, and are started again.
 #pragma once
-#include "actors/bulk_job.hpp"
-#include "actors/bulk_reader.hpp"
-#include "actors/bulk_recorder.hpp"
-#include "actors/bulk_stop.hpp"
+#include "actors/bulk/bulk_job.hpp"
+#include "actors/bulk/bulk_reader.hpp"
+#include "actors/bulk/bulk_recorder.hpp"
+#include "actors/bulk/bulk_stop.hpp"
 
 #include <chrono>
 #include <cstddef>

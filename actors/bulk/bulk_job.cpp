@@ -1,4 +1,4 @@
-#include "actors/bulk_job.hpp"
+#include "actors/bulk/bulk_job.hpp"
 
 #include "domain/bulk/bulk_check.hpp"
 #include "text/catalogue/bulk.hpp"

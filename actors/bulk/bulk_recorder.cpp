@@ -1,4 +1,4 @@
-#include "actors/bulk_recorder.hpp"
+#include "actors/bulk/bulk_recorder.hpp"
 
 #include <utility>
 

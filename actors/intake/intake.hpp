@@ -20,8 +20,8 @@
 // On failure   the supervisor spawns it again. The actors of its settlements end with it and are started
 //              again from the ledger.
 #pragma once
-#include "actors/in_flight_table.hpp"
-#include "actors/recovery.hpp"
+#include "actors/intake/in_flight_table.hpp"
+#include "actors/intake/recovery.hpp"
 #include "actors/settlement.hpp"
 #include "domain/rails/routing.hpp"
 

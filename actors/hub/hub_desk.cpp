@@ -1,4 +1,4 @@
-#include "actors/hub_desk.hpp"
+#include "actors/hub/hub_desk.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,6 +1,6 @@
 // Functions of the intake that are in files of their own. For actors/intake*.cpp only.
 #pragma once
-#include "actors/intake.hpp"
+#include "actors/intake/intake.hpp"
 
 namespace settled {
 using IntakeSelf = IntakeWithTimers::stateful_pointer<IntakeState>;

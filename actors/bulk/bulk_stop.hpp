@@ -1,6 +1,6 @@
 // BULK STOP: cancels the payments of a stopped file that have not left.
 //
-// Spawned by   actors/bulk_desk, one for each stopped job that has open payments or a portion on its way to
+// Spawned by   actors/bulk/bulk_desk, one for each stopped job that has open payments or a portion on its way to
 //              the ledger, and again after a restart.
 // Remembers    only who waits for it. The ledger decides for each payment whether it can be cancelled.
 // Repeats      its round, because a portion may arrive after the stop, and because a payment that cannot be
@@ -8,7 +8,7 @@
 // Ends         when each payment of the job has ended.
 // On failure   the desk starts it again.
 #pragma once
-#include "actors/bulk_job.hpp"
+#include "actors/bulk/bulk_job.hpp"
 
 #include <caf/typed_response_promise.hpp>
 

@@ -5,7 +5,7 @@
 // Remembers    the actors, and whether the hub answers.
 // On failure   it is restarted. Its settlements end with it, and are started again from storage/hub/pg_hub.
 #pragma once
-#include "actors/hub_settlement.hpp"
+#include "actors/hub/hub_settlement.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

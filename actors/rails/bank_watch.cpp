@@ -1,6 +1,6 @@
-#include "actors/bank_watch.hpp"
+#include "actors/rails/bank_watch.hpp"
 
-#include "actors/rail_condition.hpp"
+#include "actors/rails/rail_condition.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/rails.hpp"
 

@@ -3,7 +3,7 @@
 // Spawned by   runtime/, one per process.
 // Asks         the circuit breakers once a second. If somebody wants to know, or during an outage, also the
 //              database: how much money is in doubt, and how much waits.
-// Records      each change of a connection's state. An outage (actors/rail_condition) is an
+// Records      each change of a connection's state. An outage (actors/rails/rail_condition) is an
 //              incident. It ends when the bank works again and nothing of it is left over. Payments that stay
 //              in doubt although the bank works end it after `calm`: then each of them is a case of its own.
 // Levers       people ask a bank at once, hold its connector, and release it. A hold is a record.
