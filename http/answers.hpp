@@ -1,6 +1,6 @@
 // What the answers of all resources share. The answers themselves are in the resource files.
 #pragma once
-#include "http/json_out.hpp"
+#include "http/json/json_out.hpp"
 #include "http/ticket.hpp"
 #include "text/json/json_text.hpp"
 

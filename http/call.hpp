@@ -3,7 +3,7 @@
 #pragma once
 #include "domain/access/access.hpp"
 #include "domain/written/number_plan.hpp"
-#include "http/json_in.hpp"
+#include "http/json/json_in.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"
 #include "text/catalogue/general.hpp"

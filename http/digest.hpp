@@ -1,7 +1,7 @@
 // What was asked, as a digest.
 #pragma once
 #include "domain/settlements/netting.hpp"
-#include "http/json_in.hpp"
+#include "http/json/json_in.hpp"
 #include "messages/operating.hpp"
 #include "security/digest.hpp"
 

@@ -1,6 +1,6 @@
 #include "http/event_feed.hpp"
 
-#include "http/json_out.hpp"
+#include "http/json/json_out.hpp"
 #include "http/partner_view.hpp"
 #include "telemetry/failpoint.hpp"
 

@@ -3,7 +3,7 @@
 #include "http/call.hpp"
 #include "http/pages.hpp"
 #include "http/query.hpp"
-#include "http/resources.hpp"
+#include "http/resources/resources.hpp"
 #include "port/server.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"

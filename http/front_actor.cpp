@@ -1,6 +1,6 @@
 #include "http/front_actor.hpp"
 
-#include "http/orders.hpp"
+#include "http/resources/money/orders.hpp"
 #include "telemetry/failpoint.hpp"
 
 namespace settled {

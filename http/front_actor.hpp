@@ -10,9 +10,9 @@
 // On failure   it catches what a handler throws and answers 500; tickets that die unanswered become 500s.
 #pragma once
 #include "http/answer_maker.hpp"
-#include "http/bank_history.hpp"
 #include "http/event_feed.hpp"
 #include "http/key_ring.hpp"
+#include "http/resources/operating/bank_history.hpp"
 #include "http/search_queue.hpp"
 #include "http/ticket.hpp"
 #include "messages/actors.hpp"

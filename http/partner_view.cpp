@@ -1,7 +1,7 @@
 #include "http/partner_view.hpp"
 
 #include "domain/bank.hpp"
-#include "http/json_out.hpp"
+#include "http/json/json_out.hpp"
 #include "text/json/json_text.hpp"
 #include "text/json/json_value.hpp"
 

@@ -1,6 +1,6 @@
 #include "http/query.hpp"
 
-#include "http/json_in.hpp"
+#include "http/json/json_in.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
 #include "text/encoding/utf8.hpp"

@@ -1,6 +1,6 @@
 #include "http/routes.hpp"
 
-#include "http/resources.hpp"
+#include "http/resources/resources.hpp"
 
 #include <algorithm>
 

@@ -8,7 +8,7 @@
 //   500          refused, if the code says so; not_sent, if the code is about our API user
 //   401 403 429  turned away: not_sent. Before that, a new token was tried once
 // All else is `unknown`. The end is always learnt by asking: SUCCESSFUL, or FAILED with a reason. Call-backs
-// are not signed, so http/callbacks.cpp only has the connector ask sooner.
+// are not signed, so http/resources/money/callbacks.cpp only has the connector ask sooner.
 #pragma once
 #include "config/secret.hpp"
 #include "connectors/operators/operator_codes.hpp"

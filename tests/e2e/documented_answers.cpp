@@ -1,6 +1,6 @@
 #include "tests/e2e/documented_answers.hpp"
 
-#include "http/openapi.hpp"
+#include "http/openapi/openapi.hpp"
 #include "http/routes.hpp"
 #include "tests/json_schema.hpp"
 

@@ -1,4 +1,4 @@
-#include "http/bank_history.hpp"
+#include "http/resources/operating/bank_history.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

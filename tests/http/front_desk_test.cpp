@@ -1,5 +1,5 @@
 // What people at the desk ask: filters, sums, a search for anything, the report of a shift, statements.
-#include "http/openapi.hpp"
+#include "http/openapi/openapi.hpp"
 #include "tests/http/house_impl.hpp"
 
 #include <boost/test/unit_test.hpp>

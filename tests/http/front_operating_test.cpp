@@ -1,6 +1,6 @@
 // The operators' side of the REST contract: what each route asks of whom, and how it tells the answer.
-#include "http/json_in_operating.hpp"
-#include "http/openapi.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/openapi/openapi.hpp"
 #include "tests/http/house_impl.hpp"
 
 #include <boost/test/unit_test.hpp>

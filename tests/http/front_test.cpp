@@ -2,7 +2,7 @@
 #include "http/front.hpp"
 
 #include "http/digest.hpp"
-#include "http/openapi.hpp"
+#include "http/openapi/openapi.hpp"
 #include "http/query.hpp"
 #include "tests/http/house_impl.hpp"
 

@@ -1,5 +1,5 @@
 // What operators may get wrong in a body is told by name, with a pointer to the place.
-#include "http/json_in_operating.hpp"
+#include "http/json/json_in_operating.hpp"
 
 #include "domain/rules/rule_records.hpp"
 #include "http/digest.hpp"

@@ -1,9 +1,9 @@
 // What is wrong with a body is told by name, with a pointer to the place, all of it at once.
-#include "http/json_in.hpp"
+#include "http/json/json_in.hpp"
 
-#include "http/account_fields.hpp"
 #include "http/digest.hpp"
-#include "http/json_tree.hpp"
+#include "http/json/account_fields.hpp"
+#include "http/json/json_tree.hpp"
 #include "text/json/json_text.hpp"
 
 #include <boost/test/unit_test.hpp>

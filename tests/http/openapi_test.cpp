@@ -1,7 +1,7 @@
 // The OpenAPI document must be one that generators of clients accept.
-#include "http/openapi.hpp"
+#include "http/openapi/openapi.hpp"
 
-#include "http/openapi_schemas.hpp"
+#include "http/openapi/openapi_schemas.hpp"
 #include "http/routes.hpp"
 #include "tests/json_schema.hpp"
 

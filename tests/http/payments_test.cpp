@@ -1,7 +1,7 @@
 // Payments over operators at the API: what is read from a request, how each wrong field is named, and what
 // the answers say. The books behind it are simple; tests/e2e/payments_test.cpp has the whole way.
 #include "domain/wallets/way.hpp"
-#include "http/json_in_payment.hpp"
+#include "http/json/json_in_payment.hpp"
 #include "tests/http/house_impl.hpp"
 
 using namespace settled;

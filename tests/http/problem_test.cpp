@@ -3,7 +3,7 @@
 
 #include "domain/account.hpp"
 #include "domain/rules/limits.hpp"
-#include "http/json_out.hpp"
+#include "http/json/json_out.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,6 @@
 // The reader and its lists over a real PostgreSQL: pages, searches among many rows, and what the API's
 // document says of them.
-#include "http/openapi.hpp"
+#include "http/openapi/openapi.hpp"
 #include "storage/read/pg_reader.hpp"
 #include "storage/read/pg_settlement_search.hpp"
 #include "tests/storage/books.hpp"

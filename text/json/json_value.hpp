@@ -1,5 +1,5 @@
 // Reads a small JSON text into a tree. For values that are kept as JSON, such as records. The API reads the
-// bodies of requests with http/json_tree.hpp, which is faster and names the error in a bad text.
+// bodies of requests with http/json/json_tree.hpp, which is faster and names the error in a bad text.
 #pragma once
 #include <optional>
 #include <string>

@@ -1,0 +1,436 @@
+#include "http/openapi/openapi.hpp"
+
+#include "domain/settlements/order_fields.hpp"
+#include "formats/workbook.hpp"
+#include "http/json/account_fields.hpp"
+#include "http/openapi/openapi_schemas.hpp"
+#include "http/problem.hpp"
+#include "http/routes.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace settled {
+namespace {
+using Json = nlohmann::ordered_json;
+
+Json ref(std::string_view schema) { return {{"$ref", "#/components/schemas/" + std::string(schema)}}; }
+
+Json parameter(std::string_view in, std::string_view name, Json schema, std::string_view description,
+               bool required = false) {
+  return {{"name", name},
+          {"in", in},
+          {"required", required},
+          {"description", description},
+          {"schema", std::move(schema)}};
+}
+
+Json list_of_statuses() {
+  auto list = parameter("query", "status", {{"type", "array"}, {"items", ref("Status")}}, "Only these.");
+  list["style"] = "form";
+  list["explode"] = false;
+  return list;
+}
+
+// The first is the default.
+Json states(const std::vector<std::string>& names) {
+  return parameter("query", "state", {{"enum", names}, {"default", names.front()}}, "Only in this state.");
+}
+
+Json parameters() {
+  const Json text = {{"type", "string"}};
+  const auto column = [&](const char* name) {
+    return parameter("query", name, text, "The title or the letter of this column. none: leave it out.");
+  };
+  return {
+      {"id", parameter("path", "id", text, "The id as it was given.", true)},
+      {"name", parameter("path", "name", text, "The name, percent-encoded.", true)},
+      {"settlementId", parameter("path", "settlementId", {{"type", "integer"}}, "The hub's number.", true)},
+      {"settlement_id", parameter("path", "settlement_id", {{"type", "integer"}}, "The hub's number.", true)},
+      {"record_kind", parameter("path", "kind", text, "The kind of record, such as client.", true)},
+      {"proof", parameter("path", "proof", text, "Our reference at the operator, ST….", true)},
+      {"bic", parameter("path", "bic", ref("Bic"), "The bank.", true)},
+      {"Idempotency-Key",
+       parameter("header", "Idempotency-Key", {{"type", "string"}, {"minLength", 1}, {"maxLength", 255}},
+                 "One per order. Store it before the call and send it again on every retry.", true)},
+      {"Prefer", parameter("header", "Prefer", {{"type", "string"}, {"examples", Json::array({"wait=10"})}},
+                           "wait=N waits up to N (1 to 60) seconds for the final state (RFC 7240).")},
+      {"traceparent", parameter("header", "traceparent", text, "W3C Trace Context; passed on.")},
+      {"Last-Event-ID", parameter("header", "Last-Event-ID", text, "Go on after this event.")},
+      {"after", parameter("query", "after", text,
+                          "Go on after this event, such as 0-123. From now on when left out.")},
+      {"kind_prefix", parameter("query", "kind", text,
+                                "Only kinds that begin like this, such as settlement. or account.,action.")},
+      {"limit",
+       parameter("query", "limit", {{"type", "integer"}, {"minimum", 1}, {"maximum", 200}, {"default", 50}},
+                 "Items of a page.")},
+      {"cursor", parameter("query", "cursor", text, "next_cursor of the page before.")},
+      {"status", list_of_statuses()},
+      {"connector", parameter("query", "connector", text, "Only by this connector.")},
+      {"amount", parameter("query", "amount", ref("AmountText"), "Exactly this amount.")},
+      {"amount_min", parameter("query", "amount_min", ref("AmountText"), "At least this amount.")},
+      {"amount_max", parameter("query", "amount_max", ref("AmountText"), "At most this amount.")},
+      {"reference", parameter("query", "reference", text, "Ours at the bank, ST….")},
+      {"bank_reference", parameter("query", "bank_reference", text, "The bank's own name of the payment.")},
+      {"failure_code", parameter("query", "failure_code", text, "Why it failed, such as expired.")},
+      {"created_from", parameter("query", "created_from", text, "Recorded at or after this day or time.")},
+      {"created_to",
+       parameter("query", "created_to", text, "Recorded before this time, or until the end of this day.")},
+      {"finalized_from", parameter("query", "finalized_from", text, "Ended at or after this day or time.")},
+      {"finalized_to",
+       parameter("query", "finalized_to", text, "Ended before this time, or until the end of this day.")},
+      {"still_owed", parameter("query", "still_owed", {{"type", "boolean"}},
+                               "Only orders whose payee has no money, and that were not sent again.")},
+      {"is_retry", parameter("query", "is_retry", {{"type", "boolean"}},
+                             "Only orders that took the place of an unpaid one.")},
+      {"in_doubt",
+       parameter("query", "in_doubt", {{"type", "boolean"}}, "Only payments that the bank may have made.")},
+      {"text", parameter("query", "text", {{"type", "string"}, {"minLength", 1}, {"maxLength", 140}},
+                         "What to look for.", true)},
+      {"since", parameter("query", "since", text,
+                          "The begin of the period: a day or a time. Left out: 12 hours ago.")},
+      {"until", parameter("query", "until", text, "The end of the period. Left out: now.")},
+      {"day", parameter("query", "date", {{"type", "string"}, {"format", "date"}},
+                        "The day, in UTC. Left out: today.")},
+      {"from", parameter("query", "from", text, "Instead of a day: from this time on.")},
+      {"to", parameter("query", "to", text, "Instead of a day: before this time.")},
+      {"format", parameter("query", "format", {{"enum", {"json", "csv"}}}, "As the Accept header.")},
+      {"kind", parameter("query", "kind", ref("AccountKind"), "Only this kind.")},
+      {"bank", parameter("query", "bank", ref("Bic"), "Only this bank.")},
+      {"msisdn", parameter("query", "msisdn", ref("Msisdn"), "Only the wallets of this number.")},
+      {"sender_msisdn", parameter("query", "sender_msisdn", ref("Msisdn"), "Only of this sender.")},
+      {"payer_msisdn", parameter("query", "payer_msisdn", ref("Msisdn"), "Only paid from this wallet.")},
+      {"payee_msisdn", parameter("query", "payee_msisdn", ref("Msisdn"), "Only paid to this wallet.")},
+      {"either_msisdn", parameter("query", "msisdn", ref("Msisdn"), "Only from or to this wallet.")},
+      {"operator", parameter("query", "operator", ref("OperatorCode"), "Only over this operator.")},
+      {"own_reference", parameter("query", "reference", text, "Only with this reference of yours.")},
+      {"report_date", parameter("path", "date", {{"type", "string"}, {"format", "date"}}, "The day.", true)},
+      {"zone", parameter("query", "zone", text,
+                         "Where the day begins at 00:00, such as Africa/Accra. Left out: UTC.")},
+      {"report_format", parameter("query", "format", {{"enum", {"json", "csv", "html"}}},
+                                  "html is a page to print. Left out: json.")},
+      {"lang",
+       parameter("query", "lang", {{"enum", {"en", "fr"}}}, "Left out: as the Accept-Language header.")},
+      {"receiver_msisdn", parameter("query", "receiver_msisdn", ref("Msisdn"), "Only to this receiver.")},
+      {"from_bank", parameter("query", "from_bank", ref("Bic"), "Only this payer.")},
+      {"to_bank", parameter("query", "to_bank", ref("Bic"), "Only this payee.")},
+      {"currency", parameter("query", "currency", ref("Currency"), "Only this currency.")},
+      {"obligation_id", parameter("query", "obligation_id", text, "Only this obligation.")},
+      {"settlement", parameter("query", "settlement", text, "Only of this settlement, set_….")},
+      {"client", parameter("query", "client", text, "Only of this client.")},
+      {"account", parameter("query", "account", text, "Only on this account, acc_….")},
+      {"paying_account",
+       parameter("query", "account", text,
+                 "Pays all rows of the file, acc_…. A form may have it as a field; so with the next ones.")},
+      {"bulk_policy",
+       parameter("query", "policy", ref("BulkPolicy"), "What happens if a row cannot be paid.")},
+      {"country_code",
+       parameter("query", "country", text, "The country code of numbers that have none, such as 221.")},
+      {"paying_number",
+       parameter("query", "sender_msisdn", text, "In place of account: the number of the wallet that pays.")},
+      {"sheet", parameter("query", "sheet", text, "The sheet of a workbook, if several have payments.")},
+      {"decimal", parameter("query", "decimal", {{"enum", {"point", "comma"}}},
+                            "The sign before the decimals, for amounts such as 1,500.")},
+      {"respond_async", parameter("header", "Prefer", text,
+                                  "respond-async: answer when the file is stored, and check it afterwards.")},
+      {"template_format", parameter("query", "format", {{"enum", {"csv", "xlsx"}}}, "Without it: csv.")},
+      {"lang", parameter("query", "lang", {{"enum", {"en", "fr"}}}, "In place of Accept-Language.")},
+      {"msisdn_column", column("msisdn_column")},
+      {"amount_column", column("amount_column")},
+      {"id_type_column", column("id_type_column")},
+      {"currency_column", column("currency_column")},
+      {"reference_column", column("reference_column")},
+      {"purpose_column", column("purpose_column")},
+      {"name_column", column("name_column")},
+      {"file_name", parameter("query", "file_name", text, "What people call the file.")},
+      {"replaces",
+       parameter("query", "replaces", text, "The draft that this file corrects, blk_…. It is stopped.")},
+      {"lock_state", states({"held", "posted", "released", "expired", "all"})},
+      {"break_state", states({"open", "closed", "all"})},
+      {"incident_state", states({"open", "closed", "all"})},
+      {"hub_state", states({"open", "all"})},
+      {"connector", parameter("query", "connector", text, "Only of this connector.")},
+      {"action_state", states({"pending", "approved", "superseded", "rejected", "all"})},
+      {"needed_currency", parameter("query", "currency", ref("Currency"), "The order's currency.", true)},
+      {"method", parameter("query", "method", ref("Method"), "The order's method.")},
+      {"date",
+       parameter("query", "date", {{"type", "string"}, {"format", "date"}}, "The holiday's day.", true)},
+  };
+}
+
+bool is_page(std::string_view answer) { return answer.starts_with('['); }
+
+Json json_content(Json schema) { return {{"application/json", {{"schema", std::move(schema)}}}}; }
+
+/// A file comes in a form with these fields, or alone.
+Json file_content(std::string_view form) {
+  const Json alone = {{"schema", {{"type", "string"}, {"format", "binary"}}}};
+  return {{"multipart/form-data", {{"schema", ref(form)}}},
+          {"text/csv", alone},
+          {"application/xml", alone},
+          {workbook_type, alone}};
+}
+
+Json answer_content(std::string_view answer) {
+  if (const auto at = answer.find('|'); at != answer.npos && answer.find('/') != answer.npos) {
+    auto both = answer_content(answer.substr(0, at));
+    both.update(answer_content(answer.substr(at + 1)));
+    return both;
+  }
+  if (answer.find('/') != std::string_view::npos)
+    return {
+        {std::string(answer), {{"schema", {{"type", answer == "application/json" ? "object" : "string"}}}}}};
+  if (const auto at = answer.find('|'); at != std::string_view::npos)
+    return json_content({{"anyOf", Json::array({ref(answer.substr(0, at)), ref(answer.substr(at + 1))})}});
+  if (!is_page(answer)) return json_content(ref(answer));
+  return json_content({{"type", "object"},
+                       {"required", {"data", "next_cursor"}},
+                       {"properties",
+                        {{"data", {{"type", "array"}, {"items", ref(answer.substr(1, answer.size() - 2))}}},
+                         {"next_cursor", {{"type", {"string", "null"}}}}}}});
+}
+
+std::string description_of(int status) {
+  switch (status) {
+    case 201:
+      return "Done";
+    case 202:
+      return "Recorded: being settled, or waiting";
+    case 204:
+      return "Gone";
+    default:
+      return "As asked";
+  }
+}
+
+/// The names of a route's parameters in `parameters()`.
+std::vector<std::string_view> parameters_of(const Route& route) {
+  std::vector<std::string_view> names;
+  for (int n = 0; !slot_name(route.pattern, n).empty(); ++n) {
+    const auto slot = slot_name(route.pattern, n);
+    // The query has a "kind" and a "date", too.
+    names.push_back(slot == "kind" ? "record_kind" : slot == "date" ? "report_date" : slot);
+  }
+  if (route.moves_money && !route.key_in_body) names.emplace_back("Idempotency-Key");
+  names.insert(names.end(), route.parameters.begin(), route.parameters.end());
+  if (is_page(route.answer)) names.insert(names.end(), {"limit", "cursor"});
+  return names;
+}
+
+/// All that a route can refuse a request with.
+std::vector<Errc> refusals_of(const Route& route) {
+  std::vector<Errc> codes{Errc::unknown_field, Errc::invalid_value};
+  if (!route.body.empty())
+    codes = {Errc::malformed_body, Errc::body_too_large, Errc::unsupported_media_type, Errc::unknown_field,
+             Errc::missing_field,  Errc::wrong_type,     Errc::invalid_value};
+  codes.insert(codes.end(), route.refusals.begin(), route.refusals.end());
+  const bool needs_actors = (route.read || route.read_orders) && !route.about_health;
+  if (needs_actors)
+    codes.insert(codes.end(),
+                 {Errc::overloaded, Errc::shutting_down, Errc::database_unavailable, Errc::internal});
+  if (route.needs_key()) codes.insert(codes.end(), {Errc::unauthorized, Errc::forbidden});
+  return codes;
+}
+
+// Status by status, what each of its codes means.
+Json problems(const Route& route) {
+  std::map<int, std::string> by_status;
+  for (const Errc code : refusals_of(route)) {
+    auto& text = by_status[http_status(code)];
+    text += (text.empty() ? "`" : "; `") + std::string(to_string(code)) +
+            "`: " + std::string(title(code, Lang::en));
+  }
+  Json responses = Json::object();
+  for (const auto& [status, text] : by_status)
+    responses[std::to_string(status)] = {
+        {"description", text}, {"content", {{"application/problem+json", {{"schema", ref("Problem")}}}}}};
+  return responses;
+}
+
+std::string lower(std::string_view method) {
+  std::string name(method);
+  for (char& c : name) c = static_cast<char>(c + ('a' - 'A'));
+  return name;
+}
+
+constexpr std::string_view api = "/api/v1/";
+
+/// The words of a path without its slots. Before a slot stands one thing: "/accounts/{id}/fund" is "account",
+/// "fund".
+std::vector<std::string> words_of(std::string_view pattern) {
+  if (pattern.starts_with(api)) pattern.remove_prefix(api.size() - 1);
+  std::vector<std::string> words;
+  while (!pattern.empty()) {
+    pattern.remove_prefix(1);
+    const auto segment = pattern.substr(0, pattern.find('/'));
+    pattern.remove_prefix(segment.size());
+    if (segment.empty())
+      words.emplace_back("with-slash");
+    else if (!segment.starts_with('{'))
+      words.emplace_back(segment);
+    else if (segment == "{id}" && words.back() == "bulk")  // it has no plural
+      words.emplace_back("job");
+    else if (segment != "{kind}" && !words.empty() && words.back().ends_with('s'))
+      words.back().pop_back();
+  }
+  return words;
+}
+
+/// "getSettlementTimeline": the name of the function in a generated client.
+std::string operation_id(const Route& route) {
+  auto id = lower(route.method);
+  if (route.pattern == "/") return id + "Start";
+  for (const auto& word : words_of(route.pattern)) {
+    bool capital = true;
+    for (const char c : word) {
+      const bool letter = c >= 'a' && c <= 'z';
+      if (letter || (c >= '0' && c <= '9')) id += letter && capital ? static_cast<char>(c - ('a' - 'A')) : c;
+      capital = !letter;
+    }
+  }
+  // "/health" is there twice.
+  const auto also = std::string(api) + std::string(route.pattern.substr(1));
+  return id + (match_route(route.method, also).route ? "AtRoot" : "");
+}
+
+/// "settlements": clients and pages group the operations by it.
+std::string tag_of(std::string_view pattern) {
+  if (pattern == "/") return "start";
+  pattern.remove_prefix(pattern.starts_with(api) ? api.size() : 1);
+  return std::string(pattern.substr(0, pattern.find('/')));
+}
+
+Json operation(const Route& route) {
+  Json op = {{"summary", route.summary}};
+  op["operationId"] = operation_id(route);
+  op["tags"] = Json::array({tag_of(route.pattern)});
+  op["security"] = Json::array();
+  if (route.needs_key()) {
+    const Json scopes = Json::array({to_string(route.needs.scope)});
+    op["security"] = Json::array({{{"ApiKey", scopes}}, {{"Bearer", scopes}}});
+  }
+  for (const auto p : parameters_of(route))
+    op["parameters"].push_back({{"$ref", "#/components/parameters/" + std::string(p)}});
+  if (route.file_body)
+    op["requestBody"] = {{"required", true}, {"content", file_content(route.body)}};
+  else if (route.takes_body())
+    op["requestBody"] = {{"required", route.body != Route::cancellation},
+                         {"content", json_content(ref(route.body))}};
+  else if (!route.body.empty())
+    op["requestBody"] = {{"required", false},
+                         {"description", "Nothing, or an empty object"},
+                         {"content", json_content({{"type", "object"}, {"maxProperties", 0}})}};
+  Json& responses = op["responses"];
+  auto& good = responses[std::to_string(route.status)] = {{"description", description_of(route.status)}};
+  if (!route.answer.empty()) good["content"] = answer_content(route.answer);
+  for (const auto& other : route.other_answers) {
+    auto& answer = responses[std::to_string(other.status)] = {{"description", other.description}};
+    if (!other.answer.empty()) answer["content"] = answer_content(other.answer);
+  }
+  responses.update(problems(route));
+  return op;
+}
+
+/// Puts the fields of an order into the schemas that have them.
+void add_order_fields(Json& schemas) {
+  for (const char* name : {"Order", "BatchOrder", "Receipt", "Settlement"}) {
+    auto& schema = schemas.at(name);
+    const bool request = std::string_view(name).ends_with("Order");
+    for (const OrderField& field : order_fields()) {
+      if (!request && field.shown == OrderField::Shown::never) continue;
+      const bool amount_shown = !request && field.form == OrderField::Form::amount;
+      schema["properties"][std::string(field.name)] =
+          amount_shown ? ref("AmountText") : Json::parse(field.schema);
+      if (request ? field.required : field.shown == OrderField::Shown::always)
+        schema["required"].push_back(field.name);
+    }
+  }
+}
+
+/// A settlement may be a leg of any kind of payment, so it has values that no order between banks has.
+void widen_settlement(Json& schemas) {
+  Json& members = schemas.at("Settlement").at("properties");
+  const auto text = [](const char* description) {
+    return Json{{"type", "string"}, {"description", description}};
+  };
+  members["from_bank"] = members["to_bank"] =
+      text("A BIC. In a payment of wallets: the code of an operator, a phone number, or empty.");
+  members["obligation_id"] = text("In a payment of wallets it may be empty.");
+  members["parent"] = text("The settlement that this one follows or refunds.");
+  Json kinds = Json::array();
+  for (int kind = 0; kind <= static_cast<int>(OrderKind::repayment); ++kind)
+    kinds.push_back(to_string(static_cast<OrderKind>(kind)));
+  members["kind"] = {{"enum", kinds}, {"description", "Left out: settlement."}};
+}
+
+void add_account_fields(Json& schemas) {
+  for (const AccountField& field : account_fields()) {
+    const auto add = [&](Json& schema, std::string_view of_field) {
+      schema["properties"][std::string(field.name)] = Json::parse(of_field);
+      if (field.required) schema["required"].push_back(field.name);
+    };
+    add(schemas.at("Account"), field.schema);
+    if (field.read)
+      add(schemas.at("NewAccount"), field.request_schema.empty() ? field.schema : field.request_schema);
+  }
+}
+
+/// Generators make a field with a default required, also in requests. So the description has the default.
+void describe_defaults(Json& schema) {
+  if (schema.is_array())
+    for (Json& one : schema) describe_defaults(one);
+  if (!schema.is_object()) return;
+  if (const auto at = schema.find("default"); at != schema.end()) {
+    const auto value = at->is_string() ? at->get<std::string>() : at->dump();
+    const auto before = schema.value("description", "");
+    schema.erase("default");
+    schema["description"] = before + (before.empty() ? "" : " ") + "Left out: " + value + '.';
+  }
+  for (auto& [keyword, below] : schema.items()) {
+    if (keyword == "examples" || keyword == "enum" || keyword == "const") continue;
+    if (keyword != "properties") {
+      describe_defaults(below);
+      continue;
+    }
+    for (auto& [name, property] : below.items()) describe_defaults(property);  // one may be called "default"
+  }
+}
+
+std::string make_document() {
+  Json document = {
+      {"openapi", "3.1.0"},
+      {"info",
+       {{"title", "settled"},
+        {"version", "1"},
+        {"description",
+         "Settlement between banks. Amounts are decimal text, times are UTC, errors are problem documents "
+         "(RFC 9457). Every POST that moves money needs an Idempotency-Key."}}},
+      {"servers", Json::array({{{"url", "/"}, {"description", "The one that gave you this document"}}})},
+      {"paths", Json::object()}};
+  for (const Route& r : routes()) {
+    document["paths"][std::string(r.pattern)][lower(r.method)] = operation(r);
+  }
+  auto schemas = Json::parse(common_schemas);
+  for (const Resource& resource : resources()) schemas.update(Json::parse(resource.schemas));
+  add_order_fields(schemas);
+  widen_settlement(schemas);
+  add_account_fields(schemas);
+  for (auto& [name, schema] : schemas.items()) describe_defaults(schema);
+  document["components"] = {{"securitySchemes",
+                             {{"ApiKey", {{"type", "apiKey"}, {"in", "header"}, {"name", "X-API-Key"}}},
+                              {"Bearer", {{"type", "http"}, {"scheme", "bearer"}}}}},
+                            {"parameters", parameters()},
+                            {"schemas", std::move(schemas)}};
+  return document.dump();
+}
+}  // namespace
+
+const std::string& openapi_document() {
+  static const std::string document = make_document();
+  return document;
+}
+}  // namespace settled

@@ -1,0 +1,153 @@
+#include "http/resources/bulk/bulk_sheets.hpp"
+
+#include "formats/csv.hpp"
+#include "formats/workbook.hpp"
+#include "http/resources/bulk/bulk_json.hpp"
+#include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
+#include "text/encoding/encodings.hpp"
+#include "text/encoding/unicode.hpp"
+
+#include <algorithm>
+#include <sstream>
+
+namespace settled {
+namespace {
+constexpr int result_page = 1'000;
+
+/// A CSV file as a spreadsheet of this language opens it.
+struct CsvFile {
+  explicit CsvFile(Lang lang) : csv(text, lang == Lang::fr ? ';' : ',') { text << byte_order_mark; }
+  std::ostringstream text;
+  CsvWriter csv;
+};
+
+Response download(const std::string& name, std::string body) {
+  Response response;
+  response.content_type = name.ends_with(".csv") ? "text/csv; charset=utf-8" : workbook_type;
+  response.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + name + '"');
+  response.body = std::move(body);
+  return response;
+}
+
+/// "paie-decembre-resultat.csv" for "Paie décembre.xlsx".
+std::string result_name(const BulkJob& job, Lang lang) {
+  std::string name;
+  for (const std::string& word :
+       folded_words(std::string_view(job.file_name).substr(0, job.file_name.rfind('.'))))
+    if (std::ranges::all_of(word, [](char c) { return c > ' ' && c < 127; })) name += word + '-';
+  return (name.empty() ? job.id.text() + '-' : name) + say_file("result_name").in(lang) + ".csv";
+}
+
+/// Programs read the English file, so it has the words of the API.
+std::string status_in(Lang lang, BulkItemStatus status) {
+  if (lang == Lang::en) return std::string(to_string(status));
+  const std::array words{say_file("row_rejected"), say_file("row_validated"), say_file("row_submitted"),
+                         say_file("row_unknown"),  say_file("row_completed"), say_file("row_failed")};
+  return words.at(static_cast<std::size_t>(status)).in(lang);
+}
+
+void write_result_titles(CsvWriter& csv, Lang lang) {
+  for (const Text& title :
+       {say_bulk("bulk_column_row"), say_bulk("bulk_column_phone"), say_bulk("bulk_column_amount"),
+        say_bulk("bulk_column_currency"), say_bulk("bulk_column_ref"), say_bulk("bulk_column_name"),
+        say_bulk("bulk_column_status"), say_bulk("bulk_column_operator"), say_bulk("bulk_column_payment"),
+        say_bulk("bulk_column_operator_ref"), say_bulk("bulk_column_fee"), say_bulk("bulk_column_payee_fee"),
+        say_bulk("bulk_column_error")})
+    csv.text(title.in(lang));
+  csv.end_row();
+}
+
+void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, Lang lang) {
+  const BulkRow& row = item.row;
+  const Settlement* payment = item.payment ? &**item.payment : nullptr;
+  const auto number = [&](std::string digits) {
+    if (lang == Lang::fr) std::replace(digits.begin(), digits.end(), '.', ',');
+    csv.number(digits);
+  };
+  csv.number(std::to_string(row.number));
+  // With a blank, so that a spreadsheet does not shorten it to 2.2E+11.
+  if (const auto digits = std::to_string(row.payee.digits()); row.payee)
+    csv.text(digits.substr(0, 3) + ' ' + digits.substr(3));
+  else
+    csv.text(row.party ? row.party.text() : row.given_payee);
+  if (row.amount != 0)
+    number(format_amount(row.amount, job.currency));
+  else
+    csv.text(row.given_amount);
+  csv.text(job.currency.code()).text(row.reference).text(row.name).text(status_in(lang, item.status()));
+  csv.text(operator_of(item) == in_house ? say_file("in_the_house").in(lang) : operator_of(item));
+  csv.text(payment ? payment->id.text() : "").text(payment ? payment->bank_reference : "");
+  if (payment && item.status() != BulkItemStatus::FAILED)
+    number(format_amount(payment->fee, job.currency));
+  else
+    csv.text("");
+  number(item.payee_fee);
+  const bool failed = payment && !payment->failure_code.empty();
+  std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
+  for (const BulkError& error : row.errors) why += (why.empty() ? "" : " ") + message_of(error, job, lang);
+  csv.text(why).end_row();
+}
+
+/// Reads the rows in pages, so that 100,000 of them need no more memory than their text.
+void write_result(Desk desk, const TicketPtr& ticket, const std::shared_ptr<CsvFile>& result,
+                  const ReadBulkItems& page) {
+  desk.ask<BulkItemPage>(&FrontActors::bulk, page, ticket, [=](Ticket& t, const BulkItemPage& found) {
+    if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
+    for (const BulkItem& item : found.items) write_result_row(result->csv, *found.job, item, t.lang);
+    if (found.next == 0)
+      return t.answer(download(result_name(*found.job, t.lang), std::move(result->text).str()));
+    auto next = page;
+    next.after = found.next;
+    write_result(desk, ticket, result, next);
+  });
+}
+
+/// It has no example row, because somebody would pay it.
+Response template_in(Lang lang, bool as_workbook) {
+  std::vector<SheetCell> titles;
+  for (const Text& title :
+       {say_file("template_name"), say_file("template_reference"), say_file("template_phone"),
+        say_file("template_amount"), say_file("template_purpose")})
+    titles.push_back({title.in(lang)});
+  const auto name = say_file("template_file").in(lang);
+  if (as_workbook) return download(name + ".xlsx", write_workbook(name, {titles}, {1, 2}));
+  CsvFile file(lang);
+  for (const SheetCell& title : titles) file.csv.text(title.text);
+  file.csv.end_row();
+  return download(name + ".csv", std::move(file.text).str());
+}
+
+/// A link in a browser cannot set Accept-Language.
+std::optional<Lang> lang_in_query(Call& call, const Query& query) {
+  const auto& tag = query["lang"];
+  for (const Lang lang : {Lang::en, Lang::fr})
+    if (tag == to_string(lang)) return lang;
+  if (!tag.empty()) call.errors.push_back(not_allowed("lang", tag, verbatim("en, fr")));
+  return std::nullopt;
+}
+}  // namespace
+
+Task bulk_template(Call& call) {
+  const auto query = query_of(call, {"format", "lang"});
+  if (!query) return {};
+  const auto& format = (*query)["format"];
+  if (!format.empty() && format != "csv" && format != "xlsx")
+    call.errors.push_back(not_allowed("format", format, verbatim("csv, xlsx")));
+  return [lang = lang_in_query(call, *query), as_workbook = format == "xlsx"](Desk, const TicketPtr& ticket) {
+    ticket->answer(template_in(lang.value_or(ticket->lang), as_workbook));
+  };
+}
+
+Task bulk_result(Call& call) {
+  const auto query = query_of(call, {"lang"});
+  const auto id = id_in_path<BulkId>(call);
+  if (!query || !id) return {};
+  return [id = *id, lang = lang_in_query(call, *query)](Desk desk, const TicketPtr& ticket) {
+    ticket->lang = lang.value_or(ticket->lang);
+    const auto file = std::make_shared<CsvFile>(ticket->lang);
+    write_result_titles(file->csv, ticket->lang);
+    write_result(desk, ticket, file, {.job = id, .after = 0, .limit = result_page});
+  };
+}
+}  // namespace settled

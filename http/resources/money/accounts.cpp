@@ -1,0 +1,326 @@
+// Accounts: open, list, change and fund them; their entries.
+#include "domain/records/decisions.hpp"
+#include "domain/rules/funding.hpp"
+#include "domain/written/written_phone.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/digest.hpp"
+#include "http/json/account_fields.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/partner_view.hpp"
+#include "http/resources/operating/timelines.hpp"
+#include "http/resources/resources.hpp"
+#include "security/digest.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/hex.hpp"
+
+namespace settled {
+namespace {
+/// A change that waits for a second person, who approves it as a record of this type.
+void answer_proposal(Ticket& ticket, const AccountChanged& changed, const RecordType& type) {
+  answer_json(ticket, 202, [&](std::string& out) {
+    const auto path = "/api/v1/records/" + std::string(type.name) + '/' + percent_encoded(changed.proposal);
+    out += '{';
+    append_json_member(out, "id", changed.account.id.text());
+    append_json_member(out, "waits_for", "approval");
+    append_json_member(out, "record", changed.proposal);
+    append_json_member(out, "shown", changed.shown);
+    append_json_member(out, "digest", hex_of(sha256(changed.shown)));
+    append_json_member(out, "approve", path + "/approve");
+    append_json_name(out, "account");
+    append_account(out, changed.account);
+    out += '}';
+  });
+}
+
+Task open(Call& call) {
+  auto account = body_of(call, parse_account(call.request.body, call.plans));
+  if (!account) return {};
+  return ask<AccountChanged>(&FrontActors::ledger, OpenAccount{call.acting(), std::move(*account)},
+                             [](Ticket& ticket, const AccountChanged& changed) {
+                               const Account& opened = changed.account;
+                               if (changed.refusal.code != Errc::ok) {
+                                 auto problem = refusal_of(ticket.route, changed.refusal);
+                                 if (opened.id) problem.existing_id = opened.id.text();
+                                 return ticket.refuse(problem);
+                               }
+                               if (!changed.proposal.empty())
+                                 return answer_proposal(ticket, changed, account_terms_type);
+                               auto response = json_response(201);
+                               response.headers.emplace_back("Location",
+                                                             "/api/v1/accounts/" + opened.id.text());
+                               append_account(response.body, opened);
+                               ticket.answer(std::move(response));
+                             });
+}
+
+Task list_of_kind(Call& call, std::string_view fixed_kind) {
+  std::vector<std::string_view> known{"bank", "currency", "limit", "cursor"};
+  if (fixed_kind.empty()) known.insert(known.end(), {"kind", "msisdn"});
+  const auto query = query_of(call, known);
+  if (!query) return {};
+  ListAccounts question;
+  question.kind = fixed_kind.empty() ? std::string_view((*query)["kind"]) : fixed_kind;
+  if (!question.kind.empty() && !account_kind_from(question.kind))
+    call.errors.push_back(
+        not_allowed("kind", question.kind,
+                    verbatim("nostro, vostro, wallet, treasury, fee, suspense, clearing, transit")));
+  question.bank = bank_filter(call, *query, "bank");
+  if (const std::string number((*query)["msisdn"]); !number.empty()) {
+    const auto phone = phone_from(number, call.plans, {.currency = (*query)["currency"]});
+    if (phone)
+      question.phone = *phone;
+    else
+      call.errors.push_back(not_allowed("msisdn", number, phone.refusal().allowed));
+  }
+  question.currency = currency_filter(call, *query);
+  question.limit = limit_of(call, *query);
+  question.after = cursor_of(call, *query);
+  question.only_bank = call.only_bank();
+  question.only_owner = call.client().only_owner();
+  return search<AccountPage>(std::move(question), [](Ticket& ticket, const AccountPage& page) {
+    answer_page(ticket, page.accounts, page.next ? base32(page.next) : "", append_account);
+  });
+}
+Task list_accounts(Call& call) { return list_of_kind(call, ""); }
+Task list_nostro(Call& call) { return list_of_kind(call, "nostro"); }
+Task list_vostro(Call& call) { return list_of_kind(call, "vostro"); }
+
+/// Finds the account first, because only it knows its currency. `next(ticket, account)` makes the task that
+/// follows, or answers and returns nothing.
+template <class Next>
+Task with_account(AccountId id, Next next) {
+  return [=](Desk desk, const TicketPtr& ticket) {
+    desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, ticket,
+                          [=](Ticket& t, const AccountPage& found) {
+                            if (found.accounts.empty() || !sees(t, found.accounts.front()))
+                              return t.refuse(nothing_here(say("no_such_account")));
+                            if (const Task task = next(t, found.accounts.front())) task(desk, ticket);
+                          });
+  };
+}
+
+Task show_account(Call& call) {
+  query_of(call);
+  const auto id = id_in_path<AccountId>(call);
+  if (!id) return {};
+  return with_account(*id, [](Ticket& ticket, const Account& account) {
+    answer_json(ticket, 200, [&](std::string& out) { append_account(out, account); });
+    return Task{};
+  });
+}
+
+/// The amounts of a change, now that the account's currency is known.
+std::vector<Refusal> read_amounts(ChangeAccount& change, const AccountChangeIn& in, Currency currency) {
+  std::vector<Refusal> errors;
+  const auto read = [&](const std::optional<std::string>& text, std::string_view field, std::int64_t& value) {
+    if (!text) return;
+    auto minor = parse_signed_amount(*text, currency);
+    if (minor) {
+      value = *minor;
+      return;
+    }
+    minor.refusal().field = field;
+    errors.push_back(std::move(minor.refusal()));
+  };
+  read(in.floor, "/floor", change.floor);
+  read(in.low, "/low_threshold", change.low);
+  read(in.high, "/high_threshold", change.high);
+  return errors;
+}
+
+Task change(Call& call) {
+  const auto id = id_in_path<AccountId>(call);
+  if (!id) return {};
+  const auto in = body_of(call, parse_account_change(call.request.body));
+  if (!in) return {};
+  ChangeAccount wanted;
+  wanted.caller = call.acting();
+  wanted.id = *id;
+  wanted.status = in->status;
+  wanted.tier = in->tier;
+  wanted.set_floor = in->floor.has_value();
+  wanted.set_low = in->low_given;
+  wanted.set_high = in->high_given;
+  return with_account(*id, [wanted, in = *in](Ticket& ticket, const Account& account) {
+    auto question = wanted;
+    if (auto errors = read_amounts(question, in, account.currency); !errors.empty()) {
+      ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
+      return Task{};
+    }
+    return ask<AccountChanged>(
+        &FrontActors::ledger, std::move(question), [](Ticket& t, const AccountChanged& changed) {
+          if (refused(t, changed.refusal)) return;
+          if (!changed.proposal.empty()) return answer_proposal(t, changed, account_terms_type);
+          answer_json(t, 200, [&](std::string& out) { append_account(out, changed.account); });
+        });
+  });
+}
+
+Task list_entries(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  const auto id = id_in_path<AccountId>(call);
+  if (!query || !id) return {};
+  ReadEntries question;
+  question.account = *id;
+  question.limit = limit_of(call, *query);
+  question.before = number_cursor_of(call, *query);
+  return with_account(*id, [question](Ticket&, const Account& account) {
+    return ask<EntryPage>(
+        &FrontActors::reader, question, [currency = account.currency](Ticket& ticket, const EntryPage& page) {
+          answer_page(ticket, page.entries, page.next > 0 ? std::to_string(page.next) : "",
+                      [&](std::string& out, const EntryView& entry) { append_entry(out, entry, currency); });
+        });
+  });
+}
+
+Task fund(Call& call) {
+  const auto id = id_in_path<AccountId>(call);
+  if (!id) return {};
+  auto in = body_of(call, parse_funding(call.request.body));
+  if (!in) return {};
+  const Money amount = in->amount;
+  const auto digest = funding_digest(*id, *in);
+  return ask<AccountChanged>(&FrontActors::ledger,
+                             FundAccount{.caller = call.acting(),
+                                         .idempotency_key = *idempotency_key_of(call.request),
+                                         .request_digest = digest,
+                                         .account = *id,
+                                         .amount = amount,
+                                         .reference = std::move(in->reference),
+                                         .value_date = std::move(in->value_date)},
+                             [amount](Ticket& ticket, const AccountChanged& changed) {
+                               if (refused(ticket, changed.refusal)) return;
+                               if (!changed.proposal.empty())
+                                 return answer_proposal(ticket, changed, funding_type);
+                               auto response = json_response(201);
+                               if (changed.replayed) mark_replayed(response);
+                               std::string& out = response.body;
+                               out += '{';
+                               append_json_name(out, "account");
+                               append_account(out, changed.account);
+                               append_json_member(out, "journal", changed.journal.text());
+                               append_json_member(out, "amount",
+                                                  format_amount(amount.minor, amount.currency));
+                               append_json_member(out, "currency", amount.currency.code());
+                               out += '}';
+                               ticket.answer(std::move(response));
+                             });
+}
+}  // namespace
+
+Resource account_resource() {
+  return {
+      .schemas = R"json({
+"AccountKind": {"enum": ["nostro", "vostro", "wallet", "treasury", "fee", "suspense", "clearing", "transit"]},
+"Tier": {"type": "integer", "minimum": 0, "maximum": 9, "description": "Of a wallet: how well its owner is known. The records wallet_limits have the limits of each tier."},
+"NewAccount": {"type": "object", "additionalProperties": false},
+"Account": {"type": "object"},
+"AccountChange": {"type": "object", "additionalProperties": false, "minProperties": 1, "properties": {
+  "status": {"enum": ["open", "closed"]}, "tier": {"$ref": "#/components/schemas/Tier"}, "floor": {"type": ["string", "number"], "description": "Zero, or a negative amount for a credit line."},
+  "low_threshold": {"type": ["string", "number", "null"]}, "high_threshold": {"type": ["string", "number", "null"], "description": "Null: none."}}},
+"Funding": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
+  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "reference": {"type": "string", "minLength": 1, "maxLength": 35, "description": "Of the payment, as in the bank's statement. An account gets the money of a reference once. Required in production."},
+  "value_date": {"type": "string", "format": "date"}}},
+"FundingProposal": {"type": "object", "required": ["id", "waits_for", "record", "shown", "digest", "approve"], "properties": {
+  "id": {"type": "string", "description": "Of the account."},
+  "waits_for": {"const": "approval"}, "record": {"type": "string"}, "shown": {"type": "string", "description": "What the second person approves."},
+  "digest": {"type": "string"}, "approve": {"type": "string", "description": "Where to send the digest."},
+  "account": {"$ref": "#/components/schemas/Account", "description": "As it is until the approval."}}},
+"Funded": {"type": "object", "required": ["account", "journal", "amount", "currency"], "properties": {
+  "account": {"$ref": "#/components/schemas/Account"}, "journal": {"type": "string"},
+  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"}}},
+"Entry": {"type": "object", "required": ["version", "journal", "amount", "currency", "direction", "balance_after", "at"], "properties": {
+  "version": {"type": "integer"}, "journal": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"},
+  "currency": {"$ref": "#/components/schemas/Currency"}, "direction": {"enum": ["debit", "credit"]},
+  "balance_after": {"$ref": "#/components/schemas/AmountText"}, "at": {"$ref": "#/components/schemas/Time"}}}
+})json",
+      .routes = {
+          {.method = "POST",
+           .pattern = "/api/v1/accounts",
+           .summary = "Open an account",
+           .needs = Scope::accounts_write,
+           .control = Control::two_people,
+           .body = "NewAccount",
+           .status = 201,
+           .answer = "Account",
+           .refusals = {Errc::amount_decimals, Errc::amount_overflow, Errc::unknown_currency,
+                        Errc::account_exists},
+           .other_answers = {{202, "Opened. Its credit line or its tier waits for a second person",
+                              "FundingProposal"}},
+           .read = open},
+          {.method = "GET",
+           .pattern = "/api/v1/accounts",
+           .summary = "Accounts, oldest first",
+           .needs = Scope::accounts_read,
+           .answer = "[Account]",
+           .parameters = {"kind", "bank", "msisdn", "currency"},
+           .refusals = {Errc::search_too_long},
+           .read = list_accounts},
+          {.method = "GET",
+           .pattern = "/api/v1/accounts/nostro",
+           .summary = "Nostro accounts",
+           .needs = Scope::accounts_read,
+           .answer = "[Account]",
+           .parameters = {"bank", "currency"},
+           .refusals = {Errc::search_too_long},
+           .read = list_nostro},
+          {.method = "GET",
+           .pattern = "/api/v1/accounts/vostro",
+           .summary = "Vostro accounts",
+           .needs = Scope::accounts_read,
+           .answer = "[Account]",
+           .parameters = {"bank", "currency"},
+           .refusals = {Errc::search_too_long},
+           .read = list_vostro},
+          {.method = "GET",
+           .pattern = "/api/v1/accounts/{id}",
+           .summary = "One account with its balance",
+           .needs = Scope::accounts_read,
+           .answer = "Account",
+           .refusals = {Errc::not_found},
+           .read = show_account},
+          {.method = "PATCH",
+           .pattern = "/api/v1/accounts/{id}",
+           .summary = "Change an account's status, floor or thresholds",
+           .needs = Scope::accounts_write,
+           .control = Control::two_people,
+           .body = "AccountChange",
+           .answer = "Account",
+           .refusals = {Errc::not_found, Errc::unknown_account, Errc::amount_decimals, Errc::amount_overflow},
+           .other_answers = {{202, "The credit line or the tier waits for a second person",
+                              "FundingProposal"}},
+           .read = change},
+          {.method = "GET",
+           .pattern = "/api/v1/accounts/{id}/entries",
+           .summary = "Entries of an account, newest first",
+           .needs = Scope::accounts_read,
+           .answer = "[Entry]",
+           .refusals = {Errc::not_found},
+           .read = list_entries},
+          {.method = "GET",
+           .pattern = "/api/v1/accounts/{id}/timeline",
+           .summary = "Everything that happened to an account",
+           .needs = Scope::accounts_read,
+           .answer = "[Event]",
+           .refusals = {Errc::not_found},
+           .read = read_timeline<AccountId>},
+          {.method = "POST",
+           .pattern = "/api/v1/accounts/{id}/fund",
+           .summary = "Record money that has come in for an account",
+           .needs = Scope::accounts_write,
+           .control = Control::two_people,
+           .moves_money = true,
+           .body = "Funding",
+           .status = 201,
+           .answer = "Funded",
+           .refusals =
+               with_amount(with_key({Errc::currency_mismatch, Errc::account_closed, Errc::reference_exists,
+                                     Errc::not_found, Errc::unknown_account, Errc::forbidden})),
+           .other_answers = {{202, "Above the daily sum of one client: a second person approves it",
+                              "FundingProposal"}},
+           .read = fund},
+      }};
+}
+}  // namespace settled

@@ -1,0 +1,89 @@
+// Call-backs of wallet operators: "look, something has happened to this payment". They are not signed, so
+// nothing in their bodies is believed. All that follows is that the operator is asked now, and not at the
+// next regular time. A lost call-back costs a few seconds, and a false one costs a question.
+//
+// No API key is needed. The path has our reference, which cannot be guessed (ledger/bank_reference.hpp).
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/resources/resources.hpp"
+#include "security/hmac.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_value.hpp"
+
+#include <string>
+
+namespace settled {
+namespace {
+void thank(Ticket& ticket, std::string_view finding) {
+  answer_json(ticket, 200, [&](std::string& out) {
+    out += '{';
+    append_json_bool(out, "received", true);
+    append_json_member(out, "finding", finding);
+    out += '}';
+  });
+}
+
+/// Nothing that the operator says can change these two.
+bool settled_for_good(const Settlement& s) {
+  return s.status == Status::COMPLETED || s.status == Status::FAILED;
+}
+
+/// Empty if the body names none.
+std::string amount_in(std::string_view body) {
+  const auto json = json_value_from(body);
+  const JsonValue* amount = json ? json->member("amount") : nullptr;
+  return amount ? amount->text : "";
+}
+
+std::string_view finding_of(const Settlement& s, const std::string& claimed) {
+  const auto minor = parse_amount(claimed, s.order.amount.currency);
+  if (!claimed.empty() && (!minor || *minor != s.order.amount.minor)) return "other_amount";
+  if (settled_for_good(s)) return "already_final";
+  return s.status == Status::EXECUTING ? "before_the_answer" : "expected";
+}
+
+Task receive(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  if (!id) return {};
+  return [id = *id, proof = std::string(call.slot(1)), claimed = amount_in(call.request.body)](
+             Desk desk, const TicketPtr& ticket) {
+    // Anybody can call this. So only a few at a time may ask the reader, which others need, too.
+    const auto& under_way = desk.self->state.callbacks;
+    if (*under_way >= desk.self->state.limits.callbacks_max)
+      return ticket->refuse(problem_of({Errc::overloaded, "", say("busy")}, MoneyState::none));
+    ++*under_way;
+    const std::shared_ptr<void> place(nullptr, [under_way](void*) { --*under_way; });
+    desk.ask<SettlementFound>(
+        &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
+          const Settlement& s = found.settlement;
+          if (!found.found || !equal_in_constant_time(proof, s.reference))
+            return t.refuse(nothing_here(say("no_such_settlement")));
+          const auto finding = finding_of(s, claimed);
+          if (settled_for_good(s)) return thank(t, finding);
+          desk.ask<Count>(&FrontActors::intake, WatchEnded{{s}}, ticket,
+                          [place, finding](Ticket& answered, const Count&) { thank(answered, finding); });
+        });
+  };
+}
+
+Route route(std::string_view method) {
+  return {.method = method,
+          .pattern = "/api/v1/callbacks/{id}/{proof}",
+          .summary = "For wallet operators: something has happened to a payment",
+          .needs = Scope::open,
+          .control = Control::free,
+          .answer = "CallbackReceived",
+          .refusals = {Errc::not_found},
+          .read = receive};
+}
+}  // namespace
+
+Resource callback_resource() {
+  return {.schemas = R"json({
+"CallbackReceived": {"type": "object", "required": ["received", "finding"], "properties": {
+  "finding": {"enum": ["expected", "before_the_answer", "already_final", "other_amount"]},
+  "received": {"type": "boolean", "description": "The operator is asked for the payment's state."}}}
+})json",
+          .routes = {route("POST"), route("PUT")}};
+}
+}  // namespace settled

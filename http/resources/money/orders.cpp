@@ -1,0 +1,308 @@
+// POST /api/v1/settlements, one order or many: reads them and answers with their receipts.
+#include "http/resources/money/orders.hpp"
+
+#include "domain/bank.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/digest.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/partner_view.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/general.hpp"
+
+#include <fmt/format.h>
+
+#include <iterator>
+
+namespace settled {
+namespace {
+std::string today_of(const Call& call) {
+  std::string text;
+  append_json_time(text, call.now);
+  return text.substr(1, 10);
+}
+
+/// A day that was not asked for is no earliest day. What "today" is depends on the window's zone, not on UTC.
+SettlementOrder order_of(OrderIn& in) {
+  if (in.order.settlement_date != in.asked_date) in.order.settlement_date.clear();
+  return std::move(in.order);
+}
+
+/// A client of another participant sends orders only with its own bank as payer.
+std::optional<Refusal> not_its_own(const Call& call, const OrderIn& in) {
+  const auto& own = call.only_bank();
+  if (own.empty() || one_bank(in.order.from_bank, own)) return std::nullopt;
+  return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", call.caller(), in.order.from_bank),
+                 own == no_bank ? say("participant_no_bank") : verbatim(own)};
+}
+
+void read_one(Call& call, NewOrders& orders) {
+  auto in = body_of(call, parse_order(call.request.body, today_of(call)));
+  if (!in) return;
+  if (auto foreign = not_its_own(call, *in)) return call.errors.push_back(std::move(*foreign));
+  orders.orders.caller = call.acting();
+  orders.wait = preferred_wait(call.request);
+  const auto digest = order_digest(*in);
+  orders.orders.orders.push_back(
+      {*idempotency_key_of(call.request), digest, order_of(*in), call.request.trace_id});
+}
+
+void read_batch(Call& call, NewOrders& orders) {
+  auto in = body_of(call, parse_batch(call.request.body, today_of(call)));
+  if (!in) return;
+  orders.orders.caller = call.acting();
+  orders.batch = true;
+  const auto key = *idempotency_key_of(call.request);
+  for (std::size_t i = 0; i < in->orders.size(); ++i) {
+    auto& element = in->orders[i];
+    if (element)
+      if (auto foreign = not_its_own(call, *element.value)) {
+        foreign->field = order_pointer(i) + foreign->field;
+        element.errors.push_back(std::move(*foreign));
+        element.value.reset();
+      }
+    orders.elements.push_back(std::move(element.errors));
+    if (!element) continue;
+    auto own = std::move(element.value->idempotency_key);
+    const auto digest = order_digest(*element.value);
+    orders.orders.orders.push_back({own.empty() ? key + '/' + std::to_string(i) : std::move(own), digest,
+                                    order_of(*element.value), call.request.trace_id,
+                                    std::move(element.value->former_key)});
+  }
+}
+
+Problem problem_of(const Submission& submission) {
+  auto problem = settled::problem_of(submission.refusal, money_after(submission.refusal));
+  if (submission.settlement->id) problem.existing_id = submission.settlement->id.text();
+  return problem;
+}
+
+std::string location(SettlementId id) { return "/api/v1/settlements/" + id.text(); }
+
+Response receipt(const Submission& submission, const Ticket& ticket) {
+  auto response = json_response(202);
+  response.headers.emplace_back("Location", location(submission.settlement->id));
+  if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
+  response.body.reserve(900);
+  append_receipt(response.body, submission.settlement, ticket);
+  return response;
+}
+
+/// After Prefer: wait. `settlement` is as it was at the end of the wait.
+void answer_waited(Ticket& ticket, const Settlement& settlement, bool replayed) {
+  auto response = json_response(final_status(settlement.status) ? 200 : 202);
+  response.headers.emplace_back("Location", location(settlement.id));
+  response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(ticket.orders->wait->count()));
+  if (replayed) mark_replayed(response);
+  response.body.reserve(1400);
+  append_settlement(response.body, settlement, ticket);
+  ticket.answer(std::move(response));
+}
+
+/// Waits until the settlement is final, or the client's patience ends. The order is durable, so the answer is
+/// a success whatever happens to the waiting.
+void wait_for_end(Desk desk, const TicketPtr& ticket, const SettlementPtr& recorded, bool replayed) {
+  const auto self = desk.self;
+  const auto answer_max = self->state.limits.answer_max;
+  const auto wait = *ticket->orders->wait;
+  const auto answer = [=](const Settlement& settlement) {
+    guarded(ticket, [&] { answer_waited(*ticket, settlement, replayed); });
+  };
+  // If the intake does not know the settlement any more, or does not answer, the database knows its state.
+  const auto look_up = [=] {
+    self->request(self->state.actors.reader, answer_max, ReadSettlement{recorded->id})
+        .then([=](SettlementFound& found) { answer(found.found ? found.settlement : recorded); },
+              [=](caf::error&) { answer(recorded); });
+  };
+  self->request(self->state.actors.intake, wait + answer_max, AwaitSettlement{recorded->id, wait})
+      .then([=](SettlementFound& found) { found.found ? answer(found.settlement) : look_up(); },
+            [=](caf::error&) { look_up(); });
+}
+
+void answer_one(Desk desk, const TicketPtr& ticket, const Submission& submission) {
+  if (submission.kind == Submission::Kind::refused) return ticket->refuse(problem_of(submission));
+  const bool replayed = submission.kind == Submission::Kind::replayed;
+  if (ticket->orders->answer) return ticket->answer(ticket->orders->answer(submission, *ticket));
+  if (ticket->orders->reply) return ticket->orders->reply(desk, ticket, submission);
+  auto again = receipt(submission, *ticket);
+  auto first = ticket->orders->wait ? Response{} : again;
+  if (!replayed) mark_replayed(again);
+  desk.self->state.replays->keep(ticket->orders->key, std::move(again));
+  if (!ticket->orders->wait) return ticket->answer(std::move(first));
+  if (final_status(submission.settlement->status))
+    return answer_waited(*ticket, submission.settlement, replayed);
+  wait_for_end(desk, ticket, submission.settlement, replayed);
+}
+
+void append_element(std::string& out, const Submission& s, std::size_t index, const Ticket& ticket) {
+  if (s.kind == Submission::Kind::refused) {
+    auto problem = problem_of(s);
+    // The ledger speaks of one order; the client sent many.
+    for (Refusal& error : problem.errors)
+      if (error.field.empty() || error.field.starts_with('/'))
+        error.field = order_pointer(index) + error.field;
+    fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
+    append_refusal_members(out, problem, ticket.lang);
+    if (!problem.existing_id.empty()) append_json_member(out, "existing", problem.existing_id);
+    return;
+  }
+  out += "\"status\":202";
+  if (s.kind == Submission::Kind::replayed) out += ",\"replayed\":true";
+  append_json_name(out, "settlement");
+  append_receipt(out, s.settlement, ticket);
+}
+
+/// The refusals of malformed orders and the results of the others, in the batch's order.
+void answer_batch(Ticket& ticket, const std::vector<Submission>& results) {
+  const auto& elements = ticket.orders->elements;
+  auto response = json_response(200);
+  std::string& out = response.body;
+  out.reserve(200 + elements.size() * 900);
+  out += "{\"results\":[";
+  std::size_t next = 0, accepted = 0, replayed = 0, refused = 0;
+  for (std::size_t i = 0; i < elements.size(); ++i) {
+    fmt::format_to(std::back_inserter(out), "{}{{\"index\":{},", i == 0 ? "" : ",", i);
+    if (!elements[i].empty()) {
+      const auto problem = settled::problem_of(elements[i], MoneyState::untouched);
+      fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
+      append_refusal_members(out, problem, ticket.lang);
+      ++refused;
+    } else {
+      const Submission& s = results.at(next++);
+      append_element(out, s, i, ticket);
+      ++(s.kind == Submission::Kind::accepted   ? accepted
+         : s.kind == Submission::Kind::replayed ? replayed
+                                                : refused);
+    }
+    out += '}';
+  }
+  fmt::format_to(std::back_inserter(out), R"(],"accepted":{},"replayed":{},"refused":{}}})", accepted,
+                 replayed, refused);
+  ticket.answer(std::move(response));
+}
+/// The same order again, for one that ended unpaid. Its key is made of the old id, so that a second request
+/// pays nothing twice.
+SubmitSettlements order_again(const Settlement& ended, const Caller& caller, const std::string& trace_id) {
+  OrderIn in{.order = ended.order, .asked_date = {}, .idempotency_key = "retry-" + ended.id.text()};
+  in.order.settlement_date.clear();  // its day is over: the order goes into the next session
+  const auto digest = order_digest(in);
+  return {.caller = caller, .orders = {{in.idempotency_key, digest, std::move(in.order), trace_id}}};
+}
+
+Task retry(Call& call) {
+  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  const auto id = id_in_path<SettlementId>(call);
+  if (!id) return {};
+  return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](Desk desk,
+                                                                              const TicketPtr& ticket) {
+    desk.ask<SettlementFound>(
+        &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
+          const Settlement& s = found.settlement;
+          if (!found.found || (!t.only_bank.empty() && !one_bank(t.only_bank, s.order.from_bank)))
+            return t.refuse(nothing_here(say("no_such_settlement")));
+          // Not what failed at an operator: another one may have collected it since.
+          const bool of_a_client = s.order.kind == OrderKind::settlement ||
+                                   (s.order.kind == OrderKind::collection && !at_operators(s.order));
+          if (!of_a_client || (s.status != Status::FAILED && s.status != Status::ROLLED_BACK))
+            return t.refuse(settled::problem_of(
+                Refusal{Errc::illegal_transition, "path:id", say("no_retry", id.text(), to_string(s.status)),
+                        say("ended_unpaid")},
+                MoneyState::untouched));
+          desk.ask<Submissions>(&FrontActors::intake, order_again(s, caller, trace_id), ticket,
+                                [](Ticket& asked, const Submissions& answer) {
+                                  const Submission& one = answer.results.at(0);
+                                  if (one.kind == Submission::Kind::refused)
+                                    return asked.refuse(problem_of(one));
+                                  asked.answer(receipt(one, asked));
+                                });
+        });
+  };
+}
+}  // namespace
+
+void answer_orders(Desk desk, const TicketPtr& ticket, const Submissions& answer) {
+  if (ticket->orders->batch) return answer_batch(*ticket, answer.results);
+  answer_one(desk, ticket, answer.results.at(0));
+}
+
+Resource order_resource() {
+  return {
+      .schemas = R"json({
+"Order": {"type": "object", "additionalProperties": false, "required": [], "properties": {
+    "past_date": {"enum": ["refuse", "today"], "default": "refuse", "description": "What happens to a settlement_date that is over. Not part of what makes two requests the same."}},
+  "examples": [{"obligation_id": "OB-1", "from_bank": "ABIDCIAB", "to_bank": "DAKRSNDA", "amount": "150000", "currency": "XOF"}]},
+"BatchOrder": {"type": "object", "additionalProperties": false, "required": [], "properties": {
+    "idempotency_key": {"type": "string", "minLength": 1, "maxLength": 255, "description": "The header's key, a slash and the index when left out."},
+    "former_key": {"type": "string", "minLength": 1, "maxLength": 255, "description": "A key under which this order may have been sent before. If it was, that order is the answer."},
+    "past_date": {"enum": ["refuse", "today"], "default": "refuse"}}},
+"Orders": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/BatchOrder"}},
+"Batch": {"oneOf": [{"$ref": "#/components/schemas/Orders"},
+  {"type": "object", "additionalProperties": false, "required": ["orders"], "properties": {"orders": {"$ref": "#/components/schemas/Orders"}}}]},
+"Receipt": {"type": "object", "description": "What the first commit recorded; a replay is equal byte for byte.",
+  "required": ["id", "status", "reference", "created_at", "checkpoints", "failure", "links"],
+  "properties": {"id": {"type": "string"}, "status": {"enum": ["EXECUTING", "FAILED", "PENDING", "VALIDATING", "COMPLETED"], "description": "COMPLETED at once: both banks have their accounts here."},
+    "reference": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
+    "checkpoints": {"type": "array", "items": {"$ref": "#/components/schemas/Checkpoint"}},
+    "failure": {"$ref": "#/components/schemas/Failure"}, "value_date": {"type": ["string", "null"], "format": "date", "description": "The business day that it counts for."},
+    "next_cut_off": {"$ref": "#/components/schemas/Time"}, "waiting": {"$ref": "#/components/schemas/Waiting"},
+    "links": {"$ref": "#/components/schemas/Links"}}},
+"BatchAnswer": {"type": "object", "required": ["results", "accepted", "replayed", "refused"], "properties": {
+  "results": {"type": "array", "items": {"type": "object", "required": ["index", "status"], "properties": {
+    "index": {"type": "integer"}, "status": {"type": "integer"}, "replayed": {"type": "boolean"},
+    "settlement": {"$ref": "#/components/schemas/Receipt"}, "code": {"type": "string"}, "detail": {"type": "string"},
+    "errors": {"type": "array", "items": {"$ref": "#/components/schemas/FieldError"}}, "existing": {"type": "string"}}}},
+  "accepted": {"type": "integer"}, "replayed": {"type": "integer"}, "refused": {"type": "integer"}}}
+})json",
+      .routes = {
+          {.method = "POST",
+           .pattern = "/api/v1/settlements",
+           .summary = "Settle one obligation",
+           .needs = Scope::settlements_write,
+           .control = Control::own_money,
+           .moves_money = true,
+           .body = "Order",
+           .status = 202,
+           .answer = "Receipt",
+           .parameters = {"Prefer", "traceparent"},
+           // What an order can be refused with before anything is recorded.
+           .refusals = with_amount(
+               with_key({Errc::same_bank, Errc::currency_mismatch, Errc::unknown_bank, Errc::account_closed,
+                         Errc::no_rail, Errc::amount_below_min, Errc::amount_above_max, Errc::date_past,
+                         Errc::window_closed, Errc::bank_suspended, Errc::obligation_exists})),
+           .other_answers = {{202,
+                              "Recorded: being settled, or waiting. With Prefer: wait, the settlement as it "
+                              "stands",
+                              "Receipt|Settlement"},
+                             {200, "With Prefer: wait, the final state", "Settlement"}},
+           .read_orders = read_one,
+           .keeps_receipt = true},
+          {.method = "POST",
+           .pattern = "/api/v1/settlements/batch",
+           .summary = "Settle up to 1,000 obligations",
+           .needs = Scope::settlements_write,
+           .control = Control::own_money,
+           .moves_money = true,
+           .body = "Batch",
+           .answer = "BatchAnswer",
+           .parameters = {"traceparent"},
+           .refusals = {Errc::idempotency_key_missing},
+           .read_orders = read_batch,
+           .large_body = true},
+          {.method = "POST",
+           .pattern = "/api/v1/settlements/{id}/retry",
+           .summary = "Send an order again that ended unpaid",
+           .needs = Scope::settlements_write,
+           .control = Control::own_money,
+           .moves_money = true,
+           .key_in_body = true,
+           .body = Route::no_body,
+           .status = 202,
+           .answer = "Receipt",
+           .refusals = {Errc::not_found, Errc::illegal_transition, Errc::obligation_exists,
+                        Errc::unknown_bank, Errc::account_closed, Errc::no_rail, Errc::window_closed,
+                        Errc::bank_suspended},
+           .read = retry},
+      }};
+}
+}  // namespace settled

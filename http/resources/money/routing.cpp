@@ -1,0 +1,205 @@
+// Why a payment took its way, and which way the last payments would have taken with other weights. Both are
+// computed from the facts that were recorded with each choice (domain/wallets/way.hpp).
+#include "domain/wallets/way.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_payment.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+
+#include <map>
+#include <set>
+
+namespace settled {
+namespace {
+/// The connector and the operator of the chosen way.
+std::string chosen(const WayChoice& choice) {
+  if (!choice.chosen) return {};
+  const Way& way = choice.ways[*choice.chosen];
+  return way.connector + ' ' + way.operator_code;
+}
+
+/// The choice that an event has recorded, without the client and the key that caused it.
+std::string choice_in(const std::string& payload) {
+  const auto cause = payload.rfind(R"(,"client":)");
+  return cause == std::string::npos ? payload : payload.substr(0, cause) + '}';
+}
+
+/// True if the recorded facts lead to the recorded choice again.
+bool confirmed(const std::string& recorded) {
+  auto choice = way_choice_from(recorded);
+  if (!choice) return false;
+  choice->choose();
+  return explained(*choice) == recorded;
+}
+
+Task explain(Call& call) {
+  query_of(call);
+  const auto id = id_in_path<SettlementId>(call);
+  if (!id) return {};
+  return search<WaysFound>(
+      ReadWays{.limit = 100, .payment = *id},
+      [](Ticket& ticket, const WaysFound& found) {
+        if (found.choices.empty()) {
+          refused(ticket, {Errc::not_found, "path:id", say_payment("no_such_payment"),
+                           say_payment("id_of_a_payment")});
+          return;
+        }
+        answer_list(ticket, "choices", found.choices, [](std::string& out, const WaysFound::Choice& one) {
+          out += '{';
+          append_json_member(out, "settlement", one.settlement.text());
+          append_json_bool(out, "confirmed", confirmed(choice_in(one.choice)));
+          append_json_name(out, "choice");
+          out += choice_in(one.choice);
+          out += '}';
+        });
+      },
+      Text());
+}
+
+/// What other weights would have changed.
+struct Comparison {
+  struct Example {
+    SettlementId payment;
+    Money amount;
+    Way before, after;
+  };
+  static constexpr std::size_t examples_max = 20;
+
+  std::int64_t payments = 0, changed = 0, unconfirmed = 0;
+  std::map<std::string, std::pair<std::int64_t, std::int64_t>> by_connector;  // before, after
+  std::vector<Example> examples;
+
+  void add(const WaysFound::Choice& one, const WayWeights& weights) {
+    auto before = way_choice_from(one.choice);
+    if (!before) return;
+    before->choose();
+    if (!before->chosen) return;
+    ++payments;
+    unconfirmed += !confirmed(choice_in(one.choice));
+    WayChoice after = *before;
+    after.weights = weights;
+    after.choose();
+    const Way &was = before->ways[*before->chosen], &is = after.ways[*after.chosen];
+    ++by_connector[was.connector].first;
+    ++by_connector[is.connector].second;
+    if (chosen(*before) == chosen(after)) return;
+    ++changed;
+    if (examples.size() < examples_max) examples.push_back({one.settlement, after.amount, was, is});
+  }
+};
+
+void append_way(std::string& out, std::string_view name, const Way& way) {
+  append_json_name(out, name);
+  out += '{';
+  append_json_member(out, "connector", way.connector);
+  append_json_member(out, "operator", way.operator_code);
+  append_json_number(out, "score", way.score);
+  out += '}';
+}
+
+void append_comparison(std::string& out, const Comparison& result) {
+  out += '{';
+  append_json_number(out, "payments", result.payments);
+  append_json_number(out, "changed", result.changed);
+  append_json_number(out, "unconfirmed", result.unconfirmed);
+  append_json_name(out, "connectors");
+  out += '[';
+  for (const auto& [connector, counts] : result.by_connector) {
+    out += out.back() == '[' ? "{" : ",{";
+    append_json_member(out, "connector", connector);
+    append_json_number(out, "before", counts.first);
+    append_json_number(out, "after", counts.second);
+    out += '}';
+  }
+  out += ']';
+  append_json_name(out, "examples");
+  out += '[';
+  for (const auto& one : result.examples) {
+    out += out.back() == '[' ? "{" : ",{";
+    if (one.payment) append_json_member(out, "payment", one.payment.text());
+    append_json_member(out, "amount", format_amount(one.amount.minor, one.amount.currency));
+    append_json_member(out, "currency", one.amount.currency.code());
+    append_way(out, "before", one.before);
+    append_way(out, "after", one.after);
+    out += '}';
+  }
+  out += "]}";
+}
+
+void answer_what_if(Ticket& ticket, const WaysFound& found, const WayWeights& weights) {
+  Comparison result;
+  for (const auto& one : found.choices) result.add(one, weights);
+  answer_json(ticket, 200, [&](std::string& out) { append_comparison(out, result); });
+}
+
+/// Thousands of choices take a while, so the answer maker computes them.
+Task what_if(Call& call) {
+  const auto in = body_of(call, parse_what_if(call.request.body, call.plans));
+  if (!in) return {};
+  return [in = *in](Desk desk, const TicketPtr& ticket) {
+    const auto compare = [=](Ticket&, const WaysFound& found) {
+      const auto answer = [=](Ticket& t) { answer_what_if(t, found, in.weights); };
+      desk.self->send(desk.self->state.answer_maker, MakeAnswer{ticket, answer});
+    };
+    if (!in.payments.empty())
+      return desk.ask<WaysFound>(&FrontActors::ledger, PlanWays{in.payments}, ticket, compare);
+    desk.search<WaysFound>(ReadWays{.limit = in.last}, ticket, compare, say_payment("fewer_payments"));
+  };
+}
+}  // namespace
+
+Resource routing_resource() {
+  return {
+      .schemas = R"json({
+"WayTerms": {"type": "object", "description": "number: how well the phone number fits to the operator. success: how many of the last payments had a clear answer. cost, funds and speed: the less we pay, the more money we have there, the faster it answers.",
+  "required": ["number", "success", "cost", "funds", "speed"], "properties": {
+  "number": {"type": "integer"}, "success": {"type": "integer"}, "cost": {"type": "integer"}, "funds": {"type": "integer"}, "speed": {"type": "integer"}}},
+"WayChoice": {"type": "object", "required": ["direction", "amount", "currency", "weights", "ways"], "properties": {
+  "direction": {"enum": ["collect", "pay"]}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "weights": {"$ref": "#/components/schemas/WayTerms"}, "connector": {"type": "string"}, "operator": {"type": "string"},
+  "ways": {"type": "array", "items": {"type": "object", "required": ["connector", "operator", "working", "terms", "score"], "properties": {
+    "connector": {"type": "string"}, "operator": {"type": "string"}, "excluded": {"type": "string", "description": "Why it cannot take the payment.", "examples": ["amount", "refused_before"]},
+    "working": {"type": "boolean"}, "after_cut_off": {"type": "boolean"}, "number": {"type": "integer"}, "success": {"type": "integer"}, "answer_ms": {"type": "integer"},
+    "cost": {"$ref": "#/components/schemas/AmountText"}, "funds": {"$ref": "#/components/schemas/AmountText"},
+    "terms": {"$ref": "#/components/schemas/WayTerms"}, "score": {"type": "integer", "description": "0 to 1000: the terms, weighted."}}}}}},
+"Routing": {"type": "object", "required": ["choices"], "properties": {"choices": {"type": "array", "items": {"type": "object", "required": ["settlement", "confirmed", "choice"], "properties": {
+  "settlement": {"type": "string"}, "confirmed": {"type": "boolean", "description": "The recorded facts lead to the same choice again."},
+  "choice": {"$ref": "#/components/schemas/WayChoice"}}}}}},
+"WhatIf": {"type": "object", "additionalProperties": false, "required": ["weights"], "properties": {
+  "last": {"type": "integer", "minimum": 1, "maximum": 10000, "default": 1000, "description": "How many payments."},
+  "payments": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/NewPayment"}, "description": "In place of the last ones. They are not sent."},
+  "weights": {"type": "object", "additionalProperties": false, "required": ["number", "success", "cost", "funds", "speed"], "properties": {
+    "number": {"type": "integer", "minimum": 0, "maximum": 1000}, "success": {"type": "integer", "minimum": 0, "maximum": 1000}, "cost": {"type": "integer", "minimum": 0, "maximum": 1000},
+    "funds": {"type": "integer", "minimum": 0, "maximum": 1000}, "speed": {"type": "integer", "minimum": 0, "maximum": 1000}}}}},
+"WayTaken": {"type": "object", "properties": {"connector": {"type": "string"}, "operator": {"type": "string"}, "score": {"type": "integer"}}},
+"WhatIfAnswer": {"type": "object", "required": ["payments", "changed", "unconfirmed", "connectors", "examples"], "properties": {
+  "payments": {"type": "integer"}, "changed": {"type": "integer", "description": "They would have gone another way."},
+  "unconfirmed": {"type": "integer", "description": "Their recorded facts do not lead to the recorded choice again. Above 0 only if another version of settled made it."},
+  "connectors": {"type": "array", "items": {"type": "object", "required": ["connector", "before", "after"], "properties": {
+    "connector": {"type": "string"}, "before": {"type": "integer"}, "after": {"type": "integer"}}}},
+  "examples": {"type": "array", "items": {"type": "object", "properties": {
+    "payment": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+    "before": {"$ref": "#/components/schemas/WayTaken"}, "after": {"$ref": "#/components/schemas/WayTaken"}}}}}}
+})json",
+      .routes = {
+          {.method = "GET",
+           .pattern = "/api/v1/payments/{id}/routing",
+           .summary = "Why a payment took its way: each operator with its terms, or the reason against it",
+           .needs = house_only(Scope::transfers_read),
+           .answer = "Routing",
+           .refusals = {Errc::not_found, Errc::search_too_long},
+           .read = explain},
+          {.method = "POST",
+           .pattern = "/api/v1/routing/what-if",
+           .summary = "Which way the last payments would have taken with other weights",
+           .needs = house_only(Scope::transfers_read),
+           .control = Control::free,
+           .body = "WhatIf",
+           .answer = "WhatIfAnswer",
+           .refusals = {Errc::search_too_long},
+           .read = what_if},
+      }};
+}
+}  // namespace settled

@@ -1,0 +1,236 @@
+// Settlements as they are recorded: list, state, events, and the cancellation of one that waits.
+#include "domain/bank.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/partner_view.hpp"
+#include "http/resources/operating/timelines.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/general.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace settled {
+namespace {
+const std::vector<std::string_view> filters{
+    "status",         "connector",     "bank",         "from_bank",    "to_bank",
+    "currency",       "amount",        "amount_min",   "amount_max",   "reference",
+    "bank_reference", "obligation_id", "failure_code", "created_from", "created_to",
+    "finalized_from", "finalized_to",  "in_doubt",     "still_owed",   "is_retry"};
+
+void check_statuses(Call& call, std::string_view all) {
+  while (!all.empty()) {
+    const auto one = all.substr(0, all.find(','));
+    all.remove_prefix(std::min(one.size() + 1, all.size()));
+    if (!status_from(one))
+      call.errors.push_back(
+          not_allowed("status", std::string(one),
+                      verbatim("PENDING, VALIDATING, FUNDS_LOCKED, EXECUTING, CONFIRMING, COMPLETED, FAILED, "
+                               "ROLLED_BACK")));
+  }
+}
+
+AmountRange amount_filter(Call& call, const Query& query) {
+  using Bound = AmountRange::Bound;
+  AmountRange range;
+  for (const auto& [name, bound] :
+       {std::pair("amount", Bound::exactly), {"amount_min", Bound::at_least}, {"amount_max", Bound::at_most}})
+    if (const auto& text = query[name]; !text.empty() && !range.narrow(text, bound))
+      call.errors.push_back(not_allowed(name, text, say("amount_form")));
+  return range;
+}
+
+bool flag_filter(Call& call, const Query& query, const char* name) {
+  const auto& value = query[name];
+  if (!value.empty() && value != "true" && value != "false")
+    call.errors.push_back(not_allowed(name, value, verbatim("true, false")));
+  return value == "true";
+}
+
+/// The filters of a list of settlements and of its sums.
+ListSettlements read_filters(Call& call, const Query& query) {
+  ListSettlements question;
+  question.kinds = {OrderKind::settlement, OrderKind::collection, OrderKind::payout, OrderKind::reversal};
+  question.status = query["status"];
+  check_statuses(call, question.status);
+  question.bank = bank_filter(call, query, "bank");
+  question.from_bank = bank_filter(call, query, "from_bank");
+  question.to_bank = bank_filter(call, query, "to_bank");
+  question.currency = currency_filter(call, query);
+  question.amount = amount_filter(call, query);
+  question.connector = query["connector"];
+  question.reference = query["reference"];
+  question.bank_reference = query["bank_reference"];
+  question.obligation_id = query["obligation_id"];
+  if (question.obligation_id.size() > 256)
+    call.errors.push_back(not_allowed("obligation_id", question.obligation_id, say("characters", 1, 64)));
+  question.failure_code = query["failure_code"];
+  if (!question.failure_code.empty() && !errc_from(question.failure_code))
+    call.errors.push_back(not_allowed("failure_code", question.failure_code, say("a_failure_code")));
+  question.created = {time_filter(call, query, "created_from"), time_filter(call, query, "created_to", true)};
+  question.finalized = {time_filter(call, query, "finalized_from"),
+                        time_filter(call, query, "finalized_to", true)};
+  question.in_doubt = flag_filter(call, query, "in_doubt");
+  question.still_owed = flag_filter(call, query, "still_owed");
+  question.is_retry = flag_filter(call, query, "is_retry");
+  question.only_bank = call.only_bank();
+  return question;
+}
+
+Task list_settlements(Call& call) {
+  auto known = filters;
+  known.insert(known.end(), {"limit", "cursor"});
+  const auto query = query_of(call, known);
+  if (!query) return {};
+  auto question = read_filters(call, *query);
+  question.limit = limit_of(call, *query);
+  question.before = cursor_of(call, *query);
+  return search<SettlementPage>(
+      std::move(question),
+      [](Ticket& ticket, const SettlementPage& page) {
+        answer_page(ticket, page.settlements, page.next ? base32(page.next) : "",
+                    [&](std::string& out, const Settlement& s) { append_settlement(out, s, ticket); });
+      },
+      say("also_obligation"));
+}
+
+Task sum_up_settlements(Call& call) {
+  const auto query = query_of(call, filters);
+  if (!query) return {};
+  return search<GroupSums>(
+      SumSettlements{read_filters(call, *query)},
+      [](Ticket& ticket, const GroupSums& sums) {
+        answer_json(ticket, 200, [&](std::string& out) {
+          out += "{\"data\":[";
+          for (const GroupSum& sum : sums.rows) {
+            out += out.back() == '[' ? "{" : ",{";
+            append_json_member(out, "status", sum.of);
+            append_json_member(out, "currency", sum.currency.code());
+            append_json_number(out, "count", sum.count);
+            append_json_member(out, "amount", sum.amount);
+            out += '}';
+          }
+          out += ']';
+          append_json_bool(out, "more", sums.more);
+          out += '}';
+        });
+      },
+      say("also_obligation"));
+}
+
+Task show_settlement(Call& call) {
+  query_of(call);
+  const auto id = id_in_path<SettlementId>(call);
+  if (!id) return {};
+  return ask<SettlementFound>(
+      &FrontActors::reader, ReadSettlement{*id}, [](Ticket& ticket, const SettlementFound& found) {
+        if (!found.found || !sees(ticket, found.settlement))
+          return ticket.refuse(nothing_here(say("no_such_settlement")));
+        answer_json(ticket, 200, [&](std::string& out) { append_settlement(out, found.settlement, ticket); });
+      });
+}
+
+/// Continues with `next` if the order is paid by the client's own bank.
+Task ask_first(SettlementId id, Task next) {
+  return [id, next = std::move(next)](Desk desk, const TicketPtr& ticket) {
+    desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, ticket,
+                              [=](Ticket& t, const SettlementFound& found) {
+                                if (found.found && one_bank(found.settlement->order.from_bank, t.only_bank))
+                                  return next(desk, ticket);
+                                t.refuse(nothing_here(say("not_paid_by_your_bank")));
+                              });
+  };
+}
+
+Task cancel_settlement(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  if (!id) return {};
+  auto reason = body_of(call, parse_cancellation(call.request.body));
+  if (!reason) return {};
+  auto cancelled = ask<ActionAnswered>(
+      &FrontActors::intake, CancelSettlement{call.acting(), *id, std::move(*reason)},
+      [](Ticket& ticket, const ActionAnswered& answered) {
+        if (refused(ticket, answered.refusal)) return;
+        answer_json(ticket, 200,
+                    [&](std::string& out) { append_settlement(out, answered.settlement, ticket); });
+      });
+  if (call.only_bank().empty()) return cancelled;
+  // Only the payer's bank may cancel.
+  return ask_first(*id, std::move(cancelled));
+}
+}  // namespace
+
+Resource settlement_resource() {
+  return {.schemas = R"json({
+"Settlement": {"type": "object",
+  "required": ["id", "status", "attempts", "unknown", "checkpoints", "failure", "created_at"],
+  "properties": {"id": {"type": "string"}, "status": {"$ref": "#/components/schemas/Status"},
+    "debit_account": {"type": ["string", "null"]}, "credit_account": {"type": ["string", "null"]},
+    "connector": {"type": "string"}, "reference": {"type": "string"}, "bank_reference": {"type": ["string", "null"]},
+    "attempts": {"type": "integer"}, "outcome": {"type": ["string", "null"]},
+    "unknown": {"type": "boolean", "description": "The bank has given no verdict: it may have paid. We keep asking; do not send a new order."},
+    "checkpoints": {"type": "array", "items": {"$ref": "#/components/schemas/Checkpoint"}},
+    "failure": {"$ref": "#/components/schemas/Failure"}, "value_date": {"type": ["string", "null"], "format": "date", "description": "The business day that it counts for."},
+    "next_cut_off": {"$ref": "#/components/schemas/Time"}, "waiting": {"$ref": "#/components/schemas/Waiting"},
+    "compensated_by": {"type": ["string", "null"], "description": "The entry that gave the money back."}, "trace_id": {"type": "string"},
+    "created_at": {"$ref": "#/components/schemas/Time"}, "locked_at": {"$ref": "#/components/schemas/Time"},
+    "sent_at": {"$ref": "#/components/schemas/Time"}, "confirmed_at": {"$ref": "#/components/schemas/Time"},
+    "finalized_at": {"$ref": "#/components/schemas/Time"}, "links": {"$ref": "#/components/schemas/Links"}}},
+"Checkpoint": {"type": "object", "required": ["name", "at"], "properties": {
+  "name": {"enum": ["Validation", "Lock", "Transfer", "Confirm", "Finalize"]}, "at": {"$ref": "#/components/schemas/Time"}}},
+"Failure": {"type": ["object", "null"], "required": ["code", "detail"], "properties": {"code": {"type": "string"}, "detail": {"type": "string"},
+  "decline": {"enum": ["no_funds", "wrong_pin", "limit", "no_wallet", "refused_by_customer", "not_approved_in_time", "operator_closed"], "description": "Why a wallet operator did not pay, if it has said so."}}},
+"Waiting": {"type": ["object", "null"], "description": "What the order waits for. It holds funds only where it waits for its bank.", "required": ["for", "detail"], "properties": {
+  "for": {"enum": ["window", "liquidity", "compliance", "bank"]}, "detail": {"type": "string"}, "release_at": {"$ref": "#/components/schemas/Time"},
+  "until": {"$ref": "#/components/schemas/Time"}}},
+"StatusSums": {"type": "object", "required": ["data", "more"], "properties": {
+  "data": {"type": "array", "items": {"type": "object", "required": ["status", "currency", "count", "amount"], "properties": {
+    "status": {"$ref": "#/components/schemas/Status"}, "currency": {"$ref": "#/components/schemas/Currency"},
+    "count": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}}}},
+  "more": {"type": "boolean", "description": "There are more settlements. Only the newest 100,000 were counted."}}},
+"Links": {"type": "object", "properties": {"self": {"type": "string"}, "timeline": {"type": "string"}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/settlements",
+               .summary = "Settlements, newest first",
+               .needs = Scope::settlements_read,
+               .answer = "[Settlement]",
+               .parameters = filters,
+               .refusals = {Errc::search_too_long},
+               .read = list_settlements},
+              {.method = "GET",
+               .pattern = "/api/v1/settlements/summary",
+               .summary = "How many settlements match, and their amounts",
+               .needs = Scope::settlements_read,
+               .answer = "StatusSums",
+               .parameters = filters,
+               .refusals = {Errc::search_too_long},
+               .read = sum_up_settlements},
+              {.method = "GET",
+               .pattern = "/api/v1/settlements/{id}",
+               .summary = "One settlement as it stands",
+               .needs = Scope::settlements_read,
+               .answer = "Settlement",
+               .refusals = {Errc::not_found},
+               .read = show_settlement},
+              {.method = "GET",
+               .pattern = "/api/v1/settlements/{id}/timeline",
+               .summary = "Everything that happened to a settlement",
+               .needs = Scope::settlements_read,
+               .answer = "[Event]",
+               .refusals = {Errc::not_found},
+               .read = read_timeline<SettlementId>},
+              {.method = "POST",
+               .pattern = "/api/v1/settlements/{id}/cancel",
+               .summary = "Cancel an order of which nothing has left",
+               .needs = Scope::settlements_write,
+               .control = Control::free,
+               .body = Route::cancellation,
+               .answer = "Settlement",
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
+               .read = cancel_settlement},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,192 @@
+// The statement of an account: its entries on a day with what they were for, as JSON or as a file for
+// spreadsheets.
+#include "domain/bank.hpp"
+#include "formats/csv.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/account_fields.hpp"
+#include "http/partner_view.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/general.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <sstream>
+#include <string>
+#include <string_view>
+
+namespace settled {
+namespace {
+/// The other bank of the payment.
+const std::string& counterparty(const StatementLine& line, const Account& account) {
+  const auto own = account.phone ? account.phone.text() : account.bank;
+  return one_bank(line.from_bank, own) ? line.to_bank : line.from_bank;
+}
+
+void append_statement(std::string& out, const Account& account, const ReadStatement& period,
+                      const StatementFound& found) {
+  const auto amount = [&](std::string_view name, std::int64_t minor) {
+    append_json_member(out, name, format_amount(minor, account.currency));
+  };
+  out.reserve(1000 + found.lines.size() * 400);
+  out += '{';
+  append_json_name(out, "account");
+  append_account(out, account);
+  append_json_time(out, "from", period.from);
+  append_json_time(out, "to", period.to);
+  amount("opening_balance", found.opening);
+  append_json_name(out, "entries");
+  out += '[';
+  for (const StatementLine& line : found.lines) {
+    if (out.back() != '[') out += ',';
+    append_entry(out, line.entry, account.currency);
+    out.pop_back();  // its closing brace: there is more to say
+    append_json_member(out, "kind", line.kind);
+    append_json_nullable(out, "counterparty", counterparty(line, account));
+    append_json_nullable(out, "obligation_id", line.obligation_id);
+    append_json_nullable(out, "reference", line.reference);
+    append_json_nullable(out, "bank_reference", line.bank_reference);
+    append_json_nullable(out, "purpose", line.purpose);
+    append_json_nullable(out, "value_date", line.value_date);
+    out += '}';
+  }
+  out += ']';
+  amount("closing_balance", found.closing);
+  out += '}';
+}
+
+/// Spreadsheets in French expect ';' between the cells and a comma in numbers.
+std::string csv_of(const Account& account, const ReadStatement& period, const StatementFound& found,
+                   Lang lang) {
+  const bool french = lang == Lang::fr;
+  std::ostringstream text;
+  text << "\xEF\xBB\xBF";  // so that they read it as UTF-8
+  CsvWriter csv(text, french ? ';' : ',');
+  const auto amount = [&](std::int64_t minor) {
+    auto digits = format_amount(minor, account.currency);
+    if (french) std::replace(digits.begin(), digits.end(), '.', ',');
+    csv.number(digits);
+  };
+  for (const Text& title : {say("column_time"), say("column_value_date"), say("column_kind"),
+                            say("column_counterparty"), say("column_obligation"), say("column_reference"),
+                            say("column_bank_reference"), say("column_purpose"), say("column_debit"),
+                            say("column_credit"), say("column_balance"), say("column_journal")})
+    csv.text(title.in(lang));
+  csv.end_row();
+  const auto balance = [&](Micros at, const Text& what, std::int64_t minor) {
+    csv.text(rfc3339(at)).text("").text(what.in(lang));
+    for (int i = 0; i < 7; ++i) csv.text("");
+    amount(minor);
+    csv.text("");
+    csv.end_row();
+  };
+  balance(period.from, say("opening_balance"), found.opening);
+  for (const StatementLine& line : found.lines) {
+    csv.text(rfc3339(line.entry.at)).text(line.value_date).text(line.kind).text(counterparty(line, account));
+    csv.text(line.obligation_id).text(line.reference).text(line.bank_reference).text(line.purpose);
+    if (line.entry.amount < 0) csv.text("");
+    amount(std::abs(line.entry.amount));
+    if (line.entry.amount > 0) csv.text("");
+    amount(line.entry.balance_after);
+    csv.text(line.entry.journal);
+    csv.end_row();
+  }
+  balance(period.to, say("closing_balance"), found.closing);
+  return std::move(text).str();
+}
+
+struct StatementAsked {
+  ReadStatement period;
+  bool csv = false;
+};
+
+void answer(Ticket& ticket, const Account& account, const StatementAsked& asked,
+            const StatementFound& found) {
+  if (!asked.csv)
+    return answer_json(ticket, 200,
+                       [&](std::string& out) { append_statement(out, account, asked.period, found); });
+  Response response;
+  response.content_type = "text/csv; charset=utf-8";
+  const auto owner = account.phone ? account.phone.text().substr(1) : account.bank;
+  response.headers.emplace_back(
+      "Content-Disposition", "attachment; filename=\"" + std::string(to_string(account.kind)) + '-' + owner +
+                                 '-' + std::string(account.currency.code()) + '-' +
+                                 rfc3339(asked.period.from).substr(0, 10) + ".csv\"");
+  response.body = csv_of(account, asked.period, found, ticket.lang);
+  ticket.answer(std::move(response));
+}
+
+/// Asks for the entries. A long statement is written on a thread of its own.
+Task read_entries(Account account, StatementAsked asked) {
+  return [account = std::move(account), asked](Desk desk, const TicketPtr& ticket) {
+    desk.search<StatementFound>(
+        asked.period, ticket,
+        [=](Ticket& t, const StatementFound& found) {
+          if (found.too_long) return answer_search_too_long(t, say("from_and_to"));
+          desk.self->send(desk.self->state.answer_maker,
+                          MakeAnswer{ticket, [=](Ticket& one) { answer(one, account, asked, found); }});
+        },
+        say("from_and_to"));
+  };
+}
+
+/// A day, or the time between two moments.
+ReadStatement period_of(Call& call, const Query& query) {
+  constexpr std::int64_t day = 86'400'000'000;
+  ReadStatement period{
+      .account = {}, .from = time_filter(call, query, "from"), .to = time_filter(call, query, "to", true)};
+  const auto date = time_filter(call, query, "date");
+  if (date != 0 && (period.from != 0 || period.to != 0))
+    call.errors.push_back(not_allowed("date", query["date"], say("date_or_times")));
+  if (period.from == 0 && period.to == 0) {
+    period.from = date != 0 ? date / day * day : call.now / day * day;
+    period.to = period.from + day;
+  }
+  if (period.to == 0) period.to = call.now;
+  if (period.from >= period.to && call.errors.empty())
+    call.errors.push_back(not_allowed("from", rfc3339(period.from), say("before_time", rfc3339(period.to))));
+  return period;
+}
+
+Task statement(Call& call) {
+  const auto query = query_of(call, {"date", "from", "to", "format"});
+  const auto id = id_in_path<AccountId>(call);
+  if (!query || !id) return {};
+  StatementAsked asked{.period = period_of(call, *query)};
+  asked.period.account = *id;
+  const auto& format = (*query)["format"];
+  if (!format.empty() && format != "json" && format != "csv")
+    call.errors.push_back(not_allowed("format", format, verbatim("json, csv")));
+  const auto* accept = call.request.header("accept");
+  asked.csv = format == "csv" || (format.empty() && accept && accept->find("text/csv") != accept->npos);
+  return [asked](Desk desk, const TicketPtr& ticket) {
+    desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{asked.period.account}, ticket,
+                          [=](Ticket& t, const AccountPage& found) {
+                            if (found.accounts.empty() || !sees(t, found.accounts.front()))
+                              return t.refuse(nothing_here(say("no_such_account")));
+                            read_entries(found.accounts.front(), asked)(desk, ticket);
+                          });
+  };
+}
+}  // namespace
+
+Resource statement_resource() {
+  return {.schemas = R"json({
+"Statement": {"type": "object", "required": ["account", "from", "to", "opening_balance", "entries", "closing_balance"], "properties": {
+  "account": {"$ref": "#/components/schemas/Account"}, "from": {"$ref": "#/components/schemas/Time"}, "to": {"$ref": "#/components/schemas/Time"},
+  "opening_balance": {"$ref": "#/components/schemas/AmountText"}, "closing_balance": {"$ref": "#/components/schemas/AmountText"},
+  "entries": {"type": "array", "items": {"allOf": [{"$ref": "#/components/schemas/Entry"}, {"type": "object", "required": ["kind", "counterparty"], "properties": {
+    "kind": {"type": "string", "examples": ["settlement", "funding", "compensation", "netting"]}, "counterparty": {"type": ["string", "null"], "description": "The other bank, or the other phone number."},
+    "obligation_id": {"type": ["string", "null"]}, "reference": {"type": ["string", "null"]}, "bank_reference": {"type": ["string", "null"]},
+    "purpose": {"type": ["string", "null"]}, "value_date": {"type": ["string", "null"], "format": "date"}}}]}}}}
+})json",
+          .routes = {{.method = "GET",
+                      .pattern = "/api/v1/accounts/{id}/statement",
+                      .summary = "The entries of an account on a day, with its balances before and after",
+                      .needs = Scope::accounts_read,
+                      .answer = "Statement",
+                      .parameters = {"day", "from", "to", "format"},
+                      .refusals = {Errc::not_found, Errc::search_too_long},
+                      .read = statement}}};
+}
+}  // namespace settled

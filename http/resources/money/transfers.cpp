@@ -1,0 +1,383 @@
+// Transfers between wallets: send, refund, look up; and what one costs. They have other names and states
+// than settlements (docs/api/wallets.md).
+#include "domain/settlements/kinds.hpp"
+#include "domain/wallets/fees.hpp"
+#include "domain/written/written_phone.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/digest.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/json/json_values.hpp"
+#include "http/partner_view.hpp"
+#include "http/resources/operating/timelines.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/encoding/utf8.hpp"
+
+namespace settled {
+namespace {
+constexpr std::string_view transfers_path = "/api/v1/transfers/";
+
+/// The client's own UUID, or the one that we gave.
+std::string transfer_id(const Settlement& s) {
+  return s.order.obligation_id.empty() ? to_string(s.id.uuid) : s.order.obligation_id;
+}
+
+/// `as_opened`: as the first commit left it, for a receipt, which a repeated request gets again.
+void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_opened) {
+  const Currency currency = s.order.amount.currency;
+  const bool failed = !s.failure_code.empty() && (!as_opened || s.opened_as == Status::FAILED);
+  out += '{';
+  append_json_member(out, "transfer_id", transfer_id(s));
+  append_json_member(out, "id", s.id.text());
+  append_json_member(out, "status", as_opened ? public_state(s.opened_as) : public_state(s));
+  const bool leaves = to_another_house(s.order);
+  append_json_member(out, "sender_msisdn", leaves ? s.order.payer_phone.text() : s.order.from_bank);
+  append_json_member(out, "receiver_msisdn", leaves ? s.order.payee_phone.text() : s.order.to_bank);
+  append_json_member(out, "amount", format_amount(s.order.amount.minor, currency));
+  append_json_member(out, "currency", currency.code());
+  append_json_member(out, "fee",
+                     format_amount(failed || (!as_opened && s.compensated_by) ? 0 : s.fee, currency));
+  append_json_member(out, "fee_paid_by", s.payee_pays_fee ? "receiver" : "sender");
+  if (!s.order.purpose.empty()) append_json_member(out, "purpose", s.order.purpose);
+  if (s.order.kind == OrderKind::refund) append_json_member(out, "refund_of", s.order.parent.text());
+  if (!as_opened) append_json_member(out, "refunded", format_amount(s.refunded, currency));
+  append_json_time(out, "created_at", s.created_at);
+  append_json_name(out, "failure");
+  if (failed)
+    append_failure_object(out, s, lang);
+  else
+    out += "null";
+  append_json_name(out, "links");
+  const auto self = std::string(transfers_path) + s.id.text();
+  out += '{';
+  append_json_member(out, "self", self);
+  append_json_member(out, "timeline", self + "/timeline");
+  out += "}}";
+}
+void append_now(std::string& out, const Settlement& s, const Ticket& ticket) {
+  append_transfer(out, as_seen(ticket, s), ticket.lang, false);
+}
+
+/// A transfer that failed was recorded, and yet no money moved. So the client gets an error, with its id.
+Response answer_to(const Submission& submission, const Ticket& ticket) {
+  const Lang lang = ticket.lang;
+  const auto seen = as_seen(ticket, submission.settlement);
+  const Settlement& s = seen;
+  if (s.opened_as == Status::FAILED) {
+    const Refusal why{errc_from(s.failure_code).value_or(Errc::internal), "/amount",
+                      verbatim(detail_in(lang, s, s.failure_detail))};
+    Problem problem = problem_of(why, MoneyState::none);
+    problem.existing_id = s.id.text();
+    return problem_response(problem, {lang, s.trace_id});
+  }
+  auto response = json_response(s.opened_as == Status::COMPLETED ? 201 : 202);
+  response.headers.emplace_back("Location", std::string(transfers_path) + s.id.text());
+  if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
+  append_transfer(response.body, s, lang, true);
+  return response;
+}
+
+/// The digest of a request tells whether a repeated key stands for the same request.
+Digest digest_of_transfer(const SettlementOrder& order, const std::string& key) {
+  std::string text = std::string(to_string(order.kind)) + "/1\n";
+  for (const auto& part : {order.parent ? order.parent.text() : std::string(), order.from_bank, order.to_bank,
+                           std::to_string(order.amount.minor), std::string(order.amount.currency.code()),
+                           order.purpose, order.metadata})
+    text += part + '\n';
+  if (!order.obligation_id.empty() && order.obligation_id != key) text += order.obligation_id + '\n';
+  return sha256(text);
+}
+
+void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder order) {
+  const auto digest = digest_of_transfer(order, key);
+  order.owner = call.client().only_owner();
+  orders.orders.caller = call.acting();
+  orders.orders.orders.push_back({std::move(key), digest, std::move(order), call.request.trace_id});
+  orders.answer = answer_to;
+}
+
+void send(Call& call, NewOrders& orders) {
+  auto in = body_of(
+      call, parse_object<SettlementOrder>(
+                call.request.body,
+                {"transfer_id", "sender_msisdn", "receiver_msisdn", "amount", "currency", "purpose"},
+                [&](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
+                  SettlementOrder order{.kind = OrderKind::transfer};
+                  if (const auto id = fields.text("transfer_id", false)) {
+                    if (const auto uuid = uuid_from(*id))
+                      order.obligation_id = to_string(*uuid);
+                    else
+                      fields.refuse("transfer_id", {Errc::invalid_value, "", say("not_a_uuid", excerpt(*id)),
+                                                    say("uuid_form")});
+                  }
+                  if (const auto phone = read_wallet_number(fields, "sender_msisdn", true, call.plans))
+                    order.from_bank = phone.text();
+                  if (const auto phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans))
+                    order.to_bank = phone.text();
+                  if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
+                  order.purpose = fields.line("purpose", false, 1, 140).value_or("");
+                  if (!order.to_bank.empty() && order.from_bank == order.to_bank)
+                    errors.push_back({Errc::same_bank, "/receiver_msisdn", say("same_wallet", order.to_bank),
+                                      say("two_numbers")});
+                  return order;
+                }));
+  if (!in) return;
+  std::string key = in->obligation_id;
+  if (key.empty() || call.request.header("idempotency-key")) {
+    auto header = idempotency_key_of(call.request);
+    if (!header) return call.errors.push_back(std::move(header.refusal()));
+    key = std::move(*header);
+  }
+  add_order(call, orders, std::move(key), std::move(*in));
+}
+
+/// In a path, a transfer has its id or its UUID.
+std::optional<Uuid> transfer_in_path(Call& call) {
+  if (const auto uuid = uuid_from(call.slot())) return uuid;
+  const auto id = id_in_path<SettlementId>(call);
+  return id ? std::optional(id->uuid) : std::nullopt;
+}
+
+void refund(Call& call, NewOrders& orders) {
+  const auto original = transfer_in_path(call);
+  auto in = body_of(call, parse_object<SettlementOrder>(
+                              call.request.body, {"amount", "currency", "reason"},
+                              [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+                                SettlementOrder order{.kind = OrderKind::refund};
+                                if (fields.find("amount", false) || fields.find("currency", false))
+                                  if (const auto money = read_amount(fields, read_currency(fields)))
+                                    order.amount = *money;
+                                order.purpose = fields.line("reason", false, 1, 140).value_or("");
+                                return order;
+                              }));
+  if (!in || !original) return;
+  in->parent = {*original};
+  add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));
+}
+
+ListSettlements transfers(const Call& call) {
+  ListSettlements question;
+  question.only_owner = call.client().only_owner();
+  question.kinds = {OrderKind::transfer, OrderKind::refund};
+  question.to_other_houses = true;
+  return question;
+}
+
+void show_one(Ticket& ticket, const Settlement& s) {
+  answer_json(ticket, 200, [&](std::string& out) { append_now(out, s, ticket); });
+}
+
+/// Each client chooses its own ids, so two transfers can have the same one. Then a client gets only its own.
+void show_by_own_id(Desk desk, const TicketPtr& ticket, const ListSettlements& question,
+                    const std::string& caller) {
+  const auto show = [=](Ticket& t, const SettlementPage& page) {
+    const bool among_several = !question.caller.empty();
+    if (page.settlements.empty())
+      return t.refuse(nothing_here(among_several ? say_payment("several_transfers") : say("no_transfer")));
+    if (!page.next || among_several) return show_one(t, page.settlements.front());
+    auto own = question;
+    own.caller = caller;
+    show_by_own_id(desk, ticket, own, caller);
+  };
+  desk.search<SettlementPage>(question, ticket, show, Text());
+}
+
+Task show_transfer(Call& call) {
+  query_of(call);
+  const auto uuid = transfer_in_path(call);
+  if (!uuid) return {};
+  auto by_own_id = transfers(call);
+  by_own_id.kinds = {OrderKind::transfer};  // a refund has the transfer_id of its transfer
+  by_own_id.obligation_id = to_string(*uuid);
+  by_own_id.limit = 1;
+  return [id = SettlementId{*uuid}, by_own_id, caller = call.caller()](Desk desk, const TicketPtr& ticket) {
+    desk.ask<SettlementFound>(
+        &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
+          if (found.found && owns(t, found.settlement) &&
+              (stays_inside(found.settlement->order.kind) || to_another_house(found.settlement->order)))
+            return show_one(t, found.settlement);
+          show_by_own_id(desk, ticket, by_own_id, caller);
+        });
+  };
+}
+
+Task cancel_transfer(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  auto reason = id ? body_of(call, parse_cancellation(call.request.body)) : std::nullopt;
+  if (!reason) return {};
+  return [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](Desk desk,
+                                                                           const TicketPtr& ticket) {
+    desk.ask<SettlementFound>(
+        &FrontActors::reader, ReadSettlement{wish.id}, ticket, [=](Ticket& t, const SettlementFound& found) {
+          const SettlementOrder& order = found.settlement->order;
+          if (!found.found || !is_transfer(order) || !(t.only_owner.empty() || t.only_owner == order.owner))
+            return t.refuse(nothing_here(say("no_transfer")));
+          desk.ask<ActionAnswered>(&FrontActors::intake, wish, ticket,
+                                   [](Ticket& last, const ActionAnswered& answered) {
+                                     if (!refused(last, answered.refusal))
+                                       show_one(last, answered.settlement);
+                                   });
+        });
+  };
+}
+
+Task list_transfers(Call& call) {
+  const auto query = query_of(call, {"sender_msisdn", "receiver_msisdn", "currency", "limit", "cursor"});
+  if (!query) return {};
+  auto question = transfers(call);
+  for (const auto& [name, place] :
+       {std::pair("sender_msisdn", &question.from_bank), {"receiver_msisdn", &question.to_bank}}) {
+    const std::string text((*query)[name]);
+    if (text.empty()) continue;
+    auto phone = phone_from(text, call.plans, {.currency = (*query)["currency"]});
+    if (phone)
+      *place = phone->text();
+    else
+      call.errors.push_back(not_allowed(name, text, phone.refusal().allowed));
+  }
+  question.currency = currency_filter(call, *query);
+  question.limit = limit_of(call, *query);
+  question.before = cursor_of(call, *query);
+  return search<SettlementPage>(
+      std::move(question),
+      [](Ticket& ticket, const SettlementPage& page) {
+        answer_page(ticket, page.settlements, page.next ? base32(page.next) : "",
+                    [&](std::string& out, const Settlement& s) { append_now(out, s, ticket); });
+      },
+      say("also_number"));
+}
+
+Task quote(Call& call) {
+  const auto amount =
+      body_of(call, parse_object<Money>(call.request.body, {"amount", "currency"},
+                                        [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+                                          return read_amount(fields, read_currency(fields)).value_or(Money{});
+                                        }));
+  if (!amount) return {};
+  ReadRecords schedule{.kind = std::string(fee_schedule_type.name),
+                       .name = std::string(amount->currency.code())};
+  return ask<RecordsFound>(
+      &FrontActors::ledger, std::move(schedule),
+      [asked = *amount, now = call.now](Ticket& ticket, const RecordsFound& found) {
+        const auto charged = fee_for(found.records, asked, now);
+        if (!charged) return ticket.refuse(problem_of(charged.refusal(), MoneyState::none));
+        const std::int64_t fee = charged->minor;
+        const bool payee_pays = charged->payee_pays;
+        const auto show = [&](std::int64_t minor) { return format_amount(minor, asked.currency); };
+        answer_json(ticket, 200, [&](std::string& out) {
+          out += '{';
+          append_json_member(out, "amount", show(asked.minor));
+          append_json_member(out, "currency", asked.currency.code());
+          append_json_member(out, "fee", show(fee));
+          append_json_member(out, "fee_paid_by", payee_pays ? "receiver" : "sender");
+          append_json_member(out, "sender_pays", show(payee_pays ? asked.minor : must_add(asked.minor, fee)));
+          append_json_member(out, "receiver_gets", show(payee_pays ? asked.minor - fee : asked.minor));
+          out += '}';
+        });
+      });
+}
+}  // namespace
+
+Resource transfer_resource() {
+  return {
+      .schemas = R"json({
+"Msisdn": {"type": "string", "examples": ["+221771234567"], "description": "A phone number with its country code. Blanks, hyphens and a leading 00 are read, too."},
+"NewTransfer": {"type": "object", "additionalProperties": false, "required": ["sender_msisdn", "receiver_msisdn", "amount", "currency"], "properties": {
+  "transfer_id": {"type": "string", "format": "uuid", "description": "Your own id. A wallet pays each one once. With it, the Idempotency-Key may be left out."},
+  "sender_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "receiver_msisdn": {"$ref": "#/components/schemas/Msisdn"},
+  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "purpose": {"type": "string", "minLength": 1, "maxLength": 140}}},
+"Transfer": {"type": "object", "required": ["transfer_id", "id", "status", "sender_msisdn", "receiver_msisdn", "amount", "currency", "fee"], "properties": {
+  "transfer_id": {"type": "string", "format": "uuid"}, "id": {"type": "string"},
+  "status": {"enum": ["VALIDATING", "PENDING", "PROCESSING", "CONFIRMED", "FAILED", "EXPIRED", "CANCELLED", "REFUNDED"], "description": "REFUNDED: the whole amount was given back."},
+  "sender_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "receiver_msisdn": {"$ref": "#/components/schemas/Msisdn"},
+  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "fee": {"$ref": "#/components/schemas/AmountText"}, "fee_paid_by": {"enum": ["sender", "receiver"]}, "purpose": {"type": "string"},
+  "refund_of": {"type": "string"}, "refunded": {"$ref": "#/components/schemas/AmountText"},
+  "created_at": {"$ref": "#/components/schemas/Time"}, "failure": {"$ref": "#/components/schemas/Failure"}, "links": {"$ref": "#/components/schemas/Links"}}},
+"Refund": {"type": "object", "additionalProperties": false, "properties": {
+  "amount": {"$ref": "#/components/schemas/Amount", "description": "Without it: all that is left."}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "reason": {"type": "string", "minLength": 1, "maxLength": 140}}},
+"QuoteRequest": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
+  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"}}},
+"Quote": {"type": "object", "required": ["amount", "currency", "fee", "sender_pays", "receiver_gets"], "properties": {
+  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "fee": {"$ref": "#/components/schemas/AmountText"}, "fee_paid_by": {"enum": ["sender", "receiver"]},
+  "sender_pays": {"$ref": "#/components/schemas/AmountText"}, "receiver_gets": {"$ref": "#/components/schemas/AmountText"}}}
+})json",
+      .routes = {
+          {.method = "POST",
+           .pattern = "/api/v1/transfers",
+           .summary = "Send money from one wallet to another",
+           .needs = Scope::transfers_write,
+           .control = Control::own_money,
+           .moves_money = true,
+           .key_in_body = true,
+           .body = "NewTransfer",
+           .status = 201,
+           .answer = "Transfer",
+           .parameters = {"traceparent"},
+           .refusals = with_amount({Errc::idempotency_key_missing, Errc::idempotency_mismatch,
+                                    Errc::same_bank, Errc::unknown_account, Errc::account_closed,
+                                    Errc::insufficient_funds, Errc::amount_below_min, Errc::amount_above_max,
+                                    Errc::risk_refused, Errc::operator_funds, Errc::bank_suspended}),
+           .other_answers = {{202, "Recorded, and held until two people have looked at it", "Transfer"}},
+           .read_orders = send},
+          {.method = "GET",
+           .pattern = "/api/v1/transfers",
+           .summary = "Transfers and refunds, newest first",
+           .needs = Scope::transfers_read,
+           .answer = "[Transfer]",
+           .parameters = {"sender_msisdn", "receiver_msisdn", "currency"},
+           .refusals = {Errc::search_too_long},
+           .read = list_transfers},
+          {.method = "GET",
+           .pattern = "/api/v1/transfers/{id}",
+           .summary = "One transfer, by its id or its transfer_id",
+           .needs = Scope::transfers_read,
+           .answer = "Transfer",
+           .refusals = {Errc::not_found, Errc::search_too_long},
+           .read = show_transfer},
+          {.method = "GET",
+           .pattern = "/api/v1/transfers/{id}/timeline",
+           .summary = "Everything that happened to a transfer",
+           .needs = Scope::transfers_read,
+           .answer = "[Event]",
+           .refusals = {Errc::not_found},
+           .read = read_timeline<SettlementId>},
+          {.method = "POST",
+           .pattern = "/api/v1/transfers/{id}/refund",
+           .summary = "Give a transfer back, in full or in part",
+           .needs = Scope::transfers_write,
+           .control = Control::own_money,
+           .moves_money = true,
+           .body = "Refund",
+           .status = 201,
+           .answer = "Transfer",
+           .refusals = with_amount(with_key(
+               {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::amount_above_max,
+                Errc::currency_mismatch, Errc::insufficient_funds, Errc::blocked_party})),
+           .read_orders = refund},
+          {.method = "POST",
+           .pattern = "/api/v1/transfers/{id}/cancel",
+           .summary = "Cancel a transfer that is held or waits",
+           .needs = Scope::transfers_write,
+           .control = Control::free,
+           .body = Route::cancellation,
+           .answer = "Transfer",
+           .refusals = {Errc::not_found, Errc::illegal_transition, Errc::already_resolved},
+           .read = cancel_transfer},
+          {.method = "POST",
+           .pattern = "/api/v1/fees/quote",
+           .summary = "What a transfer would cost",
+           .needs = Scope::transfers_read,
+           .control = Control::free,
+           .body = "QuoteRequest",
+           .answer = "Quote",
+           .refusals = with_amount({}),
+           .read = quote},
+      }};
+}
+}  // namespace settled

@@ -1,0 +1,314 @@
+// Decisions of two people: one asks for it, a second one approves exactly what was shown.
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/operating/work_lists.hpp"
+#include "http/resources/resources.hpp"
+
+#include <unordered_set>
+
+namespace settled {
+namespace {
+/// What became of each settlement of a list. The detail says why one was left out.
+void append_parts(std::string& out, const std::vector<ActionAnswered::Part>& parts, Lang lang) {
+  append_json_name(out, "results");
+  out += '[';
+  for (const auto& [settlement, refusal] : parts) {
+    if (out.back() != '[') out += ',';
+    out += '{';
+    append_json_member(out, "settlement", settlement->id.text());
+    append_json_member(out, "status", to_string(settlement->status));
+    append_json_nullable(out, "detail", refusal.detail.in(lang));
+    out += '}';
+  }
+  out += ']';
+}
+
+void append_action(std::string& out, const OperatorAction& action,
+                   const std::vector<ActionAnswered::Part>& parts = {}, Lang lang = Lang::en) {
+  const auto id = action.id.text();
+  const bool open = action.state == ActionState::pending;
+  out += '{';
+  append_json_member(out, "id", id);
+  append_json_member(out, "kind", to_string(action.kind));
+  append_json_member(out, "state", to_string(action.state));
+  append_json_nullable(out, "settlement", action.settlement ? action.settlement.text() : "");
+  if (!action.settlements.empty()) {
+    append_json_name(out, "settlements");
+    out += '[';
+    for (const SettlementId one : action.settlements) {
+      if (out.back() != '[') out += ',';
+      append_json_string(out, one.text());
+    }
+    out += ']';
+    append_json_name(out, "totals");
+    append_sums(out, action.totals);
+    out += '}';
+    if (!parts.empty()) append_parts(out, parts, lang);
+  }
+  append_json_nullable(out, "verdict", action.verdict);
+  append_json_member(out, "reason", action.reason);
+  append_json_nullable(out, "bank_reference", action.bank_reference);
+  append_json_member(out, "shown", action.shown);
+  append_json_member(out, "digest", hex_of(action.digest));
+  append_json_member(out, "requested_by", action.requested_by);
+  append_json_time(out, "requested_at", action.requested_at);
+  append_json_nullable(out, "approved_by", action.approved_by);
+  append_json_time(out, "approved_at", action.approved_at);
+  append_json_nullable(out, "approve", open ? "/api/v1/actions/" + id + "/approve" : "");
+  out += '}';
+}
+
+template <ActionKind kind>
+Task propose(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  if (!id) return {};
+  auto in = body_of(call, parse_proposal(call.request.body, kind));
+  if (!in) return {};
+  return ask<ActionAnswered>(&FrontActors::ledger,
+                             ProposeAction{call.acting(), kind, *id, std::move(in->verdict),
+                                           std::move(in->reason), std::move(in->bank_reference)},
+                             [](Ticket& ticket, const ActionAnswered& answered) {
+                               if (refused(ticket, answered.refusal)) return;
+                               answer_json(ticket, 201,
+                                           [&](std::string& out) { append_action(out, answered.action); });
+                             });
+}
+
+constexpr int list_max = 1'000;
+
+std::vector<SettlementId> read_list(const JsonTree& tree, std::uint32_t list, std::vector<Refusal>& errors) {
+  std::vector<SettlementId> ids;
+  std::unordered_set<SettlementId> named;
+  for (auto i = list + 1; i < tree[list].end; i = tree[i].end) {
+    const auto pointer = "/settlements/" + std::to_string(ids.size());
+    const auto id = tree[i].kind == JsonKind::text ? SettlementId::from(tree[i].text) : std::nullopt;
+    if (!id)
+      errors.push_back(
+          {Errc::invalid_value, pointer, say("not_a_settlement_id", excerpt(tree[i].text)), say("id_form")});
+    else if (!named.insert(*id).second)
+      errors.push_back({Errc::invalid_value, pointer, say("list_twice", id->text()), say("once")});
+    ids.push_back(id.value_or(SettlementId{}));
+  }
+  if (ids.empty() || ids.size() > list_max)
+    errors.push_back({Errc::invalid_value, "/settlements", say("list_length", ids.size()),
+                      say("list_of_ids", 1, list_max)});
+  return ids;
+}
+
+Task propose_list(Call& call) {
+  const auto read = [](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
+    ProposeAction in;
+    const auto one_of = [&](std::string_view name, std::string_view allowed, std::string& value) {
+      const auto word = fields.text(name, true);
+      if (word &&
+          (", " + std::string(allowed) + ',').find(", " + std::string(*word) + ',') == std::string::npos)
+        fields.refuse(name, {Errc::invalid_value, "", say("not_allowed", excerpt(*word)),
+                             verbatim(std::string(allowed))});
+      value = word.value_or("");
+    };
+    std::string operation;
+    one_of("operation", to_string(ActionKind::resolve), operation);
+    one_of("outcome", allowed_verdicts(ActionKind::resolve), in.verdict);
+    in.reason = fields.line("reason", true, 1, 500).value_or("");
+    if (const auto list = read_array(fields, "settlements", true, say("list_of_ids", 1, list_max)))
+      in.settlements = read_list(tree, *list, errors);
+    return in;
+  };
+  auto request =
+      body_of(call, parse_object<ProposeAction>(call.request.body,
+                                                {"operation", "outcome", "settlements", "reason"}, read));
+  if (!request) return {};
+  request->caller = call.acting();
+  return ask<ActionAnswered>(
+      &FrontActors::ledger, std::move(*request), [](Ticket& ticket, const ActionAnswered& answered) {
+        if (answered.parts.empty() && refused(ticket, answered.refusal)) return;
+        std::vector<Refusal> errors;
+        for (const auto& part : answered.parts) errors.push_back(part.refusal);
+        if (!errors.empty()) return ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
+        answer_json(ticket, 201, [&](std::string& out) { append_action(out, answered.action); });
+      });
+}
+
+Task ask_approval(Call& call, ApproveAction approval) {
+  const auto digest = body_of(call, parse_approval(call.request.body));
+  if (!digest) return {};
+  approval.caller = call.acting();
+  approval.digest = *digest;
+  // The intake passes it on to the ledger and wakes the settlement.
+  return ask<ActionAnswered>(&FrontActors::intake, std::move(approval),
+                             [](Ticket& ticket, const ActionAnswered& answered) {
+                               if (refused(ticket, answered.refusal)) return;
+                               answer_json(ticket, 200, [&](std::string& out) {
+                                 out += '{';
+                                 append_json_name(out, "action");
+                                 append_action(out, answered.action, answered.parts, ticket.lang);
+                                 append_json_name(out, "settlement");
+                                 if (answered.settlement->id)
+                                   append_settlement(out, answered.settlement, ticket.lang);
+                                 else
+                                   out += "null";
+                                 out += '}';
+                               });
+                             });
+}
+
+Task approve_action(Call& call) {
+  const auto id = id_in_path<ActionId>(call);
+  return id ? ask_approval(call, {.action = *id}) : Task{};
+}
+
+Task approve_by_settlement(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  return id ? ask_approval(call, {.settlement = *id}) : Task{};
+}
+
+/// For a person who may approve, or who may replace the request by a new one.
+Task reject_action(Call& call) {
+  const Scopes scopes = call.client().scopes;
+  if (!scopes.has(Scope::approve) && !scopes.has(Scope::operations_write)) {
+    call.errors.push_back({Errc::forbidden, "header:X-API-Key",
+                           say("no_scope", call.caller(), to_string(Scope::approve)),
+                           say("client_with_scope")});
+    return {};
+  }
+  const auto id = id_in_path<ActionId>(call);
+  auto reason = body_of(call, parse_reason(call.request.body));
+  if (!id || !reason) return {};
+  return ask<ActionAnswered>(&FrontActors::ledger, RejectAction{call.acting(), *id, std::move(*reason)},
+                             [](Ticket& ticket, const ActionAnswered& answered) {
+                               if (refused(ticket, answered.refusal)) return;
+                               answer_json(ticket, 200,
+                                           [&](std::string& out) { append_action(out, answered.action); });
+                             });
+}
+
+Task list_actions(Call& call) {
+  return list_records(
+      call, {.kind = RecordKind::actions, .states = {"pending", "approved", "superseded", "rejected"}});
+}
+
+const std::vector<Errc> proposal_refusals{Errc::not_found, Errc::already_resolved, Errc::illegal_transition};
+const std::vector<Errc> approval_refusals{Errc::not_found,        Errc::same_person,
+                                          Errc::already_resolved, Errc::digest_mismatch,
+                                          Errc::account_closed,   Errc::insufficient_funds};
+}  // namespace
+
+Resource action_resource() {
+  return {
+      .schemas = R"json({
+"Resolution": {"type": "object", "additionalProperties": false, "required": ["verdict", "reason"], "properties": {
+  "verdict": {"enum": ["executed", "not_executed"]}, "reason": {"$ref": "#/components/schemas/ReasonText"},
+  "bank_reference": {"type": "string", "minLength": 1, "maxLength": 64, "description": "With executed, where the bank told one."}},
+  "examples": [{"verdict": "executed", "reason": "seen on the statement of 2026-11-21, line 14", "bank_reference": "BP-7719"}]},
+"Decision": {"type": "object", "additionalProperties": false, "required": ["verdict", "reason"], "properties": {
+  "verdict": {"enum": ["release", "reject"]}, "reason": {"$ref": "#/components/schemas/ReasonText"}}},
+"Approval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
+  "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$", "description": "SHA-256 of exactly what was shown."}}},
+"Action": {"type": "object", "required": ["id", "kind", "state", "settlement", "reason", "shown", "digest", "requested_by", "requested_at"], "properties": {
+  "id": {"type": "string", "examples": ["act_01m7z0wybfez7rnh5fkc1w62v9"]}, "kind": {"enum": ["resolve", "compensate", "decide"]},
+  "state": {"enum": ["pending", "approved", "superseded", "rejected"]}, "settlement": {"type": ["string", "null"], "description": "Null: the action is about a list."},
+  "settlements": {"type": ["array", "null"], "items": {"type": "string"}, "description": "The list."}, "totals": {"$ref": "#/components/schemas/Sums"},
+  "results": {"type": "array", "description": "In the answer to the approval of a list: what became of each payment.", "items": {"type": "object", "required": ["settlement", "status", "detail"], "properties": {
+    "settlement": {"type": "string"}, "status": {"$ref": "#/components/schemas/Status"}, "detail": {"type": ["string", "null"], "description": "Why it was left out."}}}}, "verdict": {"type": ["string", "null"]},
+  "reason": {"type": "string"}, "bank_reference": {"type": ["string", "null"]},
+  "shown": {"type": "string", "description": "One fact per line: what the second person reads."}, "digest": {"type": "string"},
+  "requested_by": {"type": "string"}, "requested_at": {"$ref": "#/components/schemas/Time"},
+  "approved_by": {"type": ["string", "null"]}, "approved_at": {"$ref": "#/components/schemas/Time"},
+  "approve": {"type": ["string", "null"], "description": "Where the second person approves; in lists it is left out."}}},
+"ActionOnList": {"type": "object", "additionalProperties": false, "required": ["operation", "outcome", "settlements", "reason"], "properties": {
+  "operation": {"const": "resolve"}, "outcome": {"enum": ["executed", "not_executed"]}, "reason": {"$ref": "#/components/schemas/ReasonText"},
+  "settlements": {"type": "array", "minItems": 1, "maxItems": 1000, "uniqueItems": true, "items": {"type": "string"}}},
+  "examples": [{"operation": "resolve", "outcome": "executed", "settlements": ["set_01m7z0ved7fa29z9vrpd70s9f6"], "reason": "statement of 17 December, page 3"}]},
+"Approved": {"type": "object", "required": ["action", "settlement"], "properties": {
+  "action": {"$ref": "#/components/schemas/Action"},
+  "settlement": {"anyOf": [{"$ref": "#/components/schemas/Settlement"}, {"type": "null"}], "description": "Null: the action is about a list, and has results."}}}
+})json",
+      .routes = {
+          {.method = "POST",
+           .pattern = "/api/v1/settlements/{id}/compensate",
+           .summary = "Ask for the money of a COMPLETED settlement to go back; a second person approves",
+           .needs = Scope::operations_write,
+           .control = Control::two_people,
+           .body = "Reason",
+           .status = 201,
+           .answer = "Action",
+           .refusals = proposal_refusals,
+           .read = propose<ActionKind::compensate>,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/settlements/{id}/decide",
+           .summary =
+               "Ask for an order held for compliance to be released or rejected; a second person approves",
+           .needs = Scope::operations_write,
+           .control = Control::two_people,
+           .body = "Decision",
+           .status = 201,
+           .answer = "Action",
+           .refusals = proposal_refusals,
+           .read = propose<ActionKind::decide>,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/unknowns/{id}/resolve",
+           .summary = "Say what became of an unknown outcome; a second person approves",
+           .needs = Scope::operations_write,
+           .control = Control::two_people,
+           .body = "Resolution",
+           .status = 201,
+           .answer = "Action",
+           .refusals = proposal_refusals,
+           .read = propose<ActionKind::resolve>,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/unknowns/{id}/approve",
+           .summary = "Approve what was asked for about this settlement",
+           .needs = Scope::approve,
+           .control = Control::two_people,
+           .body = "Approval",
+           .answer = "Approved",
+           .refusals = approval_refusals,
+           .read = approve_by_settlement,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/actions",
+           .summary = "Say what became of up to 1,000 payments in doubt; a second person approves the list",
+           .needs = Scope::operations_write,
+           .control = Control::two_people,
+           .body = "ActionOnList",
+           .status = 201,
+           .answer = "Action",
+           .refusals = proposal_refusals,
+           .read = propose_list,
+           .by_person = true},
+          {.method = "GET",
+           .pattern = "/api/v1/actions",
+           .summary = "What one person asked for and a second one approves",
+           .needs = Scope::operations_read,
+           .answer = "[Action]",
+           .parameters = {"action_state", "settlement"},
+           .refusals = {Errc::search_too_long},
+           .read = list_actions},
+          {.method = "POST",
+           .pattern = "/api/v1/actions/{id}/approve",
+           .summary = "Approve exactly what was shown",
+           .needs = Scope::approve,
+           .control = Control::two_people,
+           .body = "Approval",
+           .answer = "Approved",
+           .refusals = approval_refusals,
+           .read = approve_action,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/actions/{id}/reject",
+           .summary = "Reject a request, or withdraw it; also needs the scope approve or operations:write",
+           .needs = Scope::operations_read,
+           .control = Control::free,
+           .body = "Reason",
+           .answer = "Action",
+           .refusals = {Errc::not_found, Errc::already_resolved},
+           .read = reject_action,
+           .by_person = true},
+      }};
+}
+}  // namespace settled

@@ -1,0 +1,117 @@
+// Breaks: where our books and a bank disagree, or a doubt lasts too long.
+#include "domain/records/decisions.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/operating/work_lists.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/setup/records.hpp"
+
+namespace settled {
+namespace {
+const WorkList breaks{.kind = RecordKind::breaks, .states = {"open", "closed"}, .by_connector = true};
+Task list_breaks(Call& call) { return list_records(call, breaks); }
+Task sum_up_breaks(Call& call) { return sum_records(call, breaks); }
+
+Task close(Call& call) {
+  const auto id = id_in_path<BreakId>(call);
+  if (!id) return {};
+  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
+    return CloseBreak{call.acting(), *id, fields.line("reason", true, 1, 500).value_or(""),
+                      fields.line("book_to", false, 1, 40).value_or("")};
+  };
+  auto request = body_of(call, parse_object<CloseBreak>(call.request.body, {"reason", "book_to"}, read));
+  if (!request) return {};
+  return ask<ActionAnswered>(&FrontActors::ledger, std::move(*request),
+                             [id = *id, now = call.now](Ticket& ticket, const ActionAnswered& answered) {
+                               if (refused(ticket, answered.refusal)) return;
+                               if (answered.proposal.proposed(break_closing_type.name, id.text()))
+                                 return answer_changed_record(ticket, answered.proposal,
+                                                              break_closing_type.name, id.text(), now);
+                               answer_json(ticket, 200, [&](std::string& out) {
+                                 out += '{';
+                                 append_json_member(out, "id", id.text());
+                                 append_json_member(out, "state", "closed");
+                                 out += '}';
+                               });
+                             });
+}
+
+Task note_break(Call& call) {
+  const auto id = id_in_path<BreakId>(call);
+  if (!id) return {};
+  const auto text = body_of(call, parse_note(call.request.body));
+  if (!text) return {};
+  const NoteBreak note{call.acting(), *id, *text};
+  return ask<ActionAnswered>(&FrontActors::ledger, note,
+                             [note](Ticket& ticket, const ActionAnswered& answered) {
+                               if (refused(ticket, answered.refusal)) return;
+                               answer_json(ticket, 201, [&](std::string& out) {
+                                 out += '{';
+                                 append_json_member(out, "break", note.id.text());
+                                 append_json_member(out, "by", note.caller.client);
+                                 append_json_member(out, "text", note.text);
+                                 out += '}';
+                               });
+                             });
+}
+}  // namespace
+
+Resource break_resource() {
+  return {.schemas = R"json({
+"Break": {"type": "object", "required": ["id", "kind", "state", "settlement", "detail", "opened_at"], "properties": {
+  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "contradiction", "stuck_in_transit", "no_verdict", "notice_conflict"]}, "state": {"enum": ["open", "closed"]},
+  "settlement": {"type": ["string", "null"]}, "detail": {"type": "string"}, "opened_at": {"$ref": "#/components/schemas/Time"},
+  "reference": {"type": "string", "description": "Ours towards the bank."}, "connector": {"type": "string"}, "bank": {"type": "string"},
+  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "owner": {"type": ["string", "null"], "description": "Who looks after it: the author of the last note."}, "note": {"type": ["string", "null"]},
+  "closed_at": {"$ref": "#/components/schemas/Time"}, "closed_by": {"type": ["string", "null"]}, "close_reason": {"type": ["string", "null"]}}},
+"BreakClosing": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {
+  "reason": {"$ref": "#/components/schemas/ReasonText"},
+  "book_to": {"type": "string", "examples": ["suspense"], "description": "Where the difference goes: suspense (the default); nothing, if the bank has corrected its answer; or, for money in transit, the id of an account."}}},
+"ClosedBreak": {"type": "object", "required": ["id", "state"], "properties": {"id": {"type": "string"}, "state": {"const": "closed"}}},
+"Note": {"type": "object", "additionalProperties": false, "required": ["text"], "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 500}}},
+"BreakNote": {"type": "object", "required": ["break", "by", "text"], "properties": {"break": {"type": "string"}, "by": {"type": "string"}, "text": {"type": "string"}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/breaks",
+               .summary = "Where the books and a bank disagree or a doubt lasts",
+               .needs = Scope::operations_read,
+               .answer = "[Break]",
+               .parameters = {"break_state", "settlement", "connector", "bank"},
+               .refusals = {Errc::search_too_long},
+               .read = list_breaks},
+              {.method = "GET",
+               .pattern = "/api/v1/breaks/summary",
+               .summary = "How many breaks there are, and their amounts",
+               .needs = Scope::operations_read,
+               .answer = "Sums",
+               .parameters = {"break_state", "settlement", "connector", "bank"},
+               .refusals = {Errc::search_too_long},
+               .read = sum_up_breaks},
+              {.method = "POST",
+               .pattern = "/api/v1/breaks/{id}/close",
+               .summary = "Close a break, and book its difference",
+               .needs = Scope::operations_write,
+               .control = Control::two_people,
+               .body = "BreakClosing",
+               .answer = "ClosedBreak",
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition,
+                            Errc::insufficient_funds, Errc::blocked_party, Errc::bank_suspended},
+               .other_answers = {waits_for_second_person()},
+               .read = close},
+              {.method = "POST",
+               .pattern = "/api/v1/breaks/{id}/notes",
+               .summary = "Add a note to an open break",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = "Note",
+               .status = 201,
+               .answer = "BreakNote",
+               .refusals = {Errc::not_found, Errc::already_resolved},
+               .read = note_break},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,183 @@
+// Connections to banks: their state, and how people check, hold and release them.
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/resources/resources.hpp"
+
+namespace settled {
+namespace {
+/// Null, or an object with what `append` writes.
+template <class Append>
+void append_object_or_null(std::string& out, std::string_view name, bool there, Append append) {
+  append_json_name(out, name);
+  if (!there) {
+    out += "null";
+    return;
+  }
+  out += '{';
+  append();
+  out += '}';
+}
+
+void append_bank_names(std::string& out, std::string_view name, const std::vector<std::string>& banks) {
+  append_json_name(out, name);
+  out += '[';
+  for (const auto& bank : banks) {
+    if (out.back() != '[') out += ',';
+    append_json_string(out, bank);
+  }
+  out += ']';
+}
+
+void append_connector(std::string& out, const ConnectorView& c, Lang lang) {
+  out += '{';
+  append_json_member(out, "name", c.name);
+  append_json_member(out, "type", c.type);
+  append_bank_names(out, "banks", c.banks);
+  append_json_member(out, "state", to_string(c.state));
+  append_bank_names(out, "unpaid_banks", c.rail.unpaid_banks);
+  append_json_time(out, "since", c.since);
+  append_json_member(out, "text", c.text.in(lang));
+  append_json_member(out, "breaker", to_string(c.rail.breaker));
+  append_json_time(out, "last_answer_at", c.rail.last_answer_at);
+  append_object_or_null(out, "last_error", c.rail.failed_at != 0, [&] {
+    append_json_time(out, "at", c.rail.failed_at);
+    append_json_member(out, "text", c.rail.failure);
+  });
+  append_json_time(out, "next_check_at", c.rail.next_check_at);
+  append_json_number(out, "in_progress", c.rail.in_progress);
+  append_json_number(out, "room", c.room);
+  append_object_or_null(out, "answer_ms", c.rail.answer_times.has_value(), [&] {
+    append_json_number(out, "p50", c.rail.answer_times->p50_ms);
+    append_json_number(out, "p95", c.rail.answer_times->p95_ms);
+  });
+  append_json_number(out, "failed_calls", c.rail.failed_calls);
+  append_json_name(out, "in_doubt");
+  append_sums(out, c.money.in_doubt);
+  append_json_time(out, "oldest_at", c.money.oldest_at);
+  out += '}';
+  append_json_name(out, "waiting");
+  append_sums(out, c.money.waiting);
+  append_json_time(out, "first_fails_at", c.first_fails_at);
+  out += '}';
+  append_object_or_null(out, "hold", c.hold.held(), [&] {
+    append_json_member(out, "by", c.hold.by);
+    append_json_member(out, "reason", c.hold.reason);
+    append_json_time(out, "at", c.hold.at);
+  });
+  append_json_nullable(out, "incident", c.incident ? c.incident.text() : "");
+  out += '}';
+}
+
+/// `Question` names one connector.
+template <class Question>
+Task ask_one(Question question, int status = 200) {
+  return ask<ConnectorsFound>(
+      &FrontActors::banks, std::move(question), [status](Ticket& ticket, const ConnectorsFound& found) {
+        if (refused(ticket, found.refusal)) return;
+        answer_json(ticket, status,
+                    [&](std::string& out) { append_connector(out, found.connectors.at(0), ticket.lang); });
+      });
+}
+
+Task list_connectors(Call& call) {
+  query_of(call);
+  return ask<ConnectorsFound>(
+      &FrontActors::banks, ReadConnectors{}, [](Ticket& ticket, const ConnectorsFound& found) {
+        answer_list(ticket, "data", found.connectors,
+                    [&](std::string& out, const ConnectorView& c) { append_connector(out, c, ticket.lang); });
+      });
+}
+
+Task show_connector(Call& call) {
+  query_of(call);
+  auto name = name_in_path(call);
+  return call.errors.empty() ? ask_one(ReadConnectors{std::move(name)}) : Task{};
+}
+
+Task check(Call& call) {
+  auto name = name_in_path(call);
+  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  return call.errors.empty() ? ask_one(CheckConnector{std::move(name)}, 202) : Task{};
+}
+
+template <bool hold>
+Task change_hold(Call& call) {
+  auto name = name_in_path(call);
+  auto reason = body_of(call, parse_reason(call.request.body));
+  if (!call.errors.empty()) return {};
+  return ask_one(HoldConnector{
+      .caller = call.acting(), .name = std::move(name), .reason = std::move(*reason), .hold = hold});
+}
+}  // namespace
+
+Resource connector_resource() {
+  return {.schemas = R"json({
+"Connector": {"type": "object", "required": ["name", "type", "banks", "state", "since", "text", "breaker", "in_progress", "room", "failed_calls", "in_doubt", "waiting", "hold", "incident"], "properties": {
+  "name": {"type": "string", "examples": ["DAKAR"]}, "type": {"type": "string"},
+  "banks": {"type": "array", "items": {"type": "string", "examples": ["DAKRSNDA", "MTN-GH"]}, "description": "Who is paid over it: BICs of banks, or codes of operators. Empty: all others."},
+  "state": {"enum": ["working", "silent", "recovering", "held", "not_paying", "locked_out"],
+    "description": "not_paying: the bank answers inquiries, but takes no payment. locked_out: it refuses our account, or the TLS handshake fails."},
+  "unpaid_banks": {"type": "array", "items": {"type": "string"}, "description": "With not_paying: the banks or operators for which it takes no payment."},
+  "since": {"$ref": "#/components/schemas/Time", "description": "Null: since the start."},
+  "text": {"type": "string", "description": "What people should know, in their language. Empty if it works."},
+  "breaker": {"enum": ["CLOSED", "OPEN", "HALF_OPEN"]}, "last_answer_at": {"$ref": "#/components/schemas/Time"},
+  "last_error": {"type": ["object", "null"], "required": ["at", "text"], "properties": {"at": {"$ref": "#/components/schemas/Time"}, "text": {"type": "string"}}},
+  "next_check_at": {"$ref": "#/components/schemas/Time"},
+  "in_progress": {"type": "integer", "description": "Payments at the bank now."}, "room": {"type": "integer", "description": "How many may be there at once."},
+  "answer_ms": {"type": ["object", "null"], "description": "Of the last minutes: half of the payments, and 95 of 100, were answered within this time.",
+    "required": ["p50", "p95"], "properties": {"p50": {"type": "integer"}, "p95": {"type": "integer"}}},
+  "failed_calls": {"type": "integer", "description": "Payments and inquiries of the last minute that got no answer or an error."},
+  "in_doubt": {"allOf": [{"$ref": "#/components/schemas/Sums"}], "properties": {"oldest_at": {"$ref": "#/components/schemas/Time"}}},
+  "waiting": {"allOf": [{"$ref": "#/components/schemas/Sums"}], "description": "The money is held, and nothing is on its way.", "properties": {
+    "first_fails_at": {"$ref": "#/components/schemas/Time", "description": "When the first of them expires if its bank does not take it."}}},
+  "hold": {"type": ["object", "null"], "required": ["by", "reason", "at"], "properties": {
+    "by": {"type": "string"}, "reason": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}}},
+  "incident": {"type": ["string", "null"], "description": "The open one, inc_…."}}},
+"Connectors": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/Connector"}}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/connectors",
+               .summary = "The state of each connection to a bank",
+               .needs = Scope::operations_read,
+               .answer = "Connectors",
+               .read = list_connectors},
+              {.method = "GET",
+               .pattern = "/api/v1/connectors/{name}",
+               .summary = "The state of one connection to a bank",
+               .needs = Scope::operations_read,
+               .answer = "Connector",
+               .refusals = {Errc::not_found},
+               .read = show_connector},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors/{name}/check",
+               .summary = "Ask the bank now about a payment",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = Route::no_body,
+               .status = 202,
+               .answer = "Connector",
+               .refusals = {Errc::not_found},
+               .read = check},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors/{name}/hold",
+               .summary = "Send nothing over this connector, and let none of its orders expire",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = "Reason",
+               .answer = "Connector",
+               .refusals = {Errc::not_found, Errc::already_held},
+               .read = change_hold<true>},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors/{name}/release",
+               .summary = "Send payments over a held connector again",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = "Reason",
+               .answer = "Connector",
+               .refusals = {Errc::not_found, Errc::not_held},
+               .read = change_hold<false>},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,67 @@
+// What we know of banks: their names, and which are suspended.
+#include "domain/bank.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/setup/rule_changes.hpp"
+
+namespace settled {
+namespace {
+void append_bank(std::string& out, const BankProfile& bank) {
+  out += '{';
+  append_json_member(out, "bic", bank.bic);
+  append_json_member(out, "name", bank.name);
+  append_json_member(out, "status", to_string(bank.status));
+  out += '}';
+}
+
+Task list_banks(Call& call) {
+  query_of(call);
+  return ask_rules([](Ticket& ticket, const Rules& rules) {
+    answer_list(ticket, "banks", rules.banks,
+                [](std::string& out, const auto& entry) { append_bank(out, entry.second); });
+  });
+}
+
+Task put_bank(Call& call) {
+  auto bic = bank_or_operator_from(call.slot());
+  if (!bic) {
+    bic.refusal().field = "path:bic";
+    call.errors.push_back(std::move(bic.refusal()));
+    return {};
+  }
+  const auto bank = body_of(call, parse_bank(call.request.body, std::move(*bic)));
+  if (!bank) return {};
+  return change_rules(call, bank_type, bank->bic, {.put_bank = *bank},
+                      [bank = *bank](Ticket& ticket, const Rules&) {
+                        answer_json(ticket, 200, [&](std::string& out) { append_bank(out, bank); });
+                      });
+}
+}  // namespace
+
+Resource bank_resource() {
+  return {.schemas = R"json({
+"BankChange": {"type": "object", "additionalProperties": false, "required": ["status"], "properties": {
+  "name": {"type": "string", "maxLength": 140}, "status": {"enum": ["active", "suspended"]}}},
+"Bank": {"type": "object", "required": ["bic", "name", "status"], "properties": {
+  "bic": {"$ref": "#/components/schemas/Bic"}, "name": {"type": "string"}, "status": {"enum": ["active", "suspended"]}}},
+"Banks": {"type": "object", "required": ["banks"], "properties": {"banks": {"type": "array", "items": {"$ref": "#/components/schemas/Bank"}}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/banks",
+               .summary = "What is known of banks",
+               .needs = Scope::settings_read,
+               .answer = "Banks",
+               .read = list_banks},
+              {.method = "PUT",
+               .pattern = "/api/v1/banks/{bic}",
+               .summary = "Name, suspend or admit a bank",
+               .needs = Scope::settings_write,
+               .control = Control::two_people,
+               .body = "BankChange",
+               .answer = "Bank",
+               .other_answers = {waits_for_second_person()},
+               .read = put_bank},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,84 @@
+// What the API says about itself: its OpenAPI document, and a page for each type of problem.
+#include "http/openapi/openapi.hpp"
+#include "http/problem.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+std::optional<Response> document(const Request&, const FrontStatus&) {
+  Response response;
+  response.body = openapi_document();
+  return response;
+}
+
+/// A browser goes to the console, a program gets links.
+std::optional<Response> root(const Request& request, const FrontStatus&) {
+  Response response;
+  response.body = R"({"console":"/console","api":"/api/docs","openapi":"/openapi.json","health":"/health"})";
+  if (const auto* accept = request.header("accept");
+      accept && accept->find("text/html") != std::string::npos) {
+    response.status = 302;
+    response.headers.emplace_back("Location", "/console");
+  }
+  return response;
+}
+
+std::optional<Response> problem_page(const Request& request, const FrontStatus&) {
+  std::string name(request.path.substr(request.path.rfind('/') + 1));
+  std::replace(name.begin(), name.end(), '-', '_');
+  const auto code = errc_from(name);
+  if (!code || *code == Errc::ok) {
+    Problem problem;
+    problem.code = Errc::not_found;
+    problem.errors.push_back({problem.code, "path:id", say("no_such_problem")});
+    return problem_response(problem, {lang_from(request), request.trace_id});
+  }
+  Response response;
+  std::string& out = response.body;
+  out = '{';
+  append_json_member(out, "type", type_uri(*code));
+  append_json_member(out, "code", to_string(*code));
+  append_json_name(out, "status");
+  out += std::to_string(http_status(*code));
+  append_json_member(out, "title", title(*code, Lang::en));
+  append_json_member(out, "title_fr", title(*code, Lang::fr));
+  append_json_name(out, "retryable");
+  out += transient(*code) ? "true}" : "false}";
+  return response;
+}
+}  // namespace
+
+Resource document_resource() {
+  return {.schemas = R"json({
+"Places": {"type": "object", "additionalProperties": {"type": "string"}},
+"ProblemType": {"type": "object", "properties": {"type": {"type": "string"}, "code": {"type": "string"}, "status": {"type": "integer"},
+  "title": {"type": "string"}, "title_fr": {"type": "string"}, "retryable": {"type": "boolean"}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/",
+               .summary = "Where things are",
+               .needs = Scope::open,
+               .answer = "Places",
+               .other_answers = {{302, "To the console, for a browser", ""}},
+               .answer_at_once = root},
+              {.method = "GET",
+               .pattern = "/openapi.json",
+               .summary = "This document",
+               .needs = Scope::open,
+               .answer = "application/json",
+               .answer_at_once = document},
+              {.method = "GET",
+               .pattern = "/problems/{id}",
+               .summary = "What a problem's type means",
+               .needs = Scope::open,
+               .answer = "ProblemType",
+               .refusals = {Errc::not_found},
+               .answer_at_once = problem_page},
+          }};
+}
+}  // namespace settled

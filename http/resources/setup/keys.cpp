@@ -1,0 +1,242 @@
+// Keys: what proves a client to this API. A key is shown once, when it is made. Participants and clients are
+// records (http/resources/setup/records.cpp).
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/resources.hpp"
+#include "security/access_key.hpp"
+#include "security/digest.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+
+namespace settled {
+namespace {
+constexpr Micros hour = 3'600'000'000, one_day = 24 * hour;
+
+/// `itself` is the key, right after it was made.
+void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros now,
+                const std::string& itself = {}) {
+  const bool expired = key.expires_at != 0 && key.expires_at <= now;
+  out += '{';
+  if (!itself.empty()) append_json_member(out, key.proposed ? "first_half" : "key", itself);
+  append_json_member(out, "id", key.id);
+  append_json_member(out, "client", key.client);
+  append_json_member(out, "begins_with", std::string(key_start) + key.id);
+  append_json_member(out, "state",
+                     key.revoked_at != 0 ? "revoked"
+                     : key.proposed      ? "proposed"
+                     : expired           ? "expired"
+                                         : "valid");
+  append_json_member(out, "created_by", key.created_by);
+  append_json_time(out, "created_at", key.created_at);
+  append_json_time(out, "expires_at", key.expires_at);
+  append_json_time(out, "revoked_at", key.revoked_at);
+  append_json_time(out, "last_used_at", last_used);
+  out += '}';
+}
+
+/// The change that stores or revokes a key.
+ChangeRecord change_of(const Call& call, const std::string& id, std::string value, std::string reason) {
+  return {.caller = call.acting(),
+          .kind = std::string(key_type.name),
+          .name = id,
+          .value = std::move(value),
+          .reason = std::move(reason)};
+}
+
+bool refused(Ticket& ticket, const RecordsFound& found) {
+  if (found.refusals.empty()) return false;
+  auto errors = found.refusals;
+  for (Refusal& error : errors)  // the body of the request has no "value"
+    if (error.field.starts_with("/value")) error.field.erase(0, std::string_view("/value").size());
+  ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
+  return true;
+}
+
+/// Whoever has seen the caller's own key could make this request, too.
+AccessKey new_key(const NewKey& made, const std::string& client, const Caller& maker) {
+  return {.id = made.id,
+          .client = client,
+          .digest = sha256(made.text),
+          .created_by = {},
+          .made_alone_by = client == maker.client ? maker.key_made_by : maker.client};
+}
+
+/// The only answer that has the key itself, or its first half.
+void show_new(Ticket& ticket, const RecordsFound& found, const NewKey& made, Micros now) {
+  const auto key = access_key_from(found.records, made.id).value();
+  auto response = json_response(key.proposed ? 202 : 201);
+  response.headers.emplace_back("Cache-Control", "no-store");
+  append_key(response.body, key, 0, now, made.text);
+  ticket.answer(std::move(response));
+}
+
+Task list_keys(Call& call) {
+  const auto query = query_of(call, {"client"});
+  if (!query) return {};
+  return [client = (*query)["client"], now = call.now](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(
+        &FrontActors::ledger, ReadRecords{std::string(key_type.name), ""}, ticket,
+        [=, keys = desk.self->state.keys](Ticket& t, const RecordsFound& found) {
+          auto all = access_keys(found.records);
+          std::erase_if(all, [&](const AccessKey& key) { return !client.empty() && key.client != client; });
+          answer_list(t, "keys", all, [&](std::string& out, const AccessKey& key) {
+            append_key(out, key, keys->last_used(key.id), now);
+          });
+        });
+  };
+}
+
+struct NewKeyIn {
+  std::string client;
+  int days = 0;
+};
+
+Task create(Call& call) {
+  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
+    return NewKeyIn{fields.line("client", true, 1, 64).value_or(""),
+                    read_whole(fields, "expires_in_days", false, 1, 3650).value_or(0)};
+  };
+  const auto in =
+      body_of(call, parse_object<NewKeyIn>(call.request.body, {"client", "expires_in_days"}, read));
+  if (!in) return {};
+  const auto made = make_access_key();
+  auto key = new_key(made, in->client, call.acting());
+  if (in->days > 0) key.expires_at = call.now + in->days * one_day;
+  return ask<RecordsFound>(&FrontActors::ledger, change_of(call, made.id, value_of(key), ""),
+                           [made, now = call.now](Ticket& ticket, const RecordsFound& found) {
+                             if (!refused(ticket, found)) show_new(ticket, found, made, now);
+                           });
+}
+
+/// Finds the key of the path. `next(key)` makes the task that follows.
+template <class Next>
+Task with_key(const std::string& id, Next next) {
+  return [=](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(
+        &FrontActors::ledger, ReadRecords{std::string(key_type.name), id}, ticket,
+        [=](Ticket& t, const RecordsFound& found) {
+          const auto key = access_key_from(found.records, id);
+          if (!key)
+            return t.refuse(
+                problem_of({Errc::not_found, "path:name", say("no_key", excerpt(id)), say("id_of_a_key")},
+                           MoneyState::untouched));
+          if (key->proposed)
+            return t.refuse(problem_of({Errc::illegal_transition, "path:name", say_control("key_waits", id)},
+                                       MoneyState::untouched));
+          if (key->revoked_at != 0)
+            return t.refuse(problem_of({Errc::already_resolved, "path:name", say("key_was_revoked", id)},
+                                       MoneyState::untouched));
+          next (*key)(desk, ticket);
+        });
+  };
+}
+
+/// Makes a new key for the client, then lets the old one end after a while.
+Task rotate(Call& call) {
+  const auto id = name_in_path(call);
+  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
+    return read_whole(fields, "overlap_hours", false, 0, 24 * 90).value_or(24);
+  };
+  const auto overlap = body_of(call, parse_object<int>(call.request.body, {"overlap_hours"}, read));
+  if (!call.errors.empty()) return {};
+  const auto made = make_access_key();
+  const auto store = change_of(call, made.id, "", "replaces " + id),
+             end = change_of(call, id, "", "replaced by " + made.id);
+  return with_key(id, [=, overlap = *overlap * hour, now = call.now](AccessKey old) {
+    auto fresh = new_key(made, old.client, store.caller);
+    fresh.replaces = old.id;
+    fresh.overlap = overlap;
+    auto stored = store;
+    // A key for 90 days is followed by one for 90 days.
+    if (old.made_until != 0) fresh.expires_at = now + (old.made_until - old.created_at);
+    stored.value = value_of(fresh);
+    old.end_by(now + overlap);
+    auto ended = end;
+    ended.value = value_of(old);
+    return Task([=](Desk desk, const TicketPtr& ticket) {
+      desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
+        if (refused(t, kept)) return;
+        // The approval ends the old key.
+        if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
+        desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
+                               [=, records = kept](Ticket& last, const RecordsFound& found) {
+                                 if (!refused(last, found)) show_new(last, records, made, now);
+                               });
+      });
+    });
+  });
+}
+
+Task revoke(Call& call) {
+  const auto id = name_in_path(call);
+  if (!call.errors.empty()) return {};
+  return with_key(id, [change = change_of(call, id, "", "revoked")](const AccessKey&) {
+    return ask<RecordsFound>(&FrontActors::ledger, change, [](Ticket& ticket, const RecordsFound& found) {
+      if (!refused(ticket, found)) ticket.answer(json_response(204));
+    });
+  });
+}
+
+constexpr Route::OtherAnswer waits_for_second_half{202, "The key of another person waits for a second person",
+                                                   "Key"};
+}  // namespace
+
+Resource key_resource() {
+  return {.schemas = R"json({
+"NewKey": {"type": "object", "additionalProperties": false, "required": ["client"], "properties": {
+  "client": {"type": "string", "examples": ["abidjan-erp"]},
+  "expires_in_days": {"type": "integer", "minimum": 1, "maximum": 3650, "description": "Left out: the key does not expire."}}},
+"KeyRotation": {"type": "object", "additionalProperties": false, "properties": {
+  "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 2160, "description": "How long the old key stays valid. Left out: 24 hours."}}},
+"Key": {"type": "object", "required": ["id", "client", "begins_with", "state", "created_by", "created_at", "expires_at", "revoked_at", "last_used_at"], "properties": {
+  "key": {"type": "string", "description": "The key itself. Only the answer to its creation has it."},
+  "first_half": {"type": "string", "description": "In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve gives that person the second half."},
+  "id": {"type": "string"}, "client": {"type": "string"}, "begins_with": {"type": "string", "examples": ["sk_live_a1b2c3d4"]},
+  "state": {"enum": ["valid", "expired", "revoked", "proposed"]}, "created_by": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
+  "expires_at": {"$ref": "#/components/schemas/Time"}, "revoked_at": {"$ref": "#/components/schemas/Time"},
+  "last_used_at": {"$ref": "#/components/schemas/Time", "description": "To the minute. Null: not since the last start."}}},
+"Keys": {"type": "object", "required": ["keys"], "properties": {"keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/keys",
+               .summary = "The keys of all clients, without the keys themselves",
+               .needs = Scope::clients_write,
+               .answer = "Keys",
+               .parameters = {"client"},
+               .read = list_keys},
+              {.method = "POST",
+               .pattern = "/api/v1/keys",
+               .summary = "Make a key for a client; it is shown once",
+               .needs = Scope::clients_write,
+               .control = Control::two_people,
+               .body = "NewKey",
+               .status = 201,
+               .answer = "Key",
+               .other_answers = {waits_for_second_half},
+               .read = create},
+              {.method = "POST",
+               .pattern = "/api/v1/keys/{name}/rotate",
+               .summary = "Make a new key for the same client; the old one stays valid for a while",
+               .needs = Scope::clients_write,
+               .control = Control::two_people,
+               .body = "KeyRotation",
+               .status = 201,
+               .answer = "Key",
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
+               .other_answers = {waits_for_second_half},
+               .read = rotate},
+              {.method = "DELETE",
+               .pattern = "/api/v1/keys/{name}",
+               .summary = "Revoke a key at once",
+               .needs = Scope::clients_write,
+               .control = Control::free,
+               .status = 204,
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
+               .read = revoke},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,331 @@
+// Records: settings that people change while the program runs (domain/records/record.hpp).
+#include "http/resources/setup/records.hpp"
+
+#include "domain/access/access_key.hpp"
+#include "domain/access/mandate.hpp"
+#include "domain/rules/rule_records.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/resources.hpp"
+#include "security/access_key.hpp"
+#include "security/digest.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+
+namespace settled {
+namespace {
+void append_record(std::string& out, const Record& record) {
+  out += '{';
+  append_json_member(out, "kind", record.kind);
+  append_json_member(out, "name", record.name);
+  append_json_number(out, "version", record.version);
+  append_json_member(out, "state", to_string(record.state));
+  append_json_name(out, "value");
+  out += record.removed() ? "null" : record.value;
+  append_json_time(out, "valid_from", record.valid_from);
+  append_json_member(out, "changed_by", record.changed_by);
+  append_json_nullable(out, "approved_by", record.approved_by);
+  append_json_nullable(out, "reason", record.reason);
+  append_json_time(out, "at", record.at);
+  out += '}';
+}
+
+/// {"current":…, "proposal":…, "history":[…]}, the newest version first.
+void append_story(std::string& out, const Records& records, std::string_view kind, std::string_view name,
+                  Micros now) {
+  const auto versions = records.history(kind, name);
+  const Record* current = records.in_force(kind, name, now);
+  out += '{';
+  append_json_name(out, "current");
+  if (current)
+    append_record(out, *current);
+  else
+    out += "null";
+  append_json_name(out, "proposal");
+  if (const Record* proposal = records.proposed(kind, name)) {
+    const auto shown = shown_text(*proposal, records);
+    out += '{';
+    append_json_member(out, "shown", shown);
+    append_json_member(out, "digest", hex_of(sha256(shown)));
+    out += '}';
+  } else {
+    out += "null";
+  }
+  append_json_name(out, "history");
+  out += '[';
+  for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
+    if (out.back() != '[') out += ',';
+    append_record(out, *version);
+  }
+  out += "]}";
+}
+
+/// The type that the path names, if the client may see it.
+const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
+  const auto name = call.slot();
+  const RecordType* type = record_type(name);
+  if (type && (!type->own_routes || for_a_decision)) return type;
+  std::string known;
+  for (const RecordType& one : record_types())
+    if (!one.own_routes) known.append(known.empty() ? "" : ", ").append(one.name);
+  call.errors.push_back(
+      {Errc::not_found, "path:kind", say("no_kind_of_record", excerpt(name)), verbatim(std::move(known))});
+  return nullptr;
+}
+
+void answer_with_records(Ticket& ticket, const std::vector<const Record*>& records) {
+  answer_list(ticket, "records", records,
+              [](std::string& out, const Record* record) { append_record(out, *record); });
+}
+
+Task list_proposals(Call& call) {
+  query_of(call);
+  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{},
+                           [](Ticket& ticket, const RecordsFound& found) {
+                             answer_with_records(ticket, found.records.proposals());
+                           });
+}
+
+Task list_records(Call& call) {
+  query_of(call);
+  const RecordType* type = type_in_path(call);
+  if (!type) return {};
+  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(type->name), ""},
+                           [kind = type->name, now = call.now](Ticket& ticket, const RecordsFound& found) {
+                             answer_with_records(ticket, found.records.in_force(kind, now));
+                           });
+}
+
+Task show_record(Call& call) {
+  query_of(call);
+  const RecordType* type = type_in_path(call, true);
+  const auto name = name_in_path(call, 1);
+  if (!call.errors.empty()) return {};
+  return ask<RecordsFound>(
+      &FrontActors::ledger, ReadRecords{std::string(type->name), name},
+      [kind = type->name, only_proposal = type->own_routes, name, now = call.now](Ticket& ticket,
+                                                                                  const RecordsFound& found) {
+        if (found.records.history(kind, name).empty() ||
+            (only_proposal && !found.records.proposed(kind, name)))
+          return ticket.refuse(problem_of(
+              {Errc::not_found, "path:name", say("no_such_record", kind, name), say("name_of_record", kind)},
+              MoneyState::none));
+        answer_json(ticket, 200,
+                    [&](std::string& out) { append_story(out, found.records, kind, name, now); });
+      });
+}
+
+template <class Actor, class Question>
+Task ask_change(const Call& call, Actor FrontActors::*actor, Question question) {
+  const auto kind = question.kind, name = question.name;
+  return ask<RecordsFound>(actor, std::move(question),
+                           [kind, name, now = call.now](Ticket& ticket, const RecordsFound& found) {
+                             if (!found.refusals.empty())
+                               return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
+                             answer_changed_record(ticket, found.records, kind, name, now);
+                           });
+}
+
+/// The type that the path names, if the client may change its records.
+const RecordType* type_to_change(Call& call) {
+  const RecordType* type = type_in_path(call);
+  if (type && !call.client().scopes.has(type->changed_with))
+    call.errors.push_back({Errc::forbidden, "header:X-API-Key",
+                           say("no_scope", call.caller(), to_string(type->changed_with)),
+                           say("client_with_scope")});
+  if (type && !type->changed_at.empty())
+    call.errors.push_back({Errc::invalid_value, "path:kind", say("record_has_route", type->name),
+                           verbatim(std::string(type->changed_at))});
+  return type;
+}
+
+Task put_record(Call& call) {
+  const RecordType* type = type_to_change(call);
+  const auto name = new_name_in_path(call, 1);
+  const auto read = [&call](JsonFields& fields, const JsonTree& tree, auto&) {
+    ChangeRecord change;
+    if (const auto value = fields.find("value", true)) append_json(change.value, tree, *value);
+    change.reason = fields.line("reason", false, 1, 500).value_or("");
+    if (const auto day = read_date(fields, "valid_from", false)) {
+      using namespace std::chrono;
+      change.valid_from = duration_cast<microseconds>(sys_days(*day).time_since_epoch()).count();
+      if (change.valid_from <= call.now)
+        fields.refuse("valid_from",
+                      {Errc::invalid_value, "", say("day_begun", to_string(*day)), say("later_day")});
+    }
+    return change;
+  };
+  auto change =
+      body_of(call, parse_object<ChangeRecord>(call.request.body, {"value", "valid_from", "reason"}, read));
+  if (!call.errors.empty()) return {};
+  change->caller = call.acting();
+  change->kind = type->name;
+  change->name = name;
+  return ask_change(call, &FrontActors::ledger, std::move(*change));
+}
+
+Task drop_record(Call& call) {
+  const RecordType* type = type_to_change(call);
+  auto name = name_in_path(call, 1);
+  if (!call.errors.empty()) return {};
+  return ask_change(call, &FrontActors::ledger,
+                    ChangeRecord{.caller = call.acting(),
+                                 .kind = std::string(type->name),
+                                 .name = std::move(name),
+                                 .value = {},
+                                 .reason = {}});
+}
+
+/// The second person gets the second half of the key. Only its digest leaves this function.
+Task approve_key(const Call& call, DecideRecord decision) {
+  const auto half = make_second_half();
+  decision.second_half = sha256(half);
+  return ask<RecordsFound>(
+      &FrontActors::ledger, decision, [=, now = call.now](Ticket& ticket, const RecordsFound& found) {
+        if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
+        auto response = json_response(200);
+        response.headers.emplace_back("Cache-Control", "no-store");
+        append_story(response.body, found.records, decision.kind, decision.name,
+                     std::max(now, found.records.history(decision.kind, decision.name).back().at));
+        response.body.pop_back();
+        append_json_member(response.body, "second_half", half);
+        response.body += '}';
+        ticket.answer(std::move(response));
+      });
+}
+
+/// An approved notice goes on to the hub. If it does not get there, the same notice can be sent again, and
+/// then needs no approval.
+Task approve_notice(const Call& call, const DecideRecord& decision) {
+  return [=, now = call.now](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, decision, ticket, [=](Ticket& t, const RecordsFound& found) {
+      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+      desk.ask<HubNoticeAnswered>(
+          &FrontActors::hub,
+          SubmitHubNotice{notice_from(found.records.history(decision.kind, decision.name).back())}, ticket,
+          [=](Ticket& last, const HubNoticeAnswered& answered) {
+            if (!refused(last, answered.refusal))
+              answer_changed_record(last, found.records, decision.kind, decision.name, now);
+          });
+    });
+  };
+}
+
+Task decide(Call& call, bool approve) {
+  const RecordType* type = type_in_path(call, true);
+  DecideRecord decision{
+      .caller = call.acting(), .name = name_in_path(call, 1), .approve = approve, .reason = {}};
+  if (approve)
+    decision.digest = body_of(call, parse_approval(call.request.body)).value_or(Digest{});
+  else
+    decision.reason = body_of(call, parse_reason(call.request.body)).value_or("");
+  if (!call.errors.empty()) return {};
+  decision.kind = type->name;
+  if (approve && type->name == key_type.name) return approve_key(call, std::move(decision));
+  if (approve && type->name == notice_type.name) return approve_notice(call, decision);
+  // The intake judges each order by the rules, so it must learn of their changes.
+  if (is_rule(type->name)) return ask_change(call, &FrontActors::intake, std::move(decision));
+  return ask_change(call, &FrontActors::ledger, std::move(decision));
+}
+Task approve_record(Call& call) { return decide(call, true); }
+Task reject(Call& call) { return decide(call, false); }
+
+const std::vector<Errc> decision_refusals{
+    Errc::not_found,          Errc::already_resolved,   Errc::same_person,      Errc::digest_mismatch,
+    Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists, Errc::hub_mismatch};
+}  // namespace
+
+void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
+                           std::string_view name, Micros now) {
+  // The change may be a moment younger than the request.
+  const auto at = std::max(now, records.history(kind, name).back().at);
+  answer_json(ticket, records.proposed(kind, name) ? 202 : 200,
+              [&](std::string& out) { append_story(out, records, kind, name, at); });
+}
+
+Resource record_resource() {
+  return {.schemas = R"json({
+"RecordChange": {"type": "object", "additionalProperties": false, "required": ["value"], "properties": {
+  "value": {"type": "object", "description": "Its fields depend on the kind."},
+  "valid_from": {"type": "string", "format": "date", "description": "The first day, from 00:00 UTC. Left out: at once."},
+  "reason": {"$ref": "#/components/schemas/ReasonText"}},
+  "examples": [{"value": {"kind": "bank", "name": "Banque d'Abidjan", "bic": "ABIDCIAB"}, "reason": "joins on 1 December"}]},
+"Record": {"type": "object", "required": ["kind", "name", "version", "state", "value", "valid_from", "changed_by", "at"], "properties": {
+  "kind": {"type": "string"}, "name": {"type": "string"}, "version": {"type": "integer"},
+  "state": {"enum": ["in_force", "proposed", "rejected"]},
+  "value": {"type": ["object", "null"], "description": "Null: from this version on the record is removed."},
+  "valid_from": {"$ref": "#/components/schemas/Time"}, "changed_by": {"type": "string"}, "approved_by": {"type": ["string", "null"]},
+  "reason": {"type": ["string", "null"]}, "at": {"$ref": "#/components/schemas/Time"}}},
+"Records": {"type": "object", "required": ["records"], "properties": {"records": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}}}},
+"RecordStory": {"type": "object", "required": ["current", "proposal", "history"], "properties": {
+  "current": {"anyOf": [{"$ref": "#/components/schemas/Record"}, {"type": "null"}], "description": "The version that holds now."},
+  "proposal": {"type": ["object", "null"], "description": "The newest version, if it waits for a second person.", "required": ["shown", "digest"], "properties": {
+    "shown": {"type": "string", "description": "One fact per line: what the second person reads."}, "digest": {"type": "string"}}},
+  "second_half": {"type": "string", "description": "Only in the answer to the approval of a key. Its holder writes it behind the first half."},
+  "history": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}, "description": "All versions, the newest first."}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/proposals",
+               .summary = "The changes of records that wait for a second person",
+               .needs = Scope::settings_read,
+               .answer = "Records",
+               .read = list_proposals},
+              {.method = "GET",
+               .pattern = "/api/v1/records/{kind}",
+               .summary = "The records of a kind that hold now",
+               .needs = Scope::settings_read,
+               .answer = "Records",
+               .refusals = {Errc::not_found},
+               .read = list_records},
+              {.method = "GET",
+               .pattern = "/api/v1/records/{kind}/{name}",
+               .summary = "A record with its history",
+               .needs = Scope::settings_read,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found},
+               .read = show_record},
+              {.method = "PUT",
+               .pattern = "/api/v1/records/{kind}/{name}",
+               .summary = "Set a record, at once or from a day on",
+               .needs = Scope::settings_read,
+               .control = Control::two_people,
+               .body = "RecordChange",
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found, Errc::forbidden},
+               .other_answers = {waits_for_second_person()},
+               .read = put_record},
+              {.method = "DELETE",
+               .pattern = "/api/v1/records/{kind}/{name}",
+               .summary = "Remove a record; its history stays",
+               .needs = Scope::settings_read,
+               .control = Control::two_people,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found, Errc::forbidden},
+               .other_answers = {waits_for_second_person()},
+               .read = drop_record},
+              {.method = "POST",
+               .pattern = "/api/v1/records/{kind}/{name}/approve",
+               .summary = "Approve a change of a record, as the second person",
+               .needs = Scope::approve,
+               .control = Control::two_people,
+               .body = "Approval",
+               .answer = "RecordStory",
+               .refusals = decision_refusals,
+               .read = approve_record,
+               .by_person = true},
+              {.method = "POST",
+               .pattern = "/api/v1/records/{kind}/{name}/reject",
+               .summary = "Reject a change of a record",
+               .needs = Scope::approve,
+               .control = Control::free,
+               .body = "Reason",
+               .answer = "RecordStory",
+               .refusals = decision_refusals,
+               .read = reject,
+               .by_person = true},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,132 @@
+// Who uses the API, and the session of a browser: its cookie stands for an API key (http/session_table.hpp).
+#include "http/answers.hpp"
+#include "http/gate.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/resources.hpp"
+#include "security/access_key.hpp"
+#include "text/catalogue/general.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace settled {
+namespace {
+Response refuse(const Request& request, const Problem& problem) {
+  return problem_response(problem, {lang_from(request), request.trace_id});
+}
+
+Response not_signed_in(const Request& request, Text why) {
+  return refuse(request, problem_of({Errc::unauthorized, "", std::move(why), say("sign_in_with_key")},
+                                    MoneyState::none));
+}
+
+void set_cookie(Response& response, const Request& request, const std::string& text, Micros lasts) {
+  // Our port has no TLS. Behind a proxy that has it, the browser names the scheme here.
+  const auto* origin = request.header("origin");
+  const bool https = origin && origin->starts_with("https://");
+  response.headers.emplace_back(
+      "Set-Cookie", session_cookie(request) + '=' + text + "; Path=/; HttpOnly; SameSite=Strict; Max-Age=" +
+                        std::to_string(lasts / 1'000'000) + (https ? "; Secure" : ""));
+}
+
+Response shown(const Client& client, Micros ends_at, const FrontStatus& status) {
+  auto response = json_response(200);
+  std::string& out = response.body;
+  out += '{';
+  append_json_member(out, "client", client.id);
+  append_json_bool(out, "person", client.person);
+  append_json_member(out, "participant", client.participant);
+  append_json_name(out, "scopes");
+  out += '[';
+  for (auto scope = Scope::settlements_read; scope <= Scope::clients_write;
+       scope = static_cast<Scope>(static_cast<int>(scope) + 1)) {
+    if (!client.scopes.has(scope)) continue;
+    if (out.back() != '[') out += ',';
+    append_json_string(out, to_string(scope));
+  }
+  out += ']';
+  append_json_bool(out, "production", !status.gate.development);
+  append_json_time(out, "ends_at", ends_at);
+  out += '}';
+  return response;
+}
+
+/// Opens a session for the key, or says why the key is not valid.
+Response signed_in(const Request& request, const Digest& key, const FrontStatus& status) {
+  auto found = status.keys.find(key, status.now);
+  if (!found.client) return not_signed_in(request, std::move(found.why_not));
+  auto response = shown(*found.client, status.now + SessionTable::lasts_max, status);
+  set_cookie(response, request, status.keys.sessions().open(key, status.now), SessionTable::lasts_max);
+  return response;
+}
+
+/// The address that the browser shows is this machine's own. A page of another site that made its name lead
+/// here would show that name.
+bool asked_as_local(const Request& request) {
+  constexpr std::array<std::string_view, 3> local{"127.0.0.1", "localhost", "[::1]"};
+  return std::find(local.begin(), local.end(), host_of(request).name) != local.end();
+}
+
+std::optional<Response> who(const Request& request, const FrontStatus& status) {
+  const auto proof = key_of(request);
+  auto found = proof ? status.keys.find(*proof, status.now) : KeyRing::Found{nullptr, say("not_signed_in")};
+  if (found.client) return shown(*found.client, found.session_ends_at, status);
+  if (status.gate.development && request.from_loopback && asked_as_local(request))
+    return signed_in(request, status.gate.keys.front().digest, status);
+  return not_signed_in(request, std::move(found.why_not));
+}
+
+std::optional<Response> sign_in(const Request& request, const FrontStatus& status) {
+  std::string body = request.body;
+  const auto key = parse_object<std::string>(body, {"key"}, [](JsonFields& fields, const JsonTree&, auto&) {
+    return fields.line("key", true, 1, 200).value_or("");
+  });
+  if (!key) return refuse(request, problem_of(key.errors, MoneyState::none));
+  return signed_in(request, digest_of_key(*key.value), status);
+}
+
+std::optional<Response> sign_out(const Request& request, const FrontStatus& status) {
+  if (const auto proof = key_of(request)) status.keys.sessions().close(*proof);
+  auto response = json_response(204);
+  set_cookie(response, request, "", 0);
+  return response;
+}
+}  // namespace
+
+Resource session_resource() {
+  return {.schemas = R"json({
+"SessionKey": {"type": "object", "additionalProperties": false, "required": ["key"], "properties": {
+  "key": {"type": "string", "description": "An API key."}}},
+"SignedIn": {"type": "object", "required": ["client", "person", "participant", "scopes", "production", "ends_at"], "properties": {
+  "client": {"type": "string", "examples": ["awa"]}, "person": {"type": "boolean"},
+  "participant": {"type": "string", "examples": ["house"]}, "scopes": {"type": "array", "items": {"type": "string"}},
+  "production": {"type": "boolean"},
+  "ends_at": {"$ref": "#/components/schemas/Time", "description": "Of a browser's session. Null if the request has a key."}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/session",
+               .summary = "Who sends this request, and what they may do",
+               .needs = Scope::open,
+               .answer = "SignedIn",
+               .refusals = {Errc::unauthorized},
+               .answer_at_once = who},
+              {.method = "POST",
+               .pattern = "/api/v1/session",
+               .summary = "Sign a browser in with an API key; the answer sets a cookie",
+               .needs = Scope::open,
+               .control = Control::free,
+               .body = "SessionKey",
+               .answer = "SignedIn",
+               .refusals = {Errc::unauthorized},
+               .answer_at_once = sign_in},
+              {.method = "DELETE",
+               .pattern = "/api/v1/session",
+               .summary = "Sign the browser out",
+               .needs = Scope::open,
+               .control = Control::free,
+               .status = 204,
+               .answer_at_once = sign_out},
+          }};
+}
+}  // namespace settled

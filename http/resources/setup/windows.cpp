@@ -1,0 +1,126 @@
+// Settlement windows: when orders of a currency and method are sent.
+#include "http/json/json_in_operating.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/setup/rule_changes.hpp"
+#include "text/catalogue/general.hpp"
+
+namespace settled {
+namespace {
+void append_window(std::string& out, const WindowDefinition& window) { out += value_of(window); }
+
+Task list_windows(Call& call) {
+  query_of(call);
+  return ask_rules([](Ticket& ticket, const Rules& rules) {
+    answer_list(ticket, "windows", rules.windows, append_window);
+  });
+}
+
+void append_answer(std::string& out, const WindowAnswer& answer, Lang lang) {
+  constexpr std::int64_t second = 1'000'000;
+  const bool none = answer.state == WindowState::none;
+  out += '{';
+  append_json_member(out, "state", to_string(answer.state));
+  append_json_nullable(out, "window", answer.window);
+  append_json_nullable(out, "zone", answer.zone);
+  append_json_time(out, "opens_at", none ? 0 : answer.opens_at * second);
+  append_json_time(out, "closes_at", none ? 0 : answer.closes_at * second);
+  append_json_time(out, "next_cut_off", none ? 0 : answer.next_cut_off * second);
+  append_json_nullable(out, "value_date", none ? "" : to_string(answer.value_date));
+  append_json_nullable(out, "reason", answer.reason.in(lang));
+  out += '}';
+}
+
+Task next(Call& call) {
+  const auto query = query_of(call, {"currency", "method"});
+  if (!query) return {};
+  ReadWindow question;
+  const auto& code = (*query)["currency"];
+  if (const auto currency = currency_from(code))
+    question.currency = *currency;
+  else
+    call.errors.push_back(not_allowed("currency", code, say("a_currency")));
+  if (const auto& text = (*query)["method"]; !text.empty()) {
+    const auto method = method_from(text);
+    if (!method) call.errors.push_back(not_allowed("method", text, verbatim("SWIFT, SEPA, LOCAL_ACH, MOCK")));
+    question.method = method.value_or(question.method);
+  }
+  return ask<WindowFound>(&FrontActors::intake, question, [](Ticket& ticket, const WindowFound& found) {
+    answer_json(ticket, 200, [&](std::string& out) { append_answer(out, found.answer, ticket.lang); });
+  });
+}
+
+Task put_window(Call& call) {
+  auto name = new_name_in_path(call);
+  if (!call.errors.empty()) return {};
+  const auto window = body_of(call, parse_window(call.request.body, std::move(name)));
+  if (!window) return {};
+  return change_rules(call, window_type, window->name, {.put_window = *window},
+                      [window = *window](Ticket& ticket, const Rules&) {
+                        answer_json(ticket, 200, [&](std::string& out) { append_window(out, window); });
+                      });
+}
+
+Task drop_window(Call& call) {
+  const auto name = name_in_path(call);
+  return change_rules(call, window_type, name, {.drop_window = name}, show_gone);
+}
+}  // namespace
+
+Resource window_resource() {
+  return {.schemas = R"json({
+"ClockTime": {"type": "string", "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$"},
+"Session": {"type": "object", "additionalProperties": false, "required": ["opens", "closes", "cut_off"], "description": "Times of a wall clock in the window's zone; the days count from the business day.", "properties": {
+  "opens": {"$ref": "#/components/schemas/ClockTime"}, "opens_day": {"type": "integer", "minimum": -1, "maximum": 0, "default": 0},
+  "closes": {"$ref": "#/components/schemas/ClockTime"}, "closes_day": {"type": "integer", "minimum": 0, "maximum": 1, "default": 0},
+  "cut_off": {"$ref": "#/components/schemas/ClockTime"}, "cut_off_day": {"type": "integer", "minimum": -1, "maximum": 1, "default": 0}}},
+"Window": {"type": "object", "additionalProperties": false, "required": ["zone", "weekdays", "sessions"], "properties": {
+  "name": {"type": "string", "description": "That of the path."},
+  "currency": {"type": ["string", "null"], "description": "Null: every currency."}, "method": {"type": ["string", "null"], "description": "Null: every method."},
+  "zone": {"type": "string", "examples": ["Africa/Abidjan"]},
+  "weekdays": {"type": "array", "minItems": 1, "uniqueItems": true, "items": {"type": "integer", "minimum": 1, "maximum": 7}, "description": "1 Monday to 7 Sunday."},
+  "calendar": {"type": ["string", "null"], "description": "Whose holidays are no business days."},
+  "effective_from": {"type": ["string", "null"], "format": "date"}, "effective_to": {"type": ["string", "null"], "format": "date"},
+  "sessions": {"type": "array", "minItems": 1, "maxItems": 24, "items": {"$ref": "#/components/schemas/Session"}}},
+  "examples": [{"currency": "XOF", "zone": "Africa/Abidjan", "weekdays": [1, 2, 3, 4, 5], "calendar": "UEMOA", "sessions": [{"opens": "08:00", "closes": "15:30", "cut_off": "15:00"}]}]},
+"Windows": {"type": "object", "required": ["windows"], "properties": {"windows": {"type": "array", "items": {"$ref": "#/components/schemas/Window"}}}},
+"NextWindow": {"type": "object", "required": ["state", "window", "zone", "opens_at", "closes_at", "next_cut_off", "value_date", "reason"], "properties": {
+  "state": {"enum": ["open", "after_cut_off", "closed", "none"]}, "window": {"type": ["string", "null"]}, "zone": {"type": ["string", "null"]},
+  "opens_at": {"$ref": "#/components/schemas/Time"}, "closes_at": {"$ref": "#/components/schemas/Time"}, "next_cut_off": {"$ref": "#/components/schemas/Time"},
+  "value_date": {"type": ["string", "null"], "format": "date"}, "reason": {"type": ["string", "null"], "description": "Why it is not open."}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/windows",
+               .summary = "Settlement windows",
+               .needs = Scope::windows_read,
+               .answer = "Windows",
+               .read = list_windows},
+              {.method = "GET",
+               .pattern = "/api/v1/windows/next",
+               .summary = "Which session an order would go into now",
+               .needs = Scope::windows_read,
+               .answer = "NextWindow",
+               .parameters = {"needed_currency", "method"},
+               .read = next},
+              {.method = "PUT",
+               .pattern = "/api/v1/windows/{name}",
+               .summary = "Set a settlement window",
+               .needs = Scope::settings_write,
+               .control = Control::two_people,
+               .body = "Window",
+               .answer = "Window",
+               .refusals = {Errc::unknown_currency},
+               .other_answers = {waits_for_second_person()},
+               .read = put_window},
+              {.method = "DELETE",
+               .pattern = "/api/v1/windows/{name}",
+               .summary = "Remove a settlement window",
+               .needs = Scope::settings_write,
+               .control = Control::two_people,
+               .status = 204,
+               .refusals = {Errc::not_found},
+               .other_answers = {waits_for_second_person()},
+               .read = drop_window},
+          }};
+}
+}  // namespace settled
