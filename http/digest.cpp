@@ -29,6 +29,21 @@ Digest order_digest(const OrderIn& in) {
   return sha256(text);
 }
 
+Digest payment_digest(const SettlementOrder& o, std::string_view refund_of) {
+  return sha256(
+      lines({std::string(to_string(o.kind)) + "/1", refund_of, o.payer_phone.text(), o.payee_phone.text(),
+             o.from_bank, o.to_bank, o.account ? o.account.text() : "", std::to_string(o.amount.minor),
+             o.amount.currency.code(), o.obligation_id, o.purpose, o.metadata}));
+}
+
+Digest transfer_digest(const SettlementOrder& o, std::string_view key) {
+  auto text =
+      lines({std::string(to_string(o.kind)) + "/1", o.parent ? o.parent.text() : "", o.from_bank, o.to_bank,
+             std::to_string(o.amount.minor), o.amount.currency.code(), o.purpose, o.metadata});
+  if (!o.obligation_id.empty() && o.obligation_id != key) text += lines({o.obligation_id});
+  return sha256(text);
+}
+
 Digest funding_digest(AccountId account, const FundingIn& in) {
   auto text =
       lines({"funding/1", account.text(), std::to_string(in.amount.minor), in.amount.currency.code()});

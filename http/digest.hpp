@@ -13,6 +13,10 @@ namespace settled {
 /// alone or in a batch. A settlement_date that was left out stays left out (an empty line), and one that is
 /// past by now is still the one that was asked for: a retry after midnight is the same request.
 Digest order_digest(const OrderIn& in);
+/// Of a payment over operators, or of its refund. `refund_of`: the id that the client has named.
+Digest payment_digest(const SettlementOrder& order, std::string_view refund_of = {});
+/// Of a transfer or its refund. A transfer_id that serves as the `key` is no part of it.
+Digest transfer_digest(const SettlementOrder& order, std::string_view key);
 /// As order_digest; the account is part of the request.
 Digest funding_digest(AccountId account, const FundingIn& in);
 Digest netting_digest(const std::vector<Obligation>& obligations);

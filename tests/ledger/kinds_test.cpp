@@ -91,6 +91,10 @@ struct Kinds : tests::LedgerByHand {
 };
 }  // namespace
 
+BOOST_AUTO_TEST_CASE(a_key_keeps_its_reference_in_every_version) {
+  BOOST_TEST(bank_reference_of("test", "k1") == "ST51DZ398DYCV435B1J5TE4JKZ1J");
+}
+
 BOOST_FIXTURE_TEST_SUITE(wallets, Kinds)
 
 BOOST_AUTO_TEST_CASE(a_transfer_between_wallets_is_one_commit_with_its_fee) {

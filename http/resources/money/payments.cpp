@@ -23,17 +23,6 @@ using Clock = std::chrono::steady_clock;
 
 std::string payment_location(SettlementId id) { return "/api/v1/payments/" + id.text(); }
 
-/// The digest of a request tells whether a repeated key stands for the same request.
-Digest digest_of_payment(const SettlementOrder& o, std::string_view parent = {}) {
-  std::string text = std::string(to_string(o.kind)) + "/1\n";
-  for (const std::string& part :
-       {std::string(parent), o.payer_phone.text(), o.payee_phone.text(), o.from_bank, o.to_bank,
-        o.account ? o.account.text() : "", std::to_string(o.amount.minor),
-        std::string(o.amount.currency.code()), o.obligation_id, o.purpose, o.metadata})
-    text += part + '\n';
-  return sha256(text);
-}
-
 /// A payment that failed at once was recorded, and yet no money moved. So the client gets an error, with its
 /// id.
 bool failed_at_once(Ticket& ticket, const Settlement& s) {
@@ -110,7 +99,7 @@ void answer_new(Desk desk, const TicketPtr& ticket, const Submission& submission
 void initiate(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_payment(call.request.body, call.plans));
   if (!in) return;
-  const auto digest = digest_of_payment(*in);
+  const auto digest = payment_digest(*in);
   in->owner = call.client().only_owner();
   orders.orders.caller = call.acting();
   orders.orders.orders.push_back(
@@ -273,7 +262,7 @@ Task refund(Call& call) {
   auto in = body_of(call, parse_repayment(call.request.body));
   if (!id || !in) return {};
   in->owner = call.client().only_owner();
-  NewSettlement order{*idempotency_key_of(call.request), digest_of_payment(*in, id->text()), std::move(*in),
+  NewSettlement order{*idempotency_key_of(call.request), payment_digest(*in, id->text()), std::move(*in),
                       call.request.trace_id};
   return [id = *id, caller = call.acting(), order = std::move(order),
           patience = preferred_wait(call.request)](Desk desk, const TicketPtr& ticket) {

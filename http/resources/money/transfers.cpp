@@ -79,19 +79,8 @@ Response answer_to(const Submission& submission, const Ticket& ticket) {
   return response;
 }
 
-/// The digest of a request tells whether a repeated key stands for the same request.
-Digest digest_of_transfer(const SettlementOrder& order, const std::string& key) {
-  std::string text = std::string(to_string(order.kind)) + "/1\n";
-  for (const auto& part : {order.parent ? order.parent.text() : std::string(), order.from_bank, order.to_bank,
-                           std::to_string(order.amount.minor), std::string(order.amount.currency.code()),
-                           order.purpose, order.metadata})
-    text += part + '\n';
-  if (!order.obligation_id.empty() && order.obligation_id != key) text += order.obligation_id + '\n';
-  return sha256(text);
-}
-
 void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder order) {
-  const auto digest = digest_of_transfer(order, key);
+  const auto digest = transfer_digest(order, key);
   order.owner = call.client().only_owner();
   orders.orders.caller = call.acting();
   orders.orders.orders.push_back({std::move(key), digest, std::move(order), call.request.trace_id});
