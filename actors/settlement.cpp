@@ -87,8 +87,7 @@ void record(SettlementSelf self, AdvanceSettlement step) {
             // bank first.
             if (!recorded.advanced) s.asked = false;
             if (final_status(recorded.settlement->status) &&
-                (recorded.next->id ||
-                 (!recorded.advanced && has_successors(recorded.settlement->order.kind))))
+                (recorded.next->id || (!recorded.advanced && has_successors(recorded.settlement->order))))
               self->send(s.intake, SettlementFollows{recorded.next});
             s.settlement = std::move(recorded.settlement);
             go_on(self);

@@ -1,6 +1,7 @@
 // SETTLEMENT: takes one settlement from its durable intent to a final state.
 //
-// Spawned by   actors/intake/intake, when commit 1 (hold and intent) is durable. It is started again from its row
+// Spawned by   actors/intake/intake, when commit 1 (hold and intent) is durable. It is started again from its
+// row
 //              after a restart of the process, of the ledger writer, of the intake or of this actor.
 // Remembers    how often the bank has lost or turned away the payment; a new actor counts from 0. The row has
 //              all the rest: each step is recorded before the next one is taken.

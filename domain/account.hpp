@@ -50,9 +50,10 @@ inline constexpr std::int64_t no_threshold = std::numeric_limits<std::int64_t>::
 struct Account {
   AccountId id;
   AccountKind kind = AccountKind::vostro;
-  std::string bank;       // BIC; empty for accounts that belong to no bank
-  PhoneNumber phone;      // of a wallet
-  std::int16_t tier = 0;  // of a wallet: how well its owner is known; domain/rules/wallet_limits.hpp has its limits
+  std::string bank;   // BIC; empty for accounts that belong to no bank
+  PhoneNumber phone;  // of a wallet
+  std::int16_t tier =
+      0;  // of a wallet: how well its owner is known; domain/rules/wallet_limits.hpp has its limits
   Currency currency;
   std::string name;
   AccountStatus status = AccountStatus::open;

@@ -19,8 +19,8 @@ constexpr bool one_bank(std::string_view a, std::string_view b) { return short_b
 /// With XXX if it has none, and without if it has. Any other text comes back as it is.
 std::string other_spelling(std::string_view bic);
 
-/// A BIC, or the code of an operator of mobile wallets (domain/wallets/operators.hpp), such as "MTN-GH". Errors:
-/// invalid_value.
+/// A BIC, or the code of an operator of mobile wallets (domain/wallets/operators.hpp), such as "MTN-GH".
+/// Errors: invalid_value.
 Result<std::string> bank_or_operator_from(std::string_view text);
 /// 2 to 8 capital letters or digits, a hyphen, and the country. So it is never a BIC.
 bool operator_code(std::string_view text);

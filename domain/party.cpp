@@ -57,27 +57,27 @@ Result<IdType> id_type_from(std::string_view text) {
                  verbatim(listed({id_types.begin(), id_types.end()}))};
 }
 
-std::string Party::text() const { return id.empty() ? id : std::string(to_string(type)) + '/' + id; }
+std::string PartyId::text() const { return id.empty() ? id : std::string(to_string(type)) + '/' + id; }
 
-std::string Party::masked() const {
+std::string PartyId::masked() const {
   const std::size_t shown = type == IdType::EMAIL || id.size() < 8 ? 0 : 4;
-  return Party{type, std::string(id.size() - shown, '*') + id.substr(id.size() - shown)}.text();
+  return PartyId{type, std::string(id.size() - shown, '*') + id.substr(id.size() - shown)}.text();
 }
 
-std::uint64_t Party::number() const { return stable_hash(text()) >> 2U | std::uint64_t{1} << 62U; }
+std::uint64_t PartyId::number() const { return stable_hash(text()) >> 2U | std::uint64_t{1} << 62U; }
 
-Party recorded_party(std::string_view text) {
+PartyId recorded_party_id(std::string_view text) {
   const auto slash = text.find('/');
   const auto type = slash == text.npos ? std::nullopt : named<IdType>(id_types, text.substr(0, slash));
-  return type && type != IdType::MSISDN ? Party{*type, std::string(text.substr(slash + 1))} : Party{};
+  return type && type != IdType::MSISDN ? PartyId{*type, std::string(text.substr(slash + 1))} : PartyId{};
 }
 
-Result<Party> party_from(IdType type, std::string_view id) {
+Result<PartyId> party_id_from(IdType type, std::string_view id) {
   const auto refuse = [&](Text detail, Text allowed) {
     return Refusal{Errc::invalid_value, "", std::move(detail), std::move(allowed)};
   };
   if (shortened_number(id)) return refuse(say("amount_shortened", excerpt(id)), say_file("text_format"));
-  Party party{type, std::string(without_outer_blanks(id))};
+  PartyId party{type, std::string(without_outer_blanks(id))};
   if (type == IdType::IBAN) {
     party.id = with_plain_blanks(party.id);
     std::erase(party.id, ' ');

@@ -1,5 +1,7 @@
-// A party of a payment that is named by an id, as the schemes of Mojaloop name it (FSPIOP, PartyIdType).
+// The payer or the payee of an order.
 #pragma once
+#include "domain/ids.hpp"
+#include "domain/phone.hpp"
 #include "domain/refusal.hpp"
 
 #include <cstdint>
@@ -9,13 +11,14 @@
 
 namespace settled {
 
+/// As the schemes of Mojaloop name them (FSPIOP, PartyIdType).
 enum class IdType : std::uint8_t { MSISDN, EMAIL, PERSONAL_ID, BUSINESS, DEVICE, ACCOUNT_ID, IBAN, ALIAS };
 std::string_view to_string(IdType type);
 /// Capitals and blanks make no difference. "PHONE" and "Téléphone" are MSISDN. Errors: invalid_value.
 Result<IdType> id_type_from(std::string_view text);
 
-/// A phone number is a PhoneNumber, and never a Party.
-struct Party {
+/// An id that is no phone number.
+struct PartyId {
   IdType type = IdType::MSISDN;
   std::string id = {};  // empty: there is none
 
@@ -26,12 +29,24 @@ struct Party {
   std::string masked() const;
   /// Stands for the party where payments are counted by phone number. No phone number is so large.
   std::uint64_t number() const;
-  friend bool operator==(const Party&, const Party&) = default;
+  friend bool operator==(const PartyId&, const PartyId&) = default;
 };
 
-/// Reverses `Party::text`. None: the text does not begin with a type.
-Party recorded_party(std::string_view text);
+/// Reverses `PartyId::text`. None: the text does not begin with a type.
+PartyId recorded_party_id(std::string_view text);
 /// Checks an id that a person has written. REQUIRES: the type is not MSISDN. Errors: invalid_value.
-Result<Party> party_from(IdType type, std::string_view id);
+Result<PartyId> party_id_from(IdType type, std::string_view id);
+
+/// One side of an order: a bank, a wallet by its number or another id, an IBAN with a name, or an account of
+/// this ledger. The order's flow says which members it has.
+struct Party {
+  /// Where its money is: a BIC, or the code of an operator of wallets. Empty: in this ledger, or the ledger
+  /// has yet to choose the operator.
+  std::string bank = {};
+  PhoneNumber phone = {};
+  PartyId id = {};        // in place of `phone`
+  std::string name = {};  // of the holder of an IBAN
+  AccountId account = {};
+};
 
 }  // namespace settled

@@ -10,7 +10,7 @@ namespace {
 std::string instalment(const SettlementOrder& order) {
   if (!order.allow_repeat) return {};
   return "%+" + stable_hash_text(std::to_string(order.amount.minor) + '\n' + order.settlement_date + '\n' +
-                                 order.to_bank + '\n' + order.purpose + '\n' + order.metadata);
+                                 order.payee.bank + '\n' + order.purpose + '\n' + order.metadata);
 }
 }  // namespace
 
@@ -18,7 +18,7 @@ std::string idempotency_key_of(const SettlementOrder& order) {
   constexpr char hex[] = "0123456789ABCDEF";
   const auto own = instalment(order);
   const std::size_t longest = 255 - own.size();
-  std::string key = "obl:" + order.from_bank + ':';
+  std::string key = "obl:" + order.payer.bank + ':';
   for (const char c : order.obligation_id) {
     const auto byte = static_cast<unsigned char>(c);
     // A '"' would make the key ambiguous in its header. '%' is our own escape character.

@@ -57,7 +57,7 @@ void add_transfer(pugi::xml_node block, const Pain001Block::Transfer& transfer, 
   auto amount = add(add(node, "Amt"), "InstdAmt");
   amount.append_attribute("Ccy") = std::string(order.amount.currency.code()).c_str();
   amount.text().set(format_amount(order.amount.minor, order.amount.currency).c_str());
-  add_agent(node, "CdtrAgt", order.to_bank, version);
+  add_agent(node, "CdtrAgt", order.payee.bank, version);
   if (!transfer.creditor.empty()) add(add(node, "Cdtr"), "Nm", transfer.creditor);
   if (!transfer.creditor_account.empty()) add_account(node, "CdtrAcct", transfer.creditor_account);
   if (!transfer.remittance.empty()) add(add(node, "RmtInf"), "Ustrd", transfer.remittance);
@@ -101,7 +101,7 @@ std::string write_pain001(const Pain001File& file, Pain001Version version) {
       date.text().set(first.settlement_date.c_str());
     add(add(node, "Dbtr"), "Nm", block.debtor);
     add_account(node, "DbtrAcct", block.debtor_account);
-    add_agent(node, "DbtrAgt", first.from_bank, version);
+    add_agent(node, "DbtrAgt", first.payer.bank, version);
     for (const auto& transfer : block.transfers) add_transfer(node, transfer, version);
   }
   std::ostringstream out;

@@ -1,5 +1,6 @@
 #include "http/digest.hpp"
 
+#include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 
 #include <algorithm>
@@ -30,16 +31,16 @@ Digest order_digest(const OrderIn& in) {
 }
 
 Digest payment_digest(const SettlementOrder& o, std::string_view refund_of) {
-  return sha256(
-      lines({std::string(to_string(o.kind)) + "/1", refund_of, o.payer_phone.text(), o.payee_phone.text(),
-             o.from_bank, o.to_bank, o.account ? o.account.text() : "", std::to_string(o.amount.minor),
-             o.amount.currency.code(), o.obligation_id, o.purpose, o.metadata}));
+  return sha256(lines({std::string(to_string(o.kind())) + "/1", refund_of, o.payer.phone.text(),
+                       o.payee.phone.text(), o.payer.bank, o.payee.bank,
+                       named_account(o) ? named_account(o).text() : "", std::to_string(o.amount.minor),
+                       o.amount.currency.code(), o.obligation_id, o.purpose, o.metadata}));
 }
 
 Digest transfer_digest(const SettlementOrder& o, std::string_view key) {
-  auto text =
-      lines({std::string(to_string(o.kind)) + "/1", o.parent ? o.parent.text() : "", o.from_bank, o.to_bank,
-             std::to_string(o.amount.minor), o.amount.currency.code(), o.purpose, o.metadata});
+  auto text = lines({std::string(to_string(o.kind())) + "/1", o.parent ? o.parent.text() : "",
+                     bank_field(o, o.payer), bank_field(o, o.payee), std::to_string(o.amount.minor),
+                     o.amount.currency.code(), o.purpose, o.metadata});
   if (!o.obligation_id.empty() && o.obligation_id != key) text += lines({o.obligation_id});
   return sha256(text);
 }

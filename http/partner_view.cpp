@@ -118,7 +118,7 @@ EventView for_partner(EventView event) {
 
 bool sees(const Ticket& ticket, const Settlement& s) {
   const auto& bank = ticket.only_bank;
-  return bank.empty() || one_bank(bank, s.order.from_bank) || one_bank(bank, s.order.to_bank);
+  return bank.empty() || one_bank(bank, s.order.payer.bank) || one_bank(bank, s.order.payee.bank);
 }
 
 bool owns(const Ticket& ticket, const Settlement& s) {

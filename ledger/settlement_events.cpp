@@ -9,10 +9,8 @@ namespace {
 constexpr const char* settled_after_waiting =
     R"(["VALIDATING","FUNDS_LOCKED","EXECUTING","CONFIRMING","COMPLETED"])";
 /// Events are never erased, so they do not have whole phone numbers.
-std::string shown(const SettlementOrder& order, const std::string& party) {
-  if (!stays_inside(order.kind)) return party;
-  const auto phone = recorded_phone(party);
-  return phone ? phone.masked() : std::string();
+std::string shown(const SettlementOrder& order, const Party& side) {
+  return stays_inside(order) && side.phone ? side.phone.masked() : side.bank;
 }
 }  // namespace
 
@@ -26,15 +24,16 @@ std::string opened_payload(const Settlement& s) {
   JsonObject json;
   json.text("status", to_string(s.status))
       .text("obligation_id", s.order.obligation_id)
-      .text("from_bank", shown(s.order, s.order.from_bank))
-      .text("to_bank", shown(s.order, s.order.to_bank))
+      .text("from_bank", shown(s.order, s.order.payer))
+      .text("to_bank", shown(s.order, s.order.payee))
       .text("amount", format_amount(s.order.amount.minor, s.order.amount.currency))
       .text("currency", s.order.amount.currency.code());
-  if (s.order.kind != OrderKind::settlement) json.text("kind", to_string(s.order.kind));
+  if (s.order.flow != Flow::between_banks) json.text("kind", to_string(s.order.kind()));
   if (s.order.parent) json.text("parent", s.order.parent.text());
-  if (s.order.payer_phone) json.text("payer", s.order.payer_phone.masked());
-  if (s.order.payee_phone) json.text("payee", s.order.payee_phone.masked());
-  if (s.order.payee_party) json.text("payee", s.order.payee_party.masked());
+  for (const auto& [name, side] : {std::pair("payer", &s.order.payer), {"payee", &s.order.payee}}) {
+    if (side->phone && !stays_inside(s.order)) json.text(name, side->phone.masked());
+    if (side->id) json.text(name, side->id.masked());
+  }
   if (s.fee != 0) json.text("fee", format_amount(s.fee, s.order.amount.currency));
   switch (s.status) {
     case Status::FAILED:

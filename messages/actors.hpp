@@ -14,7 +14,8 @@
 
 namespace settled {
 
-/// actors/intake/intake: accepts orders, has them recorded, and supervises the actor of every settlement in flight.
+/// actors/intake/intake: accepts orders, has them recorded, and supervises the actor of every settlement in
+/// flight.
 using IntakeActor = caf::typed_actor<
     caf::replies_to<SubmitSettlements>::with<Submissions>,
     caf::replies_to<AwaitSettlement>::with<SettlementFound>, caf::reacts_to<AskedOnce>,
@@ -68,8 +69,8 @@ using BankWatchActor = caf::typed_actor<caf::replies_to<ReadConnectors>::with<Co
                                         caf::replies_to<CheckConnector>::with<ConnectorsFound>,
                                         caf::replies_to<HoldConnector>::with<ConnectorsFound>>;
 
-/// actors/hub/hub_settlement: one for each settlement of the hub that is open or asked for. It takes the notices
-/// of its participants, and closes it at the hub when enough of them have settled.
+/// actors/hub/hub_settlement: one for each settlement of the hub that is open or asked for. It takes the
+/// notices of its participants, and closes it at the hub when enough of them have settled.
 using HubSettlementActor = caf::typed_actor<caf::replies_to<SubmitHubNotice>::with<HubNoticeAnswered>,
                                             caf::replies_to<ReadHubCase>::with<HubCasesFound>>;
 

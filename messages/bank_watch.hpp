@@ -35,8 +35,8 @@ struct RailStatus {
   /// A CheckRail of that time has no answer, and the bank has answered nothing since. 0: there is none.
   Micros unreached_since = 0;
 };
-/// Asks the bank about this payment now, even if the breaker would wait. Answered by actors/rails/circuit_breaker
-/// with RailAnswer.
+/// Asks the bank about this payment now, even if the breaker would wait. Answered by
+/// actors/rails/circuit_breaker with RailAnswer.
 struct CheckRail {
   SettlementPtr settlement;
 };
@@ -64,8 +64,8 @@ struct ReadPaymentToAsk {
   std::string connector;
 };
 
-/// Asks for a page of incidents, newest first. Empty members match everything. Answered by storage/read/pg_reader
-/// with IncidentPage.
+/// Asks for a page of incidents, newest first. Empty members match everything. Answered by
+/// storage/read/pg_reader with IncidentPage.
 struct ListIncidents {
   std::string state;  // "open" or "closed"
   std::string connector;
@@ -83,8 +83,8 @@ struct IncidentPage {
 };
 
 /// A connection has another state, or an outage begins or ends. Each is an event. An outage that begins opens
-/// an incident, unless one is open. Sent by actors/rails/bank_watch to ledger/commit/ledger_writer. Answered with
-/// IncidentFound: the open incident of this connector; without an id there is none.
+/// an incident, unless one is open. Sent by actors/rails/bank_watch to ledger/commit/ledger_writer. Answered
+/// with IncidentFound: the open incident of this connector; without an id there is none.
 struct ReportConnector {
   enum class Outage : std::uint8_t { no_change, begins, ends };
   std::string connector;
@@ -98,8 +98,8 @@ inline std::string to_string(ReportConnector::Outage outage) {
          : outage == ReportConnector::Outage::ends ? "ends"
                                                    : "no_change";
 }
-/// Gives an open incident another owner, or adds a note. Sent by the API to ledger/commit/ledger_writer. Answered
-/// with IncidentFound. Refusal: already_resolved.
+/// Gives an open incident another owner, or adds a note. Sent by the API to ledger/commit/ledger_writer.
+/// Answered with IncidentFound. Refusal: already_resolved.
 struct ChangeIncident {
   Caller caller;
   IncidentId id;
@@ -134,8 +134,8 @@ struct ConnectorView {
   ConnectorHold hold;
   IncidentId incident;  // the open one
 };
-/// Each of these is answered by actors/rails/bank_watch with ConnectorsFound. Refusal: not_found, which names the
-/// connectors that there are.
+/// Each of these is answered by actors/rails/bank_watch with ConnectorsFound. Refusal: not_found, which names
+/// the connectors that there are.
 struct ReadConnectors {
   std::string name;  // empty: all
 };

@@ -1,6 +1,6 @@
-// Messages about files of payments. The API sends them to actors/bulk/bulk_desk. An actor of actors/bulk/bulk_reader
-// checks a new file, and an actor of actors/bulk/bulk_job pays an approved one. storage/bulk/pg_bulk has the jobs and
-// their rows.
+// Messages about files of payments. The API sends them to actors/bulk/bulk_desk. An actor of
+// actors/bulk/bulk_reader checks a new file, and an actor of actors/bulk/bulk_job pays an approved one.
+// storage/bulk/pg_bulk has the jobs and their rows.
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/bulk/bulk.hpp"

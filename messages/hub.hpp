@@ -1,5 +1,5 @@
-// Messages about settlements of a payment scheme's hub. The API asks actors/hub/hub_desk, which knows the actor
-// of each settlement. storage/hub/pg_hub keeps what they learn.
+// Messages about settlements of a payment scheme's hub. The API asks actors/hub/hub_desk, which knows the
+// actor of each settlement. storage/hub/pg_hub keeps what they learn.
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"
@@ -63,8 +63,8 @@ struct KeepHubStep {
   HubStepTaken step;
 };
 
-/// Adds an event about something that is not in the ledger. Sent to ledger/commit/ledger_writer. Answered with
-/// EventNoted.
+/// Adds an event about something that is not in the ledger. Sent to ledger/commit/ledger_writer. Answered
+/// with EventNoted.
 struct NoteEvent {
   std::string kind;     // "hub.settled"
   std::string payload;  // a JSON object

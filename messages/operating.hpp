@@ -1,5 +1,6 @@
 // Messages for operators: decisions that need two people, accounts, banks, settlement windows, netting, jobs
-// and work lists. The API sends them to actors/intake/intake, ledger/commit/ledger_writer or actors/scheduler.
+// and work lists. The API sends them to actors/intake/intake, ledger/commit/ledger_writer or
+// actors/scheduler.
 #pragma once
 #include "domain/records/record.hpp"
 #include "domain/rules/rules.hpp"
@@ -65,9 +66,9 @@ struct ActionAnswered {
 };
 
 /// Cancels an order that waits without a hold, or that holds money and of which nothing ever left. The API
-/// sends it to actors/intake/intake, which passes it on to ledger/commit/ledger_writer and tells the order's actor.
-/// Answered with ActionAnswered, without an action. Refusals: not_found, already_resolved, illegal_transition
-/// (also in quarantine).
+/// sends it to actors/intake/intake, which passes it on to ledger/commit/ledger_writer and tells the order's
+/// actor. Answered with ActionAnswered, without an action. Refusals: not_found, already_resolved,
+/// illegal_transition (also in quarantine).
 struct CancelSettlement {
   Caller caller;
   SettlementId id;
@@ -160,11 +161,11 @@ struct NettingWindow {
 /// `by_window` it settles waiting orders instead: all selected ones or none. Their banks need funds for the
 /// net amount only.
 ///
-/// The API sends it to actors/intake/intake, which checks the blocked list and passes it on to ledger/commit/ledger_writer.
-/// Answered with NettingBooked. Refusals: unknown_bank, account_closed, netting_infeasible,
-/// idempotency_mismatch, amount_overflow; for obligations also bank_suspended, blocked_party,
-/// already_resolved (netted before); with `by_window` also nothing_to_net, illegal_transition (in
-/// quarantine).
+/// The API sends it to actors/intake/intake, which checks the blocked list and passes it on to
+/// ledger/commit/ledger_writer. Answered with NettingBooked. Refusals: unknown_bank, account_closed,
+/// netting_infeasible, idempotency_mismatch, amount_overflow; for obligations also bank_suspended,
+/// blocked_party, already_resolved (netted before); with `by_window` also nothing_to_net, illegal_transition
+/// (in quarantine).
 struct BookNetting {
   Caller caller;
   std::string idempotency_key;
@@ -198,16 +199,16 @@ struct MeansFound {
   std::vector<Means> means;
 };
 
-/// Asks for the rules that the ledger has recorded. Sent by actors/intake/intake to ledger/commit/ledger_writer. Answered
-/// with RulesFound.
+/// Asks for the rules that the ledger has recorded. Sent by actors/intake/intake to
+/// ledger/commit/ledger_writer. Answered with RulesFound.
 struct ReadRules {};
 struct RulesFound {
   Rules rules;
   Refusal refusal;       // why a change was not made
   Records changed = {};  // the versions of the changed rule; the newest may wait for a second person
 };
-/// Changes one rule: exactly one member is set. The API sends it to actors/intake/intake, which checks it and passes
-/// it on to ledger/commit/ledger_writer. Answered with RulesFound: all rules after the change.
+/// Changes one rule: exactly one member is set. The API sends it to actors/intake/intake, which checks it and
+/// passes it on to ledger/commit/ledger_writer. Answered with RulesFound: all rules after the change.
 struct ChangeRules {
   Caller caller;
   std::optional<WindowDefinition> put_window;
@@ -241,17 +242,18 @@ struct RecoveryReport {
   std::int64_t parked = 0;
 };
 
-/// Gives parked settlements an actor again. Sent by actors/scheduler to actors/intake/intake. Answered with Count.
+/// Gives parked settlements an actor again. Sent by actors/scheduler to actors/intake/intake. Answered with
+/// Count.
 struct RetryParked {};
 /// Finds holds in FUNDS_LOCKED that were placed before `locked_before` and whose settlement has no actor.
-/// Each one gets an actor, which lets the hold expire. Sent by actors/scheduler to actors/intake/intake. Answered
-/// with Count.
+/// Each one gets an actor, which lets the hold expire. Sent by actors/scheduler to actors/intake/intake.
+/// Answered with Count.
 struct LookAfterLocks {
   Micros locked_before = 0;
 };
 /// Asks the banks again about settlements that have ended, in case a bank sees them differently: for example,
-/// it has paid after a ROLLED_BACK. Sent by actors/scheduler to actors/intake/intake. Answered with Count: how many
-/// are asked about.
+/// it has paid after a ROLLED_BACK. Sent by actors/scheduler to actors/intake/intake. Answered with Count:
+/// how many are asked about.
 struct WatchEnded {
   std::vector<Settlement> settlements;
   /// Those of them about which no bank has given a verdict since their end. The verdict is recorded, and ends
@@ -289,8 +291,9 @@ struct InvariantView {
   std::int64_t violations = 0;
   std::string example;  // one violation: the subject, the expected value and the found one
 };
-/// Checks all rules of the ledger, which takes a while. Answered by storage/check/pg_keeper with InvariantReport.
-/// The error `database_away` is no sign of a wrong ledger: without the database no process can write to it.
+/// Checks all rules of the ledger, which takes a while. Answered by storage/check/pg_keeper with
+/// InvariantReport. The error `database_away` is no sign of a wrong ledger: without the database no process
+/// can write to it.
 struct CheckInvariants {
   bool at_once = false;  // the caller waits for the result; otherwise the check makes pauses, to leave CPU
                          // time to payments

@@ -20,8 +20,8 @@ struct TimeRange {
 struct ListSettlements {  // answer: SettlementPage
   std::string status;     // several with commas between them
   std::string from_bank, to_bank, currency, obligation_id;
-  std::vector<OrderKind> kinds;  // none: all
-  bool to_other_houses = false;  // also such transfers; from_bank and to_bank are then phone numbers
+  std::vector<Flow> flows;  // none: all
+  bool by_phone = false;    // from_bank and to_bank are phone numbers
   Uuid before;
   int limit = 50;
   std::string only_bank = {};   // payer or payee

@@ -1,5 +1,5 @@
-// Messages about records: settings that people change while the program runs (domain/records/record.hpp). The API
-// sends them to ledger/commit/ledger_writer.
+// Messages about records: settings that people change while the program runs (domain/records/record.hpp). The
+// API sends them to ledger/commit/ledger_writer.
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"
@@ -41,8 +41,8 @@ struct DecideRecord {
 };
 
 /// A client of the house wants to send a notice to the hub in a participant's name. Answered with
-/// RecordsFound: the history of the notice's record (domain/access/mandate.hpp). The notice may go on unless that
-/// record waits for a second person. Refusal: forbidden.
+/// RecordsFound: the history of the notice's record (domain/access/mandate.hpp). The notice may go on unless
+/// that record waits for a second person. Refusal: forbidden.
 struct RecordNotice {
   Caller caller;
   HubNotice notice;

@@ -1,5 +1,5 @@
-// Messages about settlements. The API hands orders to actors/intake/intake, and ledger/commit/ledger_writer records them.
-// actors/settlement then takes each one to its end, and the ledger writer records every step.
+// Messages about settlements. The API hands orders to actors/intake/intake, and ledger/commit/ledger_writer
+// records them. actors/settlement then takes each one to its end, and the ledger writer records every step.
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/account.hpp"
@@ -25,8 +25,8 @@ struct NewSettlement {
   std::string former_key = {};
 };
 
-/// The orders of one request. The API sends them to actors/intake/intake, which answers with one Submission per
-/// order, in the same order.
+/// The orders of one request. The API sends them to actors/intake/intake, which answers with one Submission
+/// per order, in the same order.
 struct SubmitSettlements {
   Caller caller;
   std::vector<NewSettlement> orders;
@@ -76,8 +76,8 @@ class RiskBook;  // ledger/state/risk_book.hpp
 
 /// Asks what the ledger's rules would say of these orders now: suspended banks, blocked parties, rules
 /// against fraud. Funds are not looked at, and nothing is recorded. Each order counts for those after it. A
-/// long list comes in portions, each with the `tried` of the answer before. Answered by ledger/commit/ledger_writer
-/// with OrdersTried.
+/// long list comes in portions, each with the `tried` of the answer before. Answered by
+/// ledger/commit/ledger_writer with OrdersTried.
 struct TryOrders {
   std::vector<SettlementOrder> orders;
   std::shared_ptr<RiskBook> tried = {};
@@ -135,29 +135,30 @@ struct SettlementFound {
   SettlementPtr next = {};
 };
 
-/// Asks for all settlements that are not final, oldest first. actors/intake/intake sends it when it starts, and
-/// whenever an answer of the ledger writer was lost. Answered by ledger/commit/ledger_writer with InFlight.
+/// Asks for all settlements that are not final, oldest first. actors/intake/intake sends it when it starts,
+/// and whenever an answer of the ledger writer was lost. Answered by ledger/commit/ledger_writer with
+/// InFlight.
 struct ReadInFlight {};
 struct InFlight {
   std::vector<SettlementPtr> settlements;
 };
 
 /// After a start, a settlement has asked its bank for the first time, with or without an answer. Sent by
-/// actors/settlement to actors/intake/intake, which counts how many still have to ask and lets the next one begin.
-/// `done` is false if the answer decided nothing, so that the settlement will ask again. With an empty id,
-/// the intake reminds itself to read the settlements in flight again.
+/// actors/settlement to actors/intake/intake, which counts how many still have to ask and lets the next one
+/// begin. `done` is false if the answer decided nothing, so that the settlement will ask again. With an empty
+/// id, the intake reminds itself to read the settlements in flight again.
 struct AskedOnce {
   SettlementId id;
   bool done = true;
 };
 /// A settlement has ended, and the same commit has opened the next one of its chain. Sent by
-/// actors/settlement to actors/intake/intake. If `next` has no id, the answer of the ledger writer was lost, and the
-/// intake looks there.
+/// actors/settlement to actors/intake/intake. If `next` has no id, the answer of the ledger writer was lost,
+/// and the intake looks there.
 struct SettlementFollows {
   SettlementPtr next;
 };
-/// Two people decided, so the ledger has moved the settlement without its actor. Sent by actors/intake/intake to
-/// actors/settlement.
+/// Two people decided, so the ledger has moved the settlement without its actor. Sent by actors/intake/intake
+/// to actors/settlement.
 struct SettlementMoved {
   SettlementPtr settlement;
 };

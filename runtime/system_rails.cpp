@@ -260,8 +260,7 @@ void System::Impl::tell_end(const Settlement& s) {
                            static_cast<double>(s.finalized_at - s.created_at) / 1e6);
   metrics.atomic_operation(to_string(s.status));
   if (at_operators(s.order))
-    metrics.payment_ended(s.order.kind == OrderKind::collection ? s.order.from_bank : s.order.to_bank,
-                          to_string(s.order.kind), public_state(s));
+    metrics.payment_ended(outer_party(s.order).bank, to_string(s.order.kind()), public_state(s));
   if (s.failure_code == to_string(Errc::expired))
     log_warning("settlement_expired",
                 {{"settlement", s.id.text()}, {"connector", s.connector}, {"why", s.failure_detail}});

@@ -1,8 +1,8 @@
 // BULK READER: stores one file of payments with its job, finds everything that is wrong with it, and stores
 // its rows.
 //
-// Spawned by   actors/bulk/bulk_desk, one for each file, and again for a stored file whose check has not ended.
-// Detached,
+// Spawned by   actors/bulk/bulk_desk, one for each file, and again for a stored file whose check has not
+// ended. Detached,
 //              because it reads from the disk for seconds.
 // Remembers    a portion of the rows. The file is read in pieces. A check that begins again reads from the
 // first

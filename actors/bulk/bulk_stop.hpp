@@ -1,6 +1,7 @@
 // BULK STOP: cancels the payments of a stopped file that have not left.
 //
-// Spawned by   actors/bulk/bulk_desk, one for each stopped job that has open payments or a portion on its way to
+// Spawned by   actors/bulk/bulk_desk, one for each stopped job that has open payments or a portion on its way
+// to
 //              the ledger, and again after a restart.
 // Remembers    only who waits for it. The ledger decides for each payment whether it can be cancelled.
 // Repeats      its round, because a portion may arrive after the stop, and because a payment that cannot be

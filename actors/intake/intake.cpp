@@ -19,7 +19,7 @@ Refusal bank_is_full(const IntakeState& state, std::size_t rail) {
 std::size_t rail_for(const IntakeState& state, const SettlementOrder& order) {
   const auto& rules = state.settings.rules;
   std::size_t best = rules.size();
-  if (!at_operators(order) && order.kind != OrderKind::repayment) return route(rules, order).value_or(best);
+  if (!at_operators(order)) return route(rules, order).value_or(best);
   for (std::size_t i = 0; i < rules.size(); ++i)
     if (may_carry(rules[i], order) && (best == rules.size() || room_on(state, i) > room_on(state, best)))
       best = i;
@@ -67,7 +67,7 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
   std::vector<std::string> sharers;  // one for each place that an order of a participant has taken
   for (std::size_t i = 0; i < call.orders.size(); ++i) {
     NewSettlement& order = call.orders[i];
-    const bool inside = stays_inside(order.order.kind);
+    const bool inside = stays_inside(order.order);
     const auto rail = rail_for(state, order.order);
     auto admission =
         state.judge(order.order, state.rules, *state.settings.policy, now, state.settings.zone_offset);

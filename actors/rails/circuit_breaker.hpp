@@ -1,7 +1,8 @@
 // CIRCUIT BREAKER: stands before one connector, and decides when each payment may go to the bank.
 //
 // Spawned by   runtime/, one per connector.
-// Remembers    the breaker's state (domain/rails/breaker), which begins as CLOSED, and the settlements that wait
+// Remembers    the breaker's state (domain/rails/breaker), which begins as CLOSED, and the settlements that
+// wait
 //              for the bank. Nothing here has to survive a restart.
 // Queue        A payment whose intent is recorded waits for a place until its `not_after`. After that it is
 //              answered with not_sent, and its settlement waits in line with AwaitRail: the money is held,
@@ -11,8 +12,8 @@
 // OPEN         A payment is answered with not_sent at once, an inquiry with unknown. From time to time the
 //              breaker asks the bank about one payment. If the bank answers, one payment may go.
 // Suspects     One bad payment does not open the breaker, and one payee's bank does not keep it open
-//              (domain/rails/suspects). A trial goes to the payment that has failed least. Payments to a stalled
-//              bank wait aside, and the others go past them.
+//              (domain/rails/suspects). A trial goes to the payment that has failed least. Payments to a
+//              stalled bank wait aside, and the others go past them.
 // Verdicts     that it hears about a waiting payment go to that payment's settlement.
 // Sends stop   in quarantine, while the ledger is wrong or not checked yet, and while people hold the
 //              connector. Payments then wait in the same line. Inquiries go on.

@@ -45,8 +45,8 @@ json obligations_of(const std::string& path, const FileBytes& content, const Rea
     }
     const auto& o = row->order;
     obligations.push_back({{"obligation_id", o.obligation_id},
-                           {"from_bank", o.from_bank},
-                           {"to_bank", o.to_bank},
+                           {"from_bank", o.payer.bank},
+                           {"to_bank", o.payee.bank},
                            {"amount", format_amount(o.amount.minor, o.amount.currency)},
                            {"currency", o.amount.currency.code()}});
   }

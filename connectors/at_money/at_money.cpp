@@ -1,6 +1,7 @@
 #include "connectors/at_money/at_money.hpp"
 
 #include "connectors/operators/operator_answer.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/json/json_text.hpp"
 
 #include <charconv>
@@ -176,7 +177,7 @@ std::string AtMoney::encode(const Settlement& settlement) const {
   const auto currency = money.currency.code();
   const auto amount = format_amount(money.minor, money.currency);  // as a JSON number
   const auto number = written(wallet_of(settlement.order), settings_.number_form);
-  if (settlement.order.kind == OrderKind::collection)
+  if (collects(settlement.order))
     return JsonObject{}
         .text("reference", plain_message(settlement))
         .raw("subscriber", JsonObject{}
@@ -201,8 +202,8 @@ std::string AtMoney::encode(const Settlement& settlement) const {
 }
 
 void AtMoney::send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) {
-  const bool collects = settlement->order.kind == OrderKind::collection;
-  auto request = request_to(collects ? settings_.collect_path : settings_.pay_path, settlement);
+  const bool comes_in = collects(settlement->order);
+  auto request = request_to(comes_in ? settings_.collect_path : settings_.pay_path, settlement);
   request.body = encode(settlement);
   send_to_operator(settings_.line, tokens_, settlement, attempt, not_after, std::move(request),
                    std::move(done), [settlement, codes = codes_](const HttpResponse& response) {
@@ -211,8 +212,8 @@ void AtMoney::send(const SettlementPtr& settlement, int attempt, std::int64_t no
 }
 
 void AtMoney::inquire(const SettlementPtr& settlement, Done done) {
-  const bool collects = settlement->order.kind == OrderKind::collection;
-  const auto& path = collects ? settings_.collect_status_path : settings_.pay_status_path;
+  const bool comes_in = collects(settlement->order);
+  const auto& path = comes_in ? settings_.collect_status_path : settings_.pay_status_path;
   ask_operator(settings_.line, tokens_, settlement, request_to(path + settlement->reference, settlement),
                std::move(done), [settlement, codes = codes_](const HttpResponse& response) {
                  return read_inquiry(response, settlement, *codes);

@@ -3,6 +3,7 @@
 #include "connectors/failed_call.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "connectors/mojaloop_sdk/transfer_memory.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/encoding/utf8.hpp"
@@ -65,24 +66,24 @@ std::string scheme_amount(const Money& money) {
 }
 
 std::string payee_of(const SettlementOrder& order) {
-  const Party& party = order.payee_party;
+  const PartyId& party = order.payee.id;
   return JsonObject{}
       .text("idType", to_string(party.type))
-      .text("idValue", party ? party.id : order.payee_phone.text().substr(1))
+      .text("idValue", party ? party.id : order.payee.phone.text().substr(1))
       .done();
 }
 
 std::string payer_of(const Settlement& settlement) {
   const SettlementOrder& order = settlement.order;
-  if (order.payer_phone)
+  if (order.payer.phone)
     return JsonObject{}
         .text("idType", "MSISDN")
-        .text("idValue", order.payer_phone.text().substr(1))
+        .text("idValue", order.payer.phone.text().substr(1))
         .text("type", "CONSUMER")
         .done();
   return JsonObject{}
       .text("idType", "ACCOUNT_ID")
-      .text("idValue", order.account ? order.account.text() : settlement.caller)
+      .text("idValue", named_account(order) ? named_account(order).text() : settlement.caller)
       .text("type", "BUSINESS")
       .done();
 }

@@ -1,6 +1,7 @@
 #include "connectors/mtn_momo/mtn_momo.hpp"
 
 #include "connectors/operators/operator_answer.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "security/digest.hpp"
 #include "text/encoding/base64.hpp"
 #include "text/json/json_text.hpp"
@@ -127,7 +128,7 @@ std::string MtnMomo::encode(const Settlement& settlement) {
       .text("amount", format_amount(amount.minor, amount.currency))
       .text("currency", amount.currency.code())
       .text("externalId", settlement.reference)
-      .raw(settlement.order.kind == OrderKind::collection ? "payer" : "payee", party)
+      .raw(collects(settlement.order) ? "payer" : "payee", party)
       .text("payerMessage", message)
       .text("payeeNote", message)
       .done();
@@ -176,7 +177,7 @@ RailAnswer MtnMomo::read_inquiry(const HttpResponse& response, const Settlement&
     return operator_says(Outcome::completed, "", "", said.at("financialTransactionId"));
   if (status == "PENDING" || status == "CREATED" || status == "ONGOING")
     return operator_says(Outcome::accepted);
-  if (status == "FAILED") return failed(said, settlement.order.kind, codes);
+  if (status == "FAILED") return failed(said, settlement.order.kind(), codes);
   return operator_says(Outcome::unknown, "unknown_status", "MTN says status " + status);
 }
 
@@ -198,8 +199,7 @@ TokenSettings MtnMomo::tokens_of(std::string_view product, const MomoProduct& ke
 }
 
 MtnMomo::Product MtnMomo::product_for(const Settlement& settlement) const {
-  if (settlement.order.kind == OrderKind::collection)
-    return {settings_.collection, "/collection/v1_0/requesttopay", collection_};
+  if (collects(settlement.order)) return {settings_.collection, "/collection/v1_0/requesttopay", collection_};
   return {settings_.disbursement, "/disbursement/v1_0/transfer", disbursement_};
 }
 
@@ -225,7 +225,7 @@ void MtnMomo::send(const SettlementPtr& settlement, int attempt, std::int64_t no
   request.body = encode(settlement);
   send_to_operator(settings_.line, product.client, settlement, attempt, not_after, std::move(request),
                    std::move(done),
-                   [kind = settlement->order.kind, codes = codes_](const HttpResponse& response) {
+                   [kind = settlement->order.kind(), codes = codes_](const HttpResponse& response) {
                      return read_send(response, kind, *codes);
                    });
 }

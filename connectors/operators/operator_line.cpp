@@ -1,5 +1,6 @@
 #include "connectors/operators/operator_line.hpp"
 
+#include "domain/settlements/kinds.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
@@ -68,14 +69,14 @@ void send_to_operator(const OperatorLine& line, const TokenClient& client, const
   request.total_max = line.send_max;
   request.handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after));
   call(line, client,
-       {"send", settlement.reference, settlement.trace_id, settlement.order.kind, std::max(attempt, 1)},
+       {"send", settlement.reference, settlement.trace_id, settlement.order.kind(), std::max(attempt, 1)},
        std::move(request), std::move(done), std::move(read));
 }
 
 void ask_operator(const OperatorLine& line, const TokenClient& client, const Settlement& settlement,
                   HttpRequest request, Connector::Done done, ReadOperator read) {
   request.total_max = line.inquiry_max;
-  call(line, client, {"inquiry", settlement.reference, settlement.trace_id, settlement.order.kind, 0},
+  call(line, client, {"inquiry", settlement.reference, settlement.trace_id, settlement.order.kind(), 0},
        std::move(request), std::move(done), std::move(read));
 }
 
@@ -90,9 +91,7 @@ RailAnswer not_understood(const HttpResponse& response, std::string_view what) {
           .reached = Reached::perhaps};
 }
 
-PhoneNumber wallet_of(const SettlementOrder& order) {
-  return order.kind == OrderKind::collection ? order.payer_phone : order.payee_phone;
-}
+PhoneNumber wallet_of(const SettlementOrder& order) { return outer_party(order).phone; }
 
 std::string_view to_string(NumberForm form) {
   return form == NumberForm::international ? "international" : "national";

@@ -3,6 +3,7 @@
 #include "connectors/bank_url.hpp"
 #include "connectors/failed_call.hpp"
 #include "connectors/rest_bank/bank_answer.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/encoding/plain_text.hpp"
@@ -167,12 +168,12 @@ std::string RestBank::encode_order(const Settlement& settlement) {
   append_json_member(json, "reference", settlement.reference);
   append_json_member(json, "amount", format_amount(order.amount.minor, order.amount.currency));
   append_json_member(json, "currency", order.amount.currency.code());
-  append_json_member(json, "debtor_bank", order.from_bank);
-  append_json_member(json, "creditor_bank", order.to_bank);
+  append_json_member(json, "debtor_bank", order.payer.bank);
+  append_json_member(json, "creditor_bank", order.payee.bank);
   append_json_member(json, "settlement_date", order.settlement_date);
   append_json_member(json, "method", to_string(order.method));
   if (!order.purpose.empty()) append_json_member(json, "purpose", order.purpose);
-  if (order.kind == OrderKind::collection) append_json_member(json, "direction", "COLLECT");
+  if (collects(order)) append_json_member(json, "direction", "COLLECT");
   return json.append(1, '}');
 }
 

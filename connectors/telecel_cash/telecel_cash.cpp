@@ -1,6 +1,7 @@
 #include "connectors/telecel_cash/telecel_cash.hpp"
 
 #include "connectors/operators/operator_answer.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
 #include "security/rsa.hpp"
 #include "text/encoding/hex.hpp"
@@ -152,7 +153,7 @@ std::string TelecelCash::encode(const Settlement& settlement) const {
   const SettlementOrder& order = settlement.order;
   const std::string& reference = settlement.reference;
   constexpr std::size_t reference_max = 20;
-  const bool collects = order.kind == OrderKind::collection;
+  const bool comes_in = collects(order);
   return JsonObject{}
       .text("input_Amount", format_amount(order.amount.minor, order.amount.currency))
       .text("input_CustomerMSISDN", written(wallet_of(order), settings_.number_form))
@@ -162,13 +163,13 @@ std::string TelecelCash::encode(const Settlement& settlement) const {
       .text("input_TransactionReference",
             reference.substr(reference.size() - std::min(reference.size(), reference_max)))
       .text("input_ThirdPartyConversationID", reference)
-      .text(collects ? "input_PurchasedItemsDesc" : "input_PaymentItemsDesc", plain_message(settlement))
+      .text(comes_in ? "input_PurchasedItemsDesc" : "input_PaymentItemsDesc", plain_message(settlement))
       .done();
 }
 
 void TelecelCash::send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) {
-  const bool collects = settlement->order.kind == OrderKind::collection;
-  auto request = request_to(collects ? settings_.collect_path : settings_.pay_path);
+  const bool comes_in = collects(settlement->order);
+  auto request = request_to(comes_in ? settings_.collect_path : settings_.pay_path);
   request.body = encode(settlement);
   send_to_operator(settings_.line, sessions_, settlement, attempt, not_after, std::move(request),
                    std::move(done),

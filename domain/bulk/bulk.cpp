@@ -107,7 +107,7 @@ SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
   SettlementOrder order;
   order.amount = {row.amount, job.currency};
   order.purpose = row.purpose;
-  order.account = job.account;
+  order.payer.account = job.account;
   order.job = job.id;
   // With the name, so that it is compared with the blocked parties.
   JsonObject metadata;
@@ -115,14 +115,14 @@ SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
   if (!row.reference.empty()) metadata.text("reference", row.reference);
   if (!row.name.empty()) metadata.text("name", row.name);
   order.metadata = metadata.done();
+  order.payee.phone = row.payee;
   if (row.operator_code == in_house) {
-    order.kind = OrderKind::transfer;
-    order.to_bank = row.payee.text();
+    order.flow = Flow::transfer;
   } else {
-    order.kind = OrderKind::payout;
-    order.payee_phone = row.payee;
-    order.payee_party = row.party;
-    if (row.party) order.to_bank = row.operator_code;  // in another scheme, the id may be another person
+    order.flow = Flow::disbursement;
+    order.payee.id = row.party;
+    if (row.party) order.payee.bank = row.operator_code;  // in another scheme, the id may be another person
+    if (row.party.type == IdType::IBAN) order.payee.name = row.name;
     order.obligation_id = row.reference;
   }
   return order;

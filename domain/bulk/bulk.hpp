@@ -94,8 +94,8 @@ struct BulkRow {
   std::vector<BulkError> errors;
   /// True: the errors are the ledger's, which refused the row after a person had approved the file.
   bool refused = false;
-  BulkId rerun_in;   // the job that sends it again
-  Party party = {};  // in place of `payee`, if the file names the payee by another id
+  BulkId rerun_in;     // the job that sends it again
+  PartyId party = {};  // in place of `payee`, if the file names the payee by another id
 
   /// Tells payees apart; 0: the payee could not be read.
   std::uint64_t payee_number() const { return party ? party.number() : payee.digits(); }

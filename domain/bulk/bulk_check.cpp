@@ -57,14 +57,14 @@ void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
   if (cell.empty())
     return refuse(row, "msisdn", "", {Errc::missing_field, "", say_file("cell_empty"), say("phone_form")});
   // Our own result names a party with its type.
-  Party named = cells.id_type ? Party{} : recorded_party(cell);
+  PartyId named = cells.id_type ? PartyId{} : recorded_party_id(cell);
   if (cells.id_type) {
     const auto type = id_type_from(*cells.id_type);
     if (!type) return refuse(row, "id_type", *cells.id_type, type.refusal());
     if (*type != IdType::MSISDN) named = {*type, cell};
   }
   if (named) {
-    auto party = party_from(named.type, named.id);
+    auto party = party_id_from(named.type, named.id);
     if (!party) return refuse(row, "msisdn", cell, party.refusal());
     row.party = std::move(*party);
     return;
@@ -136,21 +136,17 @@ BulkRow BulkCheck::read(BulkCells cells) const {
 
 void BulkCheck::check_payer_tier(BulkRow& row) const {
   if (!facts_.payer_tier) return;
-  const auto most = facts_.tiers.at(static_cast<std::size_t>(*facts_.payer_tier)).transfer_max;
-  if (row.amount > most)
-    refuse(row, "amount", format_amount(row.amount, facts_.currency),
-           {Errc::amount_above_max, "",
-            say("tier_sends_less", format_for_people(row.amount, facts_.currency), *facts_.payer_tier),
-            say("at_most", format_for_people(most, facts_.currency))});
+  const auto& limits = facts_.tiers.at(static_cast<std::size_t>(*facts_.payer_tier));
+  if (auto refusal = sends_too_much(limits, *facts_.payer_tier, {row.amount, facts_.currency}))
+    refuse(row, "amount", format_amount(row.amount, facts_.currency), *refusal);
 }
 
 void BulkCheck::check_payee_tier(BulkRow& row, const BulkPayee& payee) {
-  const auto most = facts_.tiers.at(static_cast<std::size_t>(payee.tier)).balance_max;
-  if (most == largest_balance || row.amount == 0) return;
+  const auto& limits = facts_.tiers.at(static_cast<std::size_t>(payee.tier));
+  if (limits.balance_max == largest_balance || row.amount == 0) return;
   auto& credited = credited_[row.payee.digits()];
-  if (payee.balance + credited > most - row.amount)
-    refuse(row, "amount", format_amount(row.amount, facts_.currency),
-           {Errc::amount_above_max, "", say("tier_holds_less", payee.tier), say("smaller_amount_or_tier")});
+  if (auto refusal = holds_too_much(limits, payee.tier, payee.balance + credited, row.amount))
+    refuse(row, "amount", format_amount(row.amount, facts_.currency), *refusal);
   const auto& fees = facts_.in_house_fees;
   if (row.errors.empty())
     credited += row.amount - (fees && fees->payee_pays ? std::min(row.amount, fee_of(*fees, row.amount)) : 0);

@@ -21,13 +21,13 @@ Settlement no_payment() {
 }
 
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order) {
-  if (const Party& party = order.payee_party) {
+  if (const PartyId& party = order.payee.id) {
     const auto masked = party.masked().substr(to_string(party.type).size() + 1);
     for (std::size_t at = 0; (at = answer.detail.find(party.id, at)) != std::string::npos;
          at += masked.size())
       answer.detail.replace(at, party.id.size(), masked);
   }
-  for (const PhoneNumber phone : {order.payer_phone, order.payee_phone}) {
+  for (const PhoneNumber phone : {order.payer.phone, order.payee.phone}) {
     if (!phone || answer.detail.empty()) continue;
     constexpr std::size_t country = 4;  // "+233"
     const auto national = phone.text().substr(country);

@@ -7,22 +7,22 @@
 
 namespace settled {
 bool may_carry(const RailRule& rail, const SettlementOrder& order) {
-  const bool in = order.kind == OrderKind::collection;
-  const auto& wished = in ? order.from_bank : order.to_bank;
-  return rail.wallets && (in ? rail.collects : rail.pays) && (!order.payee_party || rail.any_party) &&
+  const bool in = collects(order);
+  const auto& wished = outer_party(order).bank;
+  return rail.wallets && (in ? rail.collects : rail.pays) && (!order.payee.id || rail.any_party) &&
          (wished.empty() || std::find(rail.banks.begin(), rail.banks.end(), wished) != rail.banks.end());
 }
 
 std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order) {
-  const auto& other = order.kind == OrderKind::collection ? order.from_bank : order.to_bank;
+  const auto& other = outer_party(order).bank;
   const auto serves = [&](const RailRule& rail) {
     const bool bank = std::any_of(rail.banks.begin(), rail.banks.end(),
                                   [&](const std::string& b) { return b == "*" || one_bank(b, other); });
-    return bank && (!rail.on_us || order.kind == OrderKind::settlement) &&
+    return bank && (!rail.on_us || order.flow == Flow::between_banks) &&
            (rail.methods.empty() ||
             std::find(rail.methods.begin(), rail.methods.end(), order.method) != rail.methods.end());
   };
-  if (stays_inside(order.kind)) return std::nullopt;
+  if (stays_inside(order)) return std::nullopt;
   const auto found = std::find_if(rails.begin(), rails.end(), [&](const RailRule& rail) {
     return at_operators(order) ? may_carry(rail, order) : !rail.wallets && serves(rail);
   });

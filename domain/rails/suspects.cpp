@@ -1,10 +1,10 @@
 #include "domain/rails/suspects.hpp"
 
+#include "domain/settlements/kinds.hpp"
+
 namespace settled {
 
-const std::string& far_bank(const SettlementOrder& order) {
-  return order.kind == OrderKind::collection ? order.from_bank : order.to_bank;
-}
+const std::string& far_bank(const SettlementOrder& order) { return outer_party(order).bank; }
 
 bool Suspects::count(std::unordered_map<SettlementId, Failures>& failures, const Settlement& payment,
                      Time now) {

@@ -6,6 +6,7 @@
 // was answered in between. It then gets one trial per `timeout`, until it answers one.
 #pragma once
 #include "domain/rails/breaker.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "domain/settlements/settlement.hpp"
 
 #include <array>
@@ -19,9 +20,7 @@ namespace settled {
 
 /// An operator has one account of ours for paying and one for collecting, and may refuse only one of them.
 inline constexpr std::size_t directions = 2;
-inline std::size_t direction_of(const SettlementOrder& order) {
-  return order.kind == OrderKind::collection ? 1 : 0;
-}
+inline std::size_t direction_of(const SettlementOrder& order) { return collects(order) ? 1 : 0; }
 
 class Suspects {
  public:

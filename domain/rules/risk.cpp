@@ -134,19 +134,13 @@ RiskPayment as_counted(RiskPayment payment, const Settlement& s) {
 }
 
 RiskPayment risk_payment(const SettlementOrder& order, Micros at, PhoneNumber owner) {
-  RiskPayment payment{
-      .at = at,
-      .payer = order.payer_phone,
-      .payee = order.payee_party ? PhoneNumber(order.payee_party.number()) : order.payee_phone,
-      .device = device_in(order.metadata),
-      .amount = order.amount,
-      .asker = asker_of(order.owner)};
-  if (order.kind == OrderKind::transfer) {
-    payment.payer = order.account ? owner : recorded_phone(order.from_bank);
-    payment.payee = recorded_phone(order.to_bank);
-  } else if (order.kind == OrderKind::payout && order.account) {
-    payment.payer = owner;
-  }
+  RiskPayment payment{.at = at,
+                      .payer = order.payer.phone,
+                      .payee = order.payee.id ? PhoneNumber(order.payee.id.number()) : order.payee.phone,
+                      .device = device_in(order.metadata),
+                      .amount = order.amount,
+                      .asker = asker_of(order.owner)};
+  if (order.payer.account) payment.payer = owner;
   return payment;
 }
 

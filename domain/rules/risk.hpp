@@ -4,8 +4,8 @@
 // A rule says how much is too much, and what happens then: the payment waits for two people, or it is
 // refused. Rules are records; without records there are none.
 //
-// `assess` is a function of facts: the payment, and sums of the payments before it. ledger/state/risk_book.hpp has
-// the sums.
+// `assess` is a function of facts: the payment, and sums of the payments before it.
+// ledger/state/risk_book.hpp has the sums.
 #pragma once
 #include "domain/records/record.hpp"
 #include "domain/settlements/kinds.hpp"
@@ -38,10 +38,8 @@ std::uint64_t asker_of(std::string_view owner);
 /// The payment as this state of its settlement lets it count.
 RiskPayment as_counted(RiskPayment payment, const Settlement& s);
 /// True if the rules apply to this order and count it. Money that goes on or back was assessed before.
-inline bool has_risk(const SettlementOrder& order) {
-  return !order.parent && (order.kind == OrderKind::transfer || at_operators(order));
-}
-/// `owner`: the phone number of `order.account`, if that is a wallet. Then the money that it pays is its
+inline bool has_risk(const SettlementOrder& order) { return !order.parent && !has_window(order); }
+/// `owner`: the phone number of the payer's account, if that is a wallet. Then the money that it pays is its
 /// owner's. REQUIRES: has_risk(order), or it was opened after such an order.
 RiskPayment risk_payment(const SettlementOrder& order, Micros at, PhoneNumber owner);
 

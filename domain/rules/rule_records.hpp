@@ -1,5 +1,5 @@
-// Settlement windows, holiday calendars and profiles of banks are records (domain/records/record.hpp). The value of
-// each is the JSON that its route takes and shows.
+// Settlement windows, holiday calendars and profiles of banks are records (domain/records/record.hpp). The
+// value of each is the JSON that its route takes and shows.
 #pragma once
 #include "domain/records/record.hpp"
 #include "domain/rules/rules.hpp"

@@ -37,9 +37,11 @@ std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedLi
     else
       for (const auto& text : texts_in(value)) look(text);
   }
-  for (const PhoneNumber phone : {order.payer_phone, order.payee_phone})
-    if (phone) look(phone.text());
-  if (order.payee_party) look(order.payee_party.id);
+  for (const Party* side : {&order.payer, &order.payee}) {
+    if (side->phone) look(side->phone.text());
+    if (side->id) look(side->id.id);
+    if (!side->name.empty()) look(side->name);
+  }
   return surest;
 }
 
@@ -92,7 +94,7 @@ bool suspended(const Rules& rules, const std::string& bic) {
 }
 
 std::optional<Refusal> check_banks(const SettlementOrder& order, const Rules& rules) {
-  for (const auto& [bic, field] : {std::pair{order.from_bank, "/from_bank"}, {order.to_bank, "/to_bank"}})
+  for (const auto& [bic, field] : {std::pair{order.payer.bank, "/from_bank"}, {order.payee.bank, "/to_bank"}})
     if (suspended(rules, bic))
       return Refusal{Errc::bank_suspended, field, say("bank_suspended", bic), say("active_bank")};
   return std::nullopt;
@@ -186,7 +188,7 @@ namespace {
 Admission judge_without_window(const SettlementOrder& order, const Policy& policy, std::int64_t now_us) {
   Admission a;
   a.settlement_date = a.value_date = rfc3339(now_us).substr(0, 10);
-  if (order.kind == OrderKind::refund || order.kind == OrderKind::repayment) return a;
+  if (gives_back(order)) return a;
   if (auto refusal = check_amount(order, policy.limits)) {
     a.refusal = std::move(*refusal);
   } else if (auto why = held_because(order, policy.blocked); !why.empty()) {
@@ -199,8 +201,7 @@ Admission judge_without_window(const SettlementOrder& order, const Policy& polic
 
 Admission Judge::operator()(const SettlementOrder& order, const Rules& rules, const Policy& policy,
                             std::int64_t now_us, const ZoneOffset& zone_offset) {
-  if (!has_window(order) || order.kind == OrderKind::repayment)
-    return judge_without_window(order, policy, now_us);
+  if (!has_window(order)) return judge_without_window(order, policy, now_us);
   if (const auto now = now_us / one_second; now != second_) {
     known_.clear();
     second_ = now;

@@ -48,4 +48,20 @@ WalletLimits wallet_limits(const Records& records, Currency currency, std::int16
   ensure(problems.empty(), "recorded limits were checked");
   return limits;
 }
+
+std::optional<Refusal> sends_too_much(const WalletLimits& limits, std::int16_t tier, const Money& amount) {
+  if (amount.minor <= limits.transfer_max) return std::nullopt;
+  return Refusal{Errc::amount_above_max, "/amount",
+                 say("tier_sends_less", format_for_people(amount.minor, amount.currency), tier),
+                 say("at_most", format_amount(limits.transfer_max, amount.currency))};
+}
+
+__extension__ std::optional<Refusal> holds_too_much(const WalletLimits& limits, std::int16_t tier,
+                                                    __int128 expected, std::int64_t amount) {
+  return expected > limits.balance_max - amount ? std::optional(wallet_is_full(tier)) : std::nullopt;
+}
+
+Refusal wallet_is_full(std::int16_t tier) {
+  return {Errc::amount_above_max, "", say("tier_holds_less", tier), say("smaller_amount_or_tier")};
+}
 }  // namespace settled

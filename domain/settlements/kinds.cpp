@@ -5,25 +5,9 @@
 #include <utility>
 
 namespace settled {
-namespace {
-SettlementOrder following(const Settlement& s, OrderKind kind) {
-  SettlementOrder order = s.order;
-  order.kind = kind;
-  order.parent = s.id;
-  order.tried.clear();
-  return order;
+std::string bank_field(const SettlementOrder& order, const Party& side) {
+  return stays_inside(order) && side.phone ? side.phone.text() : side.bank;
 }
-/// The money goes back to the bank or the wallet that it came from.
-SettlementOrder back(const Settlement& s) {
-  auto order = following(s, OrderKind::reversal);
-  order.account = {};
-  if (s.order.kind != OrderKind::reversal) {
-    std::swap(order.from_bank, order.to_bank);
-    std::swap(order.payer_phone, order.payee_phone);
-  }
-  return order;
-}
-}  // namespace
 
 bool abandoned(const Settlement& s) {
   return s.status == Status::ROLLED_BACK && needs_approval(s.order) &&
@@ -32,30 +16,22 @@ bool abandoned(const Settlement& s) {
 
 std::optional<SettlementOrder> successor_of(const Settlement& s, bool booked_late) {
   const bool paid = s.status == Status::COMPLETED && !s.compensated_by;
-  switch (s.order.kind) {
-    case OrderKind::settlement:
-    case OrderKind::transfer:
-    case OrderKind::refund:
-    case OrderKind::repayment:
-      return std::nullopt;
-    case OrderKind::collection:
-      if (!paid) return std::nullopt;
-      // The client knows it as failed, and has perhaps paid in another way since.
-      if (booked_late) return back(s);
-      return s.order.account ? std::nullopt : std::optional(following(s, OrderKind::payout));
-    case OrderKind::payout:
-      return paid || s.order.account ? std::nullopt : std::optional(back(s));
-    case OrderKind::reversal:
-      return paid ? std::nullopt : std::optional(back(s));
-  }
-  return std::nullopt;
+  const FlowRow& row = row_of(s.order.flow);
+  const auto flow = !paid ? row.if_unpaid : booked_late && row.if_paid_late ? row.if_paid_late : row.if_paid;
+  if (!flow) return std::nullopt;
+  SettlementOrder order = s.order;
+  order.flow = *flow;
+  order.parent = s.id;
+  order.tried.clear();
+  if (reverses(order) && !reverses(s.order)) std::swap(order.payer, order.payee);
+  return order;
 }
 
 SettlementOrder next_try_of(const Settlement& s) {
   auto order = s.order;
   order.parent = s.id;
   order.tried.append(s.connector).append(1, ' ');
-  if (!order.named_operator) (order.kind == OrderKind::collection ? order.from_bank : order.to_bank).clear();
+  if (!order.named_operator) outer_party(order).bank.clear();
   return order;
 }
 
@@ -80,9 +56,7 @@ std::string_view public_state(Status status) {
 
 std::string_view public_state(const Settlement& s) {
   // A collection is compensated only if its customer never paid.
-  if (s.compensated_by)
-    return s.order.kind == OrderKind::collection || s.order.kind == OrderKind::repayment ? "FAILED"
-                                                                                         : "REFUNDED";
+  if (s.compensated_by) return collects(s.order) || s.order.flow == Flow::repayment ? "FAILED" : "REFUNDED";
   if (s.refunded != 0 && s.refunded == s.order.amount.minor) return "REFUNDED";
   if (s.failure_code == to_string(Errc::expired)) return "EXPIRED";
   if (s.failure_code == to_string(Errc::cancelled)) return "CANCELLED";
@@ -92,15 +66,12 @@ std::string_view public_state(const Settlement& s) {
 std::string_view payment_state(std::span<const Settlement> legs) {
   const Settlement* last = nullptr;
   for (const Settlement& leg : legs)
-    if (leg.order.kind != OrderKind::repayment) last = &leg;
+    if (leg.order.flow != Flow::repayment) last = &leg;
   if (!last) return "";
   if (last->failure_code == to_string(Errc::booked_elsewhere)) return "FAILED";
-  if (last->order.kind == OrderKind::reversal)
-    return last->status == Status::COMPLETED ? "REFUNDED" : "PROCESSING";
+  if (reverses(last->order)) return last->status == Status::COMPLETED ? "REFUNDED" : "PROCESSING";
   // The customer has paid, and the payee does not have the money yet.
-  const bool on_its_way = last->order.kind == OrderKind::payout && !last->order.account;
-  if (on_its_way && last->status != Status::COMPLETED) return "PROCESSING";
-  if (last->order.kind == OrderKind::collection && !last->order.account && last->status == Status::COMPLETED)
+  if (last->status == Status::COMPLETED ? into_transit(last->order) : out_of_transit(last->order))
     return "PROCESSING";
   return public_state(*last);
 }

@@ -1,10 +1,5 @@
-// What the kinds of settlements have of their own: what follows when one has ended. Everything else is the
-// same for all: states, hold, proof, recovery. ledger/ledger_book_kinds.cpp finds the accounts of each kind.
-//
-//   collection ── COMPLETED ──► payout ── not paid ──► reversal ── not paid ──► reversal …
-//        └─ paid after we gave it up, and booked late ──► reversal
-//
-// With an account of this ledger, a collection ends there, and a payout begins there: then nothing follows.
+// Questions about an order that its flow answers (domain/settlements/flow.hpp), and what follows when a
+// settlement has ended.
 #pragma once
 #include "domain/settlements/settlement.hpp"
 
@@ -15,43 +10,53 @@
 
 namespace settled {
 
-/// True if payer and payee always have their accounts in our ledger, so that one commit settles it.
-constexpr bool stays_inside(OrderKind kind) {
-  return kind == OrderKind::transfer || kind == OrderKind::refund;
+inline bool stays_inside(const SettlementOrder& order) {
+  return row_of(order.flow).carrier == Carrier::ledger;
 }
-/// The connector of such settlements: none takes part.
+inline bool has_window(const SettlementOrder& order) { return row_of(order.flow).carrier == Carrier::banks; }
+inline bool at_operators(const SettlementOrder& order) {
+  return row_of(order.flow).carrier == Carrier::operators;
+}
+/// The connector of settlements that stay inside: none takes part.
 inline constexpr std::string_view house_connector = "house";
 
-/// True if money may be on its way on when a settlement of this kind has ended.
-constexpr bool has_successors(OrderKind kind) {
-  return kind == OrderKind::collection || kind == OrderKind::payout || kind == OrderKind::reversal;
+/// Money comes in.
+inline bool collects(const SettlementOrder& order) { return order.kind() == OrderKind::collection; }
+/// Money in transit goes back to where it came from. No client has ordered it, and it never gives up.
+inline bool reverses(const SettlementOrder& order) { return order.kind() == OrderKind::reversal; }
+inline bool gives_back(const SettlementOrder& order) { return row_of(order.flow).gives_back; }
+inline bool pays_obligation(const SettlementOrder& order) { return row_of(order.flow).pays_obligation; }
+inline bool into_transit(const SettlementOrder& order) {
+  return row_of(order.flow).transit == ViaTransit::in;
+}
+inline bool out_of_transit(const SettlementOrder& order) {
+  return row_of(order.flow).transit == ViaTransit::out;
+}
+/// A customer has to approve it at an operator.
+inline bool needs_approval(const SettlementOrder& order) { return collects(order) && at_operators(order); }
+/// Its end may open another settlement.
+inline bool has_successors(const SettlementOrder& order) {
+  const FlowRow& row = row_of(order.flow);
+  return row.if_paid || row.if_unpaid || row.tries_elsewhere;
+}
+/// A client has sent it as a transfer. Its obligation_id is its transfer_id, or empty.
+inline bool is_transfer(const SettlementOrder& order) {
+  return !order.job && (order.flow == Flow::transfer || order.flow == Flow::to_another_house);
 }
 
-/// True if a wallet at an operator pays it or gets it. Then the ledger chooses the way (domain/wallets/way.hpp).
-inline bool at_operators(const SettlementOrder& order) {
-  return order.payer_phone || order.payee_phone || order.payee_party;
+/// The side whose bank or operator the connector talks to.
+inline const Party& outer_party(const SettlementOrder& order) {
+  return collects(order) ? order.payer : order.payee;
 }
-/// Banks work in settlement windows. Our ledger and operators of wallets work day and night.
-inline bool has_window(const SettlementOrder& order) {
-  return !stays_inside(order.kind) && !at_operators(order);
+inline Party& outer_party(SettlementOrder& order) { return collects(order) ? order.payer : order.payee; }
+/// The account of this ledger that the client has named: it gets a collection, or it pays. None: the flow
+/// finds the accounts.
+inline AccountId named_account(const SettlementOrder& order) {
+  return (collects(order) ? order.payee : order.payer).account;
 }
-/// True for a transfer from a wallet of this ledger to a number at another house. It is recorded as a payout.
-inline bool to_another_house(const SettlementOrder& order) {
-  return order.kind == OrderKind::payout && order.account && order.payer_phone;
-}
-/// True for what a client has sent as a transfer. Its obligation_id is its transfer_id, or empty.
-inline bool is_transfer(const SettlementOrder& order) {
-  return !order.job && !order.parent && (order.kind == OrderKind::transfer || to_another_house(order));
-}
-/// True if another connector may take it after a refusal. Clients know a refund or a transfer as one
-/// settlement, so these end with their first refusal.
-inline bool may_go_elsewhere(const SettlementOrder& order) {
-  return at_operators(order) && order.kind != OrderKind::repayment && !to_another_house(order);
-}
-/// True if a customer has to approve it at an operator.
-inline bool needs_approval(const SettlementOrder& order) {
-  return order.kind == OrderKind::collection && at_operators(order);
-}
+/// A side of the order as the fields from_bank and to_bank show it: its bank or operator. Inside this ledger,
+/// the number of its wallet.
+std::string bank_field(const SettlementOrder& order, const Party& side);
 
 /// True if we gave it up while its operator still waited for the customer, who may approve it yet.
 bool abandoned(const Settlement& s);

@@ -1,6 +1,7 @@
 #include "domain/settlements/order_fields.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/plain_text.hpp"
@@ -35,11 +36,11 @@ Wrong read_obligation(Order& order, std::string_view text) {
                                               hidden_in(text).empty() ? without_outer_blanks(text) : text);
 }
 
-template <std::string Order::*member>
+template <Party Order::*side>
 Wrong read_bic(Order& order, std::string_view text) {
   auto bic = bic_from(text);
   if (!bic) return std::move(bic.refusal());
-  order.*member = std::move(*bic);
+  (order.*side).bank = std::move(*bic);
   return std::nullopt;
 }
 
@@ -57,10 +58,8 @@ std::string_view wishes() { return "queue, refuse"; }
 
 /// Clients order these two kinds here. The ledger opens the others, or they have a route of their own.
 Wrong read_kind(Order& order, std::string_view text) {
-  const auto kind = order_kind_from(text);
-  if (kind != OrderKind::settlement && kind != OrderKind::collection)
-    return not_known(text, "settlement or collection");
-  order.kind = *kind;
+  if (text != "settlement" && text != "collection") return not_known(text, "settlement or collection");
+  order.flow = text == "collection" ? Flow::bank_collection : Flow::between_banks;
   return std::nullopt;
 }
 
@@ -108,6 +107,10 @@ template <std::string Order::*member>
 std::string plain(const Order& order) {
   return order.*member;
 }
+template <Party Order::*side>
+std::string bank_of(const Order& order) {
+  return bank_field(order, order.*side);
+}
 template <auto member>
 std::string word(const Order& order) {
   return std::string(to_string(order.*member));
@@ -123,14 +126,14 @@ constexpr std::array fields{
                .schema = R"({"$ref": "#/components/schemas/Bic"})",
                .required = true,
                .screened = true,
-               .read = read_bic<&Order::from_bank>,
-               .text = plain<&Order::from_bank>},
+               .read = read_bic<&Order::payer>,
+               .text = bank_of<&Order::payer>},
     OrderField{.name = "to_bank",
                .schema = R"({"$ref": "#/components/schemas/Bic"})",
                .required = true,
                .screened = true,
-               .read = read_bic<&Order::to_bank>,
-               .text = plain<&Order::to_bank>},
+               .read = read_bic<&Order::payee>,
+               .text = bank_of<&Order::payee>},
     OrderField{.name = "amount",
                .schema = R"({"$ref": "#/components/schemas/Amount"})",
                .form = Form::amount,
@@ -183,7 +186,7 @@ constexpr std::array fields{
         .read = read_kind,
         .text =
             [](const Order& o) {
-              return o.kind == OrderKind::settlement ? std::string() : std::string(to_string(o.kind));
+              return o.kind() == OrderKind::settlement ? std::string() : std::string(to_string(o.kind()));
             }},
     OrderField{
         .name = "outside_window",

@@ -9,8 +9,6 @@ namespace settled {
 namespace {
 constexpr std::array<std::string_view, 3> priority_names{"NORMAL", "HIGH", "URGENT"};
 constexpr std::array<std::string_view, 4> method_names{"SWIFT", "SEPA", "LOCAL_ACH", "MOCK"};
-constexpr std::array<std::string_view, 7> kind_names{"settlement", "transfer", "refund",   "collection",
-                                                     "payout",     "reversal", "repayment"};
 constexpr std::array<std::string_view, status_count> status_names{
     "PENDING", "VALIDATING", "FUNDS_LOCKED", "EXECUTING", "CONFIRMING", "COMPLETED", "FAILED", "ROLLED_BACK"};
 constexpr std::array<std::string_view, 3> wish_names{"", "queue", "refuse"};
@@ -36,7 +34,6 @@ std::optional<Enum> find(const std::array<std::string_view, N>& names, std::stri
 
 std::string_view to_string(Priority p) { return priority_names.at(static_cast<std::size_t>(p)); }
 std::string_view to_string(Method m) { return method_names.at(static_cast<std::size_t>(m)); }
-std::string_view to_string(OrderKind k) { return kind_names.at(static_cast<std::size_t>(k)); }
 std::string_view to_string(Status s) { return status_names.at(static_cast<std::size_t>(s)); }
 std::string_view to_string(Otherwise w) { return wish_names.at(static_cast<std::size_t>(w)); }
 std::string_view to_string(Waiting w) { return waitings.at(static_cast<std::size_t>(w)); }
@@ -44,7 +41,6 @@ std::string_view to_string(Decline d) { return declines.at(static_cast<std::size
 std::string_view to_string(Checkpoint c) { return checkpoints.at(static_cast<std::size_t>(c)); }
 std::optional<Priority> priority_from(std::string_view text) { return find<Priority>(priority_names, text); }
 std::optional<Method> method_from(std::string_view text) { return find<Method>(method_names, text); }
-std::optional<OrderKind> order_kind_from(std::string_view text) { return find<OrderKind>(kind_names, text); }
 std::optional<Waiting> waiting_from(std::string_view text) { return find<Waiting>(waitings, text); }
 std::optional<Decline> decline_from(std::string_view text) { return find<Decline>(declines, text); }
 std::optional<Otherwise> otherwise_from(std::string_view text) {
@@ -54,8 +50,8 @@ std::optional<Otherwise> otherwise_from(std::string_view text) {
 std::optional<Status> status_from(std::string_view text) { return find<Status>(status_names, text); }
 
 std::optional<Refusal> check_order(const SettlementOrder& order) {
-  if (one_bank(order.from_bank, order.to_bank))
-    return Refusal{Errc::same_bank, "/to_bank", say("same_bank", order.to_bank), say("two_banks")};
+  if (one_bank(order.payer.bank, order.payee.bank))
+    return Refusal{Errc::same_bank, "/to_bank", say("same_bank", order.payee.bank), say("two_banks")};
   return std::nullopt;
 }
 

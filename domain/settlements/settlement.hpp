@@ -4,6 +4,7 @@
 #include "domain/money.hpp"
 #include "domain/party.hpp"
 #include "domain/phone.hpp"
+#include "domain/settlements/flow.hpp"
 #include "text/text.hpp"
 #include "text/time.hpp"
 
@@ -30,24 +31,10 @@ std::string_view to_string(Otherwise wish);
 /// Reads "queue" or "refuse".
 std::optional<Otherwise> otherwise_from(std::string_view text);
 
-/// What moves the money. domain/settlements/kinds.hpp says what each kind means.
-enum class OrderKind : std::uint8_t {
-  settlement,  // between two banks: we debit the payer's vostro, and our nostro pays the payee's bank
-  transfer,    // between two wallets of this ledger
-  refund,      // gives back a transfer, or a part of it
-  collection,  // money comes in: the payer's bank takes it from its customer, and our nostro there rises
-  payout,      // pays on to the payee's bank what a collection has brought
-  reversal,    // gives back to the payer's bank what could not be paid on
-  repayment,   // gives back what a wallet at an operator has paid, or a part of it
-};
-std::string_view to_string(OrderKind kind);
-std::optional<OrderKind> order_kind_from(std::string_view text);
-
 /// An order to move money from a payer to a payee. The form of every field has been checked.
 struct SettlementOrder {
-  std::string obligation_id;    // the client's name of the obligation, 1–64 characters
-  std::string from_bank;        // the payer: a BIC; of a transfer, the phone number of its wallet
-  std::string to_bank;          // the payee: the same
+  std::string obligation_id;  // the client's name of the obligation, 1–64 characters
+  Party payer = {}, payee = {};
   Money amount;                 // > 0
   std::string settlement_date;  // YYYY-MM-DD
   Priority priority = Priority::NORMAL;
@@ -56,20 +43,15 @@ struct SettlementOrder {
   std::string purpose;                                  // why it is paid, for the payee; may be empty
   Otherwise outside_window = Otherwise::by_policy;      // if the settlement window is closed
   Otherwise insufficient_funds = Otherwise::by_policy;  // if an account cannot pay now
-  OrderKind kind = OrderKind::settlement;
+  Flow flow = Flow::between_banks;
   SettlementId parent = {};   // the settlement that this one follows or gives back; none: it stands alone
   bool allow_repeat = false;  // one of several payments for its obligation
 
-  // Of a payment from or to wallets at operators (domain/wallets/operators.hpp). from_bank and to_bank are then the
-  // operators; the ledger chooses them and the connector, unless the client has named an operator.
-  PhoneNumber payer_phone = {}, payee_phone = {};
-  Party payee_party = {};  // in place of payee_phone
+  /// The client has chosen the operator of the wallet. Otherwise the ledger chooses it, and the connector.
   bool named_operator = false;
   /// Connectors that have provably not paid it, with a blank after each.
   std::string tried = {};
 
-  /// The account of this ledger that gets a collection, or that pays. None: as the kind says.
-  AccountId account = {};
   BulkId job = {};  // the file of payments that it came in
 
   /// The participant whose transfer or payment it is; empty: the house. In a new order it is the participant
@@ -77,6 +59,8 @@ struct SettlementOrder {
   /// notes the account's owner.
   std::string owner = {};
   std::string payee_owner = {};  // of the wallet that gets a transfer
+
+  OrderKind kind() const { return row_of(flow).kind; }
 };
 
 /// Checks what the form of a single field cannot show. Errors: same_bank.

@@ -28,8 +28,9 @@ struct FeeSchedule {
 };
 
 enum class Charged : std::uint8_t { transfer, collection, payout };
-/// The schedules are records (domain/wallets/fee_schedule.cpp). The one for transfers has the name of its currency,
-/// "XOF"; the ones for payments from and to wallets at operators are "XOF-collect" and "XOF-payout".
+/// The schedules are records (domain/wallets/fee_schedule.cpp). The one for transfers has the name of its
+/// currency, "XOF"; the ones for payments from and to wallets at operators are "XOF-collect" and
+/// "XOF-payout".
 extern const RecordType fee_schedule_type;
 /// What a transfer costs.
 struct Fee {

@@ -1,6 +1,7 @@
 #include "http/json/json_in_payment.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "http/json/json_values.hpp"
 #include "text/catalogue/files.hpp"
@@ -16,12 +17,12 @@ namespace {
 /// Who takes part in a payment of each type. The others may not be named, because they would have no effect.
 struct Type {
   std::string_view name;
-  OrderKind kind;
+  Flow flow;
   bool payer, payee, account;
 };
-constexpr std::array<Type, 3> types{{{"collect", OrderKind::collection, true, false, true},
-                                     {"disburse", OrderKind::payout, false, true, true},
-                                     {"transfer", OrderKind::collection, true, true, false}}};
+constexpr std::array<Type, 3> types{{{"collect", Flow::collection, true, false, true},
+                                     {"disburse", Flow::disbursement, false, true, true},
+                                     {"transfer", Flow::operator_collection, true, true, false}}};
 
 const std::vector<std::string_view> payment_fields{
     "type",           "amount",         "currency",        "payer_msisdn",   "payee_msisdn",
@@ -113,22 +114,22 @@ SettlementOrder read_payment(const NumberPlans& plans, JsonFields& fields, const
                              std::vector<Refusal>& errors) {
   const Type* type = read_type(fields);
   SettlementOrder order;
-  if (type) order.kind = type->kind;
+  if (type) order.flow = type->flow;
   if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
   if (takes_part(fields, "payer_msisdn", type, type && type->payer))
-    order.payer_phone = read_phone(fields, "payer_msisdn", type != nullptr, plans);
+    order.payer.phone = read_phone(fields, "payer_msisdn", type != nullptr, plans);
   const auto payee = payee_field(fields);
   if (takes_part(fields, payee, type, type && type->payee))
-    order.payee_phone = read_phone(fields, payee, type != nullptr, plans);
+    order.payee.phone = read_phone(fields, payee, type != nullptr, plans);
   if (takes_part(fields, "payer_operator", type, type && type->payer))
-    order.from_bank = read_operator(fields, "payer_operator");
+    order.payer.bank = read_operator(fields, "payer_operator");
   if (takes_part(fields, "payee_operator", type, type && type->payee))
-    order.to_bank = read_operator(fields, "payee_operator");
+    order.payee.bank = read_operator(fields, "payee_operator");
   if (takes_part(fields, "account", type, type && type->account))
-    order.account = read_account(fields, type != nullptr);
-  if (order.payer_phone && order.payer_phone == order.payee_phone)
+    (collects(order) ? order.payee : order.payer).account = read_account(fields, type != nullptr);
+  if (order.payer.phone && order.payer.phone == order.payee.phone)
     fields.refuse(payee,
-                  {Errc::same_bank, "", say("same_wallet", order.payee_phone.text()), say("two_numbers")});
+                  {Errc::same_bank, "", say("same_wallet", order.payee.phone.text()), say("two_numbers")});
   order.obligation_id = fields.line("reference", false, 1, 64).value_or("");
   order.purpose = fields.line("description", false, 1, 140).value_or("");
   read_metadata(fields, tree, order, errors);
@@ -185,7 +186,7 @@ Parsed<SettlementOrder> parse_payment(std::string& body, const NumberPlans& plan
 Parsed<SettlementOrder> parse_repayment(std::string& body) {
   return parse_object<SettlementOrder>(body, {"amount", "currency", "reason"},
                                        [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-                                         SettlementOrder order{.kind = OrderKind::repayment};
+                                         SettlementOrder order{.flow = Flow::repayment};
                                          if (fields.find("amount", false) || fields.find("currency", false))
                                            if (const auto money = read_amount(fields, read_currency(fields)))
                                              order.amount = *money;

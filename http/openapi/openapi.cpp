@@ -362,8 +362,9 @@ void widen_settlement(Json& schemas) {
   members["obligation_id"] = text("In a payment of wallets it may be empty.");
   members["parent"] = text("The settlement that this one follows or refunds.");
   Json kinds = Json::array();
-  for (int kind = 0; kind <= static_cast<int>(OrderKind::repayment); ++kind)
-    kinds.push_back(to_string(static_cast<OrderKind>(kind)));
+  for (const FlowRow& row : flow_rows)
+    if (std::find(kinds.begin(), kinds.end(), to_string(row.kind)) == kinds.end())
+      kinds.push_back(to_string(row.kind));
   members["kind"] = {{"enum", kinds}, {"description", "Left out: settlement."}};
 }
 

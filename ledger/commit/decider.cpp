@@ -33,8 +33,8 @@ Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_di
   const auto amount = format_for_people(s.order.amount.minor, s.order.amount.currency);
   auto why = at_operators(order.order) && at_operators(s.order)
                  ? say_payment("key_of_payment", date, time, amount, s.id.text())
-                 : say("key_of_order", date, time, s.id.text(), amount, s.order.from_bank, s.order.to_bank,
-                       order_difference(s.order, order.order));
+                 : say("key_of_order", date, time, s.id.text(), amount, bank_field(s.order, s.order.payer),
+                       bank_field(s.order, s.order.payee), order_difference(s.order, order.order));
   return {.kind = Submission::Kind::refused,
           .settlement = first,
           .refusal = {Errc::idempotency_mismatch, "", std::move(why), say("same_order")}};
@@ -49,18 +49,14 @@ auto with_successors(const LedgerBatch& batch, auto decide) {
   return answer;
 }
 
-/// Clients order these. Their obligation is paid once, unless they say otherwise.
-bool pays_obligation(const SettlementOrder& order) {
-  return order.kind == OrderKind::settlement || (order.kind == OrderKind::collection && !at_operators(order));
-}
 ObligationKey obligation_of(const SettlementOrder& order) {
-  return {short_bic(order.from_bank), without_outer_blanks(order.obligation_id)};
+  return {short_bic(order.payer.bank), without_outer_blanks(order.obligation_id)};
 }
 
 /// Their texts may differ.
 bool same_payment(const SettlementOrder& a, const SettlementOrder& b) {
-  return obligation_of(a) == obligation_of(b) && one_bank(a.to_bank, b.to_bank) && a.amount == b.amount &&
-         a.kind == b.kind;
+  return obligation_of(a) == obligation_of(b) && one_bank(a.payee.bank, b.payee.bank) &&
+         a.amount == b.amount && a.flow == b.flow;
 }
 
 Submission paid_before(const SettlementPtr& first) {
@@ -69,7 +65,7 @@ Submission paid_before(const SettlementPtr& first) {
   return {.kind = Submission::Kind::refused,
           .settlement = first,
           .refusal = {Errc::obligation_exists, "/obligation_id",
-                      say("obligation_exists", order.obligation_id, order.from_bank, s.id.text(),
+                      say("obligation_exists", order.obligation_id, order.payer.bank, s.id.text(),
                           rfc3339(s.created_at).substr(0, 10),
                           format_for_people(order.amount.minor, order.amount.currency), to_string(s.status)),
                       say("or_allow_repeat")}};
@@ -78,17 +74,12 @@ Submission paid_before(const SettlementPtr& first) {
 bool has_transfer_id(const SettlementOrder& order) {
   return is_transfer(order) && !order.obligation_id.empty();
 }
-/// Sender and receiver of a transfer, also after it has become a payout to another house.
-std::pair<std::string, std::string> wallets_of(const SettlementOrder& order) {
-  if (to_another_house(order)) return {order.payer_phone.text(), order.payee_phone.text()};
-  return {order.from_bank, order.to_bank};
-}
 
 /// The wallet has used the transfer_id before: the same transfer gets the first answer again.
 Submission same_transfer_or_not(const SettlementPtr& first, const SettlementOrder& order) {
   const SettlementOrder& was = first->order;
-  if (wallets_of(was) == wallets_of(order) && was.amount.minor == order.amount.minor &&
-      was.purpose == order.purpose)
+  if (was.payer.phone == order.payer.phone && was.payee.phone == order.payee.phone &&
+      was.amount.minor == order.amount.minor && was.purpose == order.purpose)
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
   return {.kind = Submission::Kind::refused,
           .settlement = first,
@@ -141,13 +132,13 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
       const SettlementOrder& order = item.order.order;
       if (pays_obligation(order) && !order.allow_repeat) obligations.push_back(obligation_of(order));
       if (has_transfer_id(order)) transfer_ids.push_back(order.obligation_id);
-      if (const auto pair = book_.perhaps_new_pair(order)) pairs.push_back(*pair);
+      if (const auto pair = book_.risk_check.perhaps_new_pair(order)) pairs.push_back(*pair);
     }
   }
   for (const auto& [client, of_client] : keys)
     for (auto& known : store_.find_keys(client, of_client))
       known_.emplace(text_of(client, known.idempotency_key), std::move(known));
-  if (!pairs.empty()) book_.set_new_pairs(store_.find_new_pairs(pairs));
+  if (!pairs.empty()) book_.risk_check.set_new_pairs(store_.find_new_pairs(pairs));
   if (!transfer_ids.empty()) {
     for (const SettlementPtr& s : store_.find_transfers(transfer_ids))
       transfers_.emplace(s->order.obligation_id, s);
@@ -220,7 +211,7 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
   }
   if (item.order.order.parent && !original->id)
     return {.refusal = {Errc::not_found, "path:id", say("no_transfer")}};
-  auto result = book_.open(caller, item, batch_.rows, original);
+  auto result = book_.orders.open(caller, item, batch_.rows, original);
   if (result.kind != Submission::Kind::accepted) return result;
   const auto place = batch_.rows.opened.size() - 1;
   batch_.opened.emplace(key, place);
@@ -246,7 +237,7 @@ const SettlementPtr* Decider::transfer_with_id_of(const SettlementOrder& order) 
   for (auto [at, end] = transfers_.equal_range(order.obligation_id); at != end; ++at) {
     const SettlementOrder& was = at->second->order;
     // A participant that names another's wallet learns nothing of its transfers.
-    if (wallets_of(was).first == order.from_bank && was.amount.currency == order.amount.currency &&
+    if (was.payer.phone == order.payer.phone && was.amount.currency == order.amount.currency &&
         (order.owner.empty() || order.owner == was.owner))
       return &at->second;
   }
@@ -281,15 +272,15 @@ bool Decider::repaid_just_now(SettlementId collection) const {
 }
 
 std::optional<SettlementPtr> Decider::recorded(SettlementId id) {
-  if (const auto* s = book_.in_flight(id)) return *s;
+  if (const auto* s = book_.open_orders().find(id)) return *s;
   return store_.find(id);
 }
 
 std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request) {
   if (!may_step(request.id)) return std::nullopt;
-  if (auto moved = book_.advance(request, batch_.rows)) {
+  if (auto moved = book_.steps.advance(request, batch_.rows)) {
     if (!request.warning.empty())
-      book_.warn_of_failure({new_id_()}, moved->settlement, request.warning, batch_.rows);
+      book_.break_desk.warn_of_failure({new_id_()}, moved->settlement, request.warning, batch_.rows);
     return moved;
   }
   auto ended = store_.find(request.id);
@@ -297,26 +288,27 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
   const auto told_before = [&](const std::string& kind, const std::string& detail) {
     return store_.break_was_told(kind, request.id, detail);
   };
-  auto goes_back = book_.compare_late_answer({new_id_()}, *ended, request.attempt, told_before, batch_.rows);
-  if (request.ends_watch && !goes_back->id) book_.end_watch(*ended, request.attempt, batch_.rows);
+  auto goes_back =
+      book_.break_desk.compare_late_answer({new_id_()}, *ended, request.attempt, told_before, batch_.rows);
+  if (request.ends_watch && !goes_back->id) book_.break_desk.end_watch(*ended, request.attempt, batch_.rows);
   return SettlementFound{.found = true, .settlement = std::move(*ended), .next = std::move(goes_back)};
 }
 
 std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
   if (!may_step(request.id)) return std::nullopt;
-  return with_successors(batch_.rows, [&] { return book_.cancel(request, batch_.rows); });
+  return with_successors(batch_.rows, [&] { return book_.queue.cancel(request, batch_.rows); });
 }
 
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {
-  if (request.plan) return book_.plan_waiting(request, batch_.rows);
-  return with_successors(batch_.rows, [&] { return book_.release_waiting(request, batch_.rows); });
+  if (request.plan) return book_.queue.plan_waiting(request, batch_.rows);
+  return with_successors(batch_.rows, [&] { return book_.queue.release_waiting(request, batch_.rows); });
 }
 
 std::optional<OrdersTried> Decider::try_orders(const TryOrders& request) {
   std::vector<RiskPair> pairs;
   for (const SettlementOrder& order : request.orders)
-    if (const auto pair = book_.perhaps_new_pair(order)) pairs.push_back(*pair);
-  return book_.try_orders(request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
+    if (const auto pair = book_.risk_check.perhaps_new_pair(order)) pairs.push_back(*pair);
+  return book_.risk_check.try_orders(request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
 }
 
 std::optional<std::vector<SettlementPtr>> Decider::recorded(const std::vector<SettlementId>& list) {
@@ -336,18 +328,18 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
       if (!(*rows)[i]->id)
         return ActionAnswered{.refusal = {Errc::not_found, "/settlements/" + std::to_string(i),
                                           say("no_settlement", request.settlements[i].text())}};
-    return book_.propose_list({new_id_()}, request, *rows, batch_.rows);
+    return book_.people.propose_list({new_id_()}, request, *rows, batch_.rows);
   }
   if (!may_step(request.settlement)) return std::nullopt;
   const auto s = recorded(request.settlement);
   if (!s)
     return ActionAnswered{
         .refusal = {Errc::not_found, "path:id", say("no_settlement", request.settlement.text())}};
-  return book_.propose({new_id_()}, request, *s, batch_.rows, breaks_of(*s));
+  return book_.people.propose({new_id_()}, request, *s, batch_.rows, breaks_of(*s));
 }
 
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
-  const auto* action = book_.pending_action(request);
+  const auto* action = book_.people.pending_action(request);
   if (!action) {
     const auto name = request.action ? request.action.text() : request.settlement.text();
     return ActionAnswered{.refusal = {Errc::already_resolved, "path:id", say("nothing_to_approve", name),
@@ -356,20 +348,21 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   if (!action->settlements.empty()) {
     const auto rows = recorded(action->settlements);
     if (!rows) return std::nullopt;
-    return with_successors(batch_.rows, [&] { return book_.approve_list(request, *rows, batch_.rows); });
+    return with_successors(batch_.rows,
+                           [&] { return book_.people.approve_list(request, *rows, batch_.rows); });
   }
   if (!may_step(action->settlement)) return std::nullopt;
   const auto s = recorded(action->settlement);
   ensure(s.has_value(), "an action is about a recorded settlement");
-  if (const Settlement& one = *s;
-      one.order.kind == OrderKind::repayment && one.status == Status::ROLLED_BACK) {
+  if (const Settlement& one = *s; one.order.flow == Flow::repayment && one.status == Status::ROLLED_BACK) {
     if (repaid_just_now(one.order.parent)) return std::nullopt;
-    if (auto refusal = book_.cannot_repay_late(one, recorded(one.order.parent).value()))
+    if (auto refusal = cannot_repay_late(book_.facts, one, recorded(one.order.parent).value()))
       return ActionAnswered{.refusal = std::move(*refusal)};
   }
   if (repaid_just_now((*s)->id)) return std::nullopt;
-  return with_successors(batch_.rows,
-                         [&] { return book_.approve({new_id_()}, request, *s, batch_.rows, breaks_of(*s)); });
+  return with_successors(batch_.rows, [&] {
+    return book_.people.approve({new_id_()}, request, *s, batch_.rows, breaks_of(*s));
+  });
 }
 
 BreakHistory Decider::breaks_of(const Settlement& s) {
@@ -379,19 +372,19 @@ BreakHistory Decider::breaks_of(const Settlement& s) {
 std::optional<PastSettlement> Decider::past_of(BreakId id) {
   const auto open = book_.breaks().find(id);
   if (!open || !Breaks::about_money(open->kind)) return PastSettlement{};
-  const SettlementId leg = book_.transit_leg_of(open->settlement);
+  const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
   // A settlement that this batch has opened cannot end in it, too.
   const auto is_leg = [&](const OpenedRow& row) { return row.settlement->id == leg; };
   if (std::any_of(batch_.rows.opened.begin(), batch_.rows.opened.end(), is_leg)) return std::nullopt;
-  if (!may_step(open->settlement) || (leg && !may_step(leg))) return std::nullopt;
-  auto s = recorded(open->settlement).value();
+  if (!may_step(payment) || (leg && !may_step(leg))) return std::nullopt;
+  auto s = recorded(payment).value();
   return PastSettlement{s, breaks_of(s)};
 }
 
 std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
   const auto past = past_of(request.id);
   if (!past) return std::nullopt;
-  return book_.close_break(request, batch_.rows, *past);
+  return book_.break_desk.close_break(request, batch_.rows, *past);
 }
 
 std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& asked) {
@@ -400,12 +393,12 @@ std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& asked) {
   std::erase_if(request.without_verdict, [&](const SettlementPtr& s) {
     return !may_step(s->id) || !abandoned(recorded(s->id).value());
   });
-  return Count{book_.escalate_unknowns(
+  return Count{book_.break_desk.escalate_unknowns(
       request, [&] { return BreakId{new_id_()}; }, batch_.rows)};
 }
 
 std::optional<AccountChanged> Decider::open_account(const OpenAccount& request) {
-  return book_.open_account({new_id_()}, request, batch_.rows);
+  return book_.accounts.open_account({new_id_()}, request, batch_.rows);
 }
 
 std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
@@ -414,7 +407,7 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
       key, fundings_, [&] { return store_.find_funding(request.caller.client, request.idempotency_key); });
   if (known) {
     AccountChanged answer{.journal = known->journal, .replayed = true};
-    if (auto a = book_.account(request.account)) answer.account = std::move(*a);
+    if (auto a = book_.accounts.account(request.account)) answer.account = std::move(*a);
     if (known->request_digest != request.request_digest)
       answer.refusal = {Errc::idempotency_mismatch, "", say("key_of_funding", answer.journal.text()),
                         say("same_funding")};
@@ -422,7 +415,7 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
   }
   if (auto refusal = funded_before(request.account, request.reference))
     return AccountChanged{.refusal = std::move(*refusal)};
-  auto answer = book_.fund(request, batch_.rows);
+  auto answer = book_.accounts.fund(request, batch_.rows);
   if (answer.journal) fundings_.emplace(key, KnownFunding{request.request_digest, answer.journal});
   return answer;
 }
@@ -441,7 +434,7 @@ std::optional<Refusal> Decider::funded_before(AccountId account, const std::stri
 }
 
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {
-  if (const auto funding = book_.funding_to_approve(request))
+  if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))
       return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
   const auto past = request.kind == break_closing_type.name
@@ -465,7 +458,7 @@ std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {
   }
   if (auto refusal = netted_before(request); refusal.code != Errc::ok)
     return NettingBooked{.refusal = std::move(refusal)};
-  auto answer = book_.book_netting({new_id_()}, request, batch_.rows);
+  auto answer = book_.netting.book_netting({new_id_()}, request, batch_.rows);
   if (answer.refusal.code == Errc::ok)
     nettings_.emplace(key, KnownNetting{request.request_digest, answer.journal, answer.obligations});
   for (const Settlement& s : answer.ended) batch_.stepped.insert(s.id);

@@ -1,4 +1,5 @@
-// The ledger writer's database: PostgreSQL (storage/write/pg_ledger_store.hpp), or memory in tests and simulation.
+// The ledger writer's database: PostgreSQL (storage/write/pg_ledger_store.hpp), or memory in tests and
+// simulation.
 #pragma once
 #include "domain/rules/risk.hpp"
 #include "ledger/state/account_table.hpp"
@@ -20,8 +21,7 @@ struct Fenced : std::runtime_error {
 struct OpenBreak {
   BreakId id;
   std::string kind;
-  SettlementId settlement;
-  std::string bank = {}, reference = {};
+  BreakSubject subject;
 };
 
 /// What the breaks of an ended settlement have said, open or closed.

@@ -40,6 +40,12 @@ template <class Request, class Answer>
 auto operation(Self self, Answer (LedgerBook::*function)(const Request&, LedgerBatch&)) {
   return queue<Request, Answer>(self, function);
 }
+template <class Part, class Request, class Answer>
+auto operation(Self self, Part LedgerBook::*part, Answer (Part::*function)(const Request&, LedgerBatch&)) {
+  return queue<Request, Answer>(self, [=](LedgerBook& book, const Request& request, LedgerBatch& batch) {
+    return (book.*part.*function)(request, batch);
+  });
+}
 template <class Request, class Answer>
 auto operation(Self self, std::optional<Answer> (Decider::*function)(const Request&)) {
   return queue<Request, Answer>(self, function);
@@ -367,31 +373,33 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::approve),
       operation(self, &Decider::escalate_unknowns),
       operation(self, &Decider::close_break),
-      operation(self, &LedgerBook::reject_action),
-      operation(self, &LedgerBook::note_break),
+      operation(self, &LedgerBook::people, &TwoPeople::reject_action),
+      operation(self, &LedgerBook::break_desk, &BreakDesk::note_break),
       operation(self, &Decider::book_netting),
       operation(self, &Decider::open_account),
       operation(self, &Decider::fund),
-      operation(self, &LedgerBook::change_account),
-      operation(self, &LedgerBook::change_rules),
-      operation(self, &LedgerBook::change_record),
+      operation(self, &LedgerBook::accounts, &AccountDesk::change_account),
+      operation(self, &LedgerBook::rule_desk, &RuleDesk::change_rules),
+      operation(self, &LedgerBook::rule_desk, &RuleDesk::change_record),
       operation(self, &Decider::decide_record),
-      operation(self, &LedgerBook::record_notice),
+      operation(self, &LedgerBook::on_behalf, &OnBehalf::record_notice),
       operation(self, &LedgerBook::report_connector),
       operation(self, &LedgerBook::change_incident),
-      operation(self, &LedgerBook::note_event),
-      question<ReadMeans>(self, [](const auto& book, const auto&) { return book.means(); }),
+      operation(self, &LedgerBook::break_desk, &BreakDesk::note_event),
+      question<ReadMeans>(self, [](const auto& book, const auto&) { return book.netting.means(); }),
       question<ReadNettingWindow>(
-          self, [](const auto& book, const auto& asked) { return book.netting_window(asked.window); }),
+          self,
+          [](const auto& book, const auto& asked) { return book.netting.netting_window(asked.window); }),
       question<ReadRules>(self,
                           [](const auto& book, const auto&) {
                             return RulesFound{book.rules(), {}};
                           }),
       question<ReadRecords>(self,
                             [](const auto& book, const auto& asked) { return book.records().read(asked); }),
-      question<PlanWays>(self, [](const auto& book, const auto& asked) { return book.plan_ways(asked); }),
-      question<ReadInFlight>(self,
-                             [](const auto& book, const auto&) { return InFlight{book.open_settlements()}; }),
+      question<PlanWays>(self,
+                         [](const auto& book, const auto& asked) { return book.ways.plan_ways(asked); }),
+      question<ReadInFlight>(
+          self, [](const auto& book, const auto&) { return InFlight{book.open_orders().oldest_first()}; }),
       [=](const WriteBatch& due) {
         if (due.written == 0) self->state.scheduled = false;
         write(self, due.written != 0);

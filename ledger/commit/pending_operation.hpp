@@ -5,6 +5,7 @@
 #include <caf/sec.hpp>
 #include <caf/typed_response_promise.hpp>
 
+#include <functional>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -33,7 +34,7 @@ class WithAnswer : public PendingRequest {
   caf::typed_response_promise<Answer> promise_;
 };
 
-/// `Function` decides the request: a member function of LedgerBook or of Decider.
+/// `Function` decides the request: a function of the book, or a member function of Decider.
 template <class Request, class Answer, class Function>
 class PendingOperation final : public WithAnswer<Answer> {
  public:
@@ -46,7 +47,7 @@ class PendingOperation final : public WithAnswer<Answer> {
   bool decide(Decider& decider) override {
     if constexpr (requires { request_.caller; }) decider.rows().cause = &request_.caller;
     if constexpr (std::is_invocable_v<Function, LedgerBook&, const Request&, LedgerBatch&>)
-      this->answer_ = (decider.book().*function_)(request_, decider.rows());
+      this->answer_ = std::invoke(function_, decider.book(), request_, decider.rows());
     else
       this->answer_ = (decider.*function_)(request_);
     decider.rows().cause = nullptr;

@@ -1,17 +1,22 @@
 #include "ledger/state/breaks.hpp"
 
+#include "text/catalogue/general.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
 
 namespace settled {
 
+Refusal Breaks::not_open(BreakId id) {
+  return {Errc::already_resolved, "path:id", say("no_open_break", id.text()), say("a_break")};
+}
+
 Breaks::Open::const_iterator Breaks::place_of(BreakId id) const {
   return std::find_if(open_.begin(), open_.end(), [&](const auto& one) { return one.second.id == id; });
 }
 
-const BreakId* Breaks::find(const char* kind, SettlementId settlement) const {
-  const auto at = open_.find({kind, settlement});
+const BreakId* Breaks::find(const char* kind, const Uuid& subject) const {
+  const auto at = open_.find({kind, subject});
   return at == open_.end() ? nullptr : &at->second.id;
 }
 
@@ -28,25 +33,23 @@ std::size_t Breaks::count(std::string_view kind) const {
 bool Breaks::has_conflict(const std::string& participant, const std::string& reference) const {
   return std::any_of(open_.begin(), open_.end(), [&](const auto& one) {
     const OpenBreak& b = one.second;
-    return b.kind == notice_conflict && b.bank == participant && b.reference == reference;
+    return b.kind == notice_conflict && b.subject.bank == participant && b.subject.reference == reference;
   });
 }
 
-void Breaks::open(BreakId id, std::string kind, const SettlementPtr& s, std::string detail, Micros at,
+void Breaks::open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,
                   LedgerCore& core, LedgerBatch& batch) {
-  if (!open_.emplace(std::pair{kind, s->id}, OpenBreak{id, kind, s->id, s->order.to_bank, s->reference})
-           .second)
-    return;
-  core.event(batch, at, "break.opened", s->id.uuid,
+  if (!open_.emplace(std::pair{kind, subject.id}, OpenBreak{id, kind, subject}).second) return;
+  core.event(batch, at, "break.opened", subject.id,
              JsonObject{}.text("break", id.text()).text("kind", kind).text("detail", detail).done());
-  batch.breaks.emplace_back(OpenBreakRow{id, std::move(kind), s, std::move(detail), at});
+  batch.breaks.emplace_back(OpenBreakRow{id, std::move(kind), std::move(subject), std::move(detail), at});
 }
 
 void Breaks::close(BreakId id, const std::string& by, const std::string& reason, Micros at, LedgerCore& core,
                    LedgerBatch& batch) {
   const auto place = place_of(id);
   ensure(place != open_.end(), "a break that is closed was open");
-  core.event(batch, at, "break.closed", place->first.second.uuid,
+  core.event(batch, at, "break.closed", place->first.second,
              JsonObject{}.text("break", id.text()).text("by", by).text("reason", reason).done());
   batch.breaks.emplace_back(ClosedBreakRow{id, by, reason, at});
   open_.erase(place);
@@ -56,7 +59,7 @@ void Breaks::note(BreakId id, const std::string& by, const std::string& text, Mi
                   LedgerBatch& batch) const {
   const auto place = place_of(id);
   ensure(place != open_.end(), "a break with a note is open");
-  core.event(batch, at, "break.noted", place->first.second.uuid,
+  core.event(batch, at, "break.noted", place->first.second,
              JsonObject{}.text("break", id.text()).text("by", by).text("text", text).done());
 }
 }  // namespace settled

@@ -1,5 +1,5 @@
 // Open breaks: disagreements between our ledger and a bank, and payments that are in doubt for too long. A
-// settlement has at most one open break of each kind.
+// subject has at most one open break of each kind.
 #pragma once
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -23,7 +23,7 @@ class Breaks {
   static constexpr const char* contradiction = "contradiction";      // "not found" after "accepted"
   static constexpr const char* stuck_in_transit = "stuck_in_transit";  // collected money arrives nowhere
   static constexpr const char* no_verdict = "no_verdict";  // a customer may have paid what we gave up
-  /// Two amounts under one reference at the hub. It has no settlement: its own id stands in that place.
+  /// Two amounts under one reference at the hub. A notice has no id: that of the break stands for it.
   static constexpr const char* notice_conflict = "notice_conflict";
 
   static constexpr std::array<std::string_view, 8> kinds{unknown_outcome, late_success,   late_refusal,
@@ -34,8 +34,11 @@ class Breaks {
     return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict;
   }
 
+  /// For a request about a break that is closed, or never was.
+  static Refusal not_open(BreakId id);
+
   explicit Breaks(const std::vector<OpenBreak>& known) {
-    for (const OpenBreak& b : known) open_.emplace(std::pair{b.kind, b.settlement}, b);
+    for (const OpenBreak& b : known) open_.emplace(std::pair{b.kind, b.subject.id}, b);
   }
 
   std::size_t size() const { return open_.size(); }
@@ -43,11 +46,12 @@ class Breaks {
   std::optional<OpenBreak> find(BreakId id) const;
   /// A participant's reference has one open notice_conflict, however many notices use it.
   bool has_conflict(const std::string& participant, const std::string& reference) const;
-  const BreakId* find(const char* kind, SettlementId settlement) const;
+  const BreakId* find(const char* kind, const Uuid& subject) const;
+  const BreakId* find(const char* kind, SettlementId settlement) const { return find(kind, settlement.uuid); }
   bool contains(BreakId id) const { return place_of(id) != open_.end(); }
 
-  /// Does nothing if the settlement has an open break of this kind.
-  void open(BreakId id, std::string kind, const SettlementPtr& s, std::string detail, Micros at,
+  /// Does nothing if the subject has an open break of this kind.
+  void open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,
             LedgerCore& core, LedgerBatch& batch);
   /// REQUIRES: contains(id).
   void close(BreakId id, const std::string& by, const std::string& reason, Micros at, LedgerCore& core,
@@ -57,7 +61,7 @@ class Breaks {
             LedgerBatch& batch) const;
 
  private:
-  using Open = std::map<std::pair<std::string, SettlementId>, OpenBreak>;
+  using Open = std::map<std::pair<std::string, Uuid>, OpenBreak>;
   Open::const_iterator place_of(BreakId id) const;
 
   Open open_;

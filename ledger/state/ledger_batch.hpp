@@ -2,6 +2,7 @@
 // table.
 #pragma once
 #include "domain/rails/incident.hpp"
+#include "ledger/state/break_subject.hpp"
 #include "messages/operating.hpp"
 #include "messages/records.hpp"
 
@@ -87,7 +88,7 @@ struct CompensationRow {
 struct OpenBreakRow {
   BreakId id;
   std::string kind;  // ledger/state/breaks.hpp lists them
-  SettlementPtr settlement;
+  BreakSubject subject;
   std::string detail;
   Micros at = 0;
 };
@@ -126,6 +127,7 @@ struct BookedLateRow {
 /// A customer paid a collection after we had given it up. The money is in the transit account, and goes back.
 struct PaidTooLateRow {
   SettlementId settlement;
+  Flow flow = Flow::late_collection;
   AccountId credit_account;
 };
 /// A repayment was paid: its collection counts it as refunded.

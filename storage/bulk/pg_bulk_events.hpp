@@ -1,4 +1,5 @@
-// The events of files of payments, on their way into the hash chain. actors/bulk/bulk_recorder takes them there.
+// The events of files of payments, on their way into the hash chain. actors/bulk/bulk_recorder takes them
+// there.
 #pragma once
 #include "messages/bulk.hpp"
 

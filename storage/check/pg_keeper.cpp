@@ -118,7 +118,7 @@ WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
       "id in (select unnest(settlements || settlement_id) from operator_actions where kind = 'resolve' and "
       "state = 'approved'";
   const std::string abandoned =
-      "(status = 'ROLLED_BACK' and kind = 'collection' and payer_msisdn is not null and last_outcome = "
+      "(status = 'ROLLED_BACK' and kind = 'collection' and flow <> 'bank_collection' and last_outcome = "
       "'accepted')";
   const std::string no_verdict = R"( and not exists (
         select from settlement_attempts a where a.settlement_id = s.id and a.ended_at >= s.finalized_at

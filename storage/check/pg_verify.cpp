@@ -234,7 +234,7 @@ constexpr SqlCheck audits[] = {
                bool_or(not allow_repeat) over obligation as once
         from settlement_transactions s
         where status = 'COMPLETED' and compensated_by is null
-          and (kind = 'settlement' or (kind = 'collection' and payer_msisdn is null and payee_msisdn is null))
+          and flow in ('between_banks', 'bank_collection')
           and not exists (select from settlement_transactions back
                           where s.kind = 'collection' and back.kind = 'reversal' and back.status = 'COMPLETED'
                             and back.obligation_id = s.obligation_id and back.to_bank = s.from_bank and back.id > s.id)

@@ -151,10 +151,10 @@ template <class Row, auto... path>
 constexpr PgColumn<Row> party(const char* name) {
   return {name, Of::text,
           [](PgArray& values, const Row& row) {
-            const Party& named = member<path...>(row);
+            const PartyId& named = member<path...>(row);
             named ? values.text(named.text()) : values.null();
           },
-          [](Row& row, PgText text) { member<path...>(row) = recorded_party(text.value_or("")); }};
+          [](Row& row, PgText text) { member<path...>(row) = recorded_party_id(text.value_or("")); }};
 }
 
 /// A column for a time in microseconds. 0 becomes null.

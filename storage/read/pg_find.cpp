@@ -1,6 +1,7 @@
 #include "storage/read/pg_find.hpp"
 
 #include "domain/phone.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "domain/written/written_phone.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_settlement_search.hpp"
@@ -95,12 +96,11 @@ class Finder {
     if (!known) found_.things.push_back(std::move(thing));
   }
   void add(const Settlement& s, std::string_view matched) {
-    const bool between_wallets = s.order.kind == OrderKind::transfer || s.order.kind == OrderKind::refund;
-    add({.type = between_wallets ? "transfer" : "settlement",
+    add({.type = stays_inside(s.order) ? "transfer" : "settlement",
          .id = s.id.text(),
          .matched = std::string(matched),
-         .title = format_for_people(s.order.amount.minor, s.order.amount.currency) + ' ' + s.order.from_bank +
-                  " → " + s.order.to_bank,
+         .title = format_for_people(s.order.amount.minor, s.order.amount.currency) + ' ' +
+                  bank_field(s.order, s.order.payer) + " → " + bank_field(s.order, s.order.payee),
          .status = std::string(to_string(s.status)),
          .at = s.created_at});
   }

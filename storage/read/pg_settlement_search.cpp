@@ -1,6 +1,7 @@
 #include "storage/read/pg_settlement_search.hpp"
 
 #include "domain/bank.hpp"
+#include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/rows/pg_sums.hpp"
@@ -62,12 +63,6 @@ class Conditions {
   bool indexed_ = false, about_one_ = false;
 };
 
-std::string joined(const std::vector<OrderKind>& kinds) {
-  std::string text;
-  for (const OrderKind kind : kinds) text.append(text.empty() ? "" : ",").append(to_string(kind));
-  return text;
-}
-
 /// Orders that ended unpaid. Also those that we booked, that the bank denied, and whose money went back: they
 /// stay COMPLETED. With `or`, the server would read all settlements.
 constexpr const char* unpaid_orders = R"((
@@ -112,7 +107,7 @@ Conditions::Conditions(const ListSettlements& q) {
   }
   const auto party = [&](const std::string& column, const char* phone, const std::string& value) {
     if (value.empty()) return;
-    if (!q.to_other_houses) return other(column + is_bank(value));
+    if (!q.by_phone) return other(column + is_bank(value));
     other('(' + column + " = " + parameter(value) + " or " + phone + " = " + parameter(value) + "::bigint)");
   };
   party("from_bank", "payer_msisdn", q.from_bank);
@@ -138,11 +133,7 @@ Conditions::Conditions(const ListSettlements& q) {
   }
   of_amount(q.amount, q.currency);
   within("finalized_at", q.finalized);
-  const char* const leaving =
-      " or (kind = 'payout' and own_account is not null and payer_msisdn is not null)";
-  if (!q.kinds.empty())
-    other("(kind = any(" + parameter('{' + joined(q.kinds) + '}') + "::settlement_kind[])" +
-          (q.to_other_houses ? leaving : "") + ')');
+  if (!q.flows.empty()) other(flow_in(q.flows));
 }
 
 void Conditions::of_bank(const std::string& bank) {

@@ -1,6 +1,7 @@
 #include "storage/rows/pg_settlement_row.hpp"
 
 #include "domain/calendars/calendar.hpp"
+#include "domain/settlements/kinds.hpp"
 
 #include <algorithm>
 #include <array>
@@ -25,9 +26,9 @@ struct Words<Method> {
   static constexpr auto type = "settlement_method";
 };
 template <>
-struct Words<OrderKind> {
-  static constexpr auto from = order_kind_from;
-  static constexpr auto type = "settlement_kind";
+struct Words<Flow> {
+  static constexpr auto from = flow_from;
+  static constexpr auto type = "settlement_flow";
 };
 template <>
 struct Words<Waiting> {
@@ -53,12 +54,60 @@ using S = Settlement;
 using O = SettlementOrder;
 using enum PgColumn<Settlement>::Written;
 
+// The columns of the two parties are read after the flow. Inside this ledger, from_bank and to_bank have the
+// phone numbers.
+
+template <Party O::*side>
+constexpr PgColumn<S> bank_column(const char* name) {
+  return {name, PgArray::Of::text,
+          [](PgArray& values, const S& s) {
+            const Party& party = s.order.*side;
+            stays_inside(s.order) ? values.text(bank_field(s.order, party)) : values.text(party.bank);
+          },
+          [](S& s, PgText text) {
+            Party& party = s.order.*side;
+            if (stays_inside(s.order))
+              party.phone = recorded_phone(text.value_or(""));
+            else
+              party.bank = text.value_or("");
+          }};
+}
+
+template <Party O::*side>
+constexpr PgColumn<S> phone_column(const char* name) {
+  return {name, PgArray::Of::int8,
+          [](PgArray& values, const S& s) {
+            const PhoneNumber phone = (s.order.*side).phone;
+            phone && !stays_inside(s.order) ? values.int8(static_cast<std::int64_t>(phone.digits()))
+                                            : values.null();
+          },
+          [](S& s, PgText text) {
+            if (text) (s.order.*side).phone = PhoneNumber(integer_from<std::uint64_t>(text));
+          }};
+}
+
+constexpr PgColumn<S> own_account_column{
+    "own_account", PgArray::Of::uuid,
+    [](PgArray& values, const S& s) { values.uuid_or_null(named_account(s.order).uuid); },
+    [](S& s, PgText text) {
+      if (text) (collects(s.order) ? s.order.payee : s.order.payer).account = {uuid_from(*text).value()};
+    }};
+
+/// It follows from the flow, and is written for those who read the table.
+constexpr PgColumn<S> kind_column{"kind",
+                                  PgArray::Of::text,
+                                  [](PgArray& values, const S& s) { values.text(to_string(s.order.kind())); },
+                                  [](S&, PgText) {},
+                                  once,
+                                  "settlement_kind"};
+
 const std::array settlements{
     column::of<S, &S::id>("id"),
     column::of<S, &S::caller>("caller"),
     column::of<S, &S::order, &O::obligation_id>("obligation_id"),
-    column::of<S, &S::order, &O::from_bank>("from_bank"),
-    column::of<S, &S::order, &O::to_bank>("to_bank"),
+    column::of<S, &S::order, &O::flow>("flow"),
+    bank_column<&O::payer>("from_bank"),
+    bank_column<&O::payee>("to_bank"),
     column::of<S, &S::order, &O::amount, &Money::minor>("amount"),
     column::currency<S, &S::order, &O::amount, &Money::currency>("currency"),
     column::day<S, &S::order, &O::settlement_date>("settlement_date"),
@@ -66,14 +115,17 @@ const std::array settlements{
     column::of<S, &S::order, &O::method>("method"),
     column::of<S, &S::order, &O::metadata>("metadata"),
     column::of<S, &S::order, &O::purpose>("purpose"),
-    column::of<S, &S::order, &O::kind>("kind"),
+    kind_column,
     column::optional_id<S, &S::order, &O::parent>("parent"),
-    column::phone<S, &S::order, &O::payer_phone>("payer_msisdn"),
-    column::phone<S, &S::order, &O::payee_phone>("payee_msisdn"),
-    column::party<S, &S::order, &O::payee_party>("payee_party"),
+    phone_column<&O::payer>("payer_msisdn"),
+    phone_column<&O::payee>("payee_msisdn"),
+    column::party<S, &S::order, &O::payer, &Party::id>("payer_party"),
+    column::party<S, &S::order, &O::payee, &Party::id>("payee_party"),
+    column::of<S, &S::order, &O::payer, &Party::name>("payer_name"),
+    column::of<S, &S::order, &O::payee, &Party::name>("payee_name"),
     column::of<S, &S::order, &O::named_operator>("named_operator"),
     column::of<S, &S::order, &O::tried>("tried"),
-    column::optional_id<S, &S::order, &O::account>("own_account"),
+    own_account_column,
     column::optional_id<S, &S::order, &O::job>("job"),
     column::of<S, &S::order, &O::owner>("owner"),
     column::of<S, &S::order, &O::payee_owner>("payee_owner"),

@@ -1,11 +1,12 @@
 -- Differences between our books and a bank. The author of the last note looks after a break.
 create view lists.breaks as
-select id, kind, state, settlement_id as settlement, reference, connector, bank, amount, currency, detail,
+select id, kind, state, subject_kind as subject, settlement_id as settlement,
+       reference, connector, bank, amount, currency, detail,
        opened_at, closed_at, closed_by, close_reason,
        last_note.said ->> 'by' as owner,
        last_note.said ->> 'text' as note
 from breaks b
 left join lateral (select e.payload::json as said from events e
-                   where e.subject = coalesce(b.settlement_id, b.id) and e.kind = 'break.noted'
+                   where e.subject = b.subject_id and e.kind = 'break.noted'
                      and e.payload::json ->> 'break' = type_id('brk', b.id)
                    order by e.seq desc limit 1) last_note on true;

@@ -4,7 +4,7 @@ create view lists.held_orders as
 select s.id as settlement, s.kind, s.obligation_id, s.from_bank, s.to_bank, '+' || s.payer_msisdn as payer_msisdn,
        '+' || s.payee_msisdn as payee_msisdn, s.priority, s.amount, s.currency, s.connector, s.waiting_detail as why,
        s.created_at,
-       case when s.kind = 'transfer' or coalesce(s.payer_msisdn, s.payee_msisdn) is not null or s.payee_party is not null
+       case when s.flow not in ('between_banks', 'bank_collection', 'bank_payout', 'bank_reversal')
             then s.next_cut_off end as expires_at,
        s.metadata, a.id as action
 from settlement_transactions s

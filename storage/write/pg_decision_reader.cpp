@@ -5,6 +5,7 @@
 #include "domain/written/written_amount.hpp"
 #include "ledger/state/breaks.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_incidents.hpp"
 #include "storage/write/pg_decision_writer.hpp"
 
@@ -69,7 +70,8 @@ TransitLegs read_transit(pqxx::transaction_base& tx) {
       with recursive chain(leg, amount, since, step) as (
           select id, amount, created_at, parent from settlement_transactions
           where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
-            and kind in ('payout','reversal') and own_account is null
+            and )" + flow_where([](const FlowRow& row) { return row.transit == ViaTransit::out; }) +
+                            R"(
         union all
           select c.leg, c.amount, s.created_at, s.parent
           from chain c join settlement_transactions s on s.id = c.step where s.status <> 'COMPLETED')
@@ -163,13 +165,15 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
                 (extract(epoch from requested_at) * 1000000)::bigint, settlements
          from operator_actions where state = 'pending')"))
     snapshot.pending_actions.push_back(action_from(row));
-  for (const auto& row : tx.exec(
-           "select id, kind, coalesce(settlement_id, id), bank, reference from breaks where state = 'open'"))
-    snapshot.open_breaks.push_back({{known(uuid_from(row[0].c_str()), "a recorded id is a uuid")},
-                                    row[1].c_str(),
-                                    {known(uuid_from(row[2].c_str()), "a recorded id is a uuid")},
-                                    row[3].c_str(),
-                                    row[4].c_str()});
+  for (const auto& row :
+       tx.exec("select id, kind, subject_kind, subject_id, bank, reference from breaks where state = 'open'"))
+    snapshot.open_breaks.push_back(
+        {{known(uuid_from(row[0].c_str()), "a recorded id is a uuid")},
+         row[1].c_str(),
+         {.kind = known(subject_kind_from(row[2].c_str()), "a recorded subject is one that we know"),
+          .id = known(uuid_from(row[3].c_str()), "a recorded id is a uuid"),
+          .bank = row[4].c_str(),
+          .reference = row[5].c_str()}});
   for (const auto& row : tx.exec(R"(
          select s.id
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id

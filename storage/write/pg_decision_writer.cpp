@@ -57,13 +57,15 @@ void insert_compensation(pqxx::transaction_base& tx, const CompensationRow& c) {
 }
 
 void write_break(pqxx::transaction_base& tx, const OpenBreakRow& b) {
+  const BreakSubject& about = b.subject;
   tx.exec_params(
-      "insert into breaks(id, kind, settlement_id, reference, connector, bank, currency, amount, detail, "
-      "state, opened_at) values ($1::uuid, $2, nullif($3::uuid, $1::uuid), $4, $5, $6, $7, $8, $9, 'open', " +
-          time_param(10) + ")",
-      to_string(b.id.uuid), b.kind, to_string(b.settlement->id.uuid), b.settlement->reference,
-      b.settlement->connector, b.settlement->order.to_bank,
-      std::string(b.settlement->order.amount.currency.code()), b.settlement->order.amount.minor, b.detail,
+      "insert into breaks(id, kind, subject_kind, subject_id, settlement_id, reference, connector, bank, "
+      "currency, amount, detail, "
+      "state, opened_at) values ($1, $2, $3, $4, case $3 when 'settlement' then $4::uuid end, $5, $6, $7, "
+      "$8, $9, $10, 'open', " +
+          time_param(11) + ")",
+      to_string(b.id.uuid), b.kind, std::string(to_string(about.kind)), to_string(about.id), about.reference,
+      about.connector, about.bank, std::string(about.amount.currency.code()), about.amount.minor, b.detail,
       b.at);
 }
 void write_break(pqxx::transaction_base& tx, const ClosedBreakRow& b) {
@@ -88,9 +90,9 @@ void post_ended_hold(pqxx::transaction_base& tx, const BookedLateRow& b) {
 /// Changes columns that `change_settlements` leaves out.
 void send_back(pqxx::transaction_base& tx, const PaidTooLateRow& row) {
   const auto changed = tx.exec_params(
-      "update settlement_transactions set credit_account = $2, own_account = null, fee = 0, "
+      "update settlement_transactions set credit_account = $2, flow = $3, own_account = null, fee = 0, "
       "payee_pays_fee = false, fee_account = null where id = $1 and status = 'COMPLETED'",
-      to_string(row.settlement.uuid), to_string(row.credit_account.uuid));
+      to_string(row.settlement.uuid), to_string(row.credit_account.uuid), std::string(to_string(row.flow)));
   ensure(changed.affected_rows() == 1, "what was paid too late is completed");
 }
 

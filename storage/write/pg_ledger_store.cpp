@@ -2,6 +2,7 @@
 
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_copy.hpp"
+#include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/write/pg_batch_writer.hpp"
 #include "storage/write/pg_decision_reader.hpp"
@@ -343,8 +344,7 @@ class PgLedgerStore final : public LedgerStore {
                     settlement_columns +
                     R"( from settlement_transactions
       where hashtextextended(obligation_id, 0) = hashtextextended(wanted.id, 0) and obligation_id = wanted.id
-        and job is null and parent is null
-        and (kind = 'transfer' or (kind = 'payout' and own_account is not null and payer_msisdn is not null))
+        and job is null and flow in ('transfer', 'to_another_house')
       offset 0) s)");
     // The hash finds the few rows that can match. A payment that was rolled back counts if its bank says that
     // it paid; one whose money went back does not.
@@ -355,7 +355,8 @@ class PgLedgerStore final : public LedgerStore {
                     settlement_columns + R"( from settlement_transactions t
       where hashtextextended(obligation_id, 0) = hashtextextended(wanted.obligation, 0)
         and obligation_id = wanted.obligation and from_bank = any(spellings(asked.payer))
-        and kind in ('settlement', 'collection')
+        and )" + flow_where([](const FlowRow& row) { return row.pays_obligation; }) +
+                    R"(
         and compensated_by is null
         and (status not in ('FAILED', 'ROLLED_BACK')
              or exists (select from breaks b

@@ -3,6 +3,7 @@
 #include "ledger/state/risk_book.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_columns.hpp"
+#include "storage/rows/pg_flows.hpp"
 
 namespace settled {
 namespace {
@@ -33,14 +34,14 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
   const auto since =
       make_uuid_v7(std::max<std::int64_t>(0, unix_ms_of(last.value()) - day_ms - in_queue_ms), 0, 0);
   return R"(
-    select s.created_at, s.kind, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
+    select s.created_at, s.flow, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
            case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end, s.amount, s.currency,
            s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party
     from settlement_transactions s left join accounts own on own.id = s.own_account
     where s.id > ')" +
          to_string(since) + R"(' and s.parent is null and s.opened_as <> 'FAILED'
-      and (s.kind = 'transfer' or s.payer_msisdn is not null or s.payee_msisdn is not null
-           or s.payee_party is not null)
+      and )" +
+         flow_where([](const FlowRow& row) { return row.carrier != Carrier::banks; }) + R"(
     order by s.id desc limit )" +
          std::to_string(RiskBook::payments_max);
 }
@@ -50,19 +51,20 @@ RiskPayment risk_payment_from(std::span<const PgText> row) {
   const auto phone = [&](std::size_t column) {
     return PhoneNumber(integer_from<std::uint64_t>(row[column]));
   };
-  const auto kind = order_kind_from(text(1));
+  const auto flow = flow_from(text(1));
   const auto currency = currency_from(text(8));
-  ensure(kind && currency, "a recorded payment has a kind and a currency that we know");
+  ensure(flow && currency, "a recorded payment has a flow and a currency that we know");
+  const bool inside = row_of(*flow).carrier == Carrier::ledger,
+             comes_in = row_of(*flow).kind == OrderKind::collection;
+  const AccountId own{uuid_from(text(9)).value_or(Uuid{})};
   const Settlement s{.id = {uuid_from(text(11)).value()},
-                     .order = {.from_bank = std::string(text(2)),
-                               .to_bank = std::string(text(3)),
+                     .order = {.payer = {.phone = inside ? recorded_phone(text(2)) : phone(4),
+                                         .account = comes_in ? AccountId{} : own},
+                               .payee = {.phone = inside ? recorded_phone(text(3)) : phone(5),
+                                         .id = recorded_party_id(text(15))},
                                .amount = {integer_from<std::int64_t>(row[7]), *currency},
                                .metadata = std::string(text(6)),
-                               .kind = *kind,
-                               .payer_phone = phone(4),
-                               .payee_phone = phone(5),
-                               .payee_party = recorded_party(text(15)),
-                               .account = {uuid_from(text(9)).value_or(Uuid{})},
+                               .flow = *flow,
                                .owner = std::string(text(12))},
                      .status = status_from(text(13)).value(),
                      .locked_at = row[14] ? micros_from(text(14)) : 0};

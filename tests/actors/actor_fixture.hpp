@@ -66,8 +66,8 @@ struct ActorFixture {
     return {.idempotency_key = key,
             .request_digest = {},
             .order = {.obligation_id = key,
-                      .from_bank = "ABIDCIAB",
-                      .to_bank = "DAKRSNDA",
+                      .payer = {.bank = "ABIDCIAB"},
+                      .payee = {.bank = "DAKRSNDA"},
                       .amount = {100, *currency_from("XOF")},
                       .settlement_date = ""},
             .trace_id = {}};

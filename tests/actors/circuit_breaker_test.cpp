@@ -48,7 +48,7 @@ struct Fixture {
     Settlement s;
     s.id.uuid.bytes[0] = static_cast<std::uint8_t>(n);
     s.id.uuid.bytes[1] = 1;
-    s.order.to_bank = n < 200 ? "DAKRSNDA" : "LOMETGLO";
+    s.order.payee.bank = n < 200 ? "DAKRSNDA" : "LOMETGLO";
     s.reference = std::to_string(n);
     s.order.priority = priority;
     return s;
@@ -434,7 +434,7 @@ BOOST_AUTO_TEST_CASE(an_error_about_our_account_is_the_payments_own_once_the_ban
   };
   BOOST_TEST(send(1).about_us);
   auto collection = row(2);
-  collection.order.kind = OrderKind::collection;
+  collection.order.flow = Flow::bank_collection;
   world.ask<RailAnswer>(breaker, SendPayment{collection, payment().not_after});
   BOOST_CHECK(condition().state == ConnectorState::locked_out);
   BOOST_TEST(send(1).about_us);

@@ -45,7 +45,7 @@ struct Fixture : tests::ActorFixture {
     auto there = order("there"), back = order("back");
     there.order.amount.minor = 5'000;
     back.order.amount.minor = 4'500;
-    std::swap(back.order.from_bank, back.order.to_bank);
+    std::swap(back.order.payer.bank, back.order.payee.bank);
     for (auto* one : {&there, &back}) one->order.insufficient_funds = Otherwise::queue;
     for (const auto& one : world.ask<Submissions>(intake, SubmitSettlements{"test", {there, back}}).results)
       BOOST_TEST(one.settlement->status == Status::PENDING);

@@ -43,8 +43,8 @@ struct Fixture : tests::ActorFixture {
     settings.inquiry.initial = settings.inquiry.max = 30s;
     rail->on_send = rail->on_inquiry = [] { return reply(Outcome::accepted); };
     const auto s = std::make_shared<Settlement>(row());
-    s->order.kind = OrderKind::collection;
-    s->order.payer_phone = PhoneNumber(233'241'234'567);
+    s->order.flow = Flow::collection;
+    s->order.payer.phone = PhoneNumber(233'241'234'567);
     world.advance(since_send);
     const auto ledger = world.system().spawn([this, s](caf::event_based_actor*) -> caf::behavior {
       return {[this, s](const AdvanceSettlement& step) {

@@ -23,12 +23,11 @@ Settlement order() {
   s.reference = "ST1";
   s.caller = "default";
   s.attempts = 1;
-  s.order = {.from_bank = "",
-             .to_bank = "MOJA-GH",
+  s.order = {.payee = {.bank = "MOJA-GH"},
              .amount = {15050, ghs},
              .settlement_date = "2026-11-20",
-             .kind = OrderKind::payout};
-  s.order.payee_phone = PhoneNumber(233241234567);
+             .flow = Flow::disbursement};
+  s.order.payee.phone = PhoneNumber(233241234567);
   return s;
 }
 
@@ -105,14 +104,14 @@ const Script::Step found{200, transfer("WAITING_FOR_PARTY_ACCEPTANCE")};
 
 BOOST_AUTO_TEST_CASE(the_request_is_a_function_of_the_order) {
   auto s = order();
-  s.order.payer_phone = PhoneNumber(233201112222);
+  s.order.payer.phone = PhoneNumber(233201112222);
   s.order.purpose = "école";
   BOOST_TEST(
       MojaloopSdk::encode_order(s) ==
       R"({"homeTransactionId":"ST1","from":{"idType":"MSISDN","idValue":"233201112222","type":"CONSUMER"},)"
       R"("to":{"idType":"MSISDN","idValue":"233241234567"},"amountType":"SEND","currency":"GHS",)"
       R"("amount":"150.5","transactionType":"TRANSFER","note":"école ST1"})");
-  s.order.payer_phone = {};
+  s.order.payer.phone = {};
   s.order.amount.minor = 100'000;
   s.order.purpose = std::string(140, 'x');
   const auto long_one = MojaloopSdk::encode_order(s);

@@ -88,13 +88,12 @@ Settlement payment(const std::string& ends, std::int64_t amount = 1'500) {
   Settlement s;
   s.reference = "ST" + random_hex(8);
   s.caller = "default";
-  s.order = {.from_bank = "",
-             .to_bank = "MOJA-CI",
+  s.order = {.payee = {.bank = "MOJA-CI"},
              .amount = {amount, *currency_from("XOF")},
              .settlement_date = "2026-11-20",
              .purpose = "salaire d'août",
-             .kind = OrderKind::payout};
-  s.order.payee_phone = PhoneNumber(std::stoull(number));
+             .flow = Flow::disbursement};
+  s.order.payee.phone = PhoneNumber(std::stoull(number));
   return s;
 }
 

@@ -11,8 +11,8 @@ namespace {
 Settlement order() {
   Settlement s;
   s.reference = "ST1";
-  s.order = {.from_bank = "ABIDCIAB",
-             .to_bank = "ECOCGHAC",
+  s.order = {.payer = {.bank = "ABIDCIAB"},
+             .payee = {.bank = "ECOCGHAC"},
              .amount = {15025, *currency_from("GHS")},
              .settlement_date = "2026-11-20"};
   return s;
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(the_body_is_a_function_of_the_order) {
              R"({"reference":"ST1","amount":"150.25","currency":"GHS","debtor_bank":"ABIDCIAB",)"
              R"("creditor_bank":"ECOCGHAC","settlement_date":"2026-11-20","method":"LOCAL_ACH"})");
   auto odd = order();
-  odd.order.from_bank = "a\"b\\c\n";
+  odd.order.payer.bank = "a\"b\\c\n";
   BOOST_TEST(RestBank::encode_order(odd).find(R"("a\"b\\c\n")") != std::string::npos);
 }
 

@@ -23,8 +23,8 @@ namespace {
 Settlement order(const std::string& reference, const std::string& to = "ECOCGHAC") {
   Settlement s;
   s.reference = reference;
-  s.order = {.from_bank = "ABIDCIAB",
-             .to_bank = to,
+  s.order = {.payer = {.bank = "ABIDCIAB"},
+             .payee = {.bank = to},
              .amount = {15025, *currency_from("GHS")},
              .settlement_date = "2026-11-20"};
   s.trace_id = "4bf92f3577b34da6a3ce929d0e0e4736";

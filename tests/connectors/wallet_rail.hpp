@@ -2,6 +2,7 @@
 #pragma once
 #include "apps/tools/sandbox/server.hpp"
 #include "connectors/registry.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 #include "tests/values.hpp"
 
@@ -23,10 +24,12 @@ inline Settlement wallet_payment(const std::string& key, OrderKind kind = OrderK
   s.reference = "ST0000000000000000000000000000";
   s.reference.replace(28 - key.size(), std::string::npos, key);
   s.id = SettlementId{{{7, static_cast<std::uint8_t>(key.size())}}};
-  s.order.kind = kind;
+  s.order.flow =
+      flows_where([&](const FlowRow& row) {
+        return row.kind == kind && row.carrier == Carrier::operators && row.flow != Flow::to_another_house;
+      }).front();
   s.order.amount = {15025, *currency_from("GHS")};
-  (kind == OrderKind::collection ? s.order.payer_phone : s.order.payee_phone) = PhoneNumber(phone);
-  (kind == OrderKind::collection ? s.order.from_bank : s.order.to_bank) = "MTN-GH";
+  outer_party(s.order) = {.bank = "MTN-GH", .phone = PhoneNumber(phone)};
   s.trace_id = "4bf92f3577b34da6a3ce929d0e0e4736";
   return s;
 }

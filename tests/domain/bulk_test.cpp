@@ -92,7 +92,7 @@ BOOST_AUTO_TEST_CASE(
     auto row = check.read({.number = 2, .payee = id, .amount = "500", .id_type = type});
     check.place(row, {});
     BOOST_TEST(!row.payee);
-    return row.errors.empty() ? row.party.text() + ' ' + order_of({}, row).to_bank : problems_of(row);
+    return row.errors.empty() ? row.party.text() + ' ' + order_of({}, row).payee.bank : problems_of(row);
   };
   const std::vector<ReachedOperator> both{{mtn}, {ivory, 1, true}, {senegal, 1, true}};
   BOOST_TEST(place("Personal ID", "0505000003", "225", both) == "PERSONAL_ID/0505000003 MOJA-CI");
@@ -164,15 +164,15 @@ BOOST_AUTO_TEST_CASE(a_row_becomes_one_order_with_a_key_that_no_client_can_send)
   row.name = "Awa \"la grande\" Diop";
   row.operator_code = in_house;
   const auto inside = order_of(job, row);
-  BOOST_TEST((inside.kind == OrderKind::transfer));
-  BOOST_TEST(inside.to_bank == "+221771234567");
-  BOOST_TEST((inside.account == job.account && inside.job == job.id));
+  BOOST_TEST((inside.flow == Flow::transfer));
+  BOOST_TEST(inside.payee.phone.text() == "+221771234567");
+  BOOST_TEST((inside.payer.account == job.account && inside.job == job.id));
   BOOST_TEST(inside.metadata.find("Awa") != std::string::npos);
   row.operator_code = "MTN-CI";
   const auto outside = order_of(job, row);
-  BOOST_TEST((outside.kind == OrderKind::payout));
-  BOOST_TEST(outside.payee_phone.text() == "+221771234567");
-  BOOST_TEST(outside.to_bank.empty());
+  BOOST_TEST((outside.kind() == OrderKind::payout));
+  BOOST_TEST(outside.payee.phone.text() == "+221771234567");
+  BOOST_TEST(outside.payee.bank.empty());
 
   BOOST_TEST(bulk_key(job.id, 17) == "bulk " + job.id.text() + " 17");
   auto other = row;

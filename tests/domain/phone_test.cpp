@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(a_record_changes_the_plan_of_a_country_or_adds_one) {
 
 BOOST_AUTO_TEST_CASE(a_number_in_the_words_of_an_operator_is_masked) {
   RailAnswer answer{.detail = "0241234567 (233241234567) is barred"};
-  hide_numbers(answer, {.payee_phone = PhoneNumber(233241234567)});
+  hide_numbers(answer, {.payee = {.phone = PhoneNumber(233241234567)}});
   BOOST_TEST(answer.detail == "0*****4567 (233*****4567) is barred");
 }
 

@@ -181,18 +181,18 @@ BOOST_AUTO_TEST_CASE(each_mistake_in_a_rule_is_named) {
 }
 
 BOOST_AUTO_TEST_CASE(rules_know_numbers_and_device_of_a_payment_wherever_the_order_has_them) {
-  SettlementOrder transfer{.from_bank = ama.text(),
-                           .to_bank = kwame.text(),
+  SettlementOrder transfer{.payer = {.phone = ama},
+                           .payee = {.phone = kwame},
                            .amount = {5, ghs},
                            .metadata = R"({"shop":{"device":"no"},"device":"phone-1"})",
-                           .kind = OrderKind::transfer};
+                           .flow = Flow::transfer};
   const auto inside = risk_payment(transfer, noon, {});
   BOOST_TEST(inside.payer.digits() == ama.digits());
   BOOST_TEST(inside.payee.digits() == kwame.digits());
-  const SettlementOrder over_operators{.amount = {5, ghs},
+  const SettlementOrder over_operators{.payer = {.phone = ama},
+                                       .amount = {5, ghs},
                                        .metadata = R"({"device":"phone-1"})",
-                                       .kind = OrderKind::collection,
-                                       .payer_phone = ama};
+                                       .flow = Flow::collection};
   const auto outside = risk_payment(over_operators, noon, {});
   BOOST_TEST(outside.payer.digits() == ama.digits());
   BOOST_TEST(!outside.payee);
@@ -200,15 +200,15 @@ BOOST_AUTO_TEST_CASE(rules_know_numbers_and_device_of_a_payment_wherever_the_ord
   BOOST_TEST(outside.device == inside.device);
   BOOST_TEST(has_risk(over_operators));
   // A wallet of this ledger pays with the number of its owner. Money that it collects is the customer's.
-  SettlementOrder from_wallet{.amount = {5, ghs}, .kind = OrderKind::payout, .payee_phone = ama};
-  from_wallet.account = {make_uuid_v7(1, 1, 2)};
+  SettlementOrder from_wallet{.payee = {.phone = ama}, .amount = {5, ghs}, .flow = Flow::disbursement};
+  from_wallet.payer.account = {make_uuid_v7(1, 1, 2)};
   BOOST_TEST(risk_payment(from_wallet, noon, kwame).payer.digits() == kwame.digits());
   auto to_wallet = over_operators;
-  to_wallet.account = from_wallet.account;
+  to_wallet.payee.account = from_wallet.payer.account;
   BOOST_TEST(risk_payment(to_wallet, noon, kwame).payer.digits() == ama.digits());
   transfer.parent = {make_uuid_v7(1, 1, 1)};
   BOOST_TEST(!has_risk(transfer));  // gives money back
-  BOOST_TEST(!has_risk({.from_bank = "ABIDCIAB", .to_bank = "DAKRSNDA", .amount = {5, ghs}}));
+  BOOST_TEST(!has_risk({.payer = {.bank = "ABIDCIAB"}, .payee = {.bank = "DAKRSNDA"}, .amount = {5, ghs}}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

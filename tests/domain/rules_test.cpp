@@ -20,8 +20,8 @@ struct Fixture {
   Rules rules;
   Policy policy;
   SettlementOrder order{.obligation_id = "o",
-                        .from_bank = "ABIDCIAB",
-                        .to_bank = "DAKRSNDA",
+                        .payer = {.bank = "ABIDCIAB"},
+                        .payee = {.bank = "DAKRSNDA"},
                         .amount = {100, *currency_from("XOF")},
                         .settlement_date = ""};
 

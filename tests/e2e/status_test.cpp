@@ -72,7 +72,8 @@ BOOST_FIXTURE_TEST_CASE(a_funding_a_file_and_an_action_each_wait_for_a_signature
 BOOST_FIXTURE_TEST_CASE(an_open_break_needs_attention, House) {
   pqxx::connection db(it.database_url());
   pqxx::nontransaction(db).exec(
-      "insert into breaks(id, kind, connector, currency, amount) values (gen_random_uuid(), 'late_success', "
+      "insert into breaks(subject_id, id, kind, connector, currency, amount) values (gen_random_uuid(), "
+      "gen_random_uuid(), 'late_success', "
       "'sandbox', 'XOF', 100)");
   shows("status", 1, {"NEEDS ATTENTION", "Open breaks: 1"});
 }

@@ -121,7 +121,7 @@ BOOST_AUTO_TEST_CASE(optional_fields_are_checked_too) {
 
 BOOST_AUTO_TEST_CASE(two_obligations_never_share_an_idempotency_key) {
   SettlementOrder order;
-  order.from_bank = "ABIDCIAB";
+  order.payer.bank = "ABIDCIAB";
   std::set<std::string> keys;
   for (const std::string id : {"OB-1", "OB 1", "OB%201", "OB\"1", "é", "%C3%A9"}) {
     order.obligation_id = id;
@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(everything_that_is_wrong_with_a_row_is_told_at_once) {
 }
 
 BOOST_AUTO_TEST_CASE(payments_that_are_some_of_several_have_keys_of_their_own) {
-  SettlementOrder first{.obligation_id = "F-1", .from_bank = "ABIDCIAB", .amount = {100, Currency{}}};
+  SettlementOrder first{.obligation_id = "F-1", .payer = {.bank = "ABIDCIAB"}, .amount = {100, Currency{}}};
   auto second = first;
   BOOST_TEST(idempotency_key_of(first) == "obl:ABIDCIAB:F-1");
   first.allow_repeat = second.allow_repeat = true;
@@ -228,7 +228,7 @@ BOOST_AUTO_TEST_CASE(blanks_around_cells_and_empty_rows_change_nothing) {
   BOOST_REQUIRE(rows.size() == 1U);
   BOOST_REQUIRE(!rows[0].refusal);
   BOOST_TEST(idempotency_key_of(rows[0].order) == "obl:ABIDCIAB:G-1");
-  BOOST_TEST(rows[0].order.to_bank == "DAKRSNDA");
+  BOOST_TEST(rows[0].order.payee.bank == "DAKRSNDA");
 }
 
 BOOST_AUTO_TEST_CASE(a_row_names_the_key_that_an_earlier_version_made_of_it) {

@@ -84,7 +84,7 @@ Pain001File example_file() {
                 {"E-2", "COTOBJBJ", {1, *currency_from("XOF")}, Priority::HIGH, Method::LOCAL_ACH},
                 {"E-3", "ACCRGHACXXX", {105050, *currency_from("GHS")}, Priority::URGENT, Method::SEPA}};
   for (const auto& o : orders) {
-    SettlementOrder order{o.id, "ABIDCIAB", o.bank, o.amount, "2026-11-20", o.priority, o.method, ""};
+    SettlementOrder order{o.id, {"ABIDCIAB"}, {o.bank}, o.amount, "2026-11-20", o.priority, o.method, ""};
     block.transfers.push_back({order, "Boutique Dakar", "0123456789012", "invoice \"778\""});
   }
   file.blocks.push_back(block);
@@ -101,8 +101,8 @@ BOOST_AUTO_TEST_CASE(each_credit_transfer_becomes_one_order) {
   const auto& first = file.transfers[0];
   BOOST_REQUIRE(!first.row.refusal);
   BOOST_TEST(first.row.order.obligation_id == "E1");
-  BOOST_TEST(first.row.order.from_bank == "ABIDCIAB");
-  BOOST_TEST(first.row.order.to_bank == "DAKRSNDA");
+  BOOST_TEST(first.row.order.payer.bank == "ABIDCIAB");
+  BOOST_TEST(first.row.order.payee.bank == "DAKRSNDA");
   BOOST_TEST(first.row.order.amount.minor == 1500);
   BOOST_TEST(first.row.order.settlement_date == "2026-11-20");
   BOOST_TEST(first.debtor == "ACME");

@@ -68,8 +68,8 @@ void values(const std::string& text) {
     if (const auto phone = phone_from(text, known_number_plans(), {country}))
       ensure(recorded_phone(phone->text()) == *phone, "a number is read back");
   ignore(written_date(text), time_from(text), date_from(text), uuid_from(text), SettlementId::from(text),
-         bytes_from_base64(text), trace_id_from(text), party_from(IdType::IBAN, text), recorded_party(text),
-         id_type_from(text));
+         bytes_from_base64(text), trace_id_from(text), party_id_from(IdType::IBAN, text),
+         recorded_party_id(text), id_type_from(text));
 }
 
 void request_bodies(const std::string& text) {

@@ -85,7 +85,7 @@ struct FakeBooks {
               first,
               {Errc::idempotency_mismatch, "", verbatim("this key was used for another order")}};
     }
-    if (in.order.to_bank == "NOBKSNDA")
+    if (in.order.payee.bank == "NOBKSNDA")
       return {Submission::Kind::refused,
               {},
               {Errc::unknown_bank, "/to_bank", verbatim("no account serves NOBKSNDA")}};
@@ -468,8 +468,8 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
               const auto& view = at->second;
               if (q.before && !(view.id.uuid < q.before)) continue;
               if (!q.status.empty() && q.status != to_string(view.status)) continue;
-              if (!q.only_bank.empty() && q.only_bank != view.order.from_bank &&
-                  q.only_bank != view.order.to_bank)
+              if (!q.only_bank.empty() && q.only_bank != view.order.payer.bank &&
+                  q.only_bank != view.order.payee.bank)
                 continue;
               if (page.settlements.size() == static_cast<std::size_t>(q.limit)) {
                 page.next = page.settlements.back().id.uuid;

@@ -1,5 +1,6 @@
 // Payments over operators at the API: what is read from a request, how each wrong field is named, and what
 // the answers say. The books behind it are simple; tests/e2e/payments_test.cpp has the whole way.
+#include "domain/settlements/kinds.hpp"
 #include "domain/wallets/way.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "tests/http/house_impl.hpp"
@@ -63,8 +64,8 @@ BOOST_AUTO_TEST_CASE(a_payment_is_answered_with_its_links_and_the_same_key_gets_
   BOOST_TEST(initiate(good(), "")->status == 400);
 
   const Settlement& s = recorded();
-  BOOST_TEST(to_string(s.order.kind) == "collection");
-  BOOST_TEST(s.order.account.text() == account);
+  BOOST_TEST(to_string(s.order.kind()) == "collection");
+  BOOST_TEST(named_account(s.order).text() == account);
   BOOST_TEST(s.order.obligation_id == "invoice 7");
   BOOST_TEST(s.order.amount.minor == 1'250);
 }

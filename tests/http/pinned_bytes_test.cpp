@@ -13,8 +13,8 @@ namespace {
 OrderIn order_in() {
   OrderIn in;
   in.order = {.obligation_id = "OB-é\"1",
-              .from_bank = "ABIDCIAB",
-              .to_bank = "DAKRSNDA",
+              .payer = {.bank = "ABIDCIAB"},
+              .payee = {.bank = "DAKRSNDA"},
               .amount = {15025, *currency_from("GHS")},
               .settlement_date = "2026-11-20",
               .priority = Priority::HIGH,
@@ -61,41 +61,40 @@ BOOST_AUTO_TEST_CASE(a_payment_and_its_refund_keep_their_digests) {
   const PhoneNumber ama(233241234567), kwame(233201234567);
   const AccountId shop{settlement().id.uuid};
   BOOST_TEST(hex_of(payment_digest({.obligation_id = "R-1",
-                                    .from_bank = "MTN-GH",
+                                    .payer = {.bank = "MTN-GH", .phone = ama},
+                                    .payee = {.account = shop},
                                     .amount = amount,
-                                    .kind = OrderKind::collection,
-                                    .payer_phone = ama,
-                                    .account = shop})) ==
+                                    .flow = Flow::collection})) ==
              "8dbd48392a88a0e961f75f680265b579694416a975d8dcb1008f6e43eb5443e4");
-  BOOST_TEST(hex_of(payment_digest({.amount = amount,
+  BOOST_TEST(hex_of(payment_digest({.payer = {.account = shop},
+                                    .payee = {.phone = kwame},
+                                    .amount = amount,
                                     .purpose = "rent",
-                                    .kind = OrderKind::payout,
-                                    .payee_phone = kwame,
-                                    .account = shop})) ==
+                                    .flow = Flow::disbursement})) ==
              "3ce4ef9c32dd2996dd72b041f0166d2593445ef006527360dd38d341352941e9");
-  BOOST_TEST(
-      hex_of(payment_digest(
-          {.amount = amount, .kind = OrderKind::collection, .payer_phone = ama, .payee_phone = kwame})) ==
-      "fc8ccbbd84d46da5880cf001475817b6b9f444df033ed4c949c87c85124c0837");
-  BOOST_TEST(
-      hex_of(payment_digest({.amount = amount, .kind = OrderKind::repayment}, settlement().id.text())) ==
-      "ca2a192a3857ef5ec9a835f45e211c7177697acdc2ffe22a78fc9af2cdf5702c");
+  BOOST_TEST(hex_of(payment_digest({.payer = {.phone = ama},
+                                    .payee = {.phone = kwame},
+                                    .amount = amount,
+                                    .flow = Flow::operator_collection})) ==
+             "fc8ccbbd84d46da5880cf001475817b6b9f444df033ed4c949c87c85124c0837");
+  BOOST_TEST(hex_of(payment_digest({.amount = amount, .flow = Flow::repayment}, settlement().id.text())) ==
+             "ca2a192a3857ef5ec9a835f45e211c7177697acdc2ffe22a78fc9af2cdf5702c");
 }
 
 BOOST_AUTO_TEST_CASE(a_transfer_and_its_refund_keep_their_digests) {
   const Money amount{500, *currency_from("GHS")};
   const SettlementOrder transfer{.obligation_id = "T-1",
-                                 .from_bank = "+233241234567",
-                                 .to_bank = "+233201234567",
+                                 .payer = {.phone = recorded_phone("+233241234567")},
+                                 .payee = {.phone = recorded_phone("+233201234567")},
                                  .amount = amount,
-                                 .kind = OrderKind::transfer};
+                                 .flow = Flow::transfer};
   BOOST_TEST(hex_of(transfer_digest(transfer, "T-1")) ==
              "e0de8b23bcb1a99cff3c336d89ab210790d637957a6fd51cca04b4cff8449581");
   BOOST_TEST(hex_of(transfer_digest(transfer, "key")) ==
              "08503cfdcc1dcaee3daaba88f0ad43e63d8b41df6aa5a965439051f0c035221b");
-  BOOST_TEST(hex_of(transfer_digest({.amount = amount, .kind = OrderKind::refund, .parent = settlement().id},
-                                    "key")) ==
-             "7b38cdbea1a83dba00fe6bfc65b1c644cf4640a416b13ff1240fd02a56eb7a05");
+  BOOST_TEST(
+      hex_of(transfer_digest({.amount = amount, .flow = Flow::refund, .parent = settlement().id}, "key")) ==
+      "7b38cdbea1a83dba00fe6bfc65b1c644cf4640a416b13ff1240fd02a56eb7a05");
 }
 
 BOOST_AUTO_TEST_CASE(an_optional_field_that_came_later_changes_only_what_has_it) {

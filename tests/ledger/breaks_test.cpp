@@ -20,10 +20,10 @@ struct Disputed : tests::Payments {
   SettlementPtr under_way(std::string_view kind) {
     if (kind == "settlement") return open(to_string(id()), 100);
     if (kind == "collection between banks")
-      return taken(send({.from_bank = tests::payer,
-                         .to_bank = tests::payee,
+      return taken(send({.payer = {.bank = tests::payer},
+                         .payee = {.bank = tests::payee},
                          .amount = {100, xof},
-                         .kind = OrderKind::collection}));
+                         .flow = Flow::bank_collection}));
     if (kind == "collect") return collect(100);
     if (kind == "disburse") return taken(pay(100));
     if (kind == "first leg") return transfer(100);
@@ -34,7 +34,7 @@ struct Disputed : tests::Payments {
     return taken(refund(paid, 100));
   }
   void says(const SettlementPtr& s, Outcome outcome) {
-    book.compare_late_answer(
+    book.break_desk.compare_late_answer(
         {id()}, recorded(s), {.kind = Attempt::Kind::inquiry, .answer = {.outcome = outcome}},
         [](auto&&...) { return false; }, batch);
     commit();
@@ -47,8 +47,8 @@ struct Disputed : tests::Payments {
     const BreakId* found = book.breaks().find(kind, of);
     BOOST_REQUIRE_MESSAGE(found, "no break " << kind);
     const BreakId open = *found;
-    const auto asked =
-        book.close_break({Caller::a_person("ada"), open, "agreed with the bank", book_to}, batch, past(of));
+    const auto asked = book.break_desk.close_break(
+        {Caller::a_person("ada"), open, "agreed with the bank", book_to}, batch, past(of));
     if (asked.refusal.code != Errc::ok) return asked.refusal.code;
     commit();
     BOOST_REQUIRE(book.breaks().contains(open));
@@ -68,21 +68,21 @@ struct Disputed : tests::Payments {
   }
   Errc booked(ActionKind kind, const SettlementPtr& s, const std::string& verdict) {
     const auto before = past(s->id);
-    const auto asked = book.propose(
+    const auto asked = book.people.propose(
         {id()},
         {.caller = "ada", .kind = kind, .settlement = s->id, .verdict = verdict, .reason = "statement"},
         before.settlement, batch, before.breaks);
     if (asked.refusal.code != Errc::ok) return asked.refusal.code;
     commit();
     const auto answer =
-        book.approve({id()}, {.caller = "ben", .settlement = s->id, .digest = asked.action.digest},
-                     before.settlement, batch, before.breaks);
+        book.people.approve({id()}, {.caller = "ben", .settlement = s->id, .digest = asked.action.digest},
+                            before.settlement, batch, before.breaks);
     commit();
     return answer.refusal.code;
   }
   std::int64_t escalated() {
     now += 1'000'000;
-    const auto opened = book.escalate_unknowns(
+    const auto opened = book.break_desk.escalate_unknowns(
         {.unknown_before = now}, [this] { return BreakId{id()}; }, batch);
     commit();
     return opened;
@@ -163,7 +163,7 @@ BOOST_AUTO_TEST_CASE(a_system_cannot_close_a_break_about_money) {
   ends(s, false);
   says(s, Outcome::completed);
   const CloseBreak request{"erp", *book.breaks().find(Breaks::late_success, s->id), "fine"};
-  BOOST_TEST(to_string(book.close_break(request, batch, past(s->id)).refusal.code) == "forbidden");
+  BOOST_TEST(to_string(book.break_desk.close_break(request, batch, past(s->id)).refusal.code) == "forbidden");
 }
 
 BOOST_AUTO_TEST_CASE(money_that_stays_in_transit_opens_one_break_and_two_people_send_it_elsewhere) {
@@ -175,7 +175,7 @@ BOOST_AUTO_TEST_CASE(money_that_stays_in_transit_opens_one_break_and_two_people_
   BOOST_TEST(to_string(closed(Breaks::stuck_in_transit, first->id, shop.text())) == "ok");
   BOOST_TEST(house_balance(AccountKind::transit) == 0);
   BOOST_TEST(balance(shop) == 5'700);
-  BOOST_TEST(book.in_flight() == 0U);
+  BOOST_TEST(book.open_orders().all().size() == 0U);
 }
 
 BOOST_AUTO_TEST_CASE(the_break_of_money_in_transit_ends_when_the_money_arrives) {
@@ -190,11 +190,10 @@ BOOST_AUTO_TEST_CASE(other_payments_cannot_spend_what_is_in_transit) {
   stuck(700);
   const auto rich = opened({.kind = AccountKind::vostro, .bank = "ACCRGHAC", .currency = ghs}, 100'000);
   const auto pay_out = [&](std::int64_t minor) {
-    return taken(send({.to_bank = "MTN-GH",
+    return taken(send({.payer = {.account = rich},
+                       .payee = {.bank = "MTN-GH", .phone = tests::ama},
                        .amount = {minor, ghs},
-                       .kind = OrderKind::payout,
-                       .payee_phone = tests::ama,
-                       .account = rich}));
+                       .flow = Flow::disbursement}));
   };
   BOOST_TEST(pay_out(balance(mtn) - 699)->failure_code == "operator_funds");
   BOOST_TEST(to_string(pay_out(balance(mtn) - 700)->status) == "EXECUTING");
@@ -203,7 +202,7 @@ BOOST_AUTO_TEST_CASE(other_payments_cannot_spend_what_is_in_transit) {
 BOOST_AUTO_TEST_CASE(a_collection_without_a_verdict_opens_a_break_which_the_late_money_ends) {
   const auto s = collect(300);
   abandoned(s);
-  book.escalate_unknowns(
+  book.break_desk.escalate_unknowns(
       {.without_verdict = {recorded(s)}}, [this] { return BreakId{id()}; }, batch);
   commit();
   BOOST_TEST(book.breaks().count(Breaks::no_verdict) == 1U);
@@ -216,7 +215,7 @@ BOOST_AUTO_TEST_CASE(a_collection_without_a_verdict_opens_a_break_which_the_late
 BOOST_AUTO_TEST_CASE(many_notices_under_one_reference_open_one_break) {
   const HubNotice notice{.participant = "mtn-ci", .amount = {5, xof}, .reference = "R-1"};
   for (int i = 0; i < 3; ++i) {
-    book.note_event({"hub.notice_conflict", "{}", notice}, batch);
+    book.break_desk.note_event({"hub.notice_conflict", "{}", notice}, batch);
     commit();
     restart();
   }

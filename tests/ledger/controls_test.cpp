@@ -20,25 +20,27 @@ struct Merchants : tests::Payments {
   }
   Submission from_a_to_b(std::int64_t minor) {
     OpenSettlements::Item item{.id = {id()}, .order = {}, .connector = "house", .on_us = true};
-    item.order.order = {.from_bank = of_a.text(),
-                        .to_bank = of_b.text(),
+    item.order.order = {.payer = {.phone = of_a},
+                        .payee = {.phone = of_b},
                         .amount = {minor, ghs},
-                        .kind = OrderKind::transfer,
+                        .flow = Flow::transfer,
                         .owner = "a"};
     item.order.idempotency_key = to_string(item.id.uuid);
-    auto answer = book.open("app", item, batch);
+    auto answer = book.orders.open("app", item, batch);
     commit();
     return answer;
   }
   Submission disburse(AccountId from, std::int64_t minor) {
-    return send({.to_bank = "MTN-GH",
+    return send({.payer = {.account = from},
+                 .payee = {.bank = "MTN-GH", .phone = ama},
                  .amount = {minor, ghs},
-                 .kind = OrderKind::payout,
-                 .payee_phone = ama,
-                 .account = from});
+                 .flow = Flow::disbursement});
   }
   Submission collect_for(AccountId to, std::int64_t minor, PhoneNumber from = ama) {
-    return send({.amount = {minor, ghs}, .kind = OrderKind::collection, .payer_phone = from, .account = to});
+    return send({.payer = {.phone = from},
+                 .payee = {.account = to},
+                 .amount = {minor, ghs},
+                 .flow = Flow::collection});
   }
   void block(const std::string& name) {
     settings.listed = [name](const std::string& text) { return text == name ? verbatim("listed") : Text(); };
@@ -101,11 +103,10 @@ BOOST_AUTO_TEST_CASE(one_merchant_leaves_funds_at_an_operator_for_the_other) {
 }
 
 BOOST_AUTO_TEST_CASE(no_customer_is_asked_for_money_that_cannot_be_paid_on) {
-  const auto refused = send({.to_bank = "TELECEL-GH",
+  const auto refused = send({.payer = {.phone = ama},
+                             .payee = {.bank = "TELECEL-GH", .phone = kwame},
                              .amount = {10'001, ghs},
-                             .kind = OrderKind::collection,
-                             .payer_phone = ama,
-                             .payee_phone = kwame});
+                             .flow = Flow::operator_collection});
   BOOST_TEST(to_string(refused.refusal.code) == "operator_funds");
 }
 
@@ -124,9 +125,9 @@ BOOST_AUTO_TEST_CASE(the_accounts_of_the_ledger_itself_keep_their_floor_and_stay
   for (const auto& [one, known] : disk.accounts) {
     if (known.kind != AccountKind::clearing && known.kind != AccountKind::transit) continue;
     ++tried;
-    BOOST_TEST(to_string(book.change_account({.id = one, .status = "closed"}, batch).refusal.code) ==
+    BOOST_TEST(to_string(book.accounts.change_account({.id = one, .status = "closed"}, batch).refusal.code) ==
                "invalid_value");
-    BOOST_TEST(to_string(book.change_account({.id = one, .set_floor = true}, batch).refusal.code) ==
+    BOOST_TEST(to_string(book.accounts.change_account({.id = one, .set_floor = true}, batch).refusal.code) ==
                "invalid_value");
   }
   BOOST_TEST(tried == 3);

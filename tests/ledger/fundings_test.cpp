@@ -12,13 +12,13 @@ BOOST_AUTO_TEST_SUITE(fundings_test)
 namespace {
 struct ComingIn : LedgerByHand {
   AccountChanged fund(std::int64_t minor, const std::string& reference, const std::string& caller = "awa") {
-    auto answer = book.fund({.caller = Caller::a_person(caller),
-                             .idempotency_key = to_string(id()),
-                             .account = vostro,
-                             .amount = {minor, xof},
-                             .reference = reference,
-                             .value_date = "2026-12-17"},
-                            batch);
+    auto answer = book.accounts.fund({.caller = Caller::a_person(caller),
+                                      .idempotency_key = to_string(id()),
+                                      .account = vostro,
+                                      .amount = {minor, xof},
+                                      .reference = reference,
+                                      .value_date = "2026-12-17"},
+                                     batch);
     commit();
     return answer;
   }
@@ -32,7 +32,7 @@ struct ComingIn : LedgerByHand {
     commit();
     return decided.refusals;
   }
-  std::int64_t balance() const { return book.account(vostro)->balance; }
+  std::int64_t balance() const { return book.accounts.account(vostro)->balance; }
 };
 }  // namespace
 
@@ -63,7 +63,8 @@ BOOST_FIXTURE_TEST_CASE(a_large_amount_needs_a_reference_and_an_open_account, Co
   alone_max = 0;
   BOOST_TEST(fund(1, "").refusal.field == "/reference");
   const auto proposal = fund(10, "BP-1");
-  book.change_account({.caller = "ops", .id = vostro, .status = "closed"}, batch);  // refused: it has money
+  book.accounts.change_account({.caller = "ops", .id = vostro, .status = "closed"},
+                               batch);  // refused: it has money
   BOOST_TEST(approve(proposal, "kofi").empty());
   BOOST_TEST(balance() == 1'010);
 }

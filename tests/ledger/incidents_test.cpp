@@ -16,7 +16,7 @@ struct Night : LedgerByHand {
   SettlementPtr step(const SettlementPtr& s, std::vector<Event> path, const std::string& failure = "") {
     AdvanceSettlement step{.id = s->id, .path = std::move(path), .failure_code = failure};
     step.attempt.answer.reached = Reached::held_back;  // not one byte left
-    const auto moved = book.advance(step, batch);
+    const auto moved = book.steps.advance(step, batch);
     commit();
     return moved->settlement;
   }
@@ -24,13 +24,13 @@ struct Night : LedgerByHand {
     return step(open(key, minor), {Event::doubt});
   }
   std::int64_t escalate() {
-    const auto opened = book.escalate_unknowns(
+    const auto opened = book.break_desk.escalate_unknowns(
         {.unknown_before = now + 1}, [this] { return BreakId{id()}; }, batch);
     commit();
     return opened;
   }
   ActionAnswered cancel(const SettlementPtr& s) {
-    auto answer = book.cancel({.caller = "awa", .id = s->id, .reason = "sent twice"}, batch);
+    auto answer = book.queue.cancel({.caller = "awa", .id = s->id, .reason = "sent twice"}, batch);
     commit();
     return answer;
   }

@@ -12,7 +12,7 @@ using tests::payee, tests::xof;
 
 struct Kinds : tests::LedgerByHand {
   Kinds() {
-    settings.connector_for = [](const SettlementOrder& order) { return "to " + order.to_bank; };
+    settings.connector_for = [](const SettlementOrder& order) { return "to " + order.payee.bank; };
     restart();
   }
   void set(const std::string& kind, const std::string& name, const std::string& value) {
@@ -22,7 +22,7 @@ struct Kinds : tests::LedgerByHand {
   void set_fees(const std::string& value) { set("fee_schedule", "XOF", value); }
 
   AccountId wallet(std::uint64_t phone, std::int64_t minor) {
-    const auto opened = book.open_account(
+    const auto opened = book.accounts.open_account(
         {id()},
         {.caller = "ops",
          .account = {.kind = AccountKind::wallet, .phone = PhoneNumber(phone), .currency = xof}},
@@ -36,21 +36,21 @@ struct Kinds : tests::LedgerByHand {
     OpenSettlements::Item item{.id = {id()}, .order = {}, .connector = "bank"};
     item.order.order = std::move(order);
     item.order.idempotency_key = to_string(item.id.uuid);
-    item.on_us = stays_inside(item.order.order.kind);
-    auto answer = book.open("test", item, batch, original);
+    item.on_us = stays_inside(item.order.order);
+    auto answer = book.orders.open("test", item, batch, original);
     commit();
     return answer;
   }
   Submission transfer(std::int64_t minor, const std::string& from = "+221771234567",
                       const std::string& to = "+2250701020304") {
     return send({.obligation_id = "t",
-                 .from_bank = from,
-                 .to_bank = to,
+                 .payer = {.phone = recorded_phone(from)},
+                 .payee = {.phone = recorded_phone(to)},
                  .amount = {minor, xof},
-                 .kind = OrderKind::transfer});
+                 .flow = Flow::transfer});
   }
   Submission refund(const SettlementPtr& transfer, std::int64_t minor) {
-    return send({.amount = {minor, xof}, .kind = OrderKind::refund, .parent = transfer->id},
+    return send({.amount = {minor, xof}, .flow = Flow::refund, .parent = transfer->id},
                 disk.settlements.at(transfer->id).settlement);
   }
   std::int64_t balance(AccountId account) const { return disk.accounts.at(account).balance; }
@@ -63,10 +63,10 @@ struct Kinds : tests::LedgerByHand {
   /// Collects at `payee` and pays on to LOMETGLO.
   SettlementPtr collect(std::int64_t minor) {
     const auto answer = send({.obligation_id = "c",
-                              .from_bank = payee,
-                              .to_bank = "LOMETGLO",
+                              .payer = {.bank = payee},
+                              .payee = {.bank = "LOMETGLO"},
                               .amount = {minor, xof},
-                              .kind = OrderKind::collection});
+                              .flow = Flow::bank_collection});
     BOOST_REQUIRE_MESSAGE(answer.kind == Submission::Kind::accepted, answer.refusal.detail.in(Lang::en));
     return answer.settlement;
   }
@@ -74,7 +74,7 @@ struct Kinds : tests::LedgerByHand {
   ActionAnswered booked_late(const SettlementPtr& s) {
     Attempt late{.kind = Attempt::Kind::inquiry};
     late.answer.outcome = Outcome::completed;
-    book.compare_late_answer(
+    book.break_desk.compare_late_answer(
         {id()}, recorded(s), late, [](auto&&...) { return false; }, batch);
     commit();
     return decided(ActionKind::resolve, s, "executed");
@@ -83,7 +83,7 @@ struct Kinds : tests::LedgerByHand {
   SettlementPtr ends(const SettlementPtr& s, bool paid) {
     AdvanceSettlement step{.id = s->id, .path = {Event::reject}, .failure_code = "bank_refused"};
     if (paid) step.path = {Event::confirm, Event::confirm};
-    const auto found = book.advance(step, batch);
+    const auto found = book.steps.advance(step, batch);
     BOOST_REQUIRE(found && found->advanced);
     commit();
     return found->next;
@@ -141,7 +141,7 @@ BOOST_AUTO_TEST_CASE(a_tier_limits_what_a_wallet_sends_and_what_it_holds) {
   BOOST_TEST(transfer(301).refusal.field == "/amount");
   BOOST_TEST(to_string(transfer(300).settlement->status) == "COMPLETED");
   BOOST_TEST(transfer(201).refusal.field == "/receiver_msisdn");
-  book.change_account({.caller = "ops", .id = sender, .tier = 1}, batch);
+  book.accounts.change_account({.caller = "ops", .id = sender, .tier = 1}, batch);
   commit();
   restart();
   BOOST_TEST(to_string(transfer(200).settlement->status) == "COMPLETED");
@@ -177,7 +177,7 @@ BOOST_AUTO_TEST_CASE(only_a_refund_gives_a_transfer_back_and_a_compensation_does
   wallet(2250701020304, 0);
   const auto paid = transfer(500).settlement;
   refund(paid, 0);
-  const auto asked = book.propose(
+  const auto asked = book.people.propose(
       {id()},
       {.caller = "ada", .kind = ActionKind::compensate, .settlement = paid->id, .reason = "a second time"},
       recorded(paid), batch);
@@ -215,7 +215,7 @@ BOOST_AUTO_TEST_CASE(what_was_collected_is_paid_on_in_the_same_commit) {
   const auto collection = collect(400);
   BOOST_TEST(disk.accounts.at(nostro).held == 0);
   const auto payout = ends(collection, true);
-  BOOST_TEST(to_string(payout->order.kind) == "payout");
+  BOOST_TEST(to_string(payout->order.kind()) == "payout");
   BOOST_TEST(to_string(payout->status) == "EXECUTING");
   BOOST_TEST(payout->connector == "to LOMETGLO");
   BOOST_TEST(payout->reference == bank_reference_of("test", "after " + collection->reference));
@@ -230,8 +230,8 @@ BOOST_AUTO_TEST_CASE(what_was_collected_is_paid_on_in_the_same_commit) {
 BOOST_AUTO_TEST_CASE(what_cannot_be_paid_on_goes_back) {
   const auto there = account(AccountKind::nostro, "LOMETGLO", 1'000);
   const auto reversal = ends(ends(collect(400), true), false);
-  BOOST_TEST(to_string(reversal->order.kind) == "reversal");
-  BOOST_TEST(reversal->order.to_bank == payee);
+  BOOST_TEST(to_string(reversal->order.kind()) == "reversal");
+  BOOST_TEST(reversal->order.payee.bank == payee);
   BOOST_TEST(to_string(reversal->status) == "EXECUTING");
   BOOST_TEST(!ends(reversal, true)->id);
   BOOST_TEST(balance(nostro) == 1'000);
@@ -242,7 +242,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_paid_on_goes_back) {
 BOOST_AUTO_TEST_CASE(without_money_at_the_second_bank_it_goes_back_at_once) {
   account(AccountKind::nostro, "LOMETGLO", 399);
   const auto reversal = ends(collect(400), true);
-  BOOST_TEST(to_string(reversal->order.kind) == "reversal");
+  BOOST_TEST(to_string(reversal->order.kind()) == "reversal");
   BOOST_TEST(to_string(reversal->status) == "EXECUTING");
 }
 
@@ -252,7 +252,7 @@ BOOST_AUTO_TEST_CASE(money_that_the_first_bank_does_not_take_back_is_sent_again_
   BOOST_TEST(to_string(again->status) == "PENDING");
   BOOST_TEST(house_balance(AccountKind::transit) == 400);
   BOOST_TEST(release().started.empty());
-  BOOST_CHECK(book.cancel({.caller = "ops", .id = again->id, .reason = "no"}, batch).refusal.code ==
+  BOOST_CHECK(book.queue.cancel({.caller = "ops", .id = again->id, .reason = "no"}, batch).refusal.code ==
               Errc::illegal_transition);
   now = again->release_at;
   const auto refused_again = ends(release().started.at(0), false);
@@ -273,9 +273,9 @@ BOOST_AUTO_TEST_CASE(a_collection_that_comes_after_its_end_goes_back_and_not_on)
   const auto collection = collect(400);
   ends(collection, false);
   booked_late(collection);
-  const auto open = book.open_settlements();
+  const auto open = book.open_orders().oldest_first();
   BOOST_REQUIRE(open.size() == 1U);
-  BOOST_TEST(to_string(open.front()->order.kind) == "reversal");
+  BOOST_TEST(to_string(open.front()->order.kind()) == "reversal");
 }
 
 BOOST_AUTO_TEST_CASE(what_went_back_after_all_ends_the_next_try_and_is_not_paid_twice) {
@@ -284,7 +284,7 @@ BOOST_AUTO_TEST_CASE(what_went_back_after_all_ends_the_next_try_and_is_not_paid_
   const auto again = ends(reversal, false);
   BOOST_CHECK(booked_late(reversal).refusal.code == Errc::ok);
   BOOST_TEST(recorded(again).failure_code == "cancelled");
-  BOOST_TEST(book.open_settlements().empty());
+  BOOST_TEST(book.open_orders().oldest_first().empty());
   BOOST_TEST(house_balance(AccountKind::transit) == 0);
   BOOST_TEST(balance(nostro) == 1'000);
 }
@@ -305,9 +305,9 @@ BOOST_AUTO_TEST_CASE(a_payout_that_its_bank_denies_afterwards_is_compensated_and
   ends(payout, true);
   BOOST_CHECK(decided(ActionKind::compensate, payout, "").refusal.code == Errc::ok);
   BOOST_TEST(balance(there) == 1'000);
-  const auto open = book.open_settlements();
+  const auto open = book.open_orders().oldest_first();
   BOOST_REQUIRE(open.size() == 1U);
-  BOOST_TEST(to_string(open.front()->order.kind) == "reversal");
+  BOOST_TEST(to_string(open.front()->order.kind()) == "reversal");
   ends(open.front(), true);
   BOOST_TEST(house_balance(AccountKind::transit) == 0);
 }
@@ -316,23 +316,23 @@ BOOST_AUTO_TEST_CASE(in_quarantine_a_payout_without_money_waits_because_its_bank
   account(AccountKind::nostro, "LOMETGLO", 0);
   quarantine = true;
   const auto payout = ends(collect(400), true);
-  BOOST_TEST(to_string(payout->order.kind) == "payout");
+  BOOST_TEST(to_string(payout->order.kind()) == "payout");
   BOOST_TEST(to_string(payout->status) == "PENDING");
   quarantine = false;
   now = payout->release_at;
   release();
-  BOOST_TEST(to_string(book.open_settlements().front()->order.kind) == "reversal");
+  BOOST_TEST(to_string(book.open_orders().oldest_first().front()->order.kind()) == "reversal");
 }
 
 BOOST_AUTO_TEST_CASE(money_goes_back_if_no_connector_is_left_to_pay_it_on) {
   account(AccountKind::nostro, "LOMETGLO", 1'000);
   const auto collection = collect(400);
   settings.connector_for = [](const SettlementOrder& order) {
-    return order.to_bank == payee ? "to " + payee : std::string();
+    return order.payee.bank == payee ? "to " + payee : std::string();
   };
   restart();
   const auto reversal = ends(collection, true);
-  BOOST_TEST(to_string(reversal->order.kind) == "reversal");
+  BOOST_TEST(to_string(reversal->order.kind()) == "reversal");
   BOOST_TEST(reversal->connector == "to " + payee);
 }
 
@@ -340,11 +340,12 @@ BOOST_AUTO_TEST_CASE(an_account_that_money_is_on_its_way_to_cannot_be_closed) {
   account(AccountKind::nostro, "LOMETGLO", 0);
   const auto empty = account(AccountKind::nostro, "OUAGBFBF", 0);
   const auto answer = send({.obligation_id = "c",
-                            .from_bank = "OUAGBFBF",
-                            .to_bank = "LOMETGLO",
+                            .payer = {.bank = "OUAGBFBF"},
+                            .payee = {.bank = "LOMETGLO"},
                             .amount = {1, xof},
-                            .kind = OrderKind::collection});
-  const auto refused = book.change_account({.caller = "ops", .id = empty, .status = "closed"}, batch);
+                            .flow = Flow::bank_collection});
+  const auto refused =
+      book.accounts.change_account({.caller = "ops", .id = empty, .status = "closed"}, batch);
   BOOST_TEST(refused.refusal.detail.in(Lang::en).find(answer.settlement->id.text()) != std::string::npos);
 }
 

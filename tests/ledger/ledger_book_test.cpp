@@ -15,7 +15,7 @@ BOOST_FIXTURE_TEST_SUITE(the_books, LedgerByHand)
 
 BOOST_AUTO_TEST_CASE(the_bank_reference_that_two_people_give_with_their_word_is_kept) {
   const auto s = open("k", 100);
-  book.advance({.id = s->id, .path = {Event::doubt}}, batch);
+  book.steps.advance({.id = s->id, .path = {Event::doubt}}, batch);
   commit();
   decided(ActionKind::resolve, s, "executed", "bp-7");
   BOOST_TEST(to_string(recorded(s).status) == "COMPLETED");
@@ -71,7 +71,7 @@ BOOST_AUTO_TEST_CASE(an_order_waits_only_behind_those_that_lack_funds_of_an_acco
 
 BOOST_AUTO_TEST_CASE(a_compensation_that_an_account_cannot_take_is_refused_by_name) {
   const auto s = open("k", 100);
-  book.advance({.id = s->id, .path = {Event::confirm, Event::confirm}}, batch);
+  book.steps.advance({.id = s->id, .path = {Event::confirm, Event::confirm}}, batch);
   commit();
   fund(vostro, largest_balance - 950);  // leaves room for 50
   const auto refused = decided(ActionKind::compensate, s, "").refusal;
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(in_quarantine_nothing_that_waits_ends_without_its_banks_wor
   BOOST_TEST(released.ended.empty());
   BOOST_TEST(released.still_waiting == 3);
   BOOST_TEST(to_string(recorded(payable).status) == "EXECUTING");  // its bank is asked
-  const auto refused = book.cancel({.caller = "ops", .id = dear->id, .reason = "not owed"}, batch);
+  const auto refused = book.queue.cancel({.caller = "ops", .id = dear->id, .reason = "not owed"}, batch);
   BOOST_TEST(to_string(refused.refusal.code) == "illegal_transition");
   BOOST_TEST(batch.empty());
   quarantine = false;
@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(a_client_whose_orders_wait_leaves_room_for_the_others) {
   disk = MemoryBooks{};
   batch = LedgerBatch{.number = 1};
   settings.waiting = {.in_all = 3, .of_one_client = 2};
-  book = LedgerBook(LedgerSnapshot{}, settings);
+  begin_with({});
   account(AccountKind::vostro, payer, 1'000);
   account(AccountKind::nostro, payee, 1'000);
   BOOST_CHECK(wait_for("a") == Errc::ok);
@@ -169,14 +169,15 @@ BOOST_AUTO_TEST_CASE(a_client_whose_orders_wait_leaves_room_for_the_others) {
 }
 
 BOOST_FIXTURE_TEST_CASE(a_corrected_request_cannot_be_approved_any_more_even_in_a_list, tests::LedgerByHand) {
-  const auto doubt = book.advance({.id = open("o", 100)->id, .path = {Event::doubt}}, batch)->settlement;
+  const auto doubt =
+      book.steps.advance({.id = open("o", 100)->id, .path = {Event::doubt}}, batch)->settlement;
   commit();
   const auto ask = [&](const char* verdict, bool as_list) {
     ProposeAction request{.caller = "ada", .settlement = doubt->id, .verdict = verdict, .reason = "by phone"};
     if (as_list) request.settlements = {doubt->id};
     ApproveAction yes;
-    yes.action = (as_list ? book.propose_list({id()}, request, {doubt}, batch)
-                          : book.propose({id()}, request, doubt, batch))
+    yes.action = (as_list ? book.people.propose_list({id()}, request, {doubt}, batch)
+                          : book.people.propose({id()}, request, doubt, batch))
                      .action.id;
     commit();
     return yes;
@@ -184,8 +185,8 @@ BOOST_FIXTURE_TEST_CASE(a_corrected_request_cannot_be_approved_any_more_even_in_
   auto last = ask("executed", false);
   for (const bool as_list : {true, true, false}) {
     const auto before = std::exchange(last, ask("not_executed", as_list));
-    BOOST_TEST(!book.pending_action(before));
-    BOOST_TEST(book.pending_action(last));
+    BOOST_TEST(!book.people.pending_action(before));
+    BOOST_TEST(book.people.pending_action(last));
   }
 }
 

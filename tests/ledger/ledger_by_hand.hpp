@@ -32,7 +32,7 @@ struct LedgerByHand {
     batch = LedgerBatch{.number = batch.number + 1};
   }
   AccountId account(AccountKind kind, const std::string& bank, std::int64_t minor) {
-    const auto opened = book.open_account(
+    const auto opened = book.accounts.open_account(
         {id()}, {.caller = "ops", .account = {.kind = kind, .bank = bank, .currency = xof}}, batch);
     commit();
     if (minor > 0) fund(opened.account.id, minor);
@@ -41,20 +41,20 @@ struct LedgerByHand {
   void fund(AccountId account, std::int64_t minor) {
     FundAccount request{.caller = "ops", .account = account, .amount = {minor, xof}};
     request.idempotency_key = to_string(id());
-    BOOST_REQUIRE(book.fund(request, batch).refusal.code == Errc::ok);
+    BOOST_REQUIRE(book.accounts.fund(request, batch).refusal.code == Errc::ok);
     commit();
   }
   SettlementPtr open(const std::string& key, std::int64_t minor, Admission admission = {}, bool on_us = false,
                      const std::string& from = payer, Priority priority = Priority::NORMAL) {
     OpenSettlements::Item item{.id = {id()}, .order = {}, .connector = "bank"};
     item.order.idempotency_key = item.order.order.obligation_id = key;
-    item.order.order.from_bank = from;
+    item.order.order.payer.bank = from;
     item.order.order.priority = priority;
-    item.order.order.to_bank = payee;
+    item.order.order.payee.bank = payee;
     item.order.order.amount = {minor, xof};
     item.admission = std::move(admission);
     item.on_us = on_us;
-    const auto answer = book.open("test", item, batch);
+    const auto answer = book.orders.open("test", item, batch);
     BOOST_REQUIRE_MESSAGE(answer.kind == Submission::Kind::accepted, answer.refusal.detail.in(Lang::en));
     commit();
     return answer.settlement;
@@ -66,33 +66,38 @@ struct LedgerByHand {
   /// ok: it was taken, and waits.
   Errc wait_for(const std::string& client) {
     OpenSettlements::Item item{.id = {id()}, .order = {}, .connector = "bank"};
-    item.order.order = {.obligation_id = "o", .from_bank = payer, .to_bank = payee, .amount = {1, xof}};
+    item.order.order = {
+        .obligation_id = "o", .payer = {.bank = payer}, .payee = {.bank = payee}, .amount = {1, xof}};
     item.order.idempotency_key = to_string(id());
     item.admission = {.waiting = Waiting::window, .waiting_detail = verbatim("opens soon")};
-    const auto answer = book.open(client, item, batch);
+    const auto answer = book.orders.open(client, item, batch);
     commit();
     return answer.refusal.code;
   }
   Released release() {
-    auto released = book.release_waiting({}, batch);
+    auto released = book.queue.release_waiting({}, batch);
     commit();
     return released;
   }
   void close(AccountId account) {
-    const auto changed = book.change_account({.caller = "ops", .id = account, .status = "closed"}, batch);
+    const auto changed =
+        book.accounts.change_account({.caller = "ops", .id = account, .status = "closed"}, batch);
     BOOST_REQUIRE_MESSAGE(changed.refusal.code == Errc::ok, changed.refusal.detail.in(Lang::en));
     commit();
   }
   void set_bank(const std::string& bic, BankStatus status) {
     ChangeRules change{.caller = "ops"};
     change.put_bank = BankProfile{.bic = bic, .status = status};
-    book.change_rules(change, batch);
+    book.rule_desk.change_rules(change, batch);
     commit();
   }
   /// A new book over what is on the disk, as after a restart.
   void restart() {
-    book = LedgerBook(make_memory_ledger_store({.books = std::make_shared<MemoryBooks>(disk)})->take_over(),
-                      settings);
+    begin_with(make_memory_ledger_store({.books = std::make_shared<MemoryBooks>(disk)})->take_over());
+  }
+  void begin_with(LedgerSnapshot snapshot) {
+    std::destroy_at(&book);
+    std::construct_at(&book, std::move(snapshot), settings);
   }
   /// As the disk has it.
   const Settlement& recorded(const SettlementPtr& s) const { return disk.settlements.at(s->id).settlement; }
@@ -100,20 +105,20 @@ struct LedgerByHand {
   ActionAnswered decided(ActionKind kind, const SettlementPtr& s, const std::string& verdict,
                          const std::string& bank_reference = "") {
     const SettlementPtr row = recorded(s);
-    const auto asked = book.propose({id()},
-                                    {.caller = "ada",
-                                     .kind = kind,
-                                     .settlement = s->id,
-                                     .verdict = verdict,
-                                     .reason = "statement of today",
-                                     .bank_reference = bank_reference},
-                                    row, batch);
+    const auto asked = book.people.propose({id()},
+                                           {.caller = "ada",
+                                            .kind = kind,
+                                            .settlement = s->id,
+                                            .verdict = verdict,
+                                            .reason = "statement of today",
+                                            .bank_reference = bank_reference},
+                                           row, batch);
     BOOST_REQUIRE_MESSAGE(asked.refusal.code == Errc::ok, asked.refusal.detail.in(Lang::en));
     commit();
     ApproveAction yes{.caller = "ben"};
     yes.settlement = s->id;
     yes.digest = asked.action.digest;
-    auto answer = book.approve({id()}, yes, row, batch);
+    auto answer = book.people.approve({id()}, yes, row, batch);
     commit();
     return answer;
   }

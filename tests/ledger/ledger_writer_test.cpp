@@ -128,13 +128,13 @@ BOOST_AUTO_TEST_CASE(refunds_of_one_transfer_that_come_in_one_request_are_decide
     fund(wallet.account, 100);
   }
   auto transfer = order("t", 100);
-  transfer.order.kind = OrderKind::transfer;
-  transfer.order.from_bank = sender;
-  transfer.order.to_bank = receiver;
+  transfer.order.flow = Flow::transfer;
+  transfer.order.payer = {.phone = recorded_phone(sender)};
+  transfer.order.payee = {.phone = recorded_phone(receiver)};
   const auto paid = submit(transfer).settlement;
   const auto refund = [&](const std::string& key, std::int64_t minor) {
     auto part = order(key, minor);
-    part.order.kind = OrderKind::refund;
+    part.order.flow = Flow::refund;
     part.order.parent = paid->id;
     return part;
   };
@@ -149,11 +149,11 @@ BOOST_AUTO_TEST_CASE(refunds_of_one_transfer_that_come_in_one_request_are_decide
 
 BOOST_AUTO_TEST_CASE(what_cannot_be_resolved_is_refused_by_name_and_recorded_nowhere) {
   auto unknown = order("k1", 1);
-  unknown.order.from_bank = "XXXXCIAB";
+  unknown.order.payer.bank = "XXXXCIAB";
   BOOST_TEST(to_string(submit(unknown).refusal.code) == "unknown_bank");
   BOOST_TEST(to_string(submit(order("k2", 1, "GHS")).refusal.code) == "currency_mismatch");
   auto nowhere = order("k3", 1);
-  nowhere.order.to_bank = "XXXXSNDA";
+  nowhere.order.payee.bank = "XXXXSNDA";
   BOOST_TEST(submit(nowhere).refusal.field == "/to_bank");
   BOOST_TEST(query("select count(*) from settlement_transactions") == 0);
 }

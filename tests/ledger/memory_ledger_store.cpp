@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/rules/funding.hpp"
+#include "domain/settlements/kinds.hpp"
 
 #include <algorithm>
 #include <set>
@@ -22,9 +23,8 @@ using Breaks = std::map<BreakId, MemoryBooks::StoredBreak>;
 void change_breaks(Breaks& breaks, const std::variant<OpenBreakRow, ClosedBreakRow>& change) {
   if (const auto* opened = std::get_if<OpenBreakRow>(&change)) {
     for (const auto& [id, other] : breaks)
-      rule(
-          !other.open || other.row.kind != opened->kind || other.row.settlement->id != opened->settlement->id,
-          "one_open_break");
+      rule(!other.open || other.row.kind != opened->kind || other.row.subject.id != opened->subject.id,
+           "one_open_break");
     rule(breaks.emplace(opened->id, MemoryBooks::StoredBreak{*opened, true}).second, "breaks_pkey");
   } else {
     const auto at = breaks.find(std::get<ClosedBreakRow>(change).id);
@@ -228,23 +228,23 @@ void MemoryBooks::write_decisions(const LedgerBatch& b) {
 
 bool MemoryBooks::pays(SettlementId id, const std::vector<SettlementId>& of_obligation) const {
   const Settlement& s = settlements.at(id).settlement;
-  const bool collects = s.order.kind == OrderKind::collection;
-  if ((!collects && s.order.kind != OrderKind::settlement) || s.compensated_by) return false;
+  if (!pays_obligation(s.order) || s.compensated_by) return false;
   if (s.status == Status::FAILED || s.status == Status::ROLLED_BACK)
     return history_of(id).paid_to_suspense || std::any_of(breaks.begin(), breaks.end(), [&](const auto& one) {
              return one.second.open && one.second.row.kind == "late_success" &&
-                    one.second.row.settlement->id == id;
+                    one.second.row.subject.settlement() == id;
            });
-  return !collects || std::none_of(of_obligation.begin(), of_obligation.end(), [&](SettlementId other) {
-    const Settlement& back = settlements.at(other).settlement;
-    return back.order.kind == OrderKind::reversal && back.status == Status::COMPLETED && back.id > id;
-  });
+  return !collects(s.order) ||
+         std::none_of(of_obligation.begin(), of_obligation.end(), [&](SettlementId other) {
+           const Settlement& back = settlements.at(other).settlement;
+           return reverses(back.order) && back.status == Status::COMPLETED && back.id > id;
+         });
 }
 
 BreakHistory MemoryBooks::history_of(SettlementId id) const {
   const auto had = [&](const char* kind) {
     return std::any_of(breaks.begin(), breaks.end(), [&](const auto& one) {
-      return one.second.row.kind == kind && one.second.row.settlement->id == id;
+      return one.second.row.kind == kind && one.second.row.subject.settlement() == id;
     });
   };
   const auto adjusted = [&](const char* kind) {
@@ -258,22 +258,19 @@ TransitLegs MemoryBooks::in_transit() const {
   TransitLegs legs;
   for (const auto& [id, row] : settlements) {
     const Settlement* s = &*row.settlement;
-    if (final_status(s->status) || s->order.account ||
-        (s->order.kind != OrderKind::payout && s->order.kind != OrderKind::reversal))
-      continue;
+    if (final_status(s->status) || !out_of_transit(s->order)) continue;
     Micros since = 0;
     for (; s->status != Status::COMPLETED && s->order.parent;
          s = &*settlements.at(s->order.parent).settlement)
       since = s->created_at;
-    legs.emplace(
-        id, InTransit{s->id, s->order.kind == OrderKind::collection ? s->debit_account : s->credit_account,
-                      s->order.amount.minor, since});
+    legs.emplace(id, InTransit{s->id, collects(s->order) ? s->debit_account : s->credit_account,
+                               s->order.amount.minor, since});
   }
   return legs;
 }
 
 RiskPayment MemoryBooks::risk_payment_of(const Settlement& s) const {
-  const auto own = accounts.find(s.order.account);
+  const auto own = accounts.find(named_account(s.order));
   return as_counted(
       risk_payment(s.order, s.created_at, own == accounts.end() ? PhoneNumber() : own->second.phone), s);
 }
@@ -285,7 +282,7 @@ void MemoryBooks::write(const LedgerBatch& b, std::int64_t writer_epoch) {
   for (const OpenedRow& row : b.opened) {
     settlements.emplace(row.settlement->id, row);
     settlement_keys.emplace(Key{row.settlement->caller, row.idempotency_key}, row.settlement->id);
-    by_obligation[{std::string(short_bic(row.settlement->order.from_bank)),
+    by_obligation[{std::string(short_bic(row.settlement->order.payer.bank)),
                    row.settlement->order.obligation_id}]
         .push_back(row.settlement->id);
   }
@@ -345,9 +342,7 @@ class MemoryLedgerStore final : public LedgerStore {
           action.state == ActionState::approved)
         snapshot.released.push_back(action.settlement);
     for (const auto& [id, one] : books_.breaks)
-      if (one.open)
-        snapshot.open_breaks.push_back({id, one.row.kind, one.row.settlement->id,
-                                        one.row.settlement->order.to_bank, one.row.settlement->reference});
+      if (one.open) snapshot.open_breaks.push_back({id, one.row.kind, one.row.subject});
     snapshot.in_transit = books_.in_transit();
     for (const auto& [key, sum] : books_.daily_sums) snapshot.daily_sums.push_back(sum);
     for (const Record& record : books_.records) snapshot.records.add(record);
@@ -394,7 +389,7 @@ class MemoryLedgerStore final : public LedgerStore {
     for (const auto& [id, row] : books_.settlements) {
       const Settlement& s = row.settlement;
       if (s.status != Status::COMPLETED) continue;
-      if (s.order.kind != OrderKind::transfer && s.order.kind != OrderKind::payout) continue;
+      if (s.order.flow != Flow::transfer && s.order.kind() != OrderKind::payout) continue;
       const auto payment = books_.risk_payment_of(s);
       found.erase({payment.payer, payment.payee});
     }
@@ -437,7 +432,7 @@ class MemoryLedgerStore final : public LedgerStore {
     settings_.on_read();
     return std::any_of(books_.breaks.begin(), books_.breaks.end(), [&](const auto& known) {
       const OpenBreakRow& row = known.second.row;
-      return row.kind == kind && row.settlement->id == settlement && row.detail == detail;
+      return row.kind == kind && row.subject.settlement() == settlement && row.detail == detail;
     });
   }
 

@@ -79,8 +79,8 @@ BOOST_FIXTURE_TEST_CASE(count_what_is_held_and_what_a_credit_line_allows, House)
                                        .items = {{.id = {fresh_id()},
                                                   .order = {.idempotency_key = "held",
                                                             .order = {.obligation_id = "held",
-                                                                      .from_bank = a,
-                                                                      .to_bank = "DAKRSNDA",
+                                                                      .payer = {.bank = a},
+                                                                      .payee = {.bank = "DAKRSNDA"},
                                                                       .amount = {60, xof},
                                                                       .settlement_date = "2026-11-23"}},
                                                   .connector = "bank"}}});
@@ -283,14 +283,16 @@ BOOST_AUTO_TEST_CASE(balance_whatever_they_are) {
     for (const auto& bic : banks) {
       write([&](LedgerBatch& batch) {
         Account account{.kind = AccountKind::vostro, .bank = bic, .currency = xof, .floor = -pick(1) * 20};
-        vostro[bic] = book.open_account({fresh_id()}, {"test", account}, batch).account.id;
+        vostro[bic] = book.accounts.open_account({fresh_id()}, {"test", account}, batch).account.id;
       });
       if (const int funds = pick(150))
-        write([&](LedgerBatch& batch) { book.fund({"test", bic, {}, vostro[bic], {funds, xof}}, batch); });
+        write([&](LedgerBatch& batch) {
+          book.accounts.fund({"test", bic, {}, vostro[bic], {funds, xof}}, batch);
+        });
     }
     write([&](LedgerBatch& batch) {
       Account account{.kind = AccountKind::nostro, .bank = "DAKRSNDA", .currency = xof, .is_default = true};
-      book.open_account({fresh_id()}, {"test", account}, batch);
+      book.accounts.open_account({fresh_id()}, {"test", account}, batch);
     });
     std::vector<SettlementId> orders;
     const int count = 1 + pick(30);
@@ -299,15 +301,15 @@ BOOST_AUTO_TEST_CASE(balance_whatever_they_are) {
         const auto from = static_cast<std::size_t>(pick(4)), other = static_cast<std::size_t>(pick(3));
         const auto to = other >= from ? other + 1 : other;
         const Wait w{.key = std::to_string(i), .from = banks[from], .to = banks[to], .minor = 1 + pick(99)};
-        orders.push_back(book.open("test", item_of(w), batch).settlement->id);
+        orders.push_back(book.orders.open("test", item_of(w), batch).settlement->id);
       });
-    const auto found = book.netting_window({.currency = xof});
+    const auto found = book.netting.netting_window({.currency = xof});
     const auto plan = dry_run(found.obligations, found.means);
     std::map<std::string, std::int64_t> expected;
     for (const auto& bic : banks) expected[bic] = disk->accounts.at(vostro[bic]).balance;
     NettingBooked booked;
     write([&](LedgerBatch& batch) {
-      booked = book.book_netting({fresh_id()}, booking("n"), batch);
+      booked = book.netting.book_netting({fresh_id()}, booking("n"), batch);
       if (!plan->feasible) BOOST_REQUIRE_MESSAGE(batch.empty(), "SEED=" << seed);
     });
     BOOST_REQUIRE_MESSAGE((booked.refusal.code == Errc::ok) == plan->feasible,
@@ -326,14 +328,15 @@ BOOST_AUTO_TEST_CASE(balance_whatever_they_are) {
       const auto& account = disk->accounts.at(vostro[bic]);
       BOOST_REQUIRE_MESSAGE(account.balance == expected[bic], "SEED=" << seed << ' ' << bic);
       BOOST_REQUIRE_MESSAGE(account.held == 0, "SEED=" << seed << ' ' << bic);
-      BOOST_REQUIRE_MESSAGE(book.account(account.id)->balance == account.balance, "SEED=" << seed);
-      BOOST_REQUIRE_MESSAGE(book.account(account.id)->version == account.version, "SEED=" << seed);
+      BOOST_REQUIRE_MESSAGE(book.accounts.account(account.id)->balance == account.balance, "SEED=" << seed);
+      BOOST_REQUIRE_MESSAGE(book.accounts.account(account.id)->version == account.version, "SEED=" << seed);
     }
     for (const auto& id : orders)
       BOOST_REQUIRE_MESSAGE(
           (disk->settlements.at(id).settlement->status == Status::COMPLETED) == plan->feasible,
           "SEED=" << seed);
-    BOOST_REQUIRE_MESSAGE(book.in_flight() == (plan->feasible ? 0 : orders.size()), "SEED=" << seed);
+    BOOST_REQUIRE_MESSAGE(book.open_orders().all().size() == (plan->feasible ? 0 : orders.size()),
+                          "SEED=" << seed);
   }
 }
 

@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(another_payer_may_owe_the_same) {
   open_account(AccountKind::vostro, "NIAMNENE");
   submit(rent("k1"));
   auto theirs = rent("k2");
-  theirs.order.from_bank = "NIAMNENE";
+  theirs.order.payer.bank = "NIAMNENE";
   BOOST_TEST((submit(theirs).kind == Submission::Kind::accepted));
 }
 

@@ -21,13 +21,14 @@ struct Payments : LedgerByHand {
     shop = opened({.kind = AccountKind::wallet, .phone = PhoneNumber(233551112223), .currency = ghs}, 0);
   }
   AccountId opened(Account account, std::int64_t minor) {
-    const auto answer = book.open_account({id()}, {.caller = "ops", .account = std::move(account)}, batch);
+    const auto answer =
+        book.accounts.open_account({id()}, {.caller = "ops", .account = std::move(account)}, batch);
     BOOST_REQUIRE_MESSAGE(answer.refusal.code == Errc::ok, answer.refusal.detail.in(Lang::en));
     commit();
     if (minor > 0) {
       FundAccount funding{.caller = "ops", .account = answer.account.id, .amount = {minor, ghs}};
       funding.idempotency_key = to_string(id());
-      BOOST_REQUIRE(book.fund(funding, batch).refusal.code == Errc::ok);
+      BOOST_REQUIRE(book.accounts.fund(funding, batch).refusal.code == Errc::ok);
       commit();
     }
     return answer.account.id;
@@ -41,7 +42,7 @@ struct Payments : LedgerByHand {
     order.obligation_id = "order 7";
     item.order.order = std::move(order);
     item.order.idempotency_key = to_string(item.id.uuid);
-    auto answer = book.open("app", item, batch, original);
+    auto answer = book.orders.open("app", item, batch, original);
     commit();
     return answer;
   }
@@ -50,18 +51,25 @@ struct Payments : LedgerByHand {
     return answer.settlement;
   }
   SettlementPtr collect(std::int64_t minor, PhoneNumber from = ama) {
-    return taken(
-        send({.amount = {minor, ghs}, .kind = OrderKind::collection, .payer_phone = from, .account = shop}));
+    return taken(send({.payer = {.phone = from},
+                       .payee = {.account = shop},
+                       .amount = {minor, ghs},
+                       .flow = Flow::collection}));
   }
   Submission pay(std::int64_t minor, PhoneNumber to = ama) {
-    return send({.amount = {minor, ghs}, .kind = OrderKind::payout, .payee_phone = to, .account = shop});
+    return send({.payer = {.account = shop},
+                 .payee = {.phone = to},
+                 .amount = {minor, ghs},
+                 .flow = Flow::disbursement});
   }
   SettlementPtr transfer(std::int64_t minor) {
-    return taken(send(
-        {.amount = {minor, ghs}, .kind = OrderKind::collection, .payer_phone = ama, .payee_phone = kwame}));
+    return taken(send({.payer = {.phone = ama},
+                       .payee = {.phone = kwame},
+                       .amount = {minor, ghs},
+                       .flow = Flow::operator_collection}));
   }
   Submission refund(const SettlementPtr& payment, std::int64_t minor) {
-    return send({.amount = {minor, ghs}, .kind = OrderKind::repayment, .parent = payment->id},
+    return send({.amount = {minor, ghs}, .flow = Flow::repayment, .parent = payment->id},
                 disk.settlements.at(payment->id).settlement);
   }
   /// The operator has answered. Returns what the same commit has opened.
@@ -69,23 +77,24 @@ struct Payments : LedgerByHand {
     AdvanceSettlement step{.id = s->id, .path = {Event::reject}, .failure_code = "bank_refused"};
     step.attempt.answer.try_elsewhere = try_elsewhere;
     if (paid) step.path = {Event::confirm, Event::confirm};
-    const auto found = book.advance(step, batch);
+    const auto found = book.steps.advance(step, batch);
     BOOST_REQUIRE(found && found->advanced);
     commit();
     return found->next;
   }
   /// The customer did not approve it in time.
   void abandoned(const SettlementPtr& s) {
-    BOOST_REQUIRE(book.advance({.id = s->id, .path = {Event::accept}}, batch)->advanced);
+    BOOST_REQUIRE(book.steps.advance({.id = s->id, .path = {Event::accept}}, batch)->advanced);
     commit();
     BOOST_REQUIRE(
-        book.advance({.id = s->id, .path = {Event::abandon}, .failure_code = "expired"}, batch)->advanced);
+        book.steps.advance({.id = s->id, .path = {Event::abandon}, .failure_code = "expired"}, batch)
+            ->advanced);
     commit();
   }
   SettlementPtr comes_late(const SettlementPtr& s) {
     Attempt late{.kind = Attempt::Kind::inquiry};
     late.answer.outcome = Outcome::completed;
-    auto next = book.compare_late_answer(
+    auto next = book.break_desk.compare_late_answer(
         {id()}, recorded(s), late, [](auto&&...) { return false; }, batch);
     commit();
     return next;

@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(after_an_operators_cut_off_another_way_to_the_wallet_comes_
 BOOST_AUTO_TEST_CASE(an_approved_change_of_an_operator_holds_for_the_next_payment) {
   BOOST_TEST(collect(500)->connector == "mtn");
   const std::string value = R"({"title":"MTN","currency":"GHS","country":"233","prefixes":["24"],"max":"1"})";
-  const auto asked = book.change_record(
+  const auto asked = book.rule_desk.change_record(
       {.caller = Caller::a_person("ada"), .kind = "operator", .name = "MTN-GH", .value = value}, batch);
   BOOST_REQUIRE(asked.refusals.empty());
   const auto digest =
@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(a_customer_who_was_blocked_after_the_payment_gets_no_refund
   const auto payment = collect(500);
   ends(payment, true);
   settings.held_because = [](const SettlementOrder& order) {
-    return order.payee_phone == ama ? verbatim("blocked") : Text();
+    return order.payee.phone == ama ? verbatim("blocked") : Text();
   };
   restart();
   BOOST_TEST((refund(payment, 500).refusal.code == Errc::blocked_party));
@@ -53,8 +53,8 @@ BOOST_AUTO_TEST_CASE(collections_under_way_count_for_the_largest_balance_of_a_ti
   const auto first = collect(600);
   set("wallet_limits", "GHS-0", R"({"transfer_max":"10","balance_max":"10"})");
   collect(400);
-  const auto refused =
-      send({.amount = {1, ghs}, .kind = OrderKind::collection, .payer_phone = ama, .account = shop});
+  const auto refused = send(
+      {.payer = {.phone = ama}, .payee = {.account = shop}, .amount = {1, ghs}, .flow = Flow::collection});
   BOOST_TEST((refused.refusal.code == Errc::amount_above_max));
   ends(first, false);
   collect(600);
@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(collections_under_way_count_for_the_largest_balance_of_a_ti
 BOOST_AUTO_TEST_CASE(a_customer_pays_a_shop_over_the_operator_of_the_number) {
   const auto payment = collect(500);
   BOOST_TEST(payment->connector == "mtn");
-  BOOST_TEST(payment->order.from_bank == "MTN-GH");
+  BOOST_TEST(payment->order.payer.bank == "MTN-GH");
   BOOST_TEST(state_of(payment) == "PROCESSING");
   BOOST_TEST(balance(shop) == 0);
   BOOST_TEST(!ends(payment, true)->id);
@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(the_shop_pays_the_fee_of_a_collection_and_gets_its_part_bac
   ends(payment, true);
   BOOST_TEST(balance(shop) == 970);
   const auto half = taken(refund(payment, 500));
-  BOOST_TEST(half->order.payee_phone.digits() == ama.digits());
+  BOOST_TEST(half->order.payee.phone.digits() == ama.digits());
   BOOST_TEST(disk.accounts.at(shop).held == 485);
   ends(half, true);
   BOOST_TEST(balance(shop) == 485);
@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(a_number_that_moved_to_another_operator_is_paid_there) {
   BOOST_TEST(first->connector == "mtn");
   const auto second = ends(first, false, true);
   BOOST_TEST(second->connector == "telecel");
-  BOOST_TEST(second->order.to_bank == "TELECEL-GH");
+  BOOST_TEST(second->order.payee.bank == "TELECEL-GH");
   BOOST_TEST(disk.accounts.at(shop).held == 500);
   BOOST_TEST(!ends(second, false, true)->id);  // no operator is left
   BOOST_TEST(balance(shop) == 1'000);
@@ -152,11 +152,10 @@ BOOST_AUTO_TEST_CASE(a_number_that_moved_to_another_operator_is_paid_there) {
 
 BOOST_AUTO_TEST_CASE(no_other_operator_is_tried_if_the_client_has_named_one) {
   ends(collect(1'000), true);
-  const auto payout = taken(send({.to_bank = "MTN-GH",
+  const auto payout = taken(send({.payer = {.account = shop},
+                                  .payee = {.bank = "MTN-GH", .phone = kwame},
                                   .amount = {500, ghs},
-                                  .kind = OrderKind::payout,
-                                  .payee_phone = kwame,
-                                  .account = shop}));
+                                  .flow = Flow::disbursement}));
   BOOST_TEST(payout->connector == "mtn");
   BOOST_TEST(!ends(payout, false, true)->id);
 }
@@ -177,9 +176,9 @@ BOOST_AUTO_TEST_CASE(money_goes_from_one_operator_to_the_other_through_the_trans
 BOOST_AUTO_TEST_CASE(money_that_the_payee_cannot_get_goes_back_to_the_payer) {
   const auto payment = transfer(400);
   const auto reversal = ends(ends(payment, true), false);
-  BOOST_TEST(to_string(reversal->order.kind) == "reversal");
+  BOOST_TEST(to_string(reversal->order.kind()) == "reversal");
   BOOST_TEST(reversal->connector == "mtn");
-  BOOST_TEST(reversal->order.payee_phone.digits() == ama.digits());
+  BOOST_TEST(reversal->order.payee.phone.digits() == ama.digits());
   BOOST_TEST(!ends(reversal, true)->id);
   BOOST_TEST(balance(mtn) == 10'000);
   BOOST_TEST(house_balance(AccountKind::transit) == 0);
@@ -193,7 +192,7 @@ BOOST_AUTO_TEST_CASE(a_payment_that_is_approved_after_its_end_goes_back_by_itsel
   const auto reversal = comes_late(payment);
   BOOST_TEST(balance(shop) == 0);
   BOOST_TEST(house_balance(AccountKind::transit) == 400);
-  BOOST_TEST(to_string(reversal->order.kind) == "reversal");
+  BOOST_TEST(to_string(reversal->order.kind()) == "reversal");
   ends(reversal, true);
   BOOST_TEST(balance(mtn) == 10'000);
   BOOST_TEST(state_of(payment) == "REFUNDED");
@@ -201,16 +200,16 @@ BOOST_AUTO_TEST_CASE(a_payment_that_is_approved_after_its_end_goes_back_by_itsel
 
 BOOST_AUTO_TEST_CASE(only_a_customers_payment_is_given_up_without_a_verdict) {
   const auto order = open("o", 100);
-  BOOST_REQUIRE(book.advance({.id = order->id, .path = {Event::accept}}, batch)->advanced);
+  BOOST_REQUIRE(book.steps.advance({.id = order->id, .path = {Event::accept}}, batch)->advanced);
   commit();
-  BOOST_CHECK_THROW(book.advance({.id = order->id, .path = {Event::abandon}}, batch), std::logic_error);
+  BOOST_CHECK_THROW(book.steps.advance({.id = order->id, .path = {Event::abandon}}, batch), std::logic_error);
 }
 
 BOOST_AUTO_TEST_CASE(a_payment_that_no_operator_can_take_is_refused_with_each_reason) {
-  const auto refused = send({.amount = {500, ghs},
-                             .kind = OrderKind::collection,
-                             .payer_phone = PhoneNumber(221771234567),
-                             .account = shop});
+  const auto refused = send({.payer = {.phone = PhoneNumber(221771234567)},
+                             .payee = {.account = shop},
+                             .amount = {500, ghs},
+                             .flow = Flow::collection});
   BOOST_CHECK(refused.refusal.code == Errc::no_operator);
   BOOST_TEST(refused.refusal.detail.in(Lang::en).find("MTN-GH: country") != std::string::npos);
   rails.clear();
@@ -228,7 +227,10 @@ BOOST_AUTO_TEST_CASE(an_operator_that_does_not_answer_gets_no_new_payment_if_ano
 
 BOOST_AUTO_TEST_CASE(an_account_of_another_kind_or_currency_takes_part_in_no_payment) {
   const auto to = [&](AccountId account) {
-    return send({.amount = {5, ghs}, .kind = OrderKind::collection, .payer_phone = ama, .account = account})
+    return send({.payer = {.phone = ama},
+                 .payee = {.account = account},
+                 .amount = {5, ghs},
+                 .flow = Flow::collection})
         .refusal.code;
   };
   BOOST_CHECK(to(mtn) == Errc::invalid_value);
@@ -264,19 +266,20 @@ BOOST_AUTO_TEST_CASE(a_failed_refund_is_not_booked_late_when_another_one_has_tak
   ends(payment, true);
   const auto first = taken(refund(payment, 400));
   ends(first, false);
-  BOOST_CHECK(!book.cannot_repay_late(first, recorded(payment)));
+  BOOST_CHECK(!cannot_repay_late(book.facts, first, recorded(payment)));
   const auto second = taken(refund(payment, 400));
-  BOOST_CHECK(book.cannot_repay_late(first, recorded(payment)));
+  BOOST_CHECK(cannot_repay_late(book.facts, first, recorded(payment)));
   ends(second, true);
-  BOOST_CHECK(book.cannot_repay_late(first, recorded(payment)));
+  BOOST_CHECK(cannot_repay_late(book.facts, first, recorded(payment)));
 }
 
 BOOST_AUTO_TEST_CASE(the_receiver_cannot_pay_the_fee_of_a_payout) {
-  const auto answer = book.change_record({.caller = Caller::a_person("ada"),
-                                          .kind = "fee_schedule",
-                                          .name = "GHS-payout",
-                                          .value = R"({"paid_by":"receiver","bands":[{"percent":"2"}]})"},
-                                         batch);
+  const auto answer =
+      book.rule_desk.change_record({.caller = Caller::a_person("ada"),
+                                    .kind = "fee_schedule",
+                                    .name = "GHS-payout",
+                                    .value = R"({"paid_by":"receiver","bands":[{"percent":"2"}]})"},
+                                   batch);
   BOOST_TEST(answer.refusals.at(0).field == "/value/paid_by");
 }
 
@@ -292,8 +295,10 @@ BOOST_AUTO_TEST_CASE(the_limits_of_a_tier_also_hold_towards_operators) {
   set("wallet_limits", "GHS-0", R"({"transfer_max":"5","balance_max":"10"})");
   ends(collect(1'000), true);
   BOOST_CHECK(pay(501).refusal.code == Errc::amount_above_max);
-  BOOST_TEST(send({.amount = {1, ghs}, .kind = OrderKind::collection, .payer_phone = ama, .account = shop})
-                 .refusal.field == "/account");
+  BOOST_TEST(
+      send(
+          {.payer = {.phone = ama}, .payee = {.account = shop}, .amount = {1, ghs}, .flow = Flow::collection})
+          .refusal.field == "/account");
 }
 
 BOOST_AUTO_TEST_CASE(a_full_connector_gets_no_new_payment) {
@@ -305,8 +310,10 @@ BOOST_AUTO_TEST_CASE(a_full_connector_gets_no_new_payment) {
 
 BOOST_AUTO_TEST_CASE(a_transfer_to_a_number_without_a_wallet_here_goes_over_the_scheme) {
   ends(collect(1'000), true);
-  const SettlementOrder order{
-      .from_bank = "+233551112223", .to_bank = ama.text(), .amount = {300, ghs}, .kind = OrderKind::transfer};
+  const SettlementOrder order{.payer = {.phone = recorded_phone("+233551112223")},
+                              .payee = {.phone = ama},
+                              .amount = {300, ghs},
+                              .flow = Flow::transfer};
   BOOST_CHECK(send(order).refusal.code == Errc::unknown_account);
   rails.push_back({.connector = "scheme", .operators = {"MOJA-GH"}, .collects = false});
   const auto position = opened({.kind = AccountKind::nostro, .bank = "MOJA-GH", .currency = ghs}, 500);
@@ -319,7 +326,7 @@ BOOST_AUTO_TEST_CASE(a_transfer_to_a_number_without_a_wallet_here_goes_over_the_
 
 BOOST_AUTO_TEST_CASE(ways_are_planned_for_payments_that_nobody_has_sent) {
   const auto found =
-      book.plan_ways({{{.amount = {5, ghs}, .kind = OrderKind::payout, .payee_phone = kwame}}});
+      book.ways.plan_ways({{{.payee = {.phone = kwame}, .amount = {5, ghs}, .flow = Flow::disbursement}}});
   auto choice = way_choice_from(found.choices.at(0).choice).value();
   choice.choose();
   BOOST_TEST(choice.ways.at(*choice.chosen).connector == "telecel");

@@ -163,7 +163,7 @@ struct Guarded : tests::LedgerByHand {
   AccountId third_wallet = wallet(22890123456, 0);
 
   AccountId wallet(std::uint64_t phone, std::int64_t minor) {
-    const auto opened = book.open_account(
+    const auto opened = book.accounts.open_account(
         {id()},
         {.caller = "ops",
          .account = {.kind = AccountKind::wallet, .phone = PhoneNumber(phone), .currency = xof}},
@@ -179,28 +179,28 @@ struct Guarded : tests::LedgerByHand {
   }
   SettlementPtr send(SettlementOrder order) {
     OpenSettlements::Item item{.id = {id()}, .order = {}, .connector = "any"};
-    item.on_us = order.kind == OrderKind::transfer;
+    item.on_us = order.flow == Flow::transfer;
     item.order.order = std::move(order);
     item.order.idempotency_key = to_string(item.id.uuid);
     look_up_new_pair(item.order.order);
-    const auto answer = book.open("app", item, batch);
+    const auto answer = book.orders.open("app", item, batch);
     BOOST_REQUIRE_MESSAGE(answer.kind == Submission::Kind::accepted, answer.refusal.detail.in(Lang::en));
     commit();
     return answer.settlement;
   }
   SettlementPtr transfer(std::int64_t minor, const std::string& to = "") {
     return send({.obligation_id = "t",
-                 .from_bank = ama,
-                 .to_bank = to.empty() ? kofi : to,
+                 .payer = {.phone = recorded_phone(ama)},
+                 .payee = {.phone = recorded_phone(to.empty() ? kofi : to)},
                  .amount = {minor, xof},
-                 .kind = OrderKind::transfer});
+                 .flow = Flow::transfer});
   }
   /// As the ledger writer does it for a batch.
   void look_up_new_pair(const SettlementOrder& order) {
-    const auto pair = book.perhaps_new_pair(order);
+    const auto pair = book.risk_check.perhaps_new_pair(order);
     if (!pair) return;
     const auto store = make_memory_ledger_store({.books = std::make_shared<MemoryBooks>(disk)});
-    book.set_new_pairs(store->find_new_pairs(std::vector{*pair}));
+    book.risk_check.set_new_pairs(store->find_new_pairs(std::vector{*pair}));
   }
   std::string status(const SettlementPtr& s) const { return std::string(to_string(recorded(s).status)); }
   std::int64_t balance(AccountId account) const { return disk.accounts.at(account).balance; }
@@ -308,10 +308,10 @@ BOOST_AUTO_TEST_CASE(
   BOOST_TEST(status(transfer(10)) == "COMPLETED");
   for (const bool restarted : {false, true}) {
     if (restarted) restart();
-    const auto held = send({.amount = {100, xof},
-                            .kind = OrderKind::payout,
-                            .payee_phone = PhoneNumber(2250501020304),
-                            .account = payer_wallet});
+    const auto held = send({.payer = {.account = payer_wallet},
+                            .payee = {.phone = PhoneNumber(2250501020304)},
+                            .amount = {100, xof},
+                            .flow = Flow::disbursement});
     BOOST_TEST(status(held) == "VALIDATING");
     BOOST_TEST(disk.accounts.at(payer_wallet).held == (restarted ? 100 : 0));
     decided(ActionKind::decide, held, "release");
@@ -325,7 +325,7 @@ BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_and_not_for_banks_and_ref
   const auto before = transfer(600);
   BOOST_TEST(status(before) == "COMPLETED");
   const std::string value = R"({"text":"so",)" + large + '}';
-  const auto asked = book.change_record(
+  const auto asked = book.rule_desk.change_record(
       {.caller = Caller::a_person("ada"), .kind = "risk_rule", .name = "large", .value = value}, batch);
   BOOST_REQUIRE(asked.refusals.empty());
   BOOST_TEST(status(transfer(600)) == "COMPLETED");
@@ -342,10 +342,10 @@ BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_and_not_for_banks_and_ref
 
   BOOST_TEST(status(open("between banks", 600)) == "EXECUTING");
   OpenSettlements::Item back{.id = {id()}, .order = {}, .connector = "house"};
-  back.order.order = {.amount = {600, xof}, .kind = OrderKind::refund, .parent = before->id};
+  back.order.order = {.amount = {600, xof}, .flow = Flow::refund, .parent = before->id};
   back.order.idempotency_key = "back";
   back.on_us = true;
-  const auto refund = book.open("app", back, batch, disk.settlements.at(before->id).settlement);
+  const auto refund = book.orders.open("app", back, batch, disk.settlements.at(before->id).settlement);
   commit();
   BOOST_TEST(status(refund.settlement) == "COMPLETED");
 }

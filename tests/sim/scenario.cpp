@@ -252,13 +252,11 @@ void Scenario::open_accounts() {
 /// Over an operator of wallets: to the shop, from the shop, or from one customer to another.
 SettlementOrder Scenario::payment(const SettlementOrder& like) {
   auto& chance = world_.chance();
-  SettlementOrder order{
-      .obligation_id = like.obligation_id, .amount = like.amount, .kind = OrderKind::collection};
+  SettlementOrder order{.obligation_id = like.obligation_id, .amount = like.amount};
   const bool pays = chance.per_mille(250), to_shop = !pays && chance.per_mille(600);
-  if (pays) order.kind = OrderKind::payout;
-  if (!pays) order.payer_phone = PhoneNumber(2250512345678);
-  if (!to_shop) order.payee_phone = PhoneNumber(2250587654321);
-  if (pays || to_shop) order.account = shop_;
+  order.flow = pays ? Flow::disbursement : to_shop ? Flow::collection : Flow::operator_collection;
+  order.payer = pays ? Party{.account = shop_} : Party{.phone = PhoneNumber(2250512345678)};
+  order.payee = to_shop ? Party{.account = shop_} : Party{.phone = PhoneNumber(2250587654321)};
   return order;
 }
 
@@ -285,20 +283,20 @@ void Scenario::plan_orders() {
     NewSettlement order{.idempotency_key = "k" + std::to_string(i),
                         .request_digest = {static_cast<std::uint8_t>(i)},
                         .order = {.obligation_id = "ob" + std::to_string(i),
-                                  .from_bank = chance.one_of("ABIDCIAB", "ABIDCIAB", "BAMAMLBA"),
-                                  .to_bank = chance.one_of("DAKRSNDA", "LOMETGLO"),
+                                  .payer = {.bank = chance.one_of("ABIDCIAB", "ABIDCIAB", "BAMAMLBA")},
+                                  .payee = {.bank = chance.one_of("DAKRSNDA", "LOMETGLO")},
                                   .amount = {amount, *currency_from("XOF")},
                                   .settlement_date = ""},
                         .trace_id = {}};
     if (chance.per_mille(250)) {  // collected at one bank, and paid on at the other
-      order.order.kind = OrderKind::collection;
-      order.order.from_bank = order.order.to_bank == "DAKRSNDA" ? "LOMETGLO" : "DAKRSNDA";
+      order.order.flow = Flow::bank_collection;
+      order.order.payer.bank = order.order.payee.bank == "DAKRSNDA" ? "LOMETGLO" : "DAKRSNDA";
     }
     if (chance.per_mille(200)) {  // between wallets
-      order.order.kind = OrderKind::transfer;
-      order.order.from_bank = "+221771234567";
-      order.order.to_bank = "+2250701020304";
-      if (chance.per_mille(300)) std::swap(order.order.from_bank, order.order.to_bank);
+      order.order.flow = Flow::transfer;
+      order.order.payer = {.phone = PhoneNumber(221771234567)};
+      order.order.payee = {.phone = PhoneNumber(2250701020304)};
+      if (chance.per_mille(300)) std::swap(order.order.payer, order.order.payee);
     }
     if (chance.per_mille(250)) order.order = payment(order.order);
     if (chance.per_mille(weather_.queued)) order.order.insufficient_funds = Otherwise::queue;

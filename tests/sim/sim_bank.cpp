@@ -129,7 +129,7 @@ void SimBank::arrive(const SettlementPtr& order, bool refuse, bool work_first) {
       decided.state = State::executed;
       ++decided.executions;
       decided.amount = order->order.amount;
-      decided.creditor = order->order.to_bank;
+      decided.creditor = order->order.payee.bank;
     }
     if (verdict_.keeps())
       verdict_.note("bank: " + order->reference + (refuse ? " is refused" : " is executed"));

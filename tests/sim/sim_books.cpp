@@ -55,7 +55,7 @@ std::string wrong_with_holds(const MemoryBooks& books, std::map<AccountId, Sums>
     const bool moved = row.settlement->status == Status::COMPLETED;
     const bool may_have_left =
         row.settlement->status == Status::EXECUTING || row.settlement->status == Status::CONFIRMING;
-    const bool comes_in = row.settlement->order.kind == OrderKind::collection;
+    const bool comes_in = collects(row.settlement->order);
     if ((moved || may_have_left) && !comes_in && !on_us(books, row.settlement) && !books.holds.contains(id))
       return "money moves without hold: " + id.text();
   }
@@ -68,7 +68,7 @@ std::string wrong_with_transit(const MemoryBooks& books) {
   std::map<AccountId, std::int64_t> on_the_way;
   for (const auto& [id, row] : books.settlements) {
     const Settlement& s = row.settlement;
-    const bool pays_on = s.order.kind == OrderKind::payout || s.order.kind == OrderKind::reversal;
+    const bool pays_on = s.order.kind() == OrderKind::payout || reverses(s.order);
     if (pays_on && !final_status(s.status)) on_the_way[s.debit_account] += s.order.amount.minor;
   }
   for (const auto& [id, a] : books.accounts)
@@ -83,7 +83,7 @@ std::string wrong_with_refunds(const MemoryBooks& books) {
   std::map<SettlementId, std::int64_t> given_back;
   for (const auto& [id, row] : books.settlements) {
     const Settlement& s = row.settlement;
-    const bool gives_back = s.order.kind == OrderKind::refund || s.order.kind == OrderKind::repayment;
+    const bool gives_back = s.order.flow == Flow::refund || s.order.flow == Flow::repayment;
     if (gives_back && s.status == Status::COMPLETED) given_back[s.order.parent] += s.order.amount.minor;
   }
   for (const auto& [id, row] : books.settlements)
@@ -143,8 +143,8 @@ std::string wrong_with_obligations(const MemoryBooks& books) {
   std::set<std::pair<std::string, std::string>> paid;
   for (const auto& [id, row] : books.settlements) {
     const Settlement& s = row.settlement;
-    if (s.order.kind != OrderKind::settlement || s.status != Status::COMPLETED) continue;
-    if (!paid.emplace(s.order.from_bank, s.order.obligation_id).second)
+    if (s.order.flow != Flow::between_banks || s.status != Status::COMPLETED) continue;
+    if (!paid.emplace(s.order.payer.bank, s.order.obligation_id).second)
       return "the obligation " + s.order.obligation_id + " was paid twice";
   }
   return {};
@@ -188,17 +188,17 @@ std::string wrong_at_the_end(const MemoryBooks& books, const SimBank& bank) {
   for (const auto& [id, row] : books.settlements) {
     const Settlement& s = row.settlement;
     if (!final_status(s.status))
-      return "the " + std::string(to_string(s.order.kind)) + ' ' + id.text() + " stayed " +
+      return "the " + std::string(to_string(s.order.kind())) + ' ' + id.text() + " stayed " +
              std::string(to_string(s.status)) + ". " + s.waiting_detail;
     const auto at = bank.records().find(s.reference);
     const int executions = at == bank.records().end() ? 0 : at->second.executions;
-    const int wanted = s.status == Status::COMPLETED && !stays_inside(s.order.kind) ? 1 : 0;
+    const int wanted = s.status == Status::COMPLETED && !stays_inside(s.order) ? 1 : 0;
     if (executions != wanted)
       return s.reference + " is " + std::string(to_string(s.status)) + " and was executed " +
              std::to_string(executions) + " times";
     if (at == bank.records().end()) continue;
     ++known;
-    if (executions == 1 && (at->second.amount != s.order.amount || at->second.creditor != s.order.to_bank))
+    if (executions == 1 && (at->second.amount != s.order.amount || at->second.creditor != s.order.payee.bank))
       return s.reference + " was executed with another content";
     if (at->second.sends > s.attempts) return s.reference + " was sent more often than recorded";
   }

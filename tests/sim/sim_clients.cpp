@@ -100,15 +100,15 @@ void SimClients::answered(std::size_t i, const Submission& answer) {
 /// Some transfers and payments are given back in parts. All parts together may be more than was paid. A
 /// payment may not have come in yet; then its refund is refused.
 void SimClients::maybe_refund(const std::string& caller, const Settlement& paid) {
-  const bool collected = needs_approval(paid.order) && paid.order.account;
-  if ((paid.order.kind != OrderKind::transfer && !collected) || !world_.chance().per_mille(500)) return;
+  const bool collected = needs_approval(paid.order) && named_account(paid.order);
+  if ((paid.order.flow != Flow::transfer && !collected) || !world_.chance().per_mille(500)) return;
   std::vector<std::size_t> parts;
   for (const char* part : {"first", "second"}) {
     const auto amount = world_.chance().between(1, paid.order.amount.minor);
     NewSettlement order{.idempotency_key = part + (" of " + std::to_string(amount) + ' ') + paid.id.text(),
                         .request_digest = {},
                         .order = {.amount = {amount, paid.order.amount.currency},
-                                  .kind = collected ? OrderKind::repayment : OrderKind::refund},
+                                  .flow = collected ? Flow::repayment : Flow::refund},
                         .trace_id = {}};
     order.order.parent = paid.id;
     parts.push_back(wish(caller, std::move(order)));
@@ -125,8 +125,9 @@ void SimClients::check_recorded(const Wish& wish, const Submission& answer) {
     // A wallet pays each transfer_id once, so the answer may be a transfer under another key.
     std::vector<SettlementPtr> with_its_id;
     for (const auto& [id, row] : settings_.books->settlements)
-      if (const auto& one = row.settlement->order;
-          is_transfer(one) && one.obligation_id == order.obligation_id && one.from_bank == order.from_bank)
+      if (const auto& one = row.settlement->order; is_transfer(one) &&
+                                                   one.obligation_id == order.obligation_id &&
+                                                   one.payer.phone == order.payer.phone)
         with_its_id.push_back(row.settlement);
     if (with_its_id.size() != 1) return verdict_.fail("a transfer_id is not recorded exactly once: " + key);
     if (with_its_id[0]->id != answer.settlement->id || with_its_id[0]->order.amount != order.amount)

@@ -66,10 +66,11 @@ struct Life : tests::DatabaseFixture {
     for (Account* a : {&vostro, &nostro}) {
       write([&](LedgerBatch& batch) {
         const AccountId id{fresh_id()};
-        *a = book->open_account(id, {"test", *a}, batch).account;
+        *a = book->accounts.open_account(id, {"test", *a}, batch).account;
       });
       write([&](LedgerBatch& batch) {
-        const auto done = book->fund({"test", "fund " + a->bank, {}, a->id, {10'000, a->currency}}, batch);
+        const auto done =
+            book->accounts.fund({"test", "fund " + a->bank, {}, a->id, {10'000, a->currency}}, batch);
         BOOST_REQUIRE_EQUAL(to_string(done.refusal.code), "ok");
       });
     }
@@ -97,11 +98,11 @@ struct Life : tests::DatabaseFixture {
     write([&](LedgerBatch& batch) {
       NewSettlement order{.idempotency_key = key,
                           .order = {.obligation_id = key,
-                                    .from_bank = "ABIDCIAB",
-                                    .to_bank = "DAKRSNDA",
+                                    .payer = {.bank = "ABIDCIAB"},
+                                    .payee = {.bank = "DAKRSNDA"},
                                     .amount = {minor, vostro.currency},
                                     .settlement_date = "2026-11-20"}};
-      lives[key] = book->open("test", {SettlementId{fresh_id()}, order, "bceao"}, batch).settlement;
+      lives[key] = book->orders.open("test", {SettlementId{fresh_id()}, order, "bceao"}, batch).settlement;
     });
     const auto& s = lives.at(key);
     execute("insert into h.client values ('test', " + literal(key) + ", 'sha', " + std::to_string(minor) +
@@ -112,7 +113,7 @@ struct Life : tests::DatabaseFixture {
     auto& s = lives.at(key);
     step.id = s.id;
     write([&](LedgerBatch& batch) {
-      const auto found = book->advance(step, batch);
+      const auto found = book->steps.advance(step, batch);
       BOOST_REQUIRE(found && found->advanced);
       s = found->settlement;
     });
@@ -450,8 +451,9 @@ BOOST_AUTO_TEST_CASE(a_late_success_with_an_open_break_is_no_violation) {
   execute("update h.bank set effect = true where e2e = " + literal(s.reference));
   BOOST_TEST(violated() == "b4 c8");
   execute(
-      "insert into breaks(id, kind, settlement_id, reference, connector, currency, amount) values "
-      "(gen_random_uuid(), 'late_success', " +
+      "insert into breaks(subject_id, id, kind, settlement_id, reference, connector, currency, amount) "
+      "values "
+      "(gen_random_uuid(), gen_random_uuid(), 'late_success', " +
       literal(to_string(s.id.uuid)) + ", " + literal(s.reference) + ", 'bceao', 'XOF', 500)");
   BOOST_TEST(violated() == "");
   execute("update breaks set state = 'closed', closed_at = now()");

@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(money_that_was_given_back_is_owed_only_if_the_bank_has_deni
   run("truncate settlement_transactions");
   run(a_morning);
   run("update settlement_transactions set compensated_by = id where idem_key in ('m20', 'm21')");
-  run("insert into breaks(id, kind, settlement_id) select id, 'late_refusal', id from "
+  run("insert into breaks(id, kind, subject_id, settlement_id) select id, 'late_refusal', id, id from "
       "settlement_transactions "
       "where idem_key in ('m21', 'm22')");
   const ListSettlements owed{.status = {}, .bank = "ABIDCIAB", .still_owed = true};

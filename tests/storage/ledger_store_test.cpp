@@ -82,8 +82,8 @@ struct Books {
     s.id = settlement_id(n);
     s.caller = "test";
     s.order = {.obligation_id = "ob",
-               .from_bank = "ABIDCIAB",
-               .to_bank = "DAKRSNDA",
+               .payer = {.bank = "ABIDCIAB"},
+               .payee = {.bank = "DAKRSNDA"},
                .amount = {amount, xof},
                .settlement_date = "2026-11-20"};
     s.status = Status::EXECUTING;

@@ -1,4 +1,5 @@
-// What a settlement posts is written down twice: in domain/settlements/postings.cpp, and in SQL for the checks.
+// What a settlement posts is written down twice: in domain/settlements/postings.cpp, and in SQL for the
+// checks.
 #include "domain/settlements/postings.hpp"
 
 #include "tests/database_fixture.hpp"
@@ -43,11 +44,12 @@ BOOST_FIXTURE_TEST_CASE(the_program_and_the_database_post_the_same_for_thousands
   execute(
       "insert into settlement_transactions(id, caller, idem_key, request_digest, obligation_id, from_bank, "
       "to_bank, "
-      "currency, settlement_date, priority, method, status, reference, created_at, kind, debit_account, "
+      "currency, settlement_date, priority, method, status, reference, created_at, kind, flow, "
+      "debit_account, "
       "credit_account, amount, fee, payee_pays_fee, fee_account) "
       "select id, 'test', id::text, '', '', '', '', 'XOF', '2026-12-17', 'NORMAL', 'MOCK', 'COMPLETED', "
       "id::text, "
-      "now(), 'transfer', debit, credit, amount, fee, payee_pays, fee_account from (values " +
+      "now(), 'transfer', 'transfer', debit, credit, amount, fee, payee_pays, fee_account from (values " +
       rows + ") t(id, debit, credit, amount, fee, payee_pays, fee_account)");
   std::map<std::string, std::int64_t> found;
   pqxx::work tx(db);

@@ -152,7 +152,8 @@ BOOST_AUTO_TEST_CASE(what_is_rare_is_found_without_reading_the_whole_table) {
 }
 
 BOOST_AUTO_TEST_CASE(a_list_that_reads_too_much_is_stopped_and_says_so) {
-  run("insert into breaks(id, kind) values (gen_random_uuid(), 'unknown_outcome'); "
+  run("insert into breaks(subject_id, id, kind) values (gen_random_uuid(), gen_random_uuid(), "
+      "'unknown_outcome'); "
       "alter view lists.breaks rename to quick_breaks; create view lists.breaks as select b.* from "
       "lists.quick_breaks b, (select pg_sleep(60)) slowly");
   caf::error why;
@@ -189,7 +190,8 @@ BOOST_AUTO_TEST_CASE(fund_locks_are_found_by_state_by_settlement_and_by_account)
 BOOST_AUTO_TEST_CASE(the_apis_document_knows_every_member_of_the_work_lists) {
   const auto id = [](int n) { return '\'' + to_string(Books::settlement(n).uuid) + "'"; };
   run("update settlement_transactions set waiting = 'compliance' where id = " + id(4) +
-      "; insert into breaks(id, kind, settlement_id, currency, amount) values (gen_random_uuid(), "
+      "; insert into breaks(subject_id, id, kind, settlement_id, currency, amount) values "
+      "(gen_random_uuid(), gen_random_uuid(), "
       "'unknown_outcome', " +
       id(7) +
       ", 'XOF', 1); insert into operator_actions(id, kind, state, settlement_id, verdict, reason, shown, "

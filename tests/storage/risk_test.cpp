@@ -27,12 +27,12 @@ struct Guarded : House {
     OpenSettlements::Item item{.id = {fresh_id()}, .order = {}, .connector = "house", .on_us = true};
     item.order.idempotency_key = key;
     item.order.order = {.obligation_id = key,
-                        .from_bank = awa,
-                        .to_bank = to,
+                        .payer = {.phone = recorded_phone(awa)},
+                        .payee = {.phone = recorded_phone(to)},
                         .amount = {minor, xof},
                         .settlement_date = "2026-11-23",
                         .metadata = R"({"device":"phone-1"})",
-                        .kind = OrderKind::transfer};
+                        .flow = Flow::transfer};
     const auto answer = ask<Submissions>(OpenSettlements{.caller = "app", .items = {item}}).results.at(0);
     BOOST_REQUIRE_MESSAGE(answer.kind == Submission::Kind::accepted, words(answer.refusal));
     return answer.settlement;
@@ -87,10 +87,11 @@ BOOST_FIXTURE_TEST_CASE(payments_over_operators_count_with_the_numbers_of_their_
       "insert into settlement_transactions(id, caller, idem_key, request_digest, obligation_id, from_bank, "
       "to_bank, "
       "currency, settlement_date, priority, method, status, opened_as, reference, created_at, finalized_at, "
-      "kind, "
+      "kind, flow, "
       "parent, payer_msisdn, payee_msisdn, debit_account, credit_account, amount) "
       "select id, 'app', id::text, '', '', 'MTN-GH', 'TELECEL-GH', 'GHS', '2026-11-23', 'NORMAL', 'MOCK', "
-      "'COMPLETED', 'EXECUTING', id::text, now(), now(), kind::settlement_kind, parent, 233241234567, "
+      "'COMPLETED', 'EXECUTING', id::text, now(), now(), kind::settlement_kind, ('operator_' || "
+      "kind)::settlement_flow, parent, 233241234567, "
       "233201234567, id, id, "
       "500 "
       "from (values ('" +

@@ -43,20 +43,23 @@ using Change = void (*)(Settlement&, Draw&);
 const std::vector<Change> changes{
     [](Settlement& s, Draw& d) { s.caller = d.text(); },
     [](Settlement& s, Draw& d) { s.order.obligation_id = d.text(); },
-    [](Settlement& s, Draw& d) { s.order.from_bank = d.text(); },
-    [](Settlement& s, Draw& d) { s.order.to_bank = d.text(); },
+    [](Settlement& s, Draw& d) {
+      s.order.flow = flow_rows.at(d.below(flow_rows.size())).flow;
+      for (Party* side : {&s.order.payer, &s.order.payee})
+        *side = {.bank = stays_inside(s.order) ? "" : d.text(),
+                 .phone = d.phone(),
+                 .id = {IdType::IBAN, d.no() ? "" : "SN08SN0100152000048500003035"},
+                 .name = d.text()};
+      (collects(s.order) ? s.order.payee : s.order.payer).account = {d.id()};
+    },
     [](Settlement& s, Draw& d) { s.order.amount.currency = *currency_from(d.no() ? "XOF" : "GHS"); },
     [](Settlement& s, Draw& d) { s.order.priority = d.one_of(Priority::URGENT); },
     [](Settlement& s, Draw& d) { s.order.method = d.one_of(Method::MOCK); },
     [](Settlement& s, Draw& d) { s.order.metadata = d.text(); },
     [](Settlement& s, Draw& d) { s.order.purpose = d.text(); },
-    [](Settlement& s, Draw& d) { s.order.kind = d.one_of(OrderKind::repayment); },
     [](Settlement& s, Draw& d) { s.order.parent = {d.id()}; },
-    [](Settlement& s, Draw& d) { s.order.payer_phone = d.phone(); },
-    [](Settlement& s, Draw& d) { s.order.payee_phone = d.phone(); },
     [](Settlement& s, Draw& d) { s.order.named_operator = d.no(); },
     [](Settlement& s, Draw& d) { s.order.tried = d.text(); },
-    [](Settlement& s, Draw& d) { s.order.account = {d.id()}; },
     [](Settlement& s, Draw& d) { s.order.job = {d.id()}; },
     [](Settlement& s, Draw& d) { s.fee = d.number(); },
     [](Settlement& s, Draw& d) { s.payee_pays_fee = d.no(); },

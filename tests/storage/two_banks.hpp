@@ -31,8 +31,8 @@ struct BooksOfWriter : WriterOverPostgres {
     return {.idempotency_key = key,
             .request_digest = {static_cast<std::uint8_t>(minor), static_cast<std::uint8_t>(minor >> 8)},
             .order = {.obligation_id = "ob-" + key,
-                      .from_bank = "ABIDCIAB",
-                      .to_bank = "DAKRSNDA",
+                      .payer = {.bank = "ABIDCIAB"},
+                      .payee = {.bank = "DAKRSNDA"},
                       .amount = {minor, *currency_from(currency)},
                       .settlement_date = "2026-11-20"}};
   }

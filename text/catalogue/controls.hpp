@@ -1,5 +1,5 @@
-// Texts of the controls: two people, daily sums, shares, and breaks about money. text/catalogue/general.hpp says how
-// one is written.
+// Texts of the controls: two people, daily sums, shares, and breaks about money. text/catalogue/general.hpp
+// says how one is written.
 #pragma once
 #include "text/say.hpp"
 

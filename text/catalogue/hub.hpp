@@ -1,4 +1,5 @@
-// Texts about the hub of a payment scheme, and its settlements. text/catalogue/general.hpp says how one is written.
+// Texts about the hub of a payment scheme, and its settlements. text/catalogue/general.hpp says how one is
+// written.
 #pragma once
 #include "text/say.hpp"
 

@@ -1,5 +1,5 @@
-// Texts about connections to banks, and about payments that a bank does not take. text/catalogue/general.hpp says how
-// one is written.
+// Texts about connections to banks, and about payments that a bank does not take. text/catalogue/general.hpp
+// says how one is written.
 #pragma once
 #include "text/say.hpp"
 

@@ -137,8 +137,8 @@ class Core {
       s.idempotency_key.assign(o.key.data(), o.key.size());
       std::copy_n(o.key.begin(), 32, s.request_digest.begin());
       s.order = {.obligation_id = "OB-" + s.idempotency_key.substr(0, 16),
-                 .from_bank = text_of(o.from),
-                 .to_bank = text_of(o.to),
+                 .payer = {.bank = text_of(o.from)},
+                 .payee = {.bank = text_of(o.to)},
                  .amount = {o.amount, *currency_from("XOF")},
                  .settlement_date = ""};  // none: today
       s.trace_id = "1b60853ed4ef2bb364a982a1c569b7ad";

@@ -26,22 +26,24 @@ double decision_us() {
   const Currency ghs = *currency_from("GHS");
   LedgerBatch batch;
   const auto open = [&](const Account& account) {
-    return book.open_account({ids()}, {.account = account}, batch).account.id;
+    return book.accounts.open_account({ids()}, {.account = account}, batch).account.id;
   };
   for (const WalletRail& rail : rails)
     open({.kind = AccountKind::nostro, .bank = rail.operators[0], .currency = ghs});
   OpenSettlements::Item item{.connector = "mtn"};
   item.order.order = {
+      .payee = {.account = open(
+                    {.kind = AccountKind::wallet, .phone = PhoneNumber(233'551'112'223), .currency = ghs})},
       .amount = {500, ghs},
       .metadata = R"({"device":"till-3"})",
-      .kind = OrderKind::collection,
-      .account = open({.kind = AccountKind::wallet, .phone = PhoneNumber(233'551'112'223), .currency = ghs})};
+      .flow = Flow::collection};
   constexpr unsigned decided = 50'000;
   const auto begun = now_us();
   for (unsigned i = 0; i < decided; ++i) {
     item.id = {ids()};
-    item.order.order.payer_phone = PhoneNumber(233'240'000'000 + i % 10'000);
-    ensure(book.open("bench", item, batch).settlement->status == Status::EXECUTING, "the payment is taken");
+    item.order.order.payer.phone = PhoneNumber(233'240'000'000 + i % 10'000);
+    ensure(book.orders.open("bench", item, batch).settlement->status == Status::EXECUTING,
+           "the payment is taken");
     if (i % 1'000 == 0) batch = {};
   }
   return static_cast<double>(now_us() - begun) / decided;

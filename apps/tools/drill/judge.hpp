@@ -1,5 +1,5 @@
-// The drill's verdict. It compares the ledger with itself and with the bank's log (storage/check/verify.hpp), and
-// both with what the clients wrote down.
+// The drill's verdict. It compares the ledger with itself and with the bank's log (storage/check/verify.hpp),
+// and both with what the clients wrote down.
 #pragma once
 #include "apps/tools/drill/history.hpp"
 #include "apps/tools/drill/site.hpp"

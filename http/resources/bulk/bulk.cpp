@@ -1,4 +1,5 @@
-// Files of payments: approve them, watch them, and get their results. http/resources/bulk/bulk_upload.cpp reads a new one.
+// Files of payments: approve them, watch them, and get their results. http/resources/bulk/bulk_upload.cpp
+// reads a new one.
 #include "text/catalogue/bulk.hpp"
 
 #include "formats/workbook.hpp"

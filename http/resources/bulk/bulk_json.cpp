@@ -74,7 +74,7 @@ const std::string& title_of(const BulkError& error, const BulkJob& job) {
 
 const std::string& operator_of(const BulkItem& item) {
   if (!item.payment || item.row.operator_code == in_house) return item.row.operator_code;
-  return (*item.payment)->order.to_bank;
+  return (*item.payment)->order.payee.bank;
 }
 
 std::string message_of(const BulkError& error, const BulkJob& job, Lang lang) {

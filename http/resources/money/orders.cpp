@@ -32,8 +32,8 @@ SettlementOrder order_of(OrderIn& in) {
 /// A client of another participant sends orders only with its own bank as payer.
 std::optional<Refusal> not_its_own(const Call& call, const OrderIn& in) {
   const auto& own = call.only_bank();
-  if (own.empty() || one_bank(in.order.from_bank, own)) return std::nullopt;
-  return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", call.caller(), in.order.from_bank),
+  if (own.empty() || one_bank(in.order.payer.bank, own)) return std::nullopt;
+  return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", call.caller(), in.order.payer.bank),
                  own == no_bank ? say("participant_no_bank") : verbatim(own)};
 }
 
@@ -199,12 +199,10 @@ Task retry(Call& call) {
     desk.ask<SettlementFound>(
         &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
           const Settlement& s = found.settlement;
-          if (!found.found || (!t.only_bank.empty() && !one_bank(t.only_bank, s.order.from_bank)))
+          if (!found.found || (!t.only_bank.empty() && !one_bank(t.only_bank, s.order.payer.bank)))
             return t.refuse(nothing_here(say("no_such_settlement")));
           // Not what failed at an operator: another one may have collected it since.
-          const bool of_a_client = s.order.kind == OrderKind::settlement ||
-                                   (s.order.kind == OrderKind::collection && !at_operators(s.order));
-          if (!of_a_client || (s.status != Status::FAILED && s.status != Status::ROLLED_BACK))
+          if (!pays_obligation(s.order) || (s.status != Status::FAILED && s.status != Status::ROLLED_BACK))
             return t.refuse(settled::problem_of(
                 Refusal{Errc::illegal_transition, "path:id", say("no_retry", id.text(), to_string(s.status)),
                         say("ended_unpaid")},

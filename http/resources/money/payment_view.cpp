@@ -20,11 +20,11 @@ void append_order(std::string& out, const Settlement& first) {
   append_json_member(out, "type", payment_type(order));
   append_amount(out, "amount", first, order.amount.minor);
   append_json_member(out, "currency", order.amount.currency.code());
-  append_json_nullable(out, "payer_msisdn", order.payer_phone ? order.payer_phone.text() : "");
-  append_json_nullable(out, "payee_msisdn", order.payee_phone ? order.payee_phone.text() : "");
-  if (order.payee_party) {
-    append_json_member(out, "payee_id_type", to_string(order.payee_party.type));
-    append_json_member(out, "payee_id", order.payee_party.id);
+  append_json_nullable(out, "payer_msisdn", order.payer.phone ? order.payer.phone.text() : "");
+  append_json_nullable(out, "payee_msisdn", order.payee.phone ? order.payee.phone.text() : "");
+  if (order.payee.id) {
+    append_json_member(out, "payee_id_type", to_string(order.payee.id.type));
+    append_json_member(out, "payee_id", order.payee.id.id);
   }
   append_json_nullable(out, "reference", order.obligation_id);
   append_json_nullable(out, "description", order.purpose);
@@ -46,7 +46,7 @@ void append_links(std::string& out, SettlementId id) {
 /// The newest settlement of a kind: after a refusal, another operator may have taken the payment.
 const Settlement* newest_leg(const PaymentView& payment, OrderKind kind) {
   const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(),
-                               [&](const Settlement& leg) { return leg.order.kind == kind; });
+                               [&](const Settlement& leg) { return leg.order.kind() == kind; });
   return at == payment.legs.rend() ? nullptr : &*at;
 }
 
@@ -60,10 +60,10 @@ std::string waits_for(const Settlement& leg, Lang lang) {
 void append_failure(std::string& out, const PaymentView& payment, Lang lang) {
   append_json_name(out, "failure");
   const auto failed = std::find_if(payment.legs.rbegin(), payment.legs.rend(), [](const Settlement& leg) {
-    return leg.order.kind != OrderKind::repayment && !leg.failure_code.empty();
+    return leg.order.flow != Flow::repayment && !leg.failure_code.empty();
   });
   const Settlement& last = last_leg(payment);
-  const bool paid = last.status == Status::COMPLETED && last.order.kind != OrderKind::reversal;
+  const bool paid = last.status == Status::COMPLETED && !reverses(last.order);
   if (paid || !payment_ended(payment) || failed == payment.legs.rend())
     out += "null";
   else
@@ -99,7 +99,7 @@ void append_fee(std::string& out, const Settlement& s, bool payee_pays) {
 
 /// The settlement that has the fee and the refunds.
 const Settlement& own_leg(const PaymentView& payment) {
-  return *newest_leg(payment, payment.legs.at(0).order.kind);
+  return *newest_leg(payment, payment.legs.at(0).order.kind());
 }
 
 void append_refunded_and_legs(std::string& out, const PaymentView& payment, Lang lang) {
@@ -117,9 +117,9 @@ void append_refunded_and_legs(std::string& out, const PaymentView& payment, Lang
 }  // namespace
 
 std::string_view payment_type(const SettlementOrder& order) {
-  if (order.kind == OrderKind::payout) return "disburse";
-  if (order.kind == OrderKind::repayment) return "refund";
-  return order.payee_phone ? "transfer" : "collect";
+  if (order.flow == Flow::disbursement || order.flow == Flow::to_another_house) return "disburse";
+  if (order.flow == Flow::repayment) return "refund";
+  return order.flow == Flow::operator_collection ? "transfer" : "collect";
 }
 
 bool payment_ended(const PaymentView& payment) {
@@ -129,7 +129,7 @@ bool payment_ended(const PaymentView& payment) {
 
 const Settlement& last_leg(const PaymentView& payment) {
   const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(),
-                               [](const Settlement& leg) { return leg.order.kind != OrderKind::repayment; });
+                               [](const Settlement& leg) { return leg.order.flow != Flow::repayment; });
   return at == payment.legs.rend() ? payment.legs.at(0) : *at;
 }
 
@@ -158,9 +158,9 @@ void append_payment(std::string& out, const PaymentView& payment, Lang lang) {
   append_json_member(out, "id", first.id.text());
   append_state(out, payment, lang);
   append_order(out, first);
-  append_json_nullable(out, "payer_operator", in ? in->order.from_bank : "");
-  append_json_nullable(out, "payee_operator", on ? on->order.to_bank : first.order.to_bank);
-  append_json_nullable(out, "account", first.order.account ? first.order.account.text() : "");
+  append_json_nullable(out, "payer_operator", in ? in->order.payer.bank : "");
+  append_json_nullable(out, "payee_operator", on ? on->order.payee.bank : first.order.payee.bank);
+  append_json_nullable(out, "account", named_account(first.order) ? named_account(first.order).text() : "");
   append_fee(out, own, own.payee_pays_fee);
   append_json_time(out, "created_at", first.created_at);
   append_json_time(out, "ended_at", payment_ended(payment) ? last_leg(payment).finalized_at : 0);
@@ -179,7 +179,7 @@ void append_payment_status(std::string& out, const PaymentView& payment, Lang la
 
 const Settlement* refund_in(const PaymentView& payment, SettlementId id) {
   const auto at = std::find_if(payment.legs.begin(), payment.legs.end(), [&](const Settlement& leg) {
-    return leg.id == id && leg.order.kind == OrderKind::repayment;
+    return leg.id == id && leg.order.flow == Flow::repayment;
   });
   return at == payment.legs.end() ? nullptr : &*at;
 }
@@ -193,7 +193,7 @@ void append_refund_receipt(std::string& out, SettlementId payment, const Settlem
   append_json_member(out, "status", "INITIATED");
   append_amount(out, "amount", refund, order.amount.minor);
   append_json_member(out, "currency", order.amount.currency.code());
-  append_json_member(out, "payee_msisdn", order.payee_phone.text());
+  append_json_member(out, "payee_msisdn", order.payee.phone.text());
   append_json_nullable(out, "reason", order.purpose);
   append_json_nullable(out, "waiting", waits_for(refund, lang));
   append_json_time(out, "created_at", refund.created_at);
@@ -213,8 +213,8 @@ void append_refund(std::string& out, const PaymentView& payment, const Settlemen
   append_order(out, refund);
   append_json_nullable(out, "reason", refund.order.purpose);
   append_json_nullable(out, "payer_operator", "");
-  append_json_nullable(out, "payee_operator", refund.order.to_bank);
-  append_json_nullable(out, "account", refund.order.account.text());
+  append_json_nullable(out, "payee_operator", refund.order.payee.bank);
+  append_json_nullable(out, "account", named_account(refund.order).text());
   append_fee(out, refund, own_leg(payment).payee_pays_fee);
   append_json_time(out, "created_at", refund.created_at);
   append_json_time(out, "ended_at", refund.finalized_at);
@@ -236,10 +236,9 @@ void append_leg(std::string& out, const Settlement& leg, Lang lang) {
   const SettlementOrder& order = leg.order;
   out += '{';
   append_json_member(out, "id", leg.id.text());
-  append_json_member(out, "kind", to_string(order.kind));
+  append_json_member(out, "kind", to_string(order.kind()));
   append_state(out, leg, lang);
-  append_json_nullable(out, "operator",
-                       order.kind == OrderKind::collection ? order.from_bank : order.to_bank);
+  append_json_nullable(out, "operator", outer_party(order).bank);
   append_json_nullable(out, "connector", leg.connector);
   append_amount(out, "amount", leg, order.amount.minor);
   append_json_member(out, "currency", order.amount.currency.code());

@@ -200,7 +200,7 @@ Task cancel_payment(Call& call) {
 /// What the customer has paid: after a refusal, another operator may have collected it.
 SettlementId collected(const PaymentView& payment) {
   for (const Settlement& leg : payment.legs)
-    if (leg.order.kind == OrderKind::collection && leg.status == Status::COMPLETED) return leg.id;
+    if (collects(leg.order) && leg.status == Status::COMPLETED) return leg.id;
   return payment.legs.at(0).id;  // the ledger says why it cannot be refunded
 }
 

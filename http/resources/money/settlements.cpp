@@ -51,7 +51,8 @@ bool flag_filter(Call& call, const Query& query, const char* name) {
 /// The filters of a list of settlements and of its sums.
 ListSettlements read_filters(Call& call, const Query& query) {
   ListSettlements question;
-  question.kinds = {OrderKind::settlement, OrderKind::collection, OrderKind::payout, OrderKind::reversal};
+  question.flows =
+      flows_where([](const FlowRow& row) { return row.carrier != Carrier::ledger && !row.gives_back; });
   question.status = query["status"];
   check_statuses(call, question.status);
   question.bank = bank_filter(call, query, "bank");
@@ -136,7 +137,7 @@ Task ask_first(SettlementId id, Task next) {
   return [id, next = std::move(next)](Desk desk, const TicketPtr& ticket) {
     desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, ticket,
                               [=](Ticket& t, const SettlementFound& found) {
-                                if (found.found && one_bank(found.settlement->order.from_bank, t.only_bank))
+                                if (found.found && one_bank(found.settlement->order.payer.bank, t.only_bank))
                                   return next(desk, ticket);
                                 t.refuse(nothing_here(say("not_paid_by_your_bank")));
                               });

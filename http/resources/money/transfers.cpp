@@ -32,16 +32,15 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   append_json_member(out, "transfer_id", transfer_id(s));
   append_json_member(out, "id", s.id.text());
   append_json_member(out, "status", as_opened ? public_state(s.opened_as) : public_state(s));
-  const bool leaves = to_another_house(s.order);
-  append_json_member(out, "sender_msisdn", leaves ? s.order.payer_phone.text() : s.order.from_bank);
-  append_json_member(out, "receiver_msisdn", leaves ? s.order.payee_phone.text() : s.order.to_bank);
+  append_json_member(out, "sender_msisdn", s.order.payer.phone ? s.order.payer.phone.text() : "");
+  append_json_member(out, "receiver_msisdn", s.order.payee.phone ? s.order.payee.phone.text() : "");
   append_json_member(out, "amount", format_amount(s.order.amount.minor, currency));
   append_json_member(out, "currency", currency.code());
   append_json_member(out, "fee",
                      format_amount(failed || (!as_opened && s.compensated_by) ? 0 : s.fee, currency));
   append_json_member(out, "fee_paid_by", s.payee_pays_fee ? "receiver" : "sender");
   if (!s.order.purpose.empty()) append_json_member(out, "purpose", s.order.purpose);
-  if (s.order.kind == OrderKind::refund) append_json_member(out, "refund_of", s.order.parent.text());
+  if (s.order.flow == Flow::refund) append_json_member(out, "refund_of", s.order.parent.text());
   if (!as_opened) append_json_member(out, "refunded", format_amount(s.refunded, currency));
   append_json_time(out, "created_at", s.created_at);
   append_json_name(out, "failure");
@@ -93,7 +92,7 @@ void send(Call& call, NewOrders& orders) {
                 call.request.body,
                 {"transfer_id", "sender_msisdn", "receiver_msisdn", "amount", "currency", "purpose"},
                 [&](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
-                  SettlementOrder order{.kind = OrderKind::transfer};
+                  SettlementOrder order{.flow = Flow::transfer};
                   if (const auto id = fields.text("transfer_id", false)) {
                     if (const auto uuid = uuid_from(*id))
                       order.obligation_id = to_string(*uuid);
@@ -101,15 +100,13 @@ void send(Call& call, NewOrders& orders) {
                       fields.refuse("transfer_id", {Errc::invalid_value, "", say("not_a_uuid", excerpt(*id)),
                                                     say("uuid_form")});
                   }
-                  if (const auto phone = read_wallet_number(fields, "sender_msisdn", true, call.plans))
-                    order.from_bank = phone.text();
-                  if (const auto phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans))
-                    order.to_bank = phone.text();
+                  order.payer.phone = read_wallet_number(fields, "sender_msisdn", true, call.plans);
+                  order.payee.phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans);
                   if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
                   order.purpose = fields.line("purpose", false, 1, 140).value_or("");
-                  if (!order.to_bank.empty() && order.from_bank == order.to_bank)
-                    errors.push_back({Errc::same_bank, "/receiver_msisdn", say("same_wallet", order.to_bank),
-                                      say("two_numbers")});
+                  if (order.payee.phone && order.payer.phone == order.payee.phone)
+                    errors.push_back({Errc::same_bank, "/receiver_msisdn",
+                                      say("same_wallet", order.payee.phone.text()), say("two_numbers")});
                   return order;
                 }));
   if (!in) return;
@@ -134,7 +131,7 @@ void refund(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_object<SettlementOrder>(
                               call.request.body, {"amount", "currency", "reason"},
                               [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-                                SettlementOrder order{.kind = OrderKind::refund};
+                                SettlementOrder order{.flow = Flow::refund};
                                 if (fields.find("amount", false) || fields.find("currency", false))
                                   if (const auto money = read_amount(fields, read_currency(fields)))
                                     order.amount = *money;
@@ -149,8 +146,8 @@ void refund(Call& call, NewOrders& orders) {
 ListSettlements transfers(const Call& call) {
   ListSettlements question;
   question.only_owner = call.client().only_owner();
-  question.kinds = {OrderKind::transfer, OrderKind::refund};
-  question.to_other_houses = true;
+  question.flows = {Flow::transfer, Flow::refund, Flow::to_another_house};
+  question.by_phone = true;
   return question;
 }
 
@@ -178,17 +175,18 @@ Task show_transfer(Call& call) {
   const auto uuid = transfer_in_path(call);
   if (!uuid) return {};
   auto by_own_id = transfers(call);
-  by_own_id.kinds = {OrderKind::transfer};  // a refund has the transfer_id of its transfer
+  by_own_id.flows = {Flow::transfer, Flow::to_another_house};  // a refund has the transfer_id of its transfer
   by_own_id.obligation_id = to_string(*uuid);
   by_own_id.limit = 1;
   return [id = SettlementId{*uuid}, by_own_id, caller = call.caller()](Desk desk, const TicketPtr& ticket) {
-    desk.ask<SettlementFound>(
-        &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
-          if (found.found && owns(t, found.settlement) &&
-              (stays_inside(found.settlement->order.kind) || to_another_house(found.settlement->order)))
-            return show_one(t, found.settlement);
-          show_by_own_id(desk, ticket, by_own_id, caller);
-        });
+    desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, ticket,
+                              [=](Ticket& t, const SettlementFound& found) {
+                                if (found.found && owns(t, found.settlement) &&
+                                    (stays_inside(found.settlement->order) ||
+                                     found.settlement->order.flow == Flow::to_another_house))
+                                  return show_one(t, found.settlement);
+                                show_by_own_id(desk, ticket, by_own_id, caller);
+                              });
   };
 }
 

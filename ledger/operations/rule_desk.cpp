@@ -1,7 +1,7 @@
-// Rules: settlement windows, calendars and profiles of banks. Each change becomes a version of a record.
+#include "ledger/operations/rule_desk.hpp"
+
 #include "domain/bank.hpp"
 #include "domain/rules/rule_records.hpp"
-#include "ledger/ledger_book.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <algorithm>
@@ -63,32 +63,24 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 }
 }  // namespace
 
-RecordsFound LedgerBook::change_record(const ChangeRecord& request, LedgerBatch& batch) {
+RecordsFound RuleDesk::change_record(const ChangeRecord& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   auto changed = records_.change(request, now, core_, batch);
   if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
   return changed;
 }
 
-RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch,
-                                       const PastSettlement& past) {
-  const Record* open = request.approve ? records_.records().proposed(request.kind, request.name) : nullptr;
-  if (open && !open->removed()) {
-    const Record proposal = *open;  // the decision adds a version
-    if (request.kind == funding_type.name) return approve_funding(request, proposal, batch);
-    if (request.kind == account_terms_type.name) return approve_terms(request, proposal, batch);
-    if (request.kind == break_closing_type.name) return approve_closing(request, proposal, past, batch);
-  }
+RecordsFound RuleDesk::decide_record(const DecideRecord& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   risk_.rules_may_change();
-  operators_.clear();  // the next payment reads them again
+  ways_.forget_operators();
   auto decided = records_.decide(request, now, core_, batch);
   if (is_rule(request.kind)) rules_ = rules_from(records_.records());
   if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
   return decided;
 }
 
-RulesFound LedgerBook::change_rules(const ChangeRules& request, LedgerBatch& batch) {
+RulesFound RuleDesk::change_rules(const ChangeRules& request, LedgerBatch& batch) {
   const auto change = change_of(rules_, records_.records(), request);
   if (!change) return {rules_, change.refusal()};
   const ChangeRecord record{.caller = request.caller,

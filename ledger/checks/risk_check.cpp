@@ -1,15 +1,13 @@
-// Payments that rules against fraud hold or refuse.
-#include "ledger/ledger_book.hpp"
-#include "text/catalogue/general.hpp"
-#include "text/catalogue/risk.hpp"
+#include "ledger/checks/risk_check.hpp"
 
-#include <algorithm>
+#include "domain/settlements/kinds.hpp"
+#include "text/catalogue/risk.hpp"
 
 namespace settled {
 
-std::optional<LedgerBook::Assessed> LedgerBook::assess_risk(Settlement& s, const Admission& admission) {
+std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const Admission& admission) {
   if (!has_risk(s.order) || !risk_.has_rules(records_.records(), s.created_at)) return std::nullopt;
-  Assessed found{.payment = risk_payment(s.order, s.created_at, phone_of(s.order.account))};
+  Assessed found{.payment = risk_payment(s.order, s.created_at, phone_of(named_account(s.order)))};
   const auto verdict = risk_.judge(found.payment, tier_of_payer(found.payment));
   if (verdict.fired.empty()) return found;
   found.event = explained(verdict);
@@ -27,7 +25,7 @@ std::optional<LedgerBook::Assessed> LedgerBook::assess_risk(Settlement& s, const
   return found;
 }
 
-OrdersTried LedgerBook::try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs) {
+OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs) {
   const Micros now = settings_.clock();
   OrdersTried answer{.verdicts = {}, .tried = request.tried ? request.tried : std::make_shared<RiskBook>()};
   RiskBook& tried = *answer.tried;
@@ -38,13 +36,13 @@ OrdersTried LedgerBook::try_orders(const TryOrders& request, std::vector<RiskPai
   answer.verdicts.reserve(request.orders.size());
   for (const SettlementOrder& order : request.orders) {
     auto& said = answer.verdicts.emplace_back();
-    const Settlement s = with_known_accounts(order);
-    said.held = held_because(s);
-    if (auto refusal = suspended_party(s)) {
+    const Settlement s = screener_.with_known_accounts(order);
+    said.held = screener_.held_because(s);
+    if (auto refusal = screener_.suspended_party(s)) {
       said.refusal = std::move(*refusal);
     } else if (has_rules && has_risk(order)) {
-      auto payment = risk_payment(order, now, phone_of(order.account));
-      payment.asker = asker_of(accounts().owner(accounts().find(s.debit_account)));
+      auto payment = risk_payment(order, now, phone_of(named_account(order)));
+      payment.asker = asker_of(core_.accounts().owner(core_.accounts().find(s.debit_account)));
       const auto verdict = risk_.try_after(tried, payment, tier_of_payer(payment));
       if (verdict.action == RiskRule::Action::refuse) said.refusal = {Errc::risk_refused, "", why(verdict)};
       if (verdict.action == RiskRule::Action::hold && said.held.empty()) said.held = why(verdict);
@@ -53,35 +51,24 @@ OrdersTried LedgerBook::try_orders(const TryOrders& request, std::vector<RiskPai
   return answer;
 }
 
-std::int64_t LedgerBook::tier_of_payer(const RiskPayment& payment) const {
+std::int64_t RiskCheck::tier_of_payer(const RiskPayment& payment) const {
   const AccountRow* wallet =
-      payment.payer ? accounts().wallet(payment.payer, payment.amount.currency) : nullptr;
+      payment.payer ? core_.accounts().wallet(payment.payer, payment.amount.currency) : nullptr;
   return wallet ? wallet->tier() : 0;
 }
 
-void LedgerBook::end_undecided(Released& released, LedgerBatch& batch) {
-  const Micros now = settings_.clock();
-  std::vector<SettlementPtr> late;
-  for (const SettlementId id : waiting_.under_review())
-    if (const SettlementPtr& s = open_.at(id); held_by_rule(s) && s->next_cut_off <= now) late.push_back(s);
-  std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
-  for (const SettlementPtr& s : late)
-    released.ended.push_back(
-        fail_waiting(s, {Errc::expired, "", say_risk("risk_undecided", rfc3339(s->next_cut_off))}, batch));
-}
-
-std::optional<RiskPair> LedgerBook::perhaps_new_pair(const SettlementOrder& order) {
+std::optional<RiskPair> RiskCheck::perhaps_new_pair(const SettlementOrder& order) {
   if (!has_risk(order)) return std::nullopt;
   const Micros now = settings_.clock();
   if (!risk_.has_rules(records_.records(), now) || !risk_.asks_for_new_payee(order.amount))
     return std::nullopt;
-  const auto payment = risk_payment(order, now, phone_of(order.account));
+  const auto payment = risk_payment(order, now, phone_of(named_account(order)));
   if (!payment.payer || !payment.payee) return std::nullopt;
   return RiskPair{payment.payer, payment.payee};
 }
 
-PhoneNumber LedgerBook::phone_of(AccountId account) const {
-  const AccountRow* row = account ? accounts().find(account) : nullptr;
+PhoneNumber RiskCheck::phone_of(AccountId account) const {
+  const AccountRow* row = account ? core_.accounts().find(account) : nullptr;
   return row && row->kind == AccountKind::wallet ? row->phone() : PhoneNumber();
 }
 }  // namespace settled

@@ -1,21 +1,22 @@
-// Decisions of two people about one settlement.
+#include "ledger/operations/two_people.hpp"
+
+#include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "ledger/ledger_book.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/json/json_text.hpp"
-#include "text/time.hpp"
-
-#include <algorithm>
 
 namespace settled {
 namespace {
 /// A bank, a customer's wallet with its operator, or the account of our client.
-std::string party(const SettlementOrder& order, PhoneNumber phone, const std::string& bank) {
-  if (phone) return phone.masked() + (bank.empty() ? "" : " at " + bank);
-  return bank.empty() ? order.account.text() : bank;
+std::string party(const SettlementOrder& order, const Party& side) {
+  if (side.id) return side.id.masked() + " at " + side.bank;
+  if (side.phone && !stays_inside(order))
+    return side.phone.masked() + (side.bank.empty() ? "" : " at " + side.bank);
+  const auto named = bank_field(order, side);
+  return named.empty() ? named_account(order).text() : named;
 }
 
 /// What the second person reads and approves by its digest: one fact per line. Only facts that cannot change
@@ -25,10 +26,8 @@ std::string shown_text(const OperatorAction& a, const Settlement& s) {
   if (!a.verdict.empty()) text += " as " + a.verdict;
   if (!s.order.obligation_id.empty()) text += "\nobligation " + s.order.obligation_id;
   text += "\n" + format_amount(s.order.amount.minor, s.order.amount.currency) + ' ' +
-          std::string(s.order.amount.currency.code()) + " from " +
-          party(s.order, s.order.payer_phone, s.order.from_bank) + " to " +
-          (s.order.payee_party ? s.order.payee_party.masked() + " at " + s.order.to_bank
-                               : party(s.order, s.order.payee_phone, s.order.to_bank));
+          std::string(s.order.amount.currency.code()) + " from " + party(s.order, s.order.payer) + " to " +
+          party(s.order, s.order.payee);
   text += "\nstatus " + std::string(to_string(s.status)) + ", sent " + std::to_string(s.attempts) +
           (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
   if (!s.waiting_detail.empty()) text += "\n" + s.waiting_detail;
@@ -42,8 +41,8 @@ ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Ref
 }
 }  // namespace
 
-std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const Settlement& s,
-                                                const BreakHistory& past) const {
+std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const Settlement& s,
+                                               const BreakHistory& past) const {
   const auto id = s.id.text();
   const auto status = to_string(s.status);
   switch (a.kind) {
@@ -60,19 +59,17 @@ std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const S
       return std::nullopt;
     case ActionKind::compensate:
       // These have a refund instead, unless their operator says that it has moved no money.
-      if (stays_inside(s.order.kind) ||
-          ((s.order.kind == OrderKind::collection || s.order.kind == OrderKind::repayment) &&
-           !past.may_be_unpaid && !breaks_.find(Breaks::late_refusal, s.id)))
-        return Refusal{Errc::illegal_transition, "path:id", say("not_for_kind", id, to_string(s.order.kind)),
-                       say("refund_of_transfer")};
+      if (stays_inside(s.order) || ((collects(s.order) || s.order.flow == Flow::repayment) &&
+                                    !past.may_be_unpaid && !breaks_.find(Breaks::late_refusal, s.id)))
+        return Refusal{Errc::illegal_transition, "path:id",
+                       say("not_for_kind", id, to_string(s.order.kind())), say("refund_of_transfer")};
       if (s.compensated_by)
         return Refusal{Errc::already_resolved, "path:id",
                        say("compensated_already", id, s.compensated_by.text())};
       if (s.status != Status::COMPLETED)
         return Refusal{Errc::illegal_transition, "path:id", say("not_paid", id, status),
                        say("a_completed_one")};
-      if (s.order.kind == OrderKind::collection &&
-          (!s.order.account || s.refunded != 0 || opened_after(s.id)->id))
+      if (collects(s.order) && (into_transit(s.order) || s.refunded != 0 || open_.opened_after(s.id)->id))
         return Refusal{Errc::illegal_transition, "path:id", say_control("money_has_moved_on", id),
                        say_control("close_with_difference")};
       return std::nullopt;
@@ -86,8 +83,8 @@ std::optional<Refusal> LedgerBook::does_not_fit(const OperatorAction& a, const S
   return std::nullopt;
 }
 
-ActionAnswered LedgerBook::propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,
-                                   LedgerBatch& batch, const BreakHistory& past) {
+ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,
+                                  LedgerBatch& batch, const BreakHistory& past) {
   const Settlement& s = settlement;
   if (!verdict_allowed(request.kind, request.verdict))
     return {.refusal = {Errc::invalid_value, "/verdict", say("not_allowed", request.verdict),
@@ -112,16 +109,16 @@ ActionAnswered LedgerBook::propose(ActionId id, const ProposeAction& request, co
   return {.action = std::move(a), .settlement = settlement};
 }
 
-std::optional<Refusal> LedgerBook::cannot_approve(const ApproveAction& request, const OperatorAction& a) {
+std::optional<Refusal> TwoPeople::cannot_approve(const ApproveAction& request, const OperatorAction& a) {
   if (auto refusal = cannot_be_second(request.caller, a.requested_by, a.requested_at)) return refusal;
   if (request.digest != a.digest)
     return Refusal{Errc::digest_mismatch, "/digest", say("another_digest"), say("digest_of_action")};
   return std::nullopt;
 }
 
-ActionAnswered LedgerBook::approve(JournalId journal, const ApproveAction& request,
-                                   const SettlementPtr& settlement, LedgerBatch& batch,
-                                   const BreakHistory& past) {
+ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& request,
+                                  const SettlementPtr& settlement, LedgerBatch& batch,
+                                  const BreakHistory& past) {
   const Settlement& s = settlement;
   const OperatorAction a = *pending_action(request);
   auto cannot = cannot_approve(request, a);
@@ -145,15 +142,15 @@ ActionAnswered LedgerBook::approve(JournalId journal, const ApproveAction& reque
   return {};
 }
 
-std::optional<Refusal> LedgerBook::closed_account_of(const Settlement& s) const {
+std::optional<Refusal> TwoPeople::closed_account_of(const Settlement& s) const {
   for (const AccountId id : {s.debit_account, s.credit_account})
-    if (const AccountRow& a = accounts().at(id); a.status != AccountStatus::open)
+    if (const AccountRow& a = core_.accounts().at(id); a.status != AccountStatus::open)
       return Refusal{Errc::account_closed, "", say("account_closed", id.text(), a.bank()),
                      say("reopen_account", id.text())};
   return std::nullopt;
 }
 
-void LedgerBook::record_approval(OperatorAction& a, const std::string& approver, LedgerBatch& batch) {
+void TwoPeople::record_approval(OperatorAction& a, const std::string& approver, LedgerBatch& batch) {
   a.state = ActionState::approved;
   a.approved_by = approver;
   a.approved_at = settings_.clock();
@@ -161,13 +158,13 @@ void LedgerBook::record_approval(OperatorAction& a, const std::string& approver,
 }
 
 // Gives the money of a completed payment back in our ledger.
-ActionAnswered LedgerBook::compensate(JournalId journal, OperatorAction a, const std::string& approver,
-                                      const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
+ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const std::string& approver,
+                                     const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
   const Settlement& s = settlement;
   if (auto refusal = closed_account_of(s)) return refused(a, settlement, std::move(*refusal));
   // If the payee's bank has its account here, the money must still be there.
   const Postings back = reversed(postings(s));
-  if (auto refusal = cannot_post(in_suspense ? without_outside(back) : back)) {
+  if (auto refusal = funds_.cannot_post(in_suspense ? break_desk_.without_outside(back) : back)) {
     refusal->field.clear();  // the approval has no field with the amount
     return refused(a, settlement, std::move(*refusal));
   }
@@ -177,8 +174,8 @@ ActionAnswered LedgerBook::compensate(JournalId journal, OperatorAction a, const
   Settlement compensated = s;
   compensated.compensated_by = journal;
   const SettlementPtr row(std::move(compensated));
-  post_after_suspense(back, journal.uuid, in_suspense ? s.id : SettlementId{}, batch);
-  if (s.order.kind == OrderKind::repayment) batch.repaid.push_back({s.order.parent, -s.order.amount.minor});
+  break_desk_.post_after_suspense(back, journal.uuid, in_suspense ? s.id : SettlementId{}, batch);
+  if (s.order.flow == Flow::repayment) batch.repaid.push_back({s.order.parent, -s.order.amount.minor});
   batch.compensations.push_back({journal, row, a.id, a.reason, a.approved_at});
   core_.event(batch, a.approved_at, "settlement.compensated", row->id.uuid,
               JsonObject{}
@@ -187,28 +184,30 @@ ActionAnswered LedgerBook::compensate(JournalId journal, OperatorAction a, const
                   .text("currency", row->order.amount.currency.code())
                   .text("reason", a.reason)
                   .done());
-  end_break(Breaks::late_refusal, row->id, approver, "the money was given back to the payer", batch);
-  open_successor(row, batch);
+  steps_.end_break(Breaks::late_refusal, row->id.uuid, approver, "the money was given back to the payer",
+                   batch);
+  steps_.open_successor(row, batch);
   return {.action = std::move(a), .settlement = row};
 }
 
 // A party of the order is blocked, or it is fraud: the order ends.
-ActionAnswered LedgerBook::reject_reviewed(OperatorAction a, const std::string& approver,
-                                           const SettlementPtr& s, LedgerBatch& batch) {
-  if (auto refusal = ends_blindly()) return refused(a, s, std::move(*refusal));
+ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& approver,
+                                          const SettlementPtr& s, LedgerBatch& batch) {
+  if (auto refusal = steps_.ends_blindly()) return refused(a, s, std::move(*refusal));
 
   // From here on it cannot fail.
   record_approval(a, approver, batch);
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
   const bool on_behalf = s->phrase.starts_with(R"({"phrase":"beyond_daily_sum")");
   const auto code = held_by_rule(s) || on_behalf ? Errc::risk_refused : Errc::blocked_party;
-  auto failed = fail_waiting(s, {code, "", say("rejected_for_compliance", std::move(why), a.reason)}, batch);
+  auto failed =
+      steps_.fail_waiting(s, {code, "", say("rejected_for_compliance", std::move(why), a.reason)}, batch);
   return {.action = std::move(a), .settlement = std::move(failed)};
 }
 
 // The order is in order: it gets its turn with the next look at the queue.
-ActionAnswered LedgerBook::release_reviewed(OperatorAction a, const std::string& approver,
-                                            const SettlementPtr& s, LedgerBatch& batch) {
+ActionAnswered TwoPeople::release_reviewed(OperatorAction a, const std::string& approver,
+                                           const SettlementPtr& s, LedgerBatch& batch) {
   // There is nothing to check but what `approve` has checked. From here on it cannot fail.
   record_approval(a, approver, batch);
   Settlement released = s;
@@ -220,22 +219,21 @@ ActionAnswered LedgerBook::release_reviewed(OperatorAction a, const std::string&
   core_.event(batch, a.approved_at, event_kind(row->status), row->id.uuid,
               JsonObject{}.text("status", to_string(row->status)).raw("steps", R"(["PENDING"])").done());
   batch.change_again(row, s->status);
-  keep_open(row);
-  passed_.insert(row->id);
+  open_.keep(row);
+  open_.note_released(row->id);
   return {.action = std::move(a), .settlement = row};
 }
 
 // Two people know whether the bank has paid a payment in doubt.
-ActionAnswered LedgerBook::resolve_doubt(OperatorAction a, const std::string& approver,
-                                         const SettlementPtr& s, LedgerBatch& batch) {
+ActionAnswered TwoPeople::resolve_doubt(OperatorAction a, const std::string& approver, const SettlementPtr& s,
+                                        LedgerBatch& batch) {
   // There is nothing to check but what `approve` has checked. From here on it cannot fail.
   record_approval(a, approver, batch);
   auto ended = end_as_decided(a, s, batch);
   return {.action = std::move(a), .settlement = std::move(ended)};
 }
 
-SettlementPtr LedgerBook::end_as_decided(const OperatorAction& a, const SettlementPtr& s,
-                                         LedgerBatch& batch) {
+SettlementPtr TwoPeople::end_as_decided(const OperatorAction& a, const SettlementPtr& s, LedgerBatch& batch) {
   const bool executed = a.verdict == "executed";
   AdvanceSettlement step{.id = s->id, .path = {executed ? Event::confirm : Event::reject}};
   if (executed) {
@@ -244,31 +242,31 @@ SettlementPtr LedgerBook::end_as_decided(const OperatorAction& a, const Settleme
     step.failure_code = to_string(Errc::resolved_not_executed);
     step.failure_detail = say("decided_not_executed", a.requested_by, a.approved_by, a.reason);
   }
-  auto moved = advance(step, batch);
+  auto moved = steps_.advance(step, batch);
   ensure(moved && moved->advanced, "a doubt can be resolved");
   return std::move(moved->settlement);
 }
 
 // The bank has paid although the settlement was ROLLED_BACK: posts the entries after all, and closes the
 // break that reported it.
-ActionAnswered LedgerBook::book_late(OperatorAction a, const std::string& approver,
-                                     const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
+ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approver,
+                                    const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
   const Settlement& s = settlement;
   if (needs_approval(s.order)) {  // its client knows it as failed, so the money goes back to the customer
     record_approval(a, approver, batch);
-    send_back_late_money(settlement, {.answer = {.bank_reference = a.bank_reference}}, batch);
+    steps_.send_back_late_money(settlement, {.answer = {.bank_reference = a.bank_reference}}, batch);
     return {.action = std::move(a), .settlement = batch.changed.back().settlement};
   }
   if (auto refusal = closed_account_of(s)) return refused(a, settlement, std::move(*refusal));
   SettlementPtr next_try;
-  if ((s.order.kind == OrderKind::payout && !s.order.account) || s.order.kind == OrderKind::reversal) {
-    next_try = opened_after(s.id);
+  if (out_of_transit(s.order)) {
+    next_try = open_.opened_after(s.id);
     if (!next_try->id || !holds_nothing(next_try->status))
       return refused(a, settlement,
                      {Errc::illegal_transition, "path:id", say("money_went_back", s.id.text()),
                       say_control("close_with_difference")});
   }
-  if (auto refusal = cannot_post(in_suspense ? without_outside(postings(s)) : postings(s)))
+  if (auto refusal = funds_.cannot_post(in_suspense ? break_desk_.without_outside(postings(s)) : postings(s)))
     return refused(a, settlement, std::move(*refusal));
 
   // From here on it cannot fail.
@@ -282,11 +280,11 @@ ActionAnswered LedgerBook::book_late(OperatorAction a, const std::string& approv
   paid.failure_code.clear();
   set_failure_detail(paid, {});
   if (next_try->id) {
-    end_waiting(next_try, {Errc::cancelled, "", say("paid_after_all", s.id.text())}, batch);
-    end_transit(next_try->id, batch);
+    steps_.end_waiting(next_try, {Errc::cancelled, "", say("paid_after_all", s.id.text())}, batch);
+    steps_.end_transit(next_try->id, batch);
   }
-  post_after_suspense(postings(s), s.id.uuid, in_suspense ? s.id : SettlementId{}, batch);
-  count_repayment(s, batch);
+  break_desk_.post_after_suspense(postings(s), s.id.uuid, in_suspense ? s.id : SettlementId{}, batch);
+  SettlementSteps::count_repayment(s, batch);
   if (!core_.lowering(s).empty()) batch.booked_late.push_back({s.id, now});
   core_.event(batch, now, event_kind(paid.status), s.id.uuid,
               JsonObject{}
@@ -297,36 +295,13 @@ ActionAnswered LedgerBook::book_late(OperatorAction a, const std::string& approv
                   .done());
   SettlementPtr row(std::move(paid));
   batch.changed.push_back({row, s.status});
-  end_break(Breaks::late_success, s.id, a.approved_by, "booked by " + a.id.text() + ": " + a.reason, batch);
-  open_successor(row, batch, true);
+  steps_.end_break(Breaks::late_success, s.id.uuid, a.approved_by,
+                   "booked by " + a.id.text() + ": " + a.reason, batch);
+  steps_.open_successor(row, batch, true);
   return {.action = std::move(a), .settlement = std::move(row)};
 }
 
-Postings LedgerBook::without_outside(const Postings& all) const {
-  Postings inside;
-  for (const Posting& posting : all)
-    if (!debit_normal(accounts().at(posting.account).kind)) inside.add(posting);
-  return inside;
-}
-
-void LedgerBook::post_after_suspense(const Postings& all, const Uuid& journal, SettlementId in_suspense,
-                                     LedgerBatch& batch) {
-  const auto outside = std::find_if(all.begin(), all.end(), [&](const Posting& one) {
-    return debit_normal(accounts().at(one.account).kind);
-  });
-  if (in_suspense && outside != all.end())
-    adjust({.posting = {outside->account, -outside->amount}},
-           adjustment_key(journal == in_suspense.uuid ? "booking" : "compensation", in_suspense), batch);
-  core_.post(all, journal, settings_.clock(), batch);
-}
-
-SettlementPtr LedgerBook::opened_after(SettlementId id) const {
-  const auto at = std::find_if(open_.begin(), open_.end(),
-                               [&](const auto& one) { return one.second->order.parent == id; });
-  return at == open_.end() ? SettlementPtr() : at->second;
-}
-
-ActionAnswered LedgerBook::reject_action(const RejectAction& request, LedgerBatch& batch) {
+ActionAnswered TwoPeople::reject_action(const RejectAction& request, LedgerBatch& batch) {
   const OperatorAction* pending = actions_.find({.action = request.action});
   if (!pending)
     return {.refusal = {Errc::already_resolved, "path:id", say("nothing_to_approve", request.action.text()),

@@ -1,17 +1,15 @@
 // One decision of two people about a list of payments in doubt. The second person approves exactly the list
 // that both have seen. A payment that has changed since then is left out.
-#include "ledger/ledger_book.hpp"
+#include "ledger/operations/two_people.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
-
-#include <algorithm>
 
 namespace settled {
 namespace {
 /// Facts that cannot change while the payment stays in doubt, unless it is sent again.
 std::string line_of(const Settlement& s) {
   return s.id.text() + "  " + format_for_people(s.order.amount.minor, s.order.amount.currency) + " from " +
-         s.order.from_bank + " to " + s.order.to_bank + "\n  " + s.order.obligation_id + ", sent " +
+         s.order.payer.bank + " to " + s.order.payee.bank + "\n  " + s.order.obligation_id + ", sent " +
          std::to_string(s.attempts) + (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
 }
 
@@ -45,8 +43,8 @@ std::optional<Refusal> no_doubt(const Settlement& s) {
 }
 }  // namespace
 
-ActionAnswered LedgerBook::propose_list(ActionId id, const ProposeAction& request,
-                                        const std::vector<SettlementPtr>& rows, LedgerBatch& batch) {
+ActionAnswered TwoPeople::propose_list(ActionId id, const ProposeAction& request,
+                                       const std::vector<SettlementPtr>& rows, LedgerBatch& batch) {
   ActionAnswered answer;
   for (std::size_t i = 0; i < rows.size(); ++i) {
     auto refusal = no_doubt(rows[i]);
@@ -79,19 +77,8 @@ ActionAnswered LedgerBook::propose_list(ActionId id, const ProposeAction& reques
   return answer;
 }
 
-void LedgerBook::end_lists_without_doubt(LedgerBatch& batch) {
-  const auto in_doubt = [&](SettlementId id) {
-    const auto found = open_.find(id);
-    return found != open_.end() && found->second->status == Status::CONFIRMING;
-  };
-  std::vector<OperatorAction> over;
-  for (const auto& [id, list] : actions_.lists())
-    if (std::none_of(list.settlements.begin(), list.settlements.end(), in_doubt)) over.push_back(list);
-  for (OperatorAction& list : over) actions_.supersede(std::move(list), settings_.clock(), core_, batch);
-}
-
-ActionAnswered LedgerBook::approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
-                                        LedgerBatch& batch) {
+ActionAnswered TwoPeople::approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
+                                       LedgerBatch& batch) {
   OperatorAction a = *pending_action(request);
   if (auto refusal = cannot_approve(request, a))
     return {.action = std::move(a), .refusal = std::move(*refusal)};

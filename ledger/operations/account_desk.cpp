@@ -1,12 +1,9 @@
-// Accounts: how one is opened and funded.
+#include "ledger/operations/account_desk.hpp"
+
 #include "domain/access/access.hpp"
-#include "domain/rules/rule_records.hpp"
-#include "ledger/ledger_book.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/json/json_text.hpp"
-
-#include <algorithm>
 
 namespace settled {
 namespace {
@@ -16,19 +13,19 @@ std::int64_t debit_of(const FundAccount& request, const AccountRow& target) {
 }
 }  // namespace
 
-std::optional<Account> LedgerBook::account(AccountId id) const {
-  const auto* row = accounts().find(id);
-  return row ? std::optional(accounts().whole(*row)) : std::nullopt;
+std::optional<Account> AccountDesk::account(AccountId id) const {
+  const auto* row = core_.accounts().find(id);
+  return row ? std::optional(core_.accounts().whole(*row)) : std::nullopt;
 }
 
-AccountChanged LedgerBook::open_account(AccountId id, const OpenAccount& request, LedgerBatch& batch) {
+AccountChanged AccountDesk::open_account(AccountId id, const OpenAccount& request, LedgerBatch& batch) {
   Account a = request.account;
   const auto exists = [&](AccountId other, Text detail) {
-    return AccountChanged{.account = accounts().whole(accounts().at(other)),
+    return AccountChanged{.account = core_.accounts().whole(core_.accounts().at(other)),
                           .refusal = {Errc::account_exists, "", std::move(detail)}};
   };
   if (a.kind == AccountKind::vostro)
-    if (const auto* own = accounts().vostro(a.bank, a.currency))
+    if (const auto* own = core_.accounts().vostro(a.bank, a.currency))
       return exists(own->id, say("vostro_exists", a.bank, a.currency.code(), own->id.text()));
   if (a.kind == AccountKind::nostro && a.is_default)
     if (const auto other = core_.default_nostro(a.currency))
@@ -40,7 +37,7 @@ AccountChanged LedgerBook::open_account(AccountId id, const OpenAccount& request
     return {.account = {},
             .refusal = {Errc::invalid_value, "/kind", say("transit_by_ledger"), say("another_kind")}};
   if (a.kind == AccountKind::wallet)
-    if (const auto* own = accounts().wallet(a.phone, a.currency))
+    if (const auto* own = core_.accounts().wallet(a.phone, a.currency))
       return exists(own->id, say("wallet_exists", a.phone.text(), a.currency.code(), own->id.text()));
   if (!a.owner.empty() && !records_.records().in_force(participant_type.name, a.owner, settings_.clock()))
     return {
@@ -64,8 +61,8 @@ AccountChanged LedgerBook::open_account(AccountId id, const OpenAccount& request
   return terms.empty() ? AccountChanged{.account = a} : propose_terms(request.caller, a, terms, batch);
 }
 
-std::optional<Refusal> LedgerBook::cannot_fund(const FundAccount& request) const {
-  const AccountRow* target = accounts().find(request.account);
+std::optional<Refusal> AccountDesk::cannot_fund(const FundAccount& request) const {
+  const AccountRow* target = core_.accounts().find(request.account);
   const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
     return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
   };
@@ -81,7 +78,7 @@ std::optional<Refusal> LedgerBook::cannot_fund(const FundAccount& request) const
   const auto clearing = core_.house_account(AccountKind::clearing, request.amount.currency);
   if (clearing == request.account)
     return refuse(Errc::invalid_value, "path:id", say("funding_of_clearing"), say("another_account"));
-  const std::int64_t clearing_balance = clearing ? accounts().at(*clearing).balance : 0;
+  const std::int64_t clearing_balance = clearing ? core_.accounts().at(*clearing).balance : 0;
   const auto fits = [](const Result<std::int64_t>& sum) {
     return sum && *sum <= largest_balance && *sum >= -largest_balance;
   };
@@ -94,18 +91,18 @@ std::optional<Refusal> LedgerBook::cannot_fund(const FundAccount& request) const
   return std::nullopt;
 }
 
-std::optional<DailySums::Limit> LedgerBook::funding_limit(const FundAccount& request) const {
+std::optional<DailySums::Limit> AccountDesk::funding_limit(const FundAccount& request) const {
   const auto most = settings_.funding_alone_max(request.amount.currency);
   if (most == largest_balance) return std::nullopt;
   return DailySums::Limit{request.caller.counts_for(), DailySums::funding, most};
 }
 
-bool LedgerBook::needs_second_person(const FundAccount& request) const {
+bool AccountDesk::needs_second_person(const FundAccount& request) const {
   const auto limit = funding_limit(request);
   return limit && request.amount.minor > sums_.left(*limit, request.amount.currency, settings_.clock());
 }
 
-AccountChanged LedgerBook::fund(const FundAccount& request, LedgerBatch& batch) {
+AccountChanged AccountDesk::fund(const FundAccount& request, LedgerBatch& batch) {
   if (auto refusal = cannot_fund(request)) return {.refusal = std::move(*refusal)};
   if (needs_second_person(request)) return propose_funding(request, batch);
   if (const auto limit = funding_limit(request)) sums_.add(*limit, request.amount, settings_.clock(), batch);
@@ -113,13 +110,13 @@ AccountChanged LedgerBook::fund(const FundAccount& request, LedgerBatch& batch) 
   return {.account = *account(request.account), .journal = journal};
 }
 
-JournalId LedgerBook::post_funding(const FundAccount& request, LedgerBatch& batch) {
+JournalId AccountDesk::post_funding(const FundAccount& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   const JournalId journal{settings_.ids()};
   const auto clearing =
       core_.own_account(AccountKind::clearing, request.amount.currency, settings_.ids, now, batch);
-  core_.transfer(request.account, clearing, journal.uuid, debit_of(request, accounts().at(request.account)),
-                 now, batch);
+  core_.transfer(request.account, clearing, journal.uuid,
+                 debit_of(request, core_.accounts().at(request.account)), now, batch);
   batch.fundings.push_back({.journal = journal,
                             .caller = request.caller.client,
                             .idempotency_key = request.idempotency_key,
@@ -138,7 +135,7 @@ JournalId LedgerBook::post_funding(const FundAccount& request, LedgerBatch& batc
   return journal;
 }
 
-AccountChanged LedgerBook::propose_funding(const FundAccount& request, LedgerBatch& batch) {
+AccountChanged AccountDesk::propose_funding(const FundAccount& request, LedgerBatch& batch) {
   const Funding funding{request.account, request.amount, request.reference, request.value_date};
   const Records& records = records_.records();
   const std::string kind(funding_type.name);
@@ -170,14 +167,14 @@ AccountChanged LedgerBook::propose_funding(const FundAccount& request, LedgerBat
   return waits(*records.proposed(kind, name), false);
 }
 
-std::optional<Funding> LedgerBook::funding_to_approve(const DecideRecord& request) const {
+std::optional<Funding> AccountDesk::funding_to_approve(const DecideRecord& request) const {
   if (!request.approve || request.kind != funding_type.name) return std::nullopt;
   const Record* proposal = records_.records().proposed(request.kind, request.name);
   return proposal && !proposal->removed() ? std::optional(funding_from(*proposal)) : std::nullopt;
 }
 
-RecordsFound LedgerBook::approve_funding(const DecideRecord& request, const Record& proposal,
-                                         LedgerBatch& batch) {
+RecordsFound AccountDesk::approve_funding(const DecideRecord& request, const Record& proposal,
+                                          LedgerBatch& batch) {
   const auto funding = funding_from(proposal);
   const FundAccount approved{
       .caller = proposal.changed_by,
@@ -192,5 +189,4 @@ RecordsFound LedgerBook::approve_funding(const DecideRecord& request, const Reco
   if (decided.refusals.empty()) post_funding(approved, batch);
   return decided;
 }
-
 }  // namespace settled

@@ -1,15 +1,16 @@
-// Orders that wait without a hold: for their settlement window, for funds, for room at their bank, or for a
-// decision of two people.
+#include "ledger/operations/order_queue.hpp"
+
 #include "domain/settlements/kinds.hpp"
-#include "ledger/ledger_book.hpp"
+#include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/risk.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
 #include <map>
-#include <string_view>
 #include <tuple>
+#include <unordered_map>
 
 namespace settled {
 namespace {
@@ -41,55 +42,17 @@ class Rooms {
 };
 }  // namespace
 
-std::int64_t LedgerBook::spendable(const AccountRow& account, const Settlement& s) const {
-  const SettlementOrder& order = s.order;
-  // Money that goes back is what the others leave untouched.
-  if (account.kind != AccountKind::nostro || order.kind == OrderKind::reversal) return available(account);
-  const auto free = available(account) - transit_.kept_from(account.id, s.id);
-  if (order.kind != OrderKind::payout || order.owner.empty() || order.job) return free;
-  return shares_.left(order.owner, account.id, free, settings_.operator_share_percent,
-                      core_.owned_by_others(order.owner, account.currency), settings_.clock());
+bool OrderQueue::held(const std::string& connector) const {
+  return connector_hold(records_.records(), connector).held();
 }
 
-void LedgerBook::count_share(const Settlement& s, int sign) {
-  if (s.order.owner.empty() || !at_operators(s.order)) return;
-  shares_.use(s.order.owner, needs_approval(s.order) ? s.debit_account : s.credit_account,
-              sign * s.order.amount.minor, settings_.clock());
-}
-
-const AccountRow* LedgerBook::short_account(const Settlement& s) const {
-  for (const Posting& posting : core_.lowering(s))
-    if (const AccountRow& a = accounts().at(posting.account); spendable(a, s) < size_of(posting)) return &a;
-  return nullptr;
-}
-
-const AccountRow* LedgerBook::account_to_wait_for(const Settlement& s, const AwaitedAccounts& awaited) const {
-  if (const AccountRow* lacking = short_account(s)) return lacking;
-  if (!s.queue_if_short || awaited.empty()) return nullptr;
-  for (const Posting& posting : core_.lowering(s))
-    if (awaited.contains(posting.account, s.order.priority)) return &accounts().at(posting.account);
-  return nullptr;
-}
-
-Text LedgerBook::why_to_wait_for(const AccountRow& account, const Settlement& s) const {
-  return short_account(s) == &account ? insufficient(account, s).detail : say("waits_behind_others");
-}
-
-std::optional<Refusal> LedgerBook::barred(const Settlement& s) const {
-  for (const AccountId id : {s.debit_account, s.credit_account})
-    if (const AccountRow& a = accounts().at(id); a.status != AccountStatus::open)
-      return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
-                     say("closed_while_waiting", id.text(), a.holder_name())};
-  return std::nullopt;
-}
-
-Released LedgerBook::release_waiting(const ReleaseWaiting& request, LedgerBatch& batch) {
+Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch& batch) {
   Released out;
   const Micros now = settings_.clock();
   const bool quarantined = settings_.quarantined();
   AwaitedAccounts awaited;  // by orders that have had their turn in this call
   Rooms rooms(request);
-  for (const SettlementId id : waiting_.in_turn()) {
+  for (const SettlementId id : open_.waiting().in_turn()) {
     const SettlementPtr& waits = open_.at(id);
     // Most orders end here. So the row is copied only afterwards.
     if (waits->release_at > now) continue;
@@ -98,10 +61,10 @@ Released LedgerBook::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       out.bank_is_full = true;
       continue;
     }
-    if (quarantined && on_us(waits)) continue;
+    if (quarantined && on_us(core_, waits)) continue;
     if (!quarantined && waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 &&
         now >= waits->next_cut_off && !held(waits->connector)) {
-      out.ended.push_back(fail_waiting(
+      out.ended.push_back(steps_.fail_waiting(
           waits, {Errc::insufficient_funds, "", say("not_funded_in_time", clock_time(waits->next_cut_off))},
           batch));
       continue;
@@ -131,56 +94,58 @@ Released LedgerBook::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       case Turn::Next::fail:
         // In quarantine the ledger may be older than what the banks have seen. Then only a bank's answer ends
         // an order.
-        if (!quarantined) out.ended.push_back(fail_waiting(s, turn.refusal, batch));
+        if (!quarantined) out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
         break;
     }
   }
-  awaited_ = std::move(awaited);
+  open_.awaited() = std::move(awaited);
   if (!quarantined) end_undecided(out, batch);
-  out.still_waiting = static_cast<std::int64_t>(waiting_.size());
+  out.still_waiting = static_cast<std::int64_t>(open_.waiting().size());
   return out;
 }
 
-LedgerBook::Turn LedgerBook::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
+OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                                      const AwaitedAccounts& awaited) {
   using Next = Turn::Next;
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
-  if (auto refusal = barred(s)) return {.next = Next::fail, .refusal = std::move(*refusal)};
+  if (auto refusal = closed_while_waiting(core_, s))
+    return {.next = Next::fail, .refusal = std::move(*refusal)};
   // Only money that goes back waits without a connector. The next reversal looks for one again.
   if (s.connector.empty()) return {.next = Next::fail, .refusal = no_connector(s.order)};
   // A suspension may end, so the order does not. It holds nothing, and no other order waits behind it.
-  if (auto refusal = suspended_party(s))
+  if (auto refusal = screener_.suspended_party(s))
     return {.next = Next::wait, .waiting = Waiting::window, .why = std::move(refusal->detail)};
-  if (const AccountRow* account = account_to_wait_for(s, awaited)) {
-    if (!s.queue_if_short) return {.next = Next::fail, .refusal = insufficient(*account, s)};
+  if (const AccountRow* account = funds_.account_to_wait_for(s, awaited)) {
+    if (!s.queue_if_short) return {.next = Next::fail, .refusal = funds_.insufficient(*account, s)};
     return {.next = Next::wait,
             .waiting = Waiting::liquidity,
-            .why = why_to_wait_for(*account, s),
+            .why = funds_.why_to_wait_for(*account, s),
             .lacks = account};
   }
   // The list of blocked parties may have changed while the order waited.
-  if (!passed_.contains(s.id))
-    if (auto why = held_because(s); !why.empty()) return {.next = Next::review, .why = std::move(why)};
-  if (auto refusal = on_us(s) ? cannot_receive(s) : std::nullopt)
+  if (!open_.is_released(s.id))
+    if (auto why = screener_.held_because(s); !why.empty())
+      return {.next = Next::review, .why = std::move(why)};
+  if (auto refusal = on_us(core_, s) ? funds_.cannot_receive(s) : std::nullopt)
     return {.next = Next::fail, .refusal = std::move(*refusal)};
-  if (bank_is_full && !on_us(s))
+  if (bank_is_full && !on_us(core_, s))
     return {.next = Next::wait, .waiting = Waiting::bank, .why = say("waits_for_room", s.connector)};
   return {.next = Next::go};
 }
 
-SettlementPtr LedgerBook::release(Settlement s, Micros now, LedgerBatch& batch) {
+SettlementPtr OrderQueue::release(Settlement s, Micros now, LedgerBatch& batch) {
   const Waiting waited_for = s.waiting;
-  lock_and_send(s, now, batch);
+  steps_.lock_and_send(s, now, batch);
   if (!needs_approval(s.order)) risk_.agreed(s);
   core_.event(batch, now, event_kind(s.status), s.id.uuid, released_payload(s, waited_for));
   SettlementPtr row(std::move(s));
-  forget_waiting(row);
-  if (!final_status(row->status)) keep_open(row);
+  open_.forget_waiting(row);
+  if (!final_status(row->status)) open_.keep(row);
   batch.change_again(row, Status::PENDING);
   return row;
 }
 
-void LedgerBook::wait_on(Settlement s, const Turn& turn, Micros now, LedgerBatch& batch) {
+void OrderQueue::wait_on(Settlement s, const Turn& turn, Micros now, LedgerBatch& batch) {
   // How much an account lacks changes with every entry. That alone is not worth a row.
   const bool same_reason = s.waiting == turn.waiting &&
                            (turn.waiting == Waiting::liquidity || turn.why.in(Lang::en) == s.waiting_detail);
@@ -190,24 +155,24 @@ void LedgerBook::wait_on(Settlement s, const Turn& turn, Micros now, LedgerBatch
   core_.event(batch, now, "settlement.waiting", s.id.uuid, waiting_payload(s));
   const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::PENDING);
-  keep_open(row);
+  open_.keep(row);
 }
 
-void LedgerBook::hold_for_review(Settlement s, const Text& why, LedgerBatch& batch) {
+void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& batch) {
   s.status = *next(s.status, Event::validate);
   s.waiting = Waiting::compliance;
   set_waiting_detail(s, why);
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
   const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::PENDING);
-  keep_open(row);
+  open_.keep(row);
 }
 
-Released LedgerBook::plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch) {
+Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
-  const auto& under_review = waiting_.under_review();
+  const auto& under_review = open_.waiting().under_review();
   std::vector<SettlementId> waiting(under_review.begin(), under_review.end());
-  for (const SettlementId id : waiting_.in_turn()) waiting.push_back(id);
+  for (const SettlementId id : open_.waiting().in_turn()) waiting.push_back(id);
   // There may be one for each settlement date. To walk through all of them for each order would take too
   // long.
   using Kind = std::tuple<Currency, Method, std::string_view>;
@@ -234,50 +199,29 @@ Released LedgerBook::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     const auto status = s.status;
     const SettlementPtr row(std::move(s));
     batch.change_again(row, status);
-    keep_open(row);
+    open_.keep(row);
   }
   return {.started = {}, .ended = {}, .still_waiting = static_cast<std::int64_t>(waiting.size())};
 }
 
-void LedgerBook::forget_waiting(const Settlement& s) {
-  waiting_.remove(s);
-  awaited_.remove(s.id);
-  passed_.erase(s.id);
-  drop_open(s.id);
+void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  std::vector<SettlementPtr> late;
+  for (const SettlementId id : open_.waiting().under_review())
+    if (const SettlementPtr& s = open_.at(id); held_by_rule(s) && s->next_cut_off <= now) late.push_back(s);
+  std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
+  for (const SettlementPtr& s : late)
+    released.ended.push_back(steps_.fail_waiting(
+        s, {Errc::expired, "", say_risk("risk_undecided", rfc3339(s->next_cut_off))}, batch));
 }
 
-SettlementPtr LedgerBook::fail_waiting(const Settlement& waiting, const Refusal& refusal,
-                                       LedgerBatch& batch) {
-  auto row = end_waiting(waiting, refusal, batch);
-  open_successor(row, batch);
-  return row;
-}
-
-SettlementPtr LedgerBook::end_waiting(const Settlement& waiting, const Refusal& refusal, LedgerBatch& batch) {
-  Settlement s = waiting;
-  ensure(next(s.status, Event::refuse).has_value(), "only what holds nothing is refused");
-  const Status from = s.status;  // `waiting` may be the row that forget_waiting removes
-  record_failed(s, refusal);
-  core_.event(batch, s.finalized_at, event_kind(s.status), s.id.uuid, failed_payload(s));
-  SettlementPtr row(std::move(s));
-  batch.change_again(row, from);
-  forget_waiting(row);
-  end_doubt(row, batch);
-  return row;
-}
-
-std::optional<Refusal> LedgerBook::ends_blindly() const {
-  if (!settings_.quarantined()) return std::nullopt;
-  return Refusal{Errc::illegal_transition, "", say("no_cancel_in_quarantine"), say("after_quarantine")};
-}
-
-ActionAnswered LedgerBook::cancel(const CancelSettlement& request, LedgerBatch& batch) {
-  const SettlementPtr* found = in_flight(request.id);
+ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& batch) {
+  const SettlementPtr* found = open_.find(request.id);
   if (!found)
     return {.refusal = {Errc::already_resolved, "path:id", say("settlement_ended", request.id.text())}};
   const SettlementPtr s = *found;
-  if (auto refusal = ends_blindly()) return {.settlement = s, .refusal = std::move(*refusal)};
-  if (s->order.kind == OrderKind::reversal)
+  if (auto refusal = steps_.ends_blindly()) return {.settlement = s, .refusal = std::move(*refusal)};
+  if (reverses(s->order))
     return {.settlement = s,
             .refusal = {Errc::illegal_transition, "path:id", say("reversal_stays", request.id.text()),
                         say("order_of_a_client")}};
@@ -293,12 +237,13 @@ ActionAnswered LedgerBook::cancel(const CancelSettlement& request, LedgerBatch& 
 
   // From here on it cannot fail.
   const auto why = say("cancelled_by", request.caller.client, request.reason);
-  if (holds_nothing(s->status)) return {.settlement = fail_waiting(s, {Errc::cancelled, "", why}, batch)};
-  auto ended = advance({.id = s->id,
-                        .path = {Event::cancel},
-                        .failure_code = std::string(to_string(Errc::cancelled)),
-                        .failure_detail = why},
-                       batch);
+  if (holds_nothing(s->status))
+    return {.settlement = steps_.fail_waiting(s, {Errc::cancelled, "", why}, batch)};
+  auto ended = steps_.advance({.id = s->id,
+                               .path = {Event::cancel},
+                               .failure_code = std::string(to_string(Errc::cancelled)),
+                               .failure_detail = why},
+                              batch);
   return {.settlement = std::move(ended->settlement)};
 }
 }  // namespace settled

@@ -1,33 +1,32 @@
-// What a client of the house does in another participant's name: payments, nettings, notices to the hub. Up
-// to a daily sum it acts alone. Above it two people decide.
+#include "ledger/checks/on_behalf.hpp"
+
 #include "domain/access/mandate.hpp"
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "ledger/ledger_book.hpp"
 #include "text/catalogue/controls.hpp"
 
 #include <algorithm>
 
 namespace settled {
 
-const Participant* LedgerBook::participant_with(std::string_view bic) const {
+const Participant* OnBehalf::participant_with(std::string_view bic) const {
   const auto at = std::find_if(participants_.begin(), participants_.end(),
                                [&](const Participant& one) { return one_bank(one.bic, bic); });
   return at == participants_.end() ? nullptr : &*at;
 }
 
-std::string LedgerBook::in_whose_name(const Caller& caller, const Settlement& s) const {
+std::string OnBehalf::in_whose_name(const Caller& caller, const Settlement& s) const {
   if (!caller.participant.empty() || caller.seconded) return {};
   const SettlementOrder& order = s.order;
-  const AccountRow* payer = accounts().find(s.debit_account);
+  const AccountRow* payer = core_.accounts().find(s.debit_account);
   if (!payer) return {};
-  if (payer->kind == AccountKind::wallet) return std::string(accounts().owner(payer));
+  if (payer->kind == AccountKind::wallet) return std::string(core_.accounts().owner(payer));
   // Between banks, the house is the only way in for a bank that has no clients of its own.
-  if (has_window(order)) return participant_with(order.from_bank) ? order.from_bank : std::string();
+  if (has_window(order)) return participant_with(order.payer.bank) ? order.payer.bank : std::string();
   return payer->kind == AccountKind::vostro ? payer->bank() : std::string();
 }
 
-std::optional<DailySums::Limit> LedgerBook::on_behalf_limit(const Caller& caller, Currency currency) const {
+std::optional<DailySums::Limit> OnBehalf::on_behalf_limit(const Caller& caller, Currency currency) const {
   if (const auto own = mandated(records_.records(), caller.client, currency, settings_.clock()))
     return DailySums::Limit{caller.client, DailySums::on_behalf, *own};
   const auto most = settings_.on_behalf_max(currency);
@@ -35,7 +34,7 @@ std::optional<DailySums::Limit> LedgerBook::on_behalf_limit(const Caller& caller
   return DailySums::Limit{caller.counts_for(), DailySums::on_behalf, most};
 }
 
-Text LedgerBook::beyond_daily_sum(const Caller& caller, const std::string& whose, const Money& amount) const {
+Text OnBehalf::beyond_daily_sum(const Caller& caller, const std::string& whose, const Money& amount) const {
   const auto limit = on_behalf_limit(caller, amount.currency);
   if (!limit) return {};
   const auto left = sums_.left(*limit, amount.currency, settings_.clock());
@@ -43,12 +42,12 @@ Text LedgerBook::beyond_daily_sum(const Caller& caller, const std::string& whose
   return say_control("beyond_daily_sum", caller.client, whose, format_for_people(left, amount.currency));
 }
 
-void LedgerBook::count_on_behalf(const Caller& caller, const Money& amount, LedgerBatch& batch) {
+void OnBehalf::count_on_behalf(const Caller& caller, const Money& amount, LedgerBatch& batch) {
   if (const auto limit = on_behalf_limit(caller, amount.currency))
     sums_.add(*limit, amount, settings_.clock(), batch);
 }
 
-RecordsFound LedgerBook::record_notice(const RecordNotice& request, LedgerBatch& batch) {
+RecordsFound OnBehalf::record_notice(const RecordNotice& request, LedgerBatch& batch) {
   const HubNotice& notice = request.notice;
   const Micros now = settings_.clock();
   const ChangeRecord change{.caller = request.caller,

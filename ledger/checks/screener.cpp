@@ -1,33 +1,35 @@
-// Screening. An order may name a party by a number, a BIC or an account. The ledger resolves each to the same
-// party, so that the way of naming it makes no difference.
-#include "domain/access/access.hpp"
+#include "ledger/checks/screener.hpp"
+
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "ledger/ledger_book.hpp"
 #include "text/catalogue/general.hpp"
 
 namespace settled {
 
-std::vector<PaymentSide> LedgerBook::parties_of(const Settlement& s) const {
+std::vector<Screener::PaymentSide> Screener::parties_of(const Settlement& s) const {
   const SettlementOrder& order = s.order;
   std::vector<PaymentSide> parties;
   const auto add = [&](const AccountRow* row, const char* field) {
     if (!row || (row->kind != AccountKind::wallet && row->kind != AccountKind::vostro)) return;
-    Account a = accounts().whole(*row);
+    Account a = core_.accounts().whole(*row);
     parties.push_back({a.phone, std::move(a.bank), std::move(a.name), std::move(a.owner), field});
   };
   const auto field_of = [&](AccountId id, const char* of_transfer, const char* of_settlement) {
-    return id == order.account ? "/account" : stays_inside(order.kind) ? of_transfer : of_settlement;
+    return id == named_account(order) ? "/account" : stays_inside(order) ? of_transfer : of_settlement;
   };
-  add(accounts().find(s.debit_account), field_of(s.debit_account, "/sender_msisdn", "/from_bank"));
-  add(accounts().find(s.credit_account), field_of(s.credit_account, "/receiver_msisdn", "/to_bank"));
-  if (stays_inside(order.kind)) return parties;
-  parties.push_back({.phone = order.payer_phone, .bank = order.from_bank, .field = "/from_bank"});
-  parties.push_back({.phone = order.payee_phone, .bank = order.to_bank, .field = "/to_bank"});
+  add(core_.accounts().find(s.debit_account), field_of(s.debit_account, "/sender_msisdn", "/from_bank"));
+  add(core_.accounts().find(s.credit_account), field_of(s.credit_account, "/receiver_msisdn", "/to_bank"));
+  if (stays_inside(order)) return parties;
+  parties.push_back({.phone = order.payer.phone,
+                     .bank = order.payer.bank,
+                     .name = order.payer.name,
+                     .field = "/from_bank"});
+  parties.push_back(
+      {.phone = order.payee.phone, .bank = order.payee.bank, .name = order.payee.name, .field = "/to_bank"});
   return parties;
 }
 
-Text LedgerBook::listed_party(const PaymentSide& party) const {
+Text Screener::listed_party(const PaymentSide& party) const {
   std::vector<std::string> names{party.name, party.bank};
   if (party.phone) names.push_back(party.phone.text());
   for (const std::string& bic : {party.bank, other_spelling(party.bank)})
@@ -41,20 +43,20 @@ Text LedgerBook::listed_party(const PaymentSide& party) const {
   return {};
 }
 
-Text LedgerBook::held_because(const Settlement& s) const {
+Text Screener::held_because(const Settlement& s) const {
   if (auto why = settings_.held_because(s.order); !why.empty() || !settings_.listed) return why;
   const Currency currency = s.order.amount.currency;
   for (PaymentSide& party : parties_of(s)) {
     // A party outside may have an account here as well, and so a name.
-    const AccountRow* known =
-        party.phone ? accounts().wallet(party.phone, currency) : accounts().vostro(party.bank, currency);
-    if (known && party.name.empty()) party.name = accounts().whole(*known).name;
+    const AccountRow* known = party.phone ? core_.accounts().wallet(party.phone, currency)
+                                          : core_.accounts().vostro(party.bank, currency);
+    if (known && party.name.empty()) party.name = core_.accounts().whole(*known).name;
     if (auto why = listed_party(party); !why.empty()) return why;
   }
   return {};
 }
 
-std::optional<Refusal> LedgerBook::suspended_party(const Settlement& s) const {
+std::optional<Refusal> Screener::suspended_party(const Settlement& s) const {
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))
     if (suspended(rules_, party.bank))
@@ -63,16 +65,15 @@ std::optional<Refusal> LedgerBook::suspended_party(const Settlement& s) const {
   return std::nullopt;
 }
 
-Settlement LedgerBook::with_known_accounts(const SettlementOrder& order) const {
-  Settlement s{.order = order, .debit_account = order.account};
-  if (order.kind != OrderKind::transfer) return s;
-  const auto wallet_of = [&](const std::string& number) {
-    const auto phone = recorded_phone(number);
-    const AccountRow* wallet = phone ? accounts().wallet(phone, order.amount.currency) : nullptr;
+Settlement Screener::with_known_accounts(const SettlementOrder& order) const {
+  Settlement s{.order = order, .debit_account = named_account(order)};
+  if (order.flow != Flow::transfer) return s;
+  const auto wallet_of = [&](PhoneNumber phone) {
+    const AccountRow* wallet = phone ? core_.accounts().wallet(phone, order.amount.currency) : nullptr;
     return wallet ? wallet->id : AccountId{};
   };
-  if (!order.account) s.debit_account = wallet_of(order.from_bank);
-  s.credit_account = wallet_of(order.to_bank);
+  if (!named_account(order)) s.debit_account = wallet_of(order.payer.phone);
+  s.credit_account = wallet_of(order.payee.phone);
   return s;
 }
 }  // namespace settled

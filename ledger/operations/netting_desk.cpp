@@ -1,7 +1,7 @@
-// Netting: many obligations are replaced by one net amount per bank, all or none. The obligations are given
-// by the client, or they are orders that wait here.
+#include "ledger/operations/netting_desk.hpp"
+
 #include "domain/bank.hpp"
-#include "ledger/ledger_book.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
@@ -9,8 +9,7 @@
 #include "text/time.hpp"
 
 #include <algorithm>
-#include <string_view>
-#include <unordered_map>
+#include <map>
 #include <unordered_set>
 
 namespace settled {
@@ -34,7 +33,7 @@ std::vector<Obligation> obligations_of(const std::vector<Settlement>& orders) {
   std::vector<Obligation> obligations;
   obligations.reserve(orders.size());
   for (const auto& s : orders)
-    obligations.push_back({s.id.text(), s.order.from_bank, s.order.to_bank, s.order.amount});
+    obligations.push_back({s.id.text(), s.order.payer.bank, s.order.payee.bank, s.order.amount});
   return obligations;
 }
 
@@ -44,9 +43,15 @@ Refusal nothing_to_net(const NettingWindow& window) {
 }
 }  // namespace
 
-MeansFound LedgerBook::means() const {
+const AccountRow& NettingDesk::vostro_of(std::string_view bank, Currency currency) const {
+  const auto* row = core_.accounts().vostro(bank, currency);
+  ensure(row != nullptr, "a bank that is netted has a vostro");
+  return *row;
+}
+
+MeansFound NettingDesk::means() const {
   MeansFound found;
-  for (const AccountRow& a : accounts().rows()) {
+  for (const AccountRow& a : core_.accounts().rows()) {
     if (a.kind != AccountKind::vostro) continue;
     Means means{.participant = a.bank(), .currency = a.currency};
     if (a.status == AccountStatus::open) {
@@ -60,14 +65,14 @@ MeansFound LedgerBook::means() const {
   return found;
 }
 
-std::vector<Settlement> LedgerBook::waiting_in(const NettingWindow& window, const LedgerBatch& batch) const {
+std::vector<Settlement> NettingDesk::waiting_in(const NettingWindow& window, const LedgerBatch& batch) const {
   std::unordered_set<SettlementId> without_answer;
   for (const OpenedRow& row : batch.opened) without_answer.insert(row.settlement->id);
   std::unordered_set<std::string_view> named;
   for (const std::string& bank : window.banks) named.insert(short_bic(bank));
   const auto takes_part = [&](const std::string& bank) {
     if ((!named.empty() && !named.contains(short_bic(bank))) || suspended(rules_, bank)) return false;
-    const auto* own = accounts().vostro(bank, window.currency);
+    const auto* own = core_.accounts().vostro(bank, window.currency);
     return own && own->status == AccountStatus::open;
   };
   const auto today = rfc3339(settings_.clock()).substr(0, 10);
@@ -76,27 +81,26 @@ std::vector<Settlement> LedgerBook::waiting_in(const NettingWindow& window, cons
     return window.value_date.empty() ? s.order.settlement_date <= today : s.value_date == window.value_date;
   };
   std::vector<Settlement> orders;
-  for (const SettlementId id : waiting_.in_turn()) {
+  for (const SettlementId id : open_.waiting().in_turn()) {
     const Settlement& s = open_.at(id);
-    if (s.order.kind == OrderKind::settlement && s.order.amount.currency == window.currency &&
-        of_the_day(s) && (!window.one_method || s.order.method == window.method) &&
-        takes_part(s.order.from_bank) && takes_part(s.order.to_bank) &&
-        !one_bank(s.order.from_bank, s.order.to_bank) && !without_answer.contains(s.id) &&
-        (passed_.contains(s.id) || held_because(s).empty()))
+    if (s.order.flow == Flow::between_banks && s.order.amount.currency == window.currency && of_the_day(s) &&
+        (!window.one_method || s.order.method == window.method) && takes_part(s.order.payer.bank) &&
+        takes_part(s.order.payee.bank) && !one_bank(s.order.payer.bank, s.order.payee.bank) &&
+        !without_answer.contains(s.id) && (open_.is_released(s.id) || screener_.held_because(s).empty()))
       orders.push_back(s);
   }
   std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
   return orders;
 }
 
-NettingWindowFound LedgerBook::netting_window(const NettingWindow& window) const {
+NettingWindowFound NettingDesk::netting_window(const NettingWindow& window) const {
   const auto orders = waiting_in(window, {});
   if (orders.empty()) return {.obligations = {}, .means = {}, .refusal = nothing_to_net(window)};
   return {.obligations = obligations_of(orders), .means = means().means, .refusal = {}};
 }
 
 // The rules that an order has to pass when it comes in.
-std::optional<Refusal> LedgerBook::barred(const BookNetting& request) const {
+std::optional<Refusal> NettingDesk::barred(const BookNetting& request) const {
   if (request.by_window) return std::nullopt;  // its orders have passed them
   for (std::size_t i = 0; i < request.obligations.size(); ++i) {
     const auto& o = request.obligations[i];
@@ -110,25 +114,26 @@ std::optional<Refusal> LedgerBook::barred(const BookNetting& request) const {
   for (const auto& o : request.obligations)
     for (const std::string* bank : {&o.from, &o.to})
       if (settings_.listed && screened.insert(*bank).second)
-        if (auto why = held_because({.order = {.from_bank = *bank, .amount = o.amount}}); !why.empty())
+        if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
+            !why.empty())
           return Refusal{Errc::blocked_party, "/obligations", std::move(why), say("unblocked_bank")};
   return std::nullopt;
 }
 
-std::map<Currency, std::int64_t> LedgerBook::netted_on_behalf(const DryRun& plan, std::string& whose) const {
+std::map<Currency, std::int64_t> NettingDesk::netted_on_behalf(const DryRun& plan, std::string& whose) const {
   std::map<Currency, std::int64_t> sums;
   for (const auto& position : plan.netting.multilateral)
-    if (position.net < 0 && participant_with(position.participant)) {
+    if (position.net < 0 && on_behalf_.participant_with(position.participant)) {
       sums[position.currency] = must_add(sums[position.currency], -position.net);
       whose = position.participant;
     }
   return sums;
 }
 
-std::optional<Refusal> LedgerBook::why_infeasible(const DryRun& plan, bool by_window) const {
+std::optional<Refusal> NettingDesk::why_infeasible(const DryRun& plan, bool by_window) const {
   const std::string field = by_window ? "/window" : "/obligations";
   for (const DryRunLine& line : plan.lines) {
-    const auto* own = accounts().vostro(line.participant, line.currency);
+    const auto* own = core_.accounts().vostro(line.participant, line.currency);
     if (!own)
       return Refusal{Errc::unknown_bank, field, say("no_vostro_in", line.participant, line.currency.code()),
                      say("bank_with_vostro")};
@@ -151,7 +156,7 @@ std::optional<Refusal> LedgerBook::why_infeasible(const DryRun& plan, bool by_wi
   return std::nullopt;
 }
 
-NettingBooked LedgerBook::book_netting(JournalId journal, const BookNetting& request, LedgerBatch& batch) {
+NettingBooked NettingDesk::book_netting(JournalId journal, const BookNetting& request, LedgerBatch& batch) {
   std::vector<Settlement> orders;
   if (request.by_window) {
     orders = waiting_in(request.window, batch);
@@ -171,12 +176,13 @@ NettingBooked LedgerBook::book_netting(JournalId journal, const BookNetting& req
   const auto on_behalf =
       request.by_window ? std::map<Currency, std::int64_t>() : netted_on_behalf(*plan, whose);
   for (const auto& [currency, sum] : on_behalf)
-    if (auto why = beyond_daily_sum(request.caller, whose, {sum, currency}); !why.empty())
+    if (auto why = on_behalf_.beyond_daily_sum(request.caller, whose, {sum, currency}); !why.empty())
       return {
           .refusal = {Errc::forbidden, "/obligations", std::move(why), say_control("own_key_or_mandate")}};
 
   // From here on it cannot fail.
-  for (const auto& [currency, sum] : on_behalf) count_on_behalf(request.caller, {sum, currency}, batch);
+  for (const auto& [currency, sum] : on_behalf)
+    on_behalf_.count_on_behalf(request.caller, {sum, currency}, batch);
   const Micros now = settings_.clock();
   std::vector<SettlementPtr> ended;
   auto owed = obligations;
@@ -213,14 +219,14 @@ NettingBooked LedgerBook::book_netting(JournalId journal, const BookNetting& req
 
 // Each order settles like one on us. All credits come before all debits. So on the way no balance falls below
 // both its first and its last value, and only the net needs funds.
-std::vector<SettlementPtr> LedgerBook::settle_netted(JournalId journal, std::vector<Settlement> orders,
-                                                     Micros at, LedgerBatch& batch) {
+std::vector<SettlementPtr> NettingDesk::settle_netted(JournalId journal, std::vector<Settlement> orders,
+                                                      Micros at, LedgerBatch& batch) {
   std::vector<LedgerCore::JournalPosting> postings;
   postings.reserve(2 * orders.size());
   for (Settlement& s : orders) {
-    s.credit_account = vostro_of(s.order.to_bank, s.order.amount.currency).id;
+    s.credit_account = vostro_of(s.order.payee.bank, s.order.amount.currency).id;
     s.connector = netting_connector;
-    walk_on_us(s, at);
+    SettlementSteps::walk_on_us(s, at);
     postings.push_back({s.id.uuid, {s.credit_account, -s.order.amount.minor}});
   }
   for (const Settlement& s : orders) postings.push_back({s.id.uuid, {s.debit_account, s.order.amount.minor}});
@@ -232,8 +238,8 @@ std::vector<SettlementPtr> LedgerBook::settle_netted(JournalId journal, std::vec
                 netted_payload(s, open_.at(s->id)->waiting, journal));
     batch.change_again(s, Status::PENDING);
     batch.netted.push_back({s->id, s->credit_account});
-    forget_waiting(s);
-    end_doubt(s, batch);
+    open_.forget_waiting(s);
+    steps_.end_doubt(s, batch);
     ended.push_back(s);
   }
   return ended;

@@ -1,6 +1,8 @@
 // Changes of an account. A credit line makes money available without an entry, and a tier changes limits. So
 // in production each waits for a second person; all else holds at once.
-#include "ledger/ledger_book.hpp"
+#include "domain/records/decisions.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "ledger/operations/account_desk.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/json/json_text.hpp"
@@ -20,13 +22,13 @@ JsonObject& add_terms(JsonObject& json, const Account& a) {
 }
 }  // namespace
 
-Result<Account> LedgerBook::changed(const ChangeAccount& request) const {
-  const AccountRow* row = accounts().find(request.id);
+Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
+  const AccountRow* row = core_.accounts().find(request.id);
   const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
     return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
   };
   if (!row) return refuse(Errc::unknown_account, "path:id", say("no_account", request.id.text()));
-  Account a = accounts().whole(*row);
+  Account a = core_.accounts().whole(*row);
   const auto show = [&](std::int64_t minor) { return format_for_people(minor, a.currency); };
   a.status = account_status_from(request.status).value_or(a.status);
   // Payments and fundings rely on these accounts. One that was closed before this rule may be opened again.
@@ -41,12 +43,12 @@ Result<Account> LedgerBook::changed(const ChangeAccount& request) const {
       return refuse(Errc::invalid_value, "/status", say("account_in_use", show(a.balance), show(a.held)),
                     say("empty_account"));
     // Money that comes in holds nothing before it is there.
-    const auto open = std::find_if(open_.begin(), open_.end(), [&](const auto& one) {
+    const auto open = std::find_if(open_.all().begin(), open_.all().end(), [&](const auto& one) {
       const Settlement& s = one.second;
-      if (holds_nothing(s.status) && s.order.kind != OrderKind::reversal) return false;
+      if (holds_nothing(s.status) && !reverses(s.order)) return false;
       return s.debit_account == a.id || s.credit_account == a.id || s.fee_account == a.id;
     });
-    if (open != open_.end())
+    if (open != open_.all().end())
       return refuse(Errc::invalid_value, "/status", say("account_awaits", open->first.text()),
                     say("account_at_rest"));
   }
@@ -72,7 +74,7 @@ Result<Account> LedgerBook::changed(const ChangeAccount& request) const {
   return a;
 }
 
-AccountTerms LedgerBook::hold_back(Account& after, const Account& before) const {
+AccountTerms AccountDesk::hold_back(Account& after, const Account& before) const {
   AccountTerms terms;
   if (!settings_.two_people) return terms;
   if (after.floor < before.floor && after.floor != no_floor)
@@ -81,7 +83,7 @@ AccountTerms LedgerBook::hold_back(Account& after, const Account& before) const 
   return terms;
 }
 
-void LedgerBook::record_change(const Account& after, const std::string& by, LedgerBatch& batch) {
+void AccountDesk::record_change(const Account& after, const std::string& by, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   JsonObject json, before;
   add_terms(json.text("by", by), after).raw("before", add_terms(before, *account(after.id)).done());
@@ -89,8 +91,8 @@ void LedgerBook::record_change(const Account& after, const std::string& by, Ledg
   core_.change_limits(after, now, batch);
 }
 
-AccountChanged LedgerBook::propose_terms(const Caller& caller, const Account& a, const AccountTerms& terms,
-                                         LedgerBatch& batch) {
+AccountChanged AccountDesk::propose_terms(const Caller& caller, const Account& a, const AccountTerms& terms,
+                                          LedgerBatch& batch) {
   const auto holder =
       a.kind == AccountKind::wallet ? a.phone.text() : std::string(to_string(a.kind)) + ' ' + a.bank;
   const ChangeRecord change{.caller = caller,
@@ -105,7 +107,7 @@ AccountChanged LedgerBook::propose_terms(const Caller& caller, const Account& a,
           .shown = shown_text(*records.proposed(change.kind, change.name), records)};
 }
 
-AccountChanged LedgerBook::change_account(const ChangeAccount& request, LedgerBatch& batch) {
+AccountChanged AccountDesk::change_account(const ChangeAccount& request, LedgerBatch& batch) {
   auto after = changed(request);
   if (!after) return {.refusal = std::move(after.refusal())};
   const auto terms = hold_back(*after, *account(request.id));
@@ -119,10 +121,10 @@ AccountChanged LedgerBook::change_account(const ChangeAccount& request, LedgerBa
                        : propose_terms(request.caller, *after, terms, batch);
 }
 
-RecordsFound LedgerBook::approve_terms(const DecideRecord& request, const Record& proposal,
-                                       LedgerBatch& batch) {
+RecordsFound AccountDesk::approve_terms(const DecideRecord& request, const Record& proposal,
+                                        LedgerBatch& batch) {
   const AccountId id = AccountId::from(proposal.name).value();
-  const auto terms = account_terms_from(proposal, accounts().at(id).currency);
+  const auto terms = account_terms_from(proposal, core_.accounts().at(id).currency);
   auto after = changed(
       {.id = id, .set_floor = terms.floor.has_value(), .floor = terms.floor.value_or(0), .tier = terms.tier});
   if (!after) return {.records = {}, .refusals = {std::move(after.refusal())}};

@@ -1,0 +1,67 @@
+#include "ledger/checks/account_checks.hpp"
+
+#include "text/catalogue/general.hpp"
+
+namespace settled {
+
+Result<AccountId> payer_vostro(const LedgerCore& core, const SettlementOrder& order) {
+  if (const auto* own = core.accounts().vostro(order.payer.bank, order.amount.currency)) return own->id;
+  std::string elsewhere;
+  for (std::uint8_t i = 0; i < Currency::count(); ++i)
+    if (const auto currency = Currency::from_index(i); core.accounts().vostro(order.payer.bank, currency))
+      elsewhere += (elsewhere.empty() ? "" : ", ") + std::string(currency.code());
+  if (!elsewhere.empty())
+    return Refusal{Errc::currency_mismatch, "/currency",
+                   say("no_vostro_in", order.payer.bank, order.amount.currency.code()),
+                   verbatim(std::move(elsewhere))};
+  return Refusal{Errc::unknown_bank, "/from_bank", say("no_vostro", order.payer.bank),
+                 say("bank_with_vostro")};
+}
+
+Result<AccountId> payee_vostro(const LedgerCore& core, const SettlementOrder& order) {
+  const auto* payee = core.accounts().vostro(order.payee.bank, order.amount.currency);
+  if (!payee)
+    return Refusal{Errc::unknown_bank, "/to_bank",
+                   say("no_vostro_in", order.payee.bank, order.amount.currency.code()),
+                   say("bank_with_vostro")};
+  return payee->id;
+}
+
+Result<AccountId> nostro_at(const LedgerCore& core, const std::string& bank, std::string_view field,
+                            const Money& wanted) {
+  const auto nostros = core.nostros(bank, wanted.currency);
+  for (const AccountId id : nostros)
+    if (const auto& a = core.accounts().at(id);
+        a.status == AccountStatus::open && available(a) >= wanted.minor)
+      return id;
+  if (!nostros.empty()) return nostros.front();
+  if (const auto fallback = core.default_nostro(wanted.currency)) return *fallback;
+  return Refusal{Errc::unknown_bank, std::string(field), say("no_nostro", bank, wanted.currency.code()),
+                 say("bank_with_nostro")};
+}
+
+bool on_us(const LedgerCore& core, const Settlement& s) {
+  return !debit_normal(core.accounts().at(s.debit_account).kind) &&
+         !debit_normal(core.accounts().at(s.credit_account).kind);
+}
+
+std::optional<Refusal> too_much_for(const AccountRow& account, const Money& amount) {
+  const auto balance = checked_add(account.balance, amount.minor);
+  if (balance && *balance <= largest_balance) return std::nullopt;
+  return Refusal{Errc::amount_overflow, "/amount", say("balance_too_large", account.holder_name()),
+                 say("balances_up_to", format_amount(largest_balance, amount.currency))};
+}
+
+std::optional<Refusal> closed_while_waiting(const LedgerCore& core, const Settlement& s) {
+  for (const AccountId id : {s.debit_account, s.credit_account})
+    if (const AccountRow& a = core.accounts().at(id); a.status != AccountStatus::open)
+      return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
+                     say("closed_while_waiting", id.text(), a.holder_name())};
+  return std::nullopt;
+}
+
+Refusal no_connector(const SettlementOrder& order) {
+  return {Errc::no_rail, "/to_bank", say("no_connector", order.payee.bank, to_string(order.method)),
+          say("another_connector")};
+}
+}  // namespace settled

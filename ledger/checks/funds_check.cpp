@@ -1,0 +1,117 @@
+#include "ledger/checks/funds_check.hpp"
+
+#include "domain/rules/wallet_limits.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "ledger/checks/account_checks.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+Refusal about(const char* field, Refusal refusal) {
+  refusal.field = field;
+  return refusal;
+}
+}  // namespace
+
+std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
+  const SettlementOrder& order = s.order;
+  // Money that goes back is what the others leave untouched.
+  if (account.kind != AccountKind::nostro || reverses(order)) return available(account);
+  const auto free = available(account) - transit_.kept_from(account.id, s.id);
+  if (order.kind() != OrderKind::payout || order.owner.empty() || order.job) return free;
+  return shares_.left(order.owner, account.id, free, settings_.operator_share_percent,
+                      core_.owned_by_others(order.owner, account.currency), settings_.clock());
+}
+
+void FundsCheck::count_share(const Settlement& s, int sign) {
+  if (s.order.owner.empty() || !at_operators(s.order)) return;
+  shares_.use(s.order.owner, needs_approval(s.order) ? s.debit_account : s.credit_account,
+              sign * s.order.amount.minor, settings_.clock());
+}
+
+const AccountRow* FundsCheck::short_account(const Settlement& s) const {
+  for (const Posting& posting : core_.lowering(s))
+    if (const AccountRow& a = core_.accounts().at(posting.account); spendable(a, s) < size_of(posting))
+      return &a;
+  return nullptr;
+}
+
+const AccountRow* FundsCheck::account_to_wait_for(const Settlement& s, const AwaitedAccounts& awaited) const {
+  if (const AccountRow* lacking = short_account(s)) return lacking;
+  if (!s.queue_if_short || awaited.empty()) return nullptr;
+  for (const Posting& posting : core_.lowering(s))
+    if (awaited.contains(posting.account, s.order.priority)) return &core_.accounts().at(posting.account);
+  return nullptr;
+}
+
+Text FundsCheck::why_to_wait_for(const AccountRow& account, const Settlement& s) const {
+  return short_account(s) == &account ? insufficient(account, s).detail : say("waits_behind_others");
+}
+
+Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s) const {
+  std::int64_t asked = 0;
+  for (const Posting& posting : core_.lowering(s))
+    if (posting.account == account.id) asked = size_of(posting);
+  const Currency currency = account.currency;
+  auto refusal = insufficient_funds(core_.accounts().whole(account), asked);
+  if (available(account) >= asked)
+    refusal.detail =
+        say_control("kept_for_others", account.bank(),
+                    format_for_people(std::max<std::int64_t>(0, spendable(account, s)), currency),
+                    format_for_people(asked, currency));
+  // A file pauses for both kinds of shortage.
+  if (account.kind == AccountKind::nostro && at_operators(s.order) && !s.order.job)
+    refusal.code = Errc::operator_funds;
+  return refusal;
+}
+
+std::optional<Refusal> FundsCheck::cannot_post(const Postings& postings) const {
+  for (const Posting& posting : postings) {
+    const AccountRow& a = core_.accounts().at(posting.account);
+    const auto size = size_of(posting);
+    if (!lowers(a.kind, posting.amount)) {
+      if (auto refusal = too_much_for(a, {size, a.currency})) return refusal;
+    } else if (available(a) < size) {
+      return insufficient_funds(core_.accounts().whole(a), size);
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Refusal> FundsCheck::beyond_senders_tier(const Settlement& s) const {
+  const Money& amount = s.order.amount;
+  const AccountRow& sender = core_.accounts().at(s.debit_account);
+  if (sender.kind != AccountKind::wallet) return std::nullopt;
+  return sends_too_much(wallet_limits(records_.records(), amount.currency, sender.tier(), s.created_at),
+                        sender.tier(), amount);
+}
+
+std::optional<Refusal> FundsCheck::beyond_receivers_tier(const Settlement& s, const char* field) const {
+  const Money& amount = s.order.amount;
+  const AccountRow& receiver = core_.accounts().at(s.credit_account);
+  if (receiver.kind != AccountKind::wallet) return std::nullopt;
+  const auto limits = wallet_limits(records_.records(), amount.currency, receiver.tier(), settings_.clock());
+  auto full = holds_too_much(limits, receiver.tier(), receiver.balance + open_.incoming_to(receiver.id),
+                             amount.minor);
+  return full ? std::optional(about(field, std::move(*full))) : std::nullopt;
+}
+
+std::optional<Refusal> FundsCheck::cannot_receive(const Settlement& s) {
+  const SettlementOrder& order = s.order;
+  const AccountRow& receiver = core_.accounts().at(s.credit_account);
+  if (order.flow == Flow::transfer) {
+    constexpr auto field = "/receiver_msisdn";
+    const bool foreign = !order.owner.empty() && order.owner != order.payee_owner && !order.job;
+    if (foreign && full_wallets_.closed_to(order.owner, receiver.id, settings_.clock()))
+      return about(field, wallet_is_full(receiver.tier()));
+    if (auto refusal = beyond_receivers_tier(s, field)) {
+      if (foreign) full_wallets_.refused(order.owner, receiver.id, settings_.clock());
+      return refusal;
+    }
+  }
+  return on_us(core_, s) ? too_much_for(receiver, order.amount) : std::nullopt;
+}
+}  // namespace settled

@@ -1,0 +1,54 @@
+// Whether accounts can pay an order and take its money: their funds, the shares of participants, the tiers of
+// wallets.
+#pragma once
+#include "ledger/ledger_book_settings.hpp"
+#include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
+#include "ledger/state/record_book.hpp"
+#include "ledger/state/shares.hpp"
+#include "ledger/state/transit.hpp"
+
+namespace settled {
+
+class FundsCheck {
+ public:
+  FundsCheck(const LedgerBookSettings& settings, const LedgerCore& core, const RecordBook& records,
+             const OpenOrders& open, const Transit& transit)
+      : settings_(settings), core_(core), records_(records), open_(open), transit_(transit) {}
+
+  /// What the account has for this order: without what is in transit for others, and within the share of the
+  /// order's participant.
+  std::int64_t spendable(const AccountRow& account, const Settlement& s) const;
+  /// The first account that cannot pay its part of the order; null: all can.
+  const AccountRow* short_account(const Settlement& s) const;
+  /// Whose funds the order has to wait for; null: none. If the order may wait, it also waits for an account
+  /// that `awaited` lists for an order of the same or a higher priority.
+  const AccountRow* account_to_wait_for(const Settlement& s, const AwaitedAccounts& awaited) const;
+  Text why_to_wait_for(const AccountRow& account, const Settlement& s) const;
+  /// REQUIRES: the order lowers this account.
+  Refusal insufficient(const AccountRow& account, const Settlement& s) const;
+  /// Why these entries cannot be posted now: an account lacks funds, or would have too much.
+  std::optional<Refusal> cannot_post(const Postings& postings) const;
+  /// Counts a payment at an operator for its participant's share. `sign`: 1 it uses our funds, -1 it adds to
+  /// them.
+  void count_share(const Settlement& s, int sign);
+
+  /// Is the amount more than the sender's tier may send?
+  std::optional<Refusal> beyond_senders_tier(const Settlement& s) const;
+  /// Is it more than the receiver's tier may hold? `field` names the receiver in a refusal.
+  std::optional<Refusal> beyond_receivers_tier(const Settlement& s, const char* field) const;
+  /// Why the receiver of an order on us cannot take it. The answer depends on another's balance, so this is
+  /// the last check of an order: its sender has the money, and nothing holds it.
+  std::optional<Refusal> cannot_receive(const Settlement& s);
+
+ private:
+  const LedgerBookSettings& settings_;
+  const LedgerCore& core_;
+  const RecordBook& records_;
+  const OpenOrders& open_;
+  const Transit& transit_;
+  OperatorShares shares_;
+  FullWallets full_wallets_;
+};
+
+}  // namespace settled

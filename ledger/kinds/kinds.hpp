@@ -1,0 +1,55 @@
+// Plans a settlement by its flow: whose it is, which way it takes, which accounts it moves, and its fee. Each
+// flow has a file in this folder. A plan changes nothing in the ledger.
+#pragma once
+#include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/way_chooser.hpp"
+
+#include <span>
+
+namespace settled {
+
+/// What a plan may read.
+struct PlanFacts {
+  const LedgerBookSettings& settings;
+  const LedgerCore& core;
+  const RecordBook& records;
+  const OpenOrders& open;
+  const FundsCheck& funds;
+  const WayChooser& ways;
+};
+
+/// A settlement that is being planned.
+struct Draft {
+  Settlement& s;
+  SettlementPtr original = {};                   // the payment that it gives back
+  bool on_us = false;                            // its connector settles in this ledger
+  std::span<const std::string> full_rails = {};  // connectors that have no room for it
+  std::string way = {};                          // the choice of its way with the reasons, for an event
+};
+
+using Objection = std::optional<Refusal>;
+
+/// Completes the settlement, or says why it cannot be made. An account of the house that was never needed
+/// stays empty.
+Objection plan(const PlanFacts& facts, Draft& draft);
+
+Objection plan_between_banks(const PlanFacts& facts, Draft& draft);
+Objection plan_bank_collection(const PlanFacts& facts, Draft& draft);
+Objection plan_bank_payout(const PlanFacts& facts, Draft& draft);
+Objection plan_bank_reversal(const PlanFacts& facts, Draft& draft);
+Objection plan_transfer(const PlanFacts& facts, Draft& draft);
+Objection plan_refund(const PlanFacts& facts, Draft& draft);
+Objection plan_to_another_house(const PlanFacts& facts, Draft& draft);
+Objection plan_collection(const PlanFacts& facts, Draft& draft);
+Objection plan_late_collection(const PlanFacts& facts, Draft& draft);
+Objection plan_repayment(const PlanFacts& facts, Draft& draft);
+Objection plan_disbursement(const PlanFacts& facts, Draft& draft);
+Objection plan_operator_collection(const PlanFacts& facts, Draft& draft);
+Objection plan_operator_payout(const PlanFacts& facts, Draft& draft);
+Objection plan_operator_reversal(const PlanFacts& facts, Draft& draft);
+
+/// Why a repayment that had failed cannot be booked after all: others have taken its place.
+Objection cannot_repay_late(const PlanFacts& facts, const Settlement& repayment,
+                            const Settlement& collection);
+
+}  // namespace settled

@@ -1,0 +1,30 @@
+// The accounts of a transfer, swapped. The fee goes back in proportion.
+#include "domain/wallets/fees.hpp"
+#include "ledger/kinds/plan_steps.hpp"
+#include "text/catalogue/general.hpp"
+
+namespace settled {
+
+Objection plan_refund(const PlanFacts&, Draft& draft) {
+  Settlement& s = draft.s;
+  const Settlement& paid = draft.original;
+  if (auto refusal = claim_refund(s.order, paid, paid.order.payee_owner)) return refusal;
+  if (paid.order.flow != Flow::transfer || paid.status != Status::COMPLETED)
+    return Refusal{Errc::illegal_transition, "path:id",
+                   say("no_refund", paid.id.text(), to_string(paid.order.kind()), to_string(paid.status)),
+                   say("completed_transfer")};
+  if (auto refusal = take_refund_amount(s.order, paid)) return refusal;
+  s.order.parent = paid.id;
+  s.order.payer.phone = paid.order.payee.phone;
+  s.order.payee.phone = paid.order.payer.phone;
+  s.order.obligation_id = paid.order.obligation_id;
+  s.debit_account = paid.credit_account;
+  s.credit_account = paid.debit_account;
+  // The fee goes the other way, too, so the other side of the order bears it.
+  s.fee =
+      -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + s.order.amount.minor);
+  s.payee_pays_fee = !paid.payee_pays_fee;
+  s.fee_account = s.fee == 0 ? AccountId{} : paid.fee_account;
+  return std::nullopt;
+}
+}  // namespace settled

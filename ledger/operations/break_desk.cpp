@@ -1,0 +1,127 @@
+#include "ledger/operations/break_desk.hpp"
+
+#include "domain/settlements/kinds.hpp"
+#include "ledger/settlement_events.hpp"
+#include "text/time.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace settled {
+namespace {
+bool is_verdict(Outcome outcome, const Settlement& s) {
+  return outcome == Outcome::completed || outcome == Outcome::rejected ||
+         (outcome == Outcome::not_found && s.accepted_at == 0 && !abandoned(s));
+}
+}  // namespace
+
+EventNoted BreakDesk::note_event(const NoteEvent& request, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  core_.event(batch, now, request.kind, Uuid{}, request.payload);
+  const auto& notice = request.conflict;
+  if (!notice || breaks_.has_conflict(notice->participant, notice->reference)) return {};
+  const Uuid id = settings_.ids();
+  const BreakSubject about{
+      BreakSubject::Kind::hub_notice, id, notice->participant, notice->reference, "hub", notice->amount};
+  breaks_.open({id}, Breaks::notice_conflict, about, notice->why.in(Lang::en), now, core_, batch);
+  return {};
+}
+
+void BreakDesk::warn_of_failure(BreakId id, const SettlementPtr& settlement, const Text& warning,
+                                LedgerBatch& batch) {
+  breaks_.open(id, Breaks::failure_ahead, subject_of(settlement), warning.in(Lang::en), settings_.clock(),
+               core_, batch);
+}
+
+SettlementPtr BreakDesk::compare_late_answer(
+    BreakId id, const SettlementPtr& settlement, const Attempt& attempt,
+    const std::function<bool(const std::string& kind, const std::string& detail)>& told_before,
+    LedgerBatch& batch) {
+  const Settlement& s = settlement;
+  const auto& answer = attempt.answer;
+  const Micros now = settings_.clock();
+  if (answer.outcome == Outcome::completed && s.status == Status::ROLLED_BACK && needs_approval(s.order))
+    return steps_.send_back_late_money(settlement, attempt, batch);
+  const auto words = s.reference + " (bank reference " +
+                     (answer.bank_reference.empty() ? "unknown" : answer.bank_reference) + ")";
+  const auto open = [&](const char* kind, std::string detail) {
+    if (!told_before(kind, detail))
+      breaks_.open(id, kind, subject_of(s), std::move(detail), now, core_, batch);
+  };
+  const bool charged = s.status == Status::COMPLETED && !s.compensated_by;
+  if (answer.outcome == Outcome::completed && s.status != Status::COMPLETED)
+    open(Breaks::late_success, "the bank says that it executed " + words + ", which ended here as " +
+                                   std::string(to_string(s.status)) + ". No money was moved in the books.");
+  if (answer.outcome == Outcome::rejected && charged)
+    open(Breaks::late_refusal, "the bank says that it refused " + words + ", which is COMPLETED here.");
+  if (answer.outcome == Outcome::not_found && charged)
+    open(Breaks::late_refusal, "the bank does not know " + s.reference + ", which is COMPLETED here.");
+  return {};
+}
+
+void BreakDesk::end_watch(const Settlement& s, const Attempt& attempt, LedgerBatch& batch) {
+  if (!is_verdict(attempt.answer.outcome, s)) return;
+  batch.attempts.push_back({s.id, attempt, {}});
+  core_.event(batch, settings_.clock(), "settlement.inquired", s.id.uuid,
+              advanced_payload(s, {.attempt = attempt}, "[]"));
+  steps_.end_break(Breaks::no_verdict, s.id.uuid, std::string(runtime_client),
+                   "the operator has given its verdict", batch);
+}
+
+std::int64_t BreakDesk::escalate_unknowns(const EscalateUnknowns& request,
+                                          const std::function<BreakId()>& next_id, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  const auto before = breaks_.size();
+  // A payment in doubt counts from the first missing answer. One that the bank has accepted counts from its
+  // send.
+  const auto since = [](const Settlement& s) {
+    return s.unknown_since != 0 ? s.unknown_since : s.last_sent_at;
+  };
+  std::vector<SettlementPtr> late;
+  for (const auto& [id, s] : open_.all())
+    if (s->status == Status::CONFIRMING && since(s) < request.unknown_before &&
+        !incidents_.open_for(s->connector) && !breaks_.find(Breaks::unknown_outcome, id) &&
+        !breaks_.find(Breaks::contradiction, id))
+      late.push_back(s);
+  std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
+  for (const SettlementPtr& s : late)
+    breaks_.open(
+        next_id(), Breaks::unknown_outcome, subject_of(s),
+        (s->unknown_since != 0 ? "no word from the bank about " + s->reference + " since "
+                               : "the bank works on " + s->reference + " and has not ended it; sent at ") +
+            clock_time(since(s)) + ". The funds stay held; nothing is sent again.",
+        now, core_, batch);
+
+  std::map<SettlementId, InTransit> stuck;
+  for (const auto& [leg, money] : transit_.legs())
+    if (money.since < request.unknown_before && !breaks_.find(Breaks::stuck_in_transit, money.first))
+      stuck.emplace(leg, money);
+  for (const auto& [leg, money] : stuck) {
+    // The break belongs to the payment, because the settlement that carries its money changes.
+    const Settlement& about = open_.at(leg);
+    BreakSubject payment = subject_of(about);
+    payment.id = money.first.uuid;
+    breaks_.open(next_id(), Breaks::stuck_in_transit, std::move(payment),
+                 "the money of " + money.first.text() + " has been in transit since " + rfc3339(money.since) +
+                     ". Its " + std::string(to_string(about.order.kind())) + " " + leg.text() + " is " +
+                     std::string(to_string(about.status)) +
+                     (about.waiting_detail.empty() ? "." : ": " + about.waiting_detail),
+                 now, core_, batch);
+  }
+
+  for (const SettlementPtr& s : request.without_verdict)
+    breaks_.open(next_id(), Breaks::no_verdict, subject_of(s),
+                 "we gave " + s->reference + " up at " + rfc3339(s->finalized_at) + ", and " + s->connector +
+                     " has not said since whether the customer paid. It is still asked.",
+                 now, core_, batch);
+  return static_cast<std::int64_t>(breaks_.size() - before);
+}
+
+ActionAnswered BreakDesk::note_break(const NoteBreak& request, LedgerBatch& batch) {
+  if (!breaks_.contains(request.id)) return {.refusal = Breaks::not_open(request.id)};
+
+  // From here on it cannot fail.
+  breaks_.note(request.id, request.caller.client, request.text, settings_.clock(), core_, batch);
+  return {};
+}
+}  // namespace settled

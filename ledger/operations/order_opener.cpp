@@ -1,0 +1,155 @@
+#include "ledger/operations/order_opener.hpp"
+
+#include "domain/settlements/kinds.hpp"
+#include "ledger/bank_reference.hpp"
+#include "ledger/checks/account_checks.hpp"
+#include "ledger/settlement_events.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
+#include "text/json/json_text.hpp"
+#include "text/time.hpp"
+
+namespace settled {
+namespace {
+/// The receipt's members of an order that waits, as JSON without braces.
+std::string opened_note(const Settlement& s) {
+  JsonObject why;
+  why.text("for", to_string(s.waiting)).text("detail", s.waiting_detail);
+  if (s.release_at != 0) why.text("release_at", rfc3339(s.release_at));
+  JsonObject json;
+  json.text("value_date", s.value_date);
+  if (s.next_cut_off != 0) json.text("next_cut_off", rfc3339(s.next_cut_off));
+  json.raw("waiting", why.done());
+  const auto object = json.done();
+  return object.substr(1, object.size() - 2);
+}
+
+/// As the order comes in: PENDING, and not decided yet.
+Settlement new_settlement(const std::string& caller, const OpenSettlements::Item& item, Micros now) {
+  Settlement s;
+  s.id = item.id;
+  s.caller = caller;
+  s.order = item.order.order;
+  s.connector = item.connector;
+  s.reference = bank_reference_of(caller, item.order.idempotency_key);
+  s.trace_id = item.order.trace_id;
+  s.value_date = item.admission.value_date;
+  s.next_cut_off = item.admission.next_cut_off;
+  s.queue_if_short = item.admission.queue_if_short;
+  s.created_at = now;
+  return s;
+}
+}  // namespace
+
+std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& item, Draft& draft) const {
+  Settlement& s = draft.s;
+  if (item.connector.empty() && !at_operators(s.order)) return no_connector(s.order);
+  if (auto refusal = plan(facts_, draft)) return refusal;
+  const AccountTable& accounts = core_.accounts();
+  if (stays_inside(s.order)) s.order.payee_owner = accounts.owner(accounts.find(s.credit_account));
+  for (const AccountId id : {s.debit_account, s.credit_account})
+    if (const auto* a = accounts.find(id); a && a->status != AccountStatus::open)
+      return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
+                     say("account_closed", id.text(), a->holder_name())};
+  return std::nullopt;
+}
+
+std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Settlement& s, Checked& found) {
+  Admission& admission = found.admission;
+  if (admission.refusal.code != Errc::ok) return admission.refusal;
+  // The intake has seen the order's texts. Its parties are known only now.
+  if (auto refusal = screener_.suspended_party(s)) return refusal;
+  if (auto why = settings_.listed || gives_back(s.order) ? screener_.held_because(s) : Text(); !why.empty()) {
+    if (gives_back(s.order)) return Refusal{Errc::blocked_party, "path:id", say_payment("refund_blocked")};
+    admission.waiting = Waiting::compliance;
+    admission.waiting_detail = std::move(why);
+  }
+  found.whose = on_behalf_.in_whose_name(caller, s);
+  if (auto why =
+          found.whose.empty() ? Text() : on_behalf_.beyond_daily_sum(caller, found.whose, s.order.amount);
+      !why.empty() && admission.waiting != Waiting::compliance) {
+    if (s.order.flow == Flow::refund)
+      return Refusal{Errc::forbidden, "path:id", std::move(why), say_control("own_key_or_mandate")};
+    admission.waiting = Waiting::compliance;
+    admission.waiting_detail = std::move(why);
+  }
+  found.risk = risk_check_.assess_risk(s, admission);
+  if (found.risk && found.risk->admission) admission = *found.risk->admission;
+  return std::nullopt;
+}
+
+std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us, Checked& found) {
+  const Waiting waiting = found.admission.waiting;
+  const AccountRow* lacking =
+      waiting == Waiting::no ? funds_.account_to_wait_for(s, open_.awaited()) : nullptr;
+  found.lacking = lacking;
+  found.waits = waiting != Waiting::no || (lacking && (s.queue_if_short || settings_.quarantined()));
+  // A refund counts on its transfer in the commit that opens it, so it is paid now or not at all.
+  if (found.waits && s.order.flow == Flow::refund) {
+    Text why = lacking ? funds_.why_to_wait_for(*lacking, s) : found.admission.waiting_detail;
+    // A participant must not read our balances and lists.
+    if (!s.order.owner.empty())
+      why = verbatim(std::string(to_string(lacking ? Waiting::liquidity : waiting)));
+    return Refusal{Errc::illegal_transition, "", say("refund_would_wait", why), say("refund_later")};
+  }
+  if (found.waits) return open_.waiting().no_room_for(s.caller);
+  return on_us && !lacking && !(found.risk && found.risk->refusal) ? funds_.cannot_receive(s) : std::nullopt;
+}
+
+void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch) {
+  const Admission& admission = found.admission;
+  if (found.risk && found.risk->refusal) {
+    steps_.record_failed(s, *found.risk->refusal);
+  } else if (admission.waiting != Waiting::no) {
+    s.status = admission.waiting == Waiting::compliance ? Status::VALIDATING : Status::PENDING;
+    s.waiting = admission.waiting;
+    set_waiting_detail(s, admission.waiting_detail);
+    s.release_at = admission.release_at;
+  } else if (!found.lacking) {
+    steps_.lock_and_send(s, s.created_at, batch);
+  } else if (found.waits) {
+    s.waiting = Waiting::liquidity;
+    set_waiting_detail(s, funds_.why_to_wait_for(*found.lacking, s));
+    if (s.queue_if_short) open_.awaited().add(s.id, s.order.priority, found.lacking->id);
+  } else {
+    steps_.record_failed(s, funds_.insufficient(*found.lacking, s));
+  }
+}
+
+Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
+                             const SettlementPtr& original) {
+  Settlement s = new_settlement(caller.client, item, settings_.clock());
+  Draft draft{s, original, item.on_us, item.full_rails};
+  Checked found{item.admission};
+  auto refusal = check_accounts(item, draft);
+  if (!refusal) refusal = check_controls(caller, s, found);
+  if (!refusal) refusal = check_funds(s, item.on_us, found);
+  if (refusal) return {.refusal = std::move(*refusal)};
+
+  // From here on it cannot fail.
+  steps_.open_house_accounts(s, batch);
+  begin(s, found, batch);
+  const auto& risk = found.risk;
+  s.opened_as = s.status;
+  s.opened_note = s.waiting == Waiting::no ? "" : opened_note(s);
+  core_.event(batch, s.created_at, event_kind(s.status), s.id.uuid, opened_payload(s));
+  if (!draft.way.empty()) core_.event(batch, s.created_at, routed_event, s.id.uuid, std::move(draft.way));
+  if (risk && !risk->event.empty()) core_.event(batch, s.created_at, assessed_event, s.id.uuid, risk->event);
+  if (risk && s.status != Status::FAILED) risk_.note(as_counted(risk->payment, s));
+  // What two people have to release is not the work of one.
+  if (!found.whose.empty() && s.status != Status::FAILED && s.waiting != Waiting::compliance)
+    on_behalf_.count_on_behalf(caller, s.order.amount, batch);
+  const SettlementPtr row(std::move(s));
+  if (!final_status(row->status)) open_.keep(row);
+  if (row->order.flow == Flow::refund && row->status == Status::COMPLETED) {
+    Settlement given_back = original;
+    given_back.refunded += row->order.amount.minor;
+    batch.change_again(std::move(given_back), Status::COMPLETED);
+  }
+  batch.opened.push_back({.settlement = row,
+                          .idempotency_key = item.order.idempotency_key,
+                          .request_digest = item.order.request_digest});
+  return {.kind = Submission::Kind::accepted, .settlement = row, .refusal = {}};
+}
+}  // namespace settled

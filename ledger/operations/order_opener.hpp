@@ -1,0 +1,66 @@
+// Decides a new order.
+#pragma once
+#include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/on_behalf.hpp"
+#include "ledger/checks/risk_check.hpp"
+#include "ledger/checks/screener.hpp"
+#include "ledger/kinds/kinds.hpp"
+#include "ledger/ledger_book_settings.hpp"
+#include "ledger/operations/settlement_steps.hpp"
+#include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
+#include "ledger/state/risk_book.hpp"
+
+namespace settled {
+
+class OrderOpener {
+ public:
+  OrderOpener(const LedgerBookSettings& settings, LedgerCore& core, OpenOrders& open, RiskBook& risk,
+              const Screener& screener, FundsCheck& funds, OnBehalf& on_behalf, RiskCheck& risk_check,
+              const PlanFacts& facts, SettlementSteps& steps)
+      : settings_(settings),
+        core_(core),
+        open_(open),
+        risk_(risk),
+        screener_(screener),
+        funds_(funds),
+        on_behalf_(on_behalf),
+        risk_check_(risk_check),
+        facts_(facts),
+        steps_(steps) {}
+
+  /// Records a new order: with its hold and the intent to send, as waiting, or as FAILED. A refusal records
+  /// nothing. `original`: the recorded transfer that a refund gives back.
+  /// REQUIRES: the order's idempotency key is new.
+  Submission open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
+                  const SettlementPtr& original = {});
+
+ private:
+  /// What the checks have found of an order that will be recorded.
+  struct Checked {
+    Admission admission;
+    std::string whose = {};  // in whose name a client of the house acts
+    std::optional<RiskCheck::Assessed> risk = {};
+    const AccountRow* lacking = nullptr;  // it waits for this account, or fails
+    bool waits = false;
+  };
+  std::optional<Refusal> check_accounts(const OpenSettlements::Item& item, Draft& draft) const;
+  /// Screening, daily sums and the rules against fraud: each may hold the order for two people.
+  std::optional<Refusal> check_controls(const Caller& caller, Settlement& s, Checked& found);
+  std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
+  /// Gives the order its first state, and its hold if it leaves.
+  void begin(Settlement& s, const Checked& found, LedgerBatch& batch);
+
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
+  OpenOrders& open_;
+  RiskBook& risk_;
+  const Screener& screener_;
+  FundsCheck& funds_;
+  OnBehalf& on_behalf_;
+  RiskCheck& risk_check_;
+  const PlanFacts& facts_;
+  SettlementSteps& steps_;
+};
+
+}  // namespace settled

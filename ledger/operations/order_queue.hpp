@@ -1,0 +1,66 @@
+// Orders that wait without a hold: for their settlement window, for funds, for room at their bank, or for a
+// decision of two people.
+#pragma once
+#include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/screener.hpp"
+#include "ledger/ledger_book_settings.hpp"
+#include "ledger/operations/settlement_steps.hpp"
+#include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
+#include "ledger/state/record_book.hpp"
+#include "ledger/state/risk_book.hpp"
+
+namespace settled {
+
+class OrderQueue {
+ public:
+  OrderQueue(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
+             OpenOrders& open, RiskBook& risk, const Screener& screener, FundsCheck& funds,
+             SettlementSteps& steps)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        open_(open),
+        risk_(risk),
+        screener_(screener),
+        funds_(funds),
+        steps_(steps) {}
+
+  /// Gives each order that waits its turn: the most urgent first, then the oldest. If an account cannot pay
+  /// an order, later orders on the same account wait, too, even if it could pay them.
+  Released release_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
+  /// The windows have changed: gives the orders that wait for one a new time. Releases none.
+  Released plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
+  ActionAnswered cancel(const CancelSettlement& request, LedgerBatch& batch);
+
+ private:
+  /// What the checks say about an order whose turn it is.
+  struct Turn {
+    enum class Next : std::uint8_t { go, wait, review, fail };
+    Next next = Next::go;
+    Waiting waiting = Waiting::no;      // wait: for this
+    Text why;                           // wait and review: for people
+    const AccountRow* lacks = nullptr;  // wait: for funds of this account
+    Refusal refusal;                    // fail
+  };
+  Turn turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
+               const AwaitedAccounts& awaited);
+  /// A connector that people hold lets none of its orders expire.
+  bool held(const std::string& connector) const;
+  SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
+  void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
+  void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch);
+  /// Payments that a rule holds, and about which nobody has decided in time, fail.
+  void end_undecided(Released& released, LedgerBatch& batch);
+
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
+  const RecordBook& records_;
+  OpenOrders& open_;
+  RiskBook& risk_;
+  const Screener& screener_;
+  FundsCheck& funds_;
+  SettlementSteps& steps_;
+};
+
+}  // namespace settled

@@ -1,0 +1,249 @@
+#include "ledger/operations/settlement_steps.hpp"
+
+#include "domain/records/decisions.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "ledger/checks/account_checks.hpp"
+#include "ledger/settlement_events.hpp"
+#include "telemetry/mutant.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/time.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+void wait_no_more(Settlement& s) {
+  s.waiting = Waiting::no;
+  set_waiting_detail(s, {});
+}
+
+/// The payment did not leave, so it waits for its bank. If not one byte left us, this send does not count.
+void take_back_send(Settlement& s, const RailAnswer& answer) {
+  s.waiting = Waiting::bank;
+  set_waiting_detail(
+      s, answer.detail.empty() ? say("not_taken_yet", s.connector) : say("not_sent_yet", answer.detail));
+  if (answer.reached > Reached::nowhere) return;
+  --s.attempts;
+  if (s.sent_at == s.last_sent_at) s.sent_at = s.last_sent_at = 0;
+}
+
+void postpone(Settlement& s, const AdvanceSettlement& step) {
+  s.waiting = Waiting::bank;
+  if (step.next_cut_off != 0) {
+    s.next_cut_off = step.next_cut_off;
+    s.value_date = step.value_date;
+  }
+  if (!step.warning.empty()) set_waiting_detail(s, step.warning);
+}
+
+/// A decision of two people is no call to the bank, but it may bring the bank's reference.
+void take_answer(Settlement& s, const Attempt& attempt) {
+  if (attempt.kind != Attempt::Kind::none) s.last_outcome = to_string(attempt.answer.outcome);
+  if (attempt.answer.outcome == Outcome::accepted && s.accepted_at == 0) s.accepted_at = attempt.ended_at;
+  if (!attempt.answer.bank_reference.empty()) s.bank_reference = attempt.answer.bank_reference;
+}
+
+bool possible(Status from, const std::vector<Event>& path) {
+  for (const Event event : path) {
+    const auto to = next(from, event);
+    if (!to) return false;
+    from = *to;
+  }
+  return true;
+}
+
+/// One transition, with the times and texts that it changes.
+/// REQUIRES: the event is possible in the settlement's state.
+void take_step(Settlement& s, Event event, const AdvanceSettlement& step, Micros now) {
+  if (event == Event::send) {
+    ++s.attempts;
+    s.last_sent_at = now;
+    if (s.sent_at == 0) s.sent_at = now;
+    wait_no_more(s);
+  }
+  if (event == Event::not_sent) take_back_send(s, step.attempt.answer);
+  if (event == Event::postpone) postpone(s, step);
+  if (event == Event::doubt && s.unknown_since == 0) s.unknown_since = now;
+  if (event == Event::doubt && s.last_outcome.empty()) s.last_outcome = to_string(Outcome::unknown);
+  if (event == Event::accept || event == Event::confirm || event == Event::absent) s.unknown_since = 0;
+  if (event == Event::confirm && s.confirmed_at == 0) s.confirmed_at = now;
+  s.status = *next(s.status, event);
+}
+}  // namespace
+
+std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement& step, LedgerBatch& batch) {
+  SettlementPtr* const found = open_.find(step.id);
+  if (!found) return std::nullopt;
+  const Status from = (*found)->status;
+  // These steps were recorded before. The settlement's actor continues from the recorded state.
+  if (!possible(from, step.path)) return SettlementFound{true, *found, false};
+  ensure((*found)->accepted_at == 0 || step.proof.empty(), "what a rail has accepted is never proved absent");
+  ensure(step.path.back() != Event::abandon || needs_approval((*found)->order),
+         "only what holds no money of ours is abandoned");
+
+  // From here on it cannot fail.
+  Settlement s = *found;
+  const Micros now = settings_.clock();
+  std::string steps = "[";
+  for (const Event event : step.path) {
+    take_step(s, event, step, now);
+    steps += (steps.size() > 1 ? ",\"" : "\"") + std::string(to_string(s.status)) + '"';
+  }
+  steps += ']';
+  take_answer(s, step.attempt);
+  if (final_status(s.status)) finish(s, step, now, batch);
+  // In the good case (the first send was executed at once) the settlement's own row has all of the attempt.
+  const bool good_case = s.status == Status::COMPLETED && s.attempts == 1 && from == Status::EXECUTING &&
+                         step.attempt.kind == Attempt::Kind::send;
+  if (step.attempt.kind != Attempt::Kind::none && !good_case)
+    batch.attempts.push_back({s.id, step.attempt, step.proof});
+  if (step.path.back() == Event::postpone)
+    core_.event(batch, now, "settlement.waiting", s.id.uuid, waiting_payload(s));
+  else if (s.status == from && step.attempt.kind == Attempt::Kind::inquiry)
+    core_.event(batch, now, "settlement.inquired", s.id.uuid, advanced_payload(s, step, steps));
+  else
+    core_.event(batch, now, event_kind(s.status), s.id.uuid, advanced_payload(s, step, steps));
+  const SettlementPtr row(std::move(s));
+  batch.changed.push_back({row, from});
+  incidents_.count_step(*found, row, batch);
+  if (final_status(row->status))
+    open_.drop(row->id);
+  else
+    *found = row;
+  if (from == Status::CONFIRMING && row->status != from) end_lists_without_doubt(batch);
+  if (step.contradicts && !breaks_.find(Breaks::contradiction, row->id))
+    breaks_.open({settings_.ids()}, Breaks::contradiction, subject_of(row),
+                 row->connector + " accepted " + row->reference + " at " + clock_time(row->accepted_at) +
+                     ", and now says that it does not know it. The funds stay held; nothing is sent again.",
+                 now, core_, batch);
+  if (!final_status(row->status)) return SettlementFound{true, row, true};
+  end_doubt(row, batch);
+  if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere &&
+      row_of(row->order.flow).tries_elsewhere)
+    if (auto other = try_elsewhere(row, batch); other->id)
+      return SettlementFound{true, row, true, std::move(other)};
+  return SettlementFound{true, row, true, open_successor(row, batch)};
+}
+
+void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micros now, LedgerBatch& batch) {
+  s.finalized_at = now;
+  s.unknown_since = 0;
+  wait_no_more(s);
+  s.failure_code = step.failure_code;
+  s.decline = step.decline;
+  set_failure_detail(s, step.failure_detail);
+  if (s.status == Status::COMPLETED) {
+    core_.end_hold(s, HoldEnd::posted, batch);
+    core_.post(postings(s), s.id.uuid, now, batch);
+    count_repayment(s, batch);
+    if (needs_approval(s.order)) {
+      risk_.agreed(s);
+      funds_.count_share(s, -1);
+    }
+  } else {
+    if (!needs_approval(s.order)) funds_.count_share(s, -1);
+    core_.end_hold(s, step.path.back() == Event::expire ? HoldEnd::expired : HoldEnd::released, batch);
+  }
+}
+
+void SettlementSteps::count_repayment(const Settlement& s, LedgerBatch& batch) {
+  if (s.order.flow == Flow::repayment) batch.repaid.push_back({s.order.parent, s.order.amount.minor});
+}
+
+void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch) {
+  if (on_us(core_, s)) {
+    walk_on_us(s, at);
+    core_.post(postings(s), s.id.uuid, at, batch);
+    return;
+  }
+  s.status = Status::EXECUTING;
+  wait_no_more(s);
+  s.locked_at = s.sent_at = s.last_sent_at = at;
+  s.attempts = 1;
+  if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
+  transit_.holds(s.id, s.credit_account);
+  if (!needs_approval(s.order)) funds_.count_share(s, 1);
+}
+
+// No other bank takes part, so there is no intent to record before and no outcome to wait for. The money
+// moves in this commit, so it is never held.
+void SettlementSteps::walk_on_us(Settlement& s, Micros at) {
+  s.status = Status::FUNDS_LOCKED;
+  for (const Event event : {Event::send, Event::confirm, Event::confirm}) s.status = *next(s.status, event);
+  wait_no_more(s);
+  s.locked_at = s.sent_at = s.last_sent_at = s.confirmed_at = s.finalized_at = at;
+  s.last_outcome = to_string(Outcome::completed);
+}
+
+void SettlementSteps::record_failed(Settlement& s, const Refusal& refusal) {
+  s.status = Status::FAILED;
+  wait_no_more(s);
+  s.failure_code = to_string(refusal.code);
+  set_failure_detail(s, refusal.detail);
+  s.finalized_at = settings_.clock();
+}
+
+void SettlementSteps::open_house_accounts(Settlement& s, LedgerBatch& batch) {
+  const Currency currency = s.order.amount.currency;
+  const auto open = [&](AccountKind kind) {
+    return core_.own_account(kind, currency, settings_.ids, settings_.clock(), batch);
+  };
+  if (!s.credit_account) s.credit_account = open(AccountKind::transit);
+  if (s.fee != 0 && !s.fee_account) s.fee_account = open(AccountKind::fee);
+}
+
+std::optional<Refusal> SettlementSteps::ends_blindly() const {
+  if (!settings_.quarantined()) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "", say("no_cancel_in_quarantine"), say("after_quarantine")};
+}
+
+SettlementPtr SettlementSteps::fail_waiting(const Settlement& waiting, const Refusal& refusal,
+                                            LedgerBatch& batch) {
+  auto row = end_waiting(waiting, refusal, batch);
+  open_successor(row, batch);
+  return row;
+}
+
+SettlementPtr SettlementSteps::end_waiting(const Settlement& waiting, const Refusal& refusal,
+                                           LedgerBatch& batch) {
+  Settlement s = waiting;
+  ensure(next(s.status, Event::refuse).has_value(), "only what holds nothing is refused");
+  const Status from = s.status;  // `waiting` may be the row that forget_waiting removes
+  record_failed(s, refusal);
+  core_.event(batch, s.finalized_at, event_kind(s.status), s.id.uuid, failed_payload(s));
+  SettlementPtr row(std::move(s));
+  batch.change_again(row, from);
+  open_.forget_waiting(row);
+  end_doubt(row, batch);
+  return row;
+}
+
+void SettlementSteps::end_doubt(const Settlement& s, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  if (const OperatorAction* pending = actions_.of(s.id)) actions_.supersede(*pending, now, core_, batch);
+  for (const char* kind : {Breaks::unknown_outcome, Breaks::contradiction, Breaks::failure_ahead})
+    if (breaks_.find(kind, s.id))
+      end_break(kind, s.id.uuid, std::string(runtime_client),
+                "the outcome is known: " + std::string(to_string(s.status)), batch);
+}
+
+void SettlementSteps::end_break(const char* kind, const Uuid& subject, const std::string& by,
+                                const std::string& reason, LedgerBatch& batch) {
+  const BreakId* open = breaks_.find(kind, subject);
+  if (!open) return;
+  const Micros now = settings_.clock();
+  records_.withdraw(break_closing_type.name, open->text(), reason, now, core_, batch);
+  breaks_.close(*open, by, reason, now, core_, batch);
+}
+
+void SettlementSteps::end_lists_without_doubt(LedgerBatch& batch) {
+  const auto in_doubt = [&](SettlementId id) {
+    const SettlementPtr* found = open_.find(id);
+    return found && (*found)->status == Status::CONFIRMING;
+  };
+  std::vector<OperatorAction> over;
+  for (const auto& [id, list] : actions_.lists())
+    if (std::none_of(list.settlements.begin(), list.settlements.end(), in_doubt)) over.push_back(list);
+  for (OperatorAction& list : over) actions_.supersede(std::move(list), settings_.clock(), core_, batch);
+}
+}  // namespace settled

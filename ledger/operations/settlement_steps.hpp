@@ -1,0 +1,99 @@
+// The steps of a recorded settlement up to its end, and the settlement that its end opens. All other
+// operations move money through these.
+#pragma once
+#include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/screener.hpp"
+#include "ledger/kinds/kinds.hpp"
+#include "ledger/ledger_book_settings.hpp"
+#include "ledger/state/breaks.hpp"
+#include "ledger/state/incidents.hpp"
+#include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
+#include "ledger/state/pending_actions.hpp"
+#include "ledger/state/record_book.hpp"
+#include "ledger/state/risk_book.hpp"
+#include "ledger/state/transit.hpp"
+
+namespace settled {
+
+class SettlementSteps {
+ public:
+  SettlementSteps(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, OpenOrders& open,
+                  PendingActions& actions, Breaks& breaks, Transit& transit, Incidents& incidents,
+                  RiskBook& risk, const Screener& screener, FundsCheck& funds, const PlanFacts& facts)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        open_(open),
+        actions_(actions),
+        breaks_(breaks),
+        transit_(transit),
+        incidents_(incidents),
+        risk_(risk),
+        screener_(screener),
+        funds_(funds),
+        facts_(facts) {}
+
+  /// Returns nothing if the settlement is not in flight. Then the store has it.
+  std::optional<SettlementFound> advance(const AdvanceSettlement& step, LedgerBatch& batch);
+  /// In quarantine no person may end an order that waits.
+  std::optional<Refusal> ends_blindly() const;
+
+  // Writes. None of these refuses.
+
+  /// Holds the funds and records the intent to send. An order on us is settled at once.
+  void lock_and_send(Settlement& s, Micros at, LedgerBatch& batch);
+  /// Takes an order on us through all states, without its entries.
+  static void walk_on_us(Settlement& s, Micros at);
+  void record_failed(Settlement& s, const Refusal& refusal);
+  /// Opens the accounts of the house that the settlement needs for the first time.
+  void open_house_accounts(Settlement& s, LedgerBatch& batch);
+  /// `s` was paid. If it is a repayment, its collection counts it.
+  static void count_repayment(const Settlement& s, LedgerBatch& batch);
+  /// An order that holds nothing fails. Its money in transit, if any, goes back.
+  SettlementPtr fail_waiting(const Settlement& waiting, const Refusal& refusal, LedgerBatch& batch);
+  /// The same, but its money does not go anywhere.
+  SettlementPtr end_waiting(const Settlement& waiting, const Refusal& refusal, LedgerBatch& batch);
+  /// Closes what waited for the settlement's end: its break for the doubt, a pending action.
+  void end_doubt(const Settlement& s, LedgerBatch& batch);
+  /// Closes the subject's break of this kind, if it has one, and ends a proposal to close it.
+  void end_break(const char* kind, const Uuid& subject, const std::string& by, const std::string& reason,
+                 LedgerBatch& batch);
+
+  // Chains of settlements (successors.cpp).
+
+  /// `s` has ended, and its money may have to go on: opens the next settlement of the chain, with its hold.
+  /// Returns the one that is in flight now, or an empty one.
+  SettlementPtr open_successor(const SettlementPtr& s, LedgerBatch& batch, bool booked_late = false);
+  /// The money that this settlement carried, if any, has arrived.
+  void end_transit(SettlementId leg, LedgerBatch& batch);
+  SettlementPtr send_back_late_money(const SettlementPtr& ended, const Attempt& attempt, LedgerBatch& batch);
+
+ private:
+  /// Before money that a bank did not take back is sent to it again.
+  static constexpr Micros first_reversal_pause = 5'000'000, reversal_pause = 600'000'000;
+
+  /// Ends the hold, and posts the entries if the bank has paid.
+  void finish(Settlement& s, const AdvanceSettlement& step, Micros at, LedgerBatch& batch);
+  /// Ends each request about a list that has nothing left to decide.
+  void end_lists_without_doubt(LedgerBatch& batch);
+  /// An operator has provably not paid it, and another one may. Empty: there is no other.
+  SettlementPtr try_elsewhere(const SettlementPtr& s, LedgerBatch& batch);
+  /// Opens this order as the settlement that follows `ended`.
+  SettlementPtr open_after(const SettlementPtr& ended, SettlementOrder order, LedgerBatch& batch);
+
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
+  RecordBook& records_;
+  OpenOrders& open_;
+  PendingActions& actions_;
+  Breaks& breaks_;
+  Transit& transit_;
+  Incidents& incidents_;
+  RiskBook& risk_;
+  const Screener& screener_;
+  FundsCheck& funds_;
+  const PlanFacts& facts_;
+};
+
+}  // namespace settled

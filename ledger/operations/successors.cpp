@@ -1,0 +1,121 @@
+// What the ledger opens when a settlement has ended and its money has to go on or back.
+#include "domain/settlements/kinds.hpp"
+#include "ledger/bank_reference.hpp"
+#include "ledger/checks/account_checks.hpp"
+#include "ledger/operations/settlement_steps.hpp"
+#include "ledger/settlement_events.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/json/json_text.hpp"
+
+namespace settled {
+
+SettlementPtr SettlementSteps::open_successor(const SettlementPtr& ended, LedgerBatch& batch,
+                                              bool booked_late) {
+  auto order = successor_of(ended, booked_late);
+  if (order) return open_after(ended, std::move(*order), batch);
+  end_transit(ended->id, batch);
+  return {};
+}
+
+void SettlementSteps::end_transit(SettlementId leg, LedgerBatch& batch) {
+  if (const auto money = transit_.take(leg))
+    end_break(Breaks::stuck_in_transit, money->first.uuid, std::string(runtime_client),
+              "the money has arrived", batch);
+}
+
+SettlementPtr SettlementSteps::try_elsewhere(const SettlementPtr& ended, LedgerBatch& batch) {
+  auto order = next_try_of(ended);
+  Settlement probe;
+  probe.order = order;
+  return facts_.ways.choose_way(probe) ? open_after(ended, std::move(order), batch) : SettlementPtr();
+}
+
+// It cannot fail: the money is in the transit account, and each franc there has one settlement that takes it
+// out.
+SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, SettlementOrder order,
+                                          LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  const std::string key = successor_key(ended);
+  Settlement s;
+  s.id = {settings_.ids()};
+  s.caller = ended->caller;
+  s.order = std::move(order);
+  s.reference = bank_reference_of(s.caller, key);
+  s.trace_id = ended->trace_id;
+  s.value_date = ended->value_date;
+  s.next_cut_off = ended->next_cut_off;
+  s.created_at = now;
+  if (out_of_transit(s.order)) {
+    const AccountId came_to = collects(ended->order) ? ended->debit_account : ended->credit_account;
+    transit_.add(s.id,
+                 transit_.take(ended->id).value_or(InTransit{ended->id, came_to, s.order.amount.minor, now}));
+  }
+  // Money that goes back waits for whatever it needs. Money that cannot be paid on goes back.
+  s.queue_if_short = reverses(s.order);
+  if (at_operators(s.order)) {
+    // Without a way, it is recorded between the accounts where its money is.
+    const bool goes_on = collects(ended->order) && !collects(s.order);
+    s.debit_account = goes_on ? ended->credit_account : ended->debit_account;
+    s.credit_account = goes_on ? ended->debit_account : ended->credit_account;
+  }
+  Draft draft{s};
+  auto refusal = plan(facts_, draft);
+  if (s.fee != 0) open_house_accounts(s, batch);  // the fee schedule may be newer than the first try
+  if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
+  if (!refusal) refusal = closed_while_waiting(core_, s);
+  if (!refusal) refusal = screener_.suspended_party(s);
+  if (!refusal)
+    if (const AccountRow* lacking = funds_.short_account(s)) refusal = funds_.insufficient(*lacking, s);
+  if (!refusal && !reverses(ended->order)) {
+    lock_and_send(s, now, batch);
+  } else if (s.queue_if_short || settings_.quarantined()) {  // its bank may have it already
+    s.waiting = Waiting::bank;
+    set_waiting_detail(s, refusal ? refusal->detail : say("money_not_taken_back", ended->failure_detail));
+    // The first refusal may be a mishap. After that, a bank does not change its mind in seconds.
+    s.release_at = now + (ended->release_at == 0 ? first_reversal_pause : reversal_pause);
+  } else {
+    record_failed(s, *refusal);
+  }
+  s.opened_as = s.status;
+  core_.event(batch, now, event_kind(s.status), s.id.uuid, opened_payload(s));
+  if (!draft.way.empty()) core_.event(batch, now, routed_event, s.id.uuid, std::move(draft.way));
+  SettlementPtr row(std::move(s));
+  batch.opened.push_back({.settlement = row, .idempotency_key = key, .request_digest = {}});
+  if (final_status(row->status)) return open_successor(row, batch);
+  open_.keep(row);
+  return row;
+}
+
+// The customer approved it after we had given it up. The client knows it as EXPIRED, and does not wait for
+// this money.
+SettlementPtr SettlementSteps::send_back_late_money(const SettlementPtr& ended, const Attempt& attempt,
+                                                    LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  Settlement paid = ended;
+  if (!into_transit(paid.order)) {
+    paid.order.flow = Flow::late_collection;
+    Draft draft{paid};
+    plan(facts_, draft);
+  }
+  paid.status = *next(ended->status, Event::book);
+  paid.confirmed_at = paid.finalized_at = now;
+  paid.last_outcome = to_string(Outcome::completed);
+  if (!attempt.answer.bank_reference.empty()) paid.bank_reference = attempt.answer.bank_reference;
+  open_house_accounts(paid, batch);
+  core_.post(postings(paid), paid.id.uuid, now, batch);
+  core_.event(batch, now, event_kind(paid.status), paid.id.uuid,
+              JsonObject{}
+                  .text("status", to_string(paid.status))
+                  .raw("steps", R"(["COMPLETED"])")
+                  .text("words", "the customer paid after the end; the money goes back")
+                  .done());
+  const SettlementPtr row(std::move(paid));
+  batch.changed.push_back({row, ended->status});
+  batch.paid_too_late.push_back({row->id, row->order.flow, row->credit_account});
+  for (const char* kind : {Breaks::late_success, Breaks::no_verdict})
+    end_break(kind, row->id.uuid, std::string(runtime_client), "the money goes back to the customer", batch);
+  if (const OperatorAction* pending = actions_.of(row->id)) actions_.supersede(*pending, now, core_, batch);
+  funds_.count_share(row, -1);
+  return open_successor(row, batch, true);
+}
+}  // namespace settled

@@ -1,0 +1,76 @@
+// Decisions of two people about a settlement, or about a list of payments in doubt.
+#pragma once
+#include "ledger/checks/funds_check.hpp"
+#include "ledger/ledger_book_settings.hpp"
+#include "ledger/operations/break_desk.hpp"
+#include "ledger/operations/settlement_steps.hpp"
+#include "ledger/state/breaks.hpp"
+#include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
+#include "ledger/state/pending_actions.hpp"
+
+namespace settled {
+
+class TwoPeople {
+ public:
+  TwoPeople(const LedgerBookSettings& settings, LedgerCore& core, OpenOrders& open, PendingActions& actions,
+            const Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, BreakDesk& break_desk)
+      : settings_(settings),
+        core_(core),
+        open_(open),
+        actions_(actions),
+        breaks_(breaks),
+        funds_(funds),
+        steps_(steps),
+        break_desk_(break_desk) {}
+
+  /// `settlement` is the recorded one; it need not be in flight.
+  ActionAnswered propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,
+                         LedgerBatch& batch, const BreakHistory& past = {});
+  /// The pending action that the request names; null: there is none.
+  const OperatorAction* pending_action(const ApproveAction& request) const { return actions_.find(request); }
+  ActionAnswered reject_action(const RejectAction& request, LedgerBatch& batch);
+  /// REQUIRES: the request names a pending action, and `settlement` is the recorded one of that action.
+  ActionAnswered approve(JournalId journal, const ApproveAction& request, const SettlementPtr& settlement,
+                         LedgerBatch& batch, const BreakHistory& past = {});
+  /// The same for a list of payments in doubt (two_people_lists.cpp). `rows` are the recorded settlements,
+  /// in the order of the list.
+  ActionAnswered propose_list(ActionId id, const ProposeAction& request,
+                              const std::vector<SettlementPtr>& rows, LedgerBatch& batch);
+  ActionAnswered approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
+                              LedgerBatch& batch);
+
+ private:
+  /// Why this kind of action is not possible in the settlement's state.
+  std::optional<Refusal> does_not_fit(const OperatorAction& action, const Settlement& s,
+                                      const BreakHistory& past = {}) const;
+  /// Not by this person, or not with this digest.
+  static std::optional<Refusal> cannot_approve(const ApproveAction& request, const OperatorAction& action);
+  std::optional<Refusal> closed_account_of(const Settlement& s) const;
+
+  // One function for each kind of action. Each has its own checks and writes.
+  ActionAnswered compensate(JournalId journal, OperatorAction action, const std::string& approver,
+                            const SettlementPtr& s, bool in_suspense, LedgerBatch& batch);
+  ActionAnswered reject_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
+                                 LedgerBatch& batch);
+  ActionAnswered release_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
+                                  LedgerBatch& batch);
+  ActionAnswered resolve_doubt(OperatorAction action, const std::string& approver, const SettlementPtr& s,
+                               LedgerBatch& batch);
+  /// Ends a payment in doubt as two people have decided.
+  SettlementPtr end_as_decided(const OperatorAction& action, const SettlementPtr& s, LedgerBatch& batch);
+  ActionAnswered book_late(OperatorAction action, const std::string& approver, const SettlementPtr& s,
+                           bool in_suspense, LedgerBatch& batch);
+  void record_approval(OperatorAction& action, const std::string& approver, LedgerBatch& batch);
+
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
+  OpenOrders& open_;
+  PendingActions& actions_;
+  const Breaks& breaks_;
+  const FundsCheck& funds_;
+  SettlementSteps& steps_;
+  BreakDesk& break_desk_;
+};
+
+}  // namespace settled

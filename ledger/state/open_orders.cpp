@@ -1,0 +1,60 @@
+#include "ledger/state/open_orders.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// The wallet's owner has asked for it. A transfer counts for its receiver only when it is paid.
+bool comes_to_a_wallet(const SettlementOrder& order) { return order.flow == Flow::collection; }
+}  // namespace
+
+std::vector<SettlementPtr> OpenOrders::oldest_first() const {
+  std::vector<SettlementPtr> all;
+  all.reserve(open_.size());
+  for (const auto& [id, s] : open_) all.push_back(s);
+  std::sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
+  return all;
+}
+
+const SettlementPtr* OpenOrders::find(SettlementId id) const {
+  const auto at = open_.find(id);
+  return at == open_.end() ? nullptr : &at->second;
+}
+
+SettlementPtr* OpenOrders::find(SettlementId id) {
+  const auto at = open_.find(id);
+  return at == open_.end() ? nullptr : &at->second;
+}
+
+SettlementPtr OpenOrders::opened_after(SettlementId id) const {
+  const auto at = std::find_if(open_.begin(), open_.end(),
+                               [&](const auto& one) { return one.second->order.parent == id; });
+  return at == open_.end() ? SettlementPtr() : at->second;
+}
+
+__extension__ __int128 OpenOrders::incoming_to(AccountId wallet) const {
+  const auto at = incoming_.find(wallet);
+  return at == incoming_.end() ? 0 : at->second;
+}
+
+void OpenOrders::keep(const SettlementPtr& s) {
+  waiting_.remove(s);
+  const bool is_new = open_.insert_or_assign(s->id, s).second;
+  if (is_new && comes_to_a_wallet(s->order)) incoming_[s->credit_account] += s->order.amount.minor;
+  if (holds_nothing(s->status)) waiting_.add(s);
+}
+
+void OpenOrders::drop(SettlementId id) {
+  const auto dropped = open_.extract(id);
+  if (!dropped || !comes_to_a_wallet(dropped.mapped()->order)) return;
+  const Settlement& s = dropped.mapped();
+  if ((incoming_.at(s.credit_account) -= s.order.amount.minor) == 0) incoming_.erase(s.credit_account);
+}
+
+void OpenOrders::forget_waiting(const Settlement& s) {
+  waiting_.remove(s);
+  awaited_.remove(s.id);
+  released_.erase(s.id);
+  drop(s.id);
+}
+}  // namespace settled

@@ -1,0 +1,51 @@
+// The settlements that are not final, and among them the orders that wait without a hold.
+#pragma once
+#include "ledger/state/awaited_accounts.hpp"
+#include "ledger/state/waiting_orders.hpp"
+
+#include <unordered_map>
+#include <unordered_set>
+#include <vector>
+
+namespace settled {
+
+class OpenOrders {
+ public:
+  /// `released`: those that two people have released after a review.
+  OpenOrders(WaitingLimits limits, const std::vector<SettlementId>& released)
+      : waiting_(limits), released_(released.begin(), released.end()) {}
+
+  const std::unordered_map<SettlementId, SettlementPtr>& all() const { return open_; }
+  std::vector<SettlementPtr> oldest_first() const;
+  /// Null: it has ended, or never was.
+  const SettlementPtr* find(SettlementId id) const;
+  SettlementPtr* find(SettlementId id);
+  /// REQUIRES: it is open.
+  const SettlementPtr& at(SettlementId id) const { return open_.at(id); }
+  /// The open settlement that follows this one or gives it back. Empty: there is none.
+  SettlementPtr opened_after(SettlementId id) const;
+  /// What open collections will bring to a wallet. It counts for the largest balance of its tier.
+  __extension__ __int128 incoming_to(AccountId wallet) const;
+
+  /// Adds it, or replaces its row.
+  void keep(const SettlementPtr& s);
+  /// It has ended. REQUIRES: it did not wait.
+  void drop(SettlementId id);
+  /// An order that waited has ended, or has left.
+  void forget_waiting(const Settlement& s);
+
+  const WaitingOrders& waiting() const { return waiting_; }
+  /// The accounts for whose funds PENDING orders wait.
+  AwaitedAccounts& awaited() { return awaited_; }
+  bool is_released(SettlementId id) const { return released_.contains(id); }
+  void note_released(SettlementId id) { released_.insert(id); }
+
+ private:
+  std::unordered_map<SettlementId, SettlementPtr> open_;
+  __extension__ std::unordered_map<AccountId, __int128> incoming_;
+  WaitingOrders waiting_;
+  AwaitedAccounts awaited_;
+  std::unordered_set<SettlementId> released_;
+};
+
+}  // namespace settled
