@@ -202,8 +202,10 @@ BOOST_AUTO_TEST_CASE(an_obligation_that_was_paid_twice_is_named_and_a_repeat_tha
     return "update settlement_transactions set " + what + " where id = " + s(n) + "; ";
   };
   const std::string once = "update settlement_transactions set allow_repeat = false; ";
-  const std::string collected = once + set(1, "kind = 'collection'") + set(2, "kind = 'collection'");
-  const std::string given_back = "kind = 'reversal', from_bank = 'DAKRSNDA', to_bank = 'ABIDCIAB'";
+  const std::string collection = "kind = 'collection', flow = 'bank_collection'";
+  const std::string collected = once + set(1, collection) + set(2, collection);
+  const std::string given_back =
+      "kind = 'reversal', flow = 'bank_reversal', from_bank = 'DAKRSNDA', to_bank = 'ABIDCIAB'";
   // The first order has ended unpaid, and is booked after the second one came.
   const std::string booked_late =
       events_open + "update events set kind = 'settlement.rolled_back' where subject = " + s(1) +
@@ -223,11 +225,13 @@ BOOST_AUTO_TEST_CASE(an_obligation_that_was_paid_twice_is_named_and_a_repeat_tha
       {"another payer", once + set(2, "from_bank = 'COTOBJBJ'"), 0},
       {"the first was compensated", once + set(1, "compensated_by = gen_random_uuid()"), 0},
       {"the second was compensated", once + set(2, "compensated_by = gen_random_uuid()"), 0},
-      {"the second pays a collection on", once + set(1, "kind = 'collection'") + set(2, "kind = 'payout'"),
-       0},
+      {"the second pays a collection on",
+       once + set(1, collection) + set(2, "kind = 'payout', flow = 'bank_payout'"), 0},
       {"a collection went back", collected + set(3, given_back), 0},
       {"collections at operators",
-       collected + "update settlement_transactions set payer_msisdn = 233241234567", 0},
+       collected +
+           "update settlement_transactions set payer_msisdn = 233241234567, flow = 'operator_collection'",
+       0},
       {"the first was booked late", once + booked_late, 0},
   };
   for (const auto& c : cases) {
