@@ -64,7 +64,8 @@ settled_library(connectors LINK settled_config settled_formats settled_messages 
                 settled_telemetry CURL::libcurl simdjson::simdjson nlohmann_json::nlohmann_json)
 settled_library(actors LINK settled_messages settled_connectors settled_telemetry)
 settled_library(port LINK settled_domain fmt::fmt Boost::headers)
-settled_library(http LINK settled_port settled_formats settled_messages settled_security settled_telemetry
+settled_library(api LINK settled_messages settled_security settled_telemetry)
+settled_library(http LINK settled_api settled_port settled_formats settled_messages settled_security settled_telemetry
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 settled_library(runtime LINK settled_actors settled_storage settled_http settled_config)
 settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl

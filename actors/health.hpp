@@ -31,6 +31,7 @@ struct HealthSources {
   std::function<std::string()> disk_trouble = [] { return std::string(); };
   /// In quarantine: the changes that the restored backup has lost.
   std::function<std::vector<std::string>()> lost_in_restore = [] { return std::vector<std::string>(); };
+  std::function<std::vector<std::string>()> parked_actors = [] { return std::vector<std::string>(); };
   /// Ours, to be compared with the database's. None: it is not shown.
   Clock clock = {};
   /// True while the process is ending.

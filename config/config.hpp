@@ -8,6 +8,7 @@
 #include "domain/rules/funding.hpp"
 #include "domain/rules/limits.hpp"
 #include "domain/settlements/settlement.hpp"
+#include "domain/supervision.hpp"
 
 #include <algorithm>
 #include <any>
@@ -203,6 +204,16 @@ struct SecurityConfig {
   Secret secret_key;
 };
 
+/// [supervision.KIND]
+struct SupervisionConfig {
+  SupervisionConfig() {
+    for (std::size_t kind = 0; kind < policies.size(); ++kind)
+      policies.at(kind) = default_policy(static_cast<ActorKind>(kind));
+  }
+  const RestartPolicy& of(ActorKind kind) const { return policies.at(static_cast<std::size_t>(kind)); }
+  std::array<RestartPolicy, actor_kind_count> policies;
+};
+
 struct Config {
   Environment environment = Environment::development;
   /// A warning about the configuration prevents the start (config/warnings.hpp).
@@ -224,6 +235,7 @@ struct Config {
   HubConfig hub;
   SecurityConfig security;
   TelemetryConfig telemetry;
+  SupervisionConfig supervision;
 };
 
 }  // namespace settled

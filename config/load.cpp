@@ -114,11 +114,20 @@ class Loader {
       if (section == "connector")
         connectors(path, node, where);
       else if (const auto* table = node.as_table(); table && known_section(section))
-        for (const auto& [key, value] : *table)
-          set_by_name(section + "." + std::string(key.str()), raw_from(value),
-                      place(path, key.source().begin.line), section);
+        read_section(path, section, *table);
       else
         set_by_name(section, raw_from(node), where, "");
+    }
+  }
+
+  /// A section may have sections of its own: [supervision.intake].
+  void read_section(const std::string& path, const std::string& section, const toml::table& table) {
+    for (const auto& [key, value] : table) {
+      const auto name = section + "." + std::string(key.str());
+      if (const auto* inner = value.as_table(); inner && !keys_of(name).empty())
+        read_section(path, name, *inner);
+      else
+        set_by_name(name, raw_from(value), place(path, key.source().begin.line), section);
     }
   }
 
@@ -270,8 +279,12 @@ class Loader {
 
   static std::vector<std::string> keys_of(const std::string& section) {
     std::vector<std::string> out;
-    for (const auto& key : config_settings())
-      if (key.name.starts_with(section + ".")) out.push_back(key.name.substr(section.size() + 1));
+    for (const auto& key : config_settings()) {
+      if (!key.name.starts_with(section + ".")) continue;
+      const auto below = key.name.substr(section.size() + 1);
+      if (auto name = below.substr(0, below.find('.')); out.empty() || out.back() != name)
+        out.push_back(std::move(name));
+    }
     return out;
   }
   static std::vector<std::string> top_names() {
@@ -352,6 +365,8 @@ class Loader {
   template <class Target>
   void entry(const std::string& name, const Setting<Target>& key, const Target& target) {
     auto source = sources_.find(name);
+    // There are a hundred of these, and `settlectl actors` shows them better.
+    if (source == sources_.end() && name.starts_with("supervision.")) return;
     out_.entries.push_back(
         {name, key.show(target), source == sources_.end() ? "default" : source->second, key.allowed});
   }

@@ -262,12 +262,33 @@ std::vector<Setting<Config>> make_config_settings() {
   };
 }
 
+void add_policies(std::vector<Setting<Config>>& all) {
+  using P = RestartPolicy;
+  for (std::size_t place = 0; place < actor_kind_count; ++place) {
+    const auto kind = static_cast<ActorKind>(place);
+    const auto section = "supervision." + std::string(to_string(kind)) + '.';
+    for (const Setting<P>& key :
+         {number<P>(section + "restarts_max", AT(restarts_max), 0, 10'000),
+          number<P>(section + "window_s", AT(window), 1, 604'800, "seconds"),
+          number<P>(section + "backoff_first_ms", AT(backoff.initial), 0, 600'000, "milliseconds"),
+          number<P>(section + "backoff_max_ms", AT(backoff.max), 0, 600'000, "milliseconds"),
+          can_be_parked(kind) ? choice<P>(section + "then", AT(then), std::array{GiveUp::exit, GiveUp::park})
+                              : choice<P>(section + "then", AT(then), std::array{GiveUp::exit})})
+      all.push_back(inside<Config>(
+          key, [place](auto& c) -> auto& { return c.supervision.policies.at(place); }));
+  }
+}
+
 #undef AT
 
 }  // namespace
 
 const std::vector<Setting<Config>>& config_settings() {
-  static const auto settings = make_config_settings();
+  static const auto settings = [] {
+    auto all = make_config_settings();
+    add_policies(all);
+    return all;
+  }();
   return settings;
 }
 

@@ -49,26 +49,17 @@ Problem nothing_here(Text detail) {
   return problem;
 }
 
-void answer_unavailable(Ticket& ticket, bool timed_out) {
-  Problem problem;
-  problem.code = Errc::database_unavailable;
-  problem.retry_after = 2;
-  problem.money = doubt_of(ticket.route);
-  problem.errors.push_back({problem.code, "", timed_out ? say("database_silent") : say("part_away")});
-  ticket.refuse(problem);
-}
-
-void answer_failed(Ticket& ticket, const caf::error& why) {
-  if (why != not_recorded) return answer_unavailable(ticket, why == caf::sec::request_timeout);
-  ticket.refuse(problem_of({Errc::internal, "", say_control("not_recorded")}, doubt_of(ticket.route)));
-}
-
-void answer_search_too_long(Ticket& ticket, Text narrower) {
-  ticket.refuse(
-      problem_of({Errc::search_too_long, "", say("search_too_long"), std::move(narrower)}, MoneyState::none));
-}
-
-void answer_fault(Ticket& ticket) {
-  ticket.refuse(problem_of({Errc::internal, "", say("answer_fault")}, doubt_of(ticket.route)));
+Problem problem_of(const Route& route, NoAnswer why) {
+  if (why == NoAnswer::not_recorded || why == NoAnswer::fault)
+    return problem_of(
+        {Errc::internal, "", why == NoAnswer::fault ? say("answer_fault") : say_control("not_recorded")},
+        doubt_of(route));
+  const bool busy = why == NoAnswer::busy;
+  auto problem = busy ? problem_of({Errc::overloaded, "", say("busy")}, MoneyState::none)
+                      : problem_of({Errc::database_unavailable, "",
+                                    why == NoAnswer::silent ? say("database_silent") : say("part_away")},
+                                   doubt_of(route));
+  problem.retry_after = busy ? 1 : 2;
+  return problem;
 }
 }  // namespace settled

@@ -4,14 +4,9 @@
 #include "http/ticket.hpp"
 #include "text/json/json_text.hpp"
 
-#include <exception>
 #include <string>
 #include <string_view>
 #include <utility>
-
-namespace caf {
-class error;
-}
 
 namespace settled {
 
@@ -56,23 +51,6 @@ Problem nothing_here(Text detail);
 /// Of one order, before it is recorded.
 MoneyState money_after(const Refusal& refusal);
 
-/// The actor that knows the answer did not give it.
-void answer_unavailable(Ticket& ticket, bool timed_out);
-/// An actor has answered with an error, or not in time.
-void answer_failed(Ticket& ticket, const caf::error& why);
-/// The list would have to read too much.
-void answer_search_too_long(Ticket& ticket, Text narrower);
-/// Making the answer threw something: a fault of ours.
-void answer_fault(Ticket& ticket);
-
-/// If `make` throws, the client gets a 500 and the actor continues.
-template <class F>
-void guarded(const TicketPtr& ticket, F make) {
-  try {
-    make();
-  } catch (const std::exception&) {
-    answer_fault(*ticket);
-  }
-}
+Problem problem_of(const Route& route, NoAnswer why);
 
 }  // namespace settled

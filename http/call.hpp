@@ -1,9 +1,11 @@
 // A request that passed the gate, and how the functions of a route read it: ids in paths, parameters,
 // cursors, bodies. What is wrong goes to the call's errors; the client gets all of them in one answer.
 #pragma once
+#include "api/viewer.hpp"
 #include "domain/access/access.hpp"
 #include "domain/written/number_plan.hpp"
 #include "http/json/json_in.hpp"
+#include "http/problem.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"
 #include "text/catalogue/general.hpp"
@@ -29,8 +31,8 @@ struct Call {
   const Client& client() const { return *request.client; }
   /// For a request to change something. REQUIRES: the route needs a key.
   const Caller& acting() const { return client().acting; }
-  /// The bank whose things alone the client may see; empty: all. See Client::bank.
-  const std::string& only_bank() const { return client().bank; }
+  /// REQUIRES: the route needs a key.
+  Viewer viewer() const { return {client(), lang_from(request)}; }
   /// What stands in the path where the route's pattern has its n-th braces, as sent.
   std::string_view slot(int n = 0) const { return slot_in(route.pattern, request.path, n); }
   /// The year of `now`, in UTC.

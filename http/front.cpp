@@ -4,6 +4,7 @@
 #include "http/pages.hpp"
 #include "http/query.hpp"
 #include "http/resources/resources.hpp"
+#include "http/server_sent_events.hpp"
 #include "port/server.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
@@ -14,6 +15,7 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <mutex>
 #include <system_error>
 
 namespace settled {
@@ -21,6 +23,12 @@ namespace settled {
 struct Front::Impl {
   FrontSettings settings;
   FrontActor actor;
+  /// For an actor that is restarted.
+  struct Known {
+    std::mutex mutex;
+    FrontActors actors;
+  };
+  std::shared_ptr<Known> known = std::make_shared<Known>();
   std::shared_ptr<Replays> replays;
   std::shared_ptr<KeyRing> keys;
   Published<NumberPlans> plans{known_number_plans()};
@@ -134,8 +142,8 @@ void Front::Impl::handle(Request request, Responder responder) {
   auto key = replay_key(request);
   if (key) {
     key->body = sha256(request.body);
-    if (const auto known = preferred_wait(request) ? nullptr : replays->find(*key)) {
-      responder(seen(request, *known));
+    if (const auto receipt = preferred_wait(request) ? nullptr : replays->find(*key)) {
+      responder(seen(request, *receipt));
       return;
     }
   }
@@ -151,7 +159,10 @@ void Front::Impl::handle(Request request, Responder responder) {
     responder(refused(request, problem_of(std::move(call.errors), money)));
     return;
   }
-  if (orders && key) orders->key = *std::move(key);
+  if (orders && key) {
+    orders->key = *std::move(key);
+    orders->replays = replays;
+  }
   if (orders && no_turn()) {  // since its head was seen; or its key was known, and memory has no answer
     responder(refused(request, full(route)));
     return;
@@ -160,7 +171,7 @@ void Front::Impl::handle(Request request, Responder responder) {
   if (orders) ticket->place = turn->take_place(orders->orders.orders.size());
   ticket->orders = std::move(orders);
   ticket->task = std::move(task);
-  caf::anon_send(actor, std::move(ticket));
+  caf::anon_send(actor, RequesterPtr(std::move(ticket)));
 }
 
 Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::make_unique<Impl>()) {
@@ -169,19 +180,28 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
   impl_->replays = std::make_shared<Replays>(impl_->settings.front_limits.replays_max);
   impl_->keys =
       std::make_shared<KeyRing>(impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons);
+  const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->turn, impl_->keys,
+                                    server_sent_event};
   impl_->actor =
-      system.spawn(front_actor, impl_->settings.front_limits, impl_->replays, impl_->turn, impl_->keys);
+      caf::actor_cast<FrontActor>(impl_->settings.supervise([&system, of_actor, known = impl_->known] {
+        const auto actor = system.spawn(front_actor, of_actor);
+        const std::lock_guard lock(known->mutex);
+        caf::anon_send(actor, FrontConnected{known->actors});
+        return caf::actor_cast<caf::actor>(actor);
+      }));
 }
 
 Front::~Front() { stop(std::chrono::milliseconds(0)); }
 
 CommitListener Front::listener() const { return impl_->actor; }
 
-void Front::connect(FrontActors actors) { caf::anon_send(impl_->actor, FrontConnected{std::move(actors)}); }
-
 void Front::start(FrontActors actors) {
-  connect(std::move(actors));
   Impl& impl = *impl_;
+  {
+    const std::lock_guard lock(impl.known->mutex);
+    impl.known->actors = actors;
+  }
+  caf::anon_send(impl.actor, FrontConnected{std::move(actors)});
   ServerSettings server;
   server.host = impl.settings.host;
   server.port = impl.settings.port;

@@ -1,8 +1,9 @@
 // The REST front: the port, the gate, and the actor behind them. Runtime makes one, hands its listener to
 // the ledger writer, and starts it when the others are there.
 #pragma once
-#include "http/front_actor.hpp"
+#include "api/front_actor.hpp"
 #include "http/gate.hpp"
+#include "http/ticket.hpp"
 #include "port/limits.hpp"
 
 #include <caf/actor_system.hpp>
@@ -31,6 +32,10 @@ struct FrontSettings {
   std::function<std::string()> metrics_text = [] { return std::string(); };
   /// Told of every answer, on threads of the port and of the actor system: for metrics and the log.
   OnRequest on_request;
+  /// Starts the front actor with `spawn`, again after each failure, and returns a handle that stays valid.
+  /// Without it, the actor is spawned once.
+  std::function<caf::actor(const std::function<caf::actor()>& spawn)> supervise =
+      [](const std::function<caf::actor()>& spawn) { return spawn(); };
   /// Microseconds since 1970: decides what "today" is for orders without a date.
   std::function<std::int64_t()> now = [] {
     using namespace std::chrono;
@@ -48,10 +53,8 @@ class Front {
 
   /// Whom the ledger writer tells of commits.
   CommitListener listener() const;
-  /// Opens the port; throws std::system_error when it cannot be had. Also gives new handles after a restart
-  /// of those who are asked.
+  /// Opens the port; throws std::system_error when it cannot be had.
   void start(FrontActors actors);
-  void connect(FrontActors actors);
   /// Takes over clients and keys. The ledger writer calls it after each change. See KeyRing.
   void know(const Records& records);
   std::uint16_t port() const;

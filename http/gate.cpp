@@ -1,11 +1,10 @@
 #include "http/gate.hpp"
 
-#include "http/digest.hpp"
+#include "api/idempotency.hpp"
 #include "http/query.hpp"
 #include "port/trace.hpp"
 #include "security/access_key.hpp"
 #include "text/catalogue/general.hpp"
-#include "text/catalogue/payments.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>
@@ -106,23 +105,14 @@ std::optional<Problem> refuse_foreign_page(const Request& request, const Route& 
 
 /// Finds the client of the request's key, and refuses it if the route is not for it.
 std::optional<Problem> refuse_client(Request& request, const Route& route, const KeyRing& keys, Micros now) {
-  constexpr auto field = "header:X-API-Key";
-  const auto presented = key_of(request);
-  auto found = presented ? keys.find(*presented, now) : KeyRing::Found{nullptr, say("api_key_missing")};
-  if (!found.client) return refusal(Errc::unauthorized, field, std::move(found.why_not), say("api_key_form"));
-  request.caller = found.client->id;
-  request.client = std::move(found.client);
-  const Client& client = *request.client;
-  const auto scope = route.needs.scope;
-  if (!client.scopes.has(scope))
-    return refusal(Errc::forbidden, field, say("no_scope", client.id, to_string(scope)),
-                   client.participant == house || for_participants(scope) ? say("client_with_scope")
-                                                                          : say("house_client_with_scope"));
-  if (route.needs.of_house && client.participant != house)
-    return refusal(Errc::forbidden, field, say_payment("for_the_house", client.id, client.participant),
-                   say("house_client_with_scope"));
-  if (route.by_person && !client.person)
-    return refusal(Errc::forbidden, field, say("two_people_decide", client.id), say("key_of_a_person"));
+  const auto refuse = [](Refusal why) {
+    return refusal(why.code, "header:X-API-Key", std::move(why.detail), std::move(why.allowed));
+  };
+  auto client = client_of(keys, key_of(request), now);
+  if (!client) return refuse(std::move(client.refusal()));
+  request.client = std::move(*client);
+  request.caller = request.client->id;
+  if (auto why = not_admitted(*request.client, route.needs, route.by_person)) return refuse(std::move(*why));
   return std::nullopt;
 }
 

@@ -1,7 +1,7 @@
 // What the head of a request alone decides: is there such a route, who asks, may he, has he said what is
 // needed. Whoever does not pass costs us no body and no actor.
 #pragma once
-#include "http/key_ring.hpp"
+#include "api/key_ring.hpp"
 #include "http/problem.hpp"
 #include "http/routes.hpp"
 

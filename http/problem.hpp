@@ -1,6 +1,6 @@
-// Refusals as a client sees them: application/problem+json (RFC 9457) in English or French. The one table
-// that gives each Errc its status and titles is in problem.cpp.
+// Refusals as a client sees them: application/problem+json (RFC 9457) in English or French.
 #pragma once
+#include "api/refusal_table.hpp"
 #include "domain/refusal.hpp"
 #include "port/exchange.hpp"
 #include "text/text.hpp"
@@ -14,8 +14,6 @@ namespace settled {
 /// The language that an Accept-Language header likes best; English when it names none of ours.
 Lang lang_from(const Request& request);
 
-int http_status(Errc code);
-std::string_view title(Errc code, Lang lang);
 /// "amount_decimals" as the problem's type: "/problems/amount-decimals".
 std::string type_uri(Errc code);
 
@@ -52,7 +50,5 @@ Response problem_response(const Problem& problem, const ProblemContext& context)
 Response port_refusal(int status, Text detail, const Request* request);
 /// The members "code","detail","errors":[…] without braces, for elements of a batch.
 void append_refusal_members(std::string& out, const Problem& problem, Lang lang);
-/// Every Errc but ok.
-std::vector<Errc> all_refusals();
 
 }  // namespace settled

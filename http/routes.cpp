@@ -38,15 +38,13 @@ std::vector<Errc> joined(std::vector<Errc> first, const std::vector<Errc>& secon
 
 const std::vector<Resource>& resources() {
   static const std::vector<Resource> all{
-      order_resource(),        settlement_resource(), transfer_resource(),
-      action_resource(),       payment_resource(),    routing_resource(),
-      daily_report_resource(), account_resource(),    work_list_resource(),
-      break_resource(),        netting_resource(),    window_resource(),
-      calendar_resource(),     bank_resource(),       connector_resource(),
-      incident_resource(),     job_resource(),        record_resource(),
-      key_resource(),          event_resource(),      health_resource(),
-      document_resource(),     session_resource(),    bank_history_resource(),
-      report_resource(),       statement_resource(),  external_settlement_resource(),
+      order_resource(),        settlement_resource(), transfer_resource(),     action_resource(),
+      payment_resource(),      routing_resource(),    daily_report_resource(), account_resource(),
+      work_list_resource(),    break_resource(),      netting_resource(),      window_resource(),
+      calendar_resource(),     bank_resource(),       connector_resource(),    incident_resource(),
+      job_resource(),          actor_resource(),      record_resource(),       key_resource(),
+      event_resource(),        health_resource(),     document_resource(),     session_resource(),
+      bank_history_resource(), report_resource(),     statement_resource(),    external_settlement_resource(),
       bulk_resource(),         callback_resource(),
   };
   return all;

@@ -2,6 +2,7 @@
 // routes, the functions that read their requests and make their answers, and the JSON Schema of their bodies.
 // Requests are routed by these rows, and the OpenAPI document is made of them.
 #pragma once
+#include "api/admission.hpp"
 #include "domain/access/scope.hpp"
 #include "domain/refusal.hpp"
 #include "port/exchange.hpp"
@@ -19,9 +20,8 @@ namespace settled {
 
 struct Call;       // http/call.hpp
 struct NewOrders;  // http/ticket.hpp
-class Desk;        // http/desk.hpp
+class Desk;        // api/desk.hpp
 class Ticket;      // http/ticket.hpp
-class KeyRing;     // http/key_ring.hpp
 struct GateRules;  // http/gate.hpp
 using TicketPtr = std::shared_ptr<Ticket>;
 
@@ -37,19 +37,6 @@ struct FrontStatus {
   const KeyRing& keys;
   std::int64_t now = 0;  // microseconds since 1970
 };
-
-/// Has no default value: a route without its scope does not compile.
-struct Needs {
-  constexpr Needs(Scope needed) : scope(needed) {}
-  Scope scope;
-  bool of_house = false;
-};
-/// For clients of the house only, although others can have the scope.
-constexpr Needs house_only(Scope scope) {
-  Needs needs(scope);
-  needs.of_house = true;
-  return needs;
-}
 
 /// What one client can do alone with a route that changes something. The ledger applies the rule; the class
 /// says which one to expect.
@@ -85,7 +72,7 @@ struct Route {
   // What the route does: one of these, or `answer_at_once` and `read`. They run on a thread of the port.
   /// Makes the task, or notes in `call.errors` what is wrong with the request. The body may be moved.
   Task (*read)(Call& call) = nullptr;
-  /// The same for orders. The front actor gathers them and hands them to the intake (http/front_actor.cpp).
+  /// The same for orders. The front actor gathers them and hands them to the intake (api/front_actor.cpp).
   void (*read_orders)(Call& call, NewOrders& orders) = nullptr;
   /// Answers without an actor. If it returns nothing, `read` is next.
   std::optional<Response> (*answer_at_once)(const Request& request, const FrontStatus& status) = nullptr;

@@ -1,15 +1,16 @@
 #include "http/ticket.hpp"
 
 #include "domain/access/access.hpp"
+#include "http/answers.hpp"
+#include "http/resources/money/orders.hpp"
 
 namespace settled {
 
 Ticket::Ticket(const Request& request, Responder responder, std::shared_ptr<std::atomic<std::size_t>> pending,
                OnRequest on_request)
-    : route(route_of(request)),
-      lang(lang_from(request)),
-      only_bank(request.client ? request.client->bank : ""),
-      only_owner(request.client ? request.client->only_owner() : ""),
+    : Requester(request.client ? Viewer(*request.client, lang_from(request)) : Viewer(lang_from(request))),
+      route(route_of(request)),
+      lang(viewer.lang),
       responder_(std::move(responder)),
       pending_(std::move(pending)),
       on_request_(std::move(on_request)),
@@ -23,7 +24,19 @@ Ticket::Ticket(const Request& request, Responder responder, std::shared_ptr<std:
   pending_->fetch_add(1);
 }
 
-Ticket::~Ticket() { pending_->fetch_sub(1); }
+Ticket::~Ticket() {
+  if (!answered_) fail(NoAnswer::away);
+  pending_->fetch_sub(1);
+}
+
+void Ticket::begin(const Desk& desk) {
+  orders ? desk.submit(shared_from_this(), orders->orders) : task(desk, shared_from_this());
+}
+void Ticket::recorded(const Desk& desk, const Submissions& answer) {
+  answer_orders(desk, shared_from_this(), answer);
+}
+void Ticket::decline(Refusal refusal) { refuse(refusal_of(route, std::move(refusal))); }
+void Ticket::fail(NoAnswer why) { refuse(problem_of(route, why)); }
 
 void Ticket::seen(int status) const {
   if (!on_request_) return;
@@ -32,6 +45,7 @@ void Ticket::seen(int status) const {
 }
 
 void Ticket::answer(Response response) {
+  answered_ = true;
   seen(response.status);
   responder_(std::move(response));
 }
@@ -39,6 +53,7 @@ void Ticket::answer(Response response) {
 void Ticket::refuse(const Problem& problem) { answer(problem_response(problem, {lang, trace_id_})); }
 
 StreamWriter Ticket::stream(Response head, StreamEvents events) {
+  answered_ = true;
   seen(head.status);
   return responder_.stream(std::move(head), std::move(events));
 }

@@ -1,9 +1,9 @@
 // One request on its way through the front actor: what is to be done for it, and how it is answered.
 #pragma once
+#include "api/requester.hpp"
 #include "http/problem.hpp"
 #include "http/replays.hpp"
 #include "http/routes.hpp"
-#include "http/turn.hpp"
 #include "messages/settling.hpp"
 #include "port/exchange.hpp"
 
@@ -32,7 +32,8 @@ using OnRequest = std::function<void(const RequestSeen&)>;
 /// order.
 struct NewOrders {
   SubmitSettlements orders;
-  ReplayKey key;  // of a single order
+  ReplayKey key;                     // of a single order
+  std::shared_ptr<Replays> replays;  // keeps its receipt
   std::optional<std::chrono::seconds> wait;
   bool batch = false;
   std::vector<std::vector<Refusal>> elements;  // of a batch: empty = the next of `orders`
@@ -42,14 +43,18 @@ struct NewOrders {
   void (*reply)(Desk desk, const TicketPtr& ticket, const Submission& submission) = nullptr;
 };
 
-class Ticket {
+class Ticket final : public Requester, public std::enable_shared_from_this<Ticket> {
  public:
   /// REQUIRES: the request passed the gate.
   Ticket(const Request& request, Responder responder, std::shared_ptr<std::atomic<std::size_t>> pending,
          OnRequest on_request);
-  ~Ticket();
-  Ticket(const Ticket&) = delete;
-  Ticket& operator=(const Ticket&) = delete;
+  /// Without an answer, the client learns that the outcome is unknown: the front actor has failed.
+  ~Ticket() override;
+
+  void begin(const Desk& desk) override;
+  void recorded(const Desk& desk, const Submissions& answer) override;
+  void decline(Refusal refusal) override;
+  void fail(NoAnswer why) override;
 
   void answer(Response response);
   void refuse(const Problem& problem);
@@ -58,14 +63,12 @@ class Ticket {
 
   const Route& route;
   Lang lang = Lang::en;
-  const std::string only_bank;         // the client sees only this bank's things; empty: all
-  const std::string only_owner;        // the same for wallets: Client::only_owner
-  Task task;                           // either this
-  std::optional<NewOrders> orders;     // or these
-  std::shared_ptr<Turn::Place> place;  // where orders wait; given up when they are handed on
+  Task task;                        // either this
+  std::optional<NewOrders> orders;  // or these
 
  private:
   Responder responder_;
+  std::atomic<bool> answered_{false};
   std::shared_ptr<std::atomic<std::size_t>> pending_;
   OnRequest on_request_;
   std::string method_, request_id_, trace_id_, caller_, peer_, traceparent_;

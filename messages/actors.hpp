@@ -9,6 +9,7 @@
 #include "messages/rails.hpp"
 #include "messages/reading.hpp"
 #include "messages/records.hpp"
+#include "messages/supervision.hpp"
 
 #include <caf/typed_actor.hpp>
 
@@ -114,6 +115,11 @@ using SchedulerActor =
 
 /// actors/health: gathers the state of all other actors.
 using HealthActor = caf::typed_actor<caf::replies_to<ReadHealth>::with<HealthReport>>;
+
+/// runtime/actor_tree: the root of the supervision.
+using SupervisorActor = caf::typed_actor<caf::replies_to<ReadActors>::with<ActorsFound>,
+                                         caf::replies_to<RestartActor>::with<ActorsFound>,
+                                         caf::replies_to<KillActor>::with<ActorsFound>>;
 
 /// An actor that wants to know about new events. The API needs this for its event streams.
 using CommitListener = caf::typed_actor<caf::reacts_to<EventsCommitted>>;

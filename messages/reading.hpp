@@ -1,10 +1,13 @@
 // Questions about recorded data. The API asks, and storage/read/pg_reader answers from the database.
 #pragma once
+#include "domain/settlements/allowed.hpp"
 #include "domain/written/amount_range.hpp"
 #include "messages/settling.hpp"
 #include "messages/views.hpp"
 
 #include <caf/sec.hpp>
+
+#include <map>
 
 namespace settled {
 
@@ -34,6 +37,7 @@ struct ListSettlements {  // answer: SettlementPage
   bool still_owed = false;  // its payee has no money, and it was not sent again
   bool is_retry = false;    // took the place of an order that ended unpaid
   TimeRange created = {}, finalized = {};
+  bool with_aftermaths = false;
 };
 /// How many settlements match, and how much money that is, by status and currency. `before` and `limit` mean
 /// nothing.
@@ -85,7 +89,8 @@ struct StatementFound {
 inline constexpr int statement_lines_max = 100'000;
 struct SettlementPage {
   std::vector<Settlement> settlements;
-  Uuid next;  // zero on the last page
+  Uuid next;                                          // zero on the last page
+  std::map<SettlementId, Aftermath> aftermaths = {};  // of those that have one
 };
 /// The error of a search that would have to read too many rows. Searches are all questions about many rows.
 inline constexpr auto search_too_long = caf::sec::unavailable_or_would_block;

@@ -7,6 +7,7 @@
 #include "domain/rails/rail.hpp"
 #include "domain/rules/rules.hpp"
 #include "domain/settlements/action.hpp"
+#include "domain/settlements/allowed.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
 #include "messages/views.hpp"
@@ -133,6 +134,7 @@ struct SettlementFound {
   /// Also only there: the settlement that the same commit has opened to move the money on. It may have no id:
   /// there is none.
   SettlementPtr next = {};
+  Aftermath after = {};  // only from the database
 };
 
 /// Asks for all settlements that are not final, oldest first. actors/intake/intake sends it when it starts,

@@ -1,12 +1,12 @@
 #include "runtime/sandbox_child.hpp"
 
 #include "postgres/child_process.hpp"
-
-#include <nlohmann/json.hpp>
+#include "text/json/json_value.hpp"
 
 #include <chrono>
 #include <cstdlib>
 #include <fstream>
+#include <iterator>
 #include <signal.h>
 #include <stdexcept>
 #include <unistd.h>
@@ -18,12 +18,11 @@ using namespace std::chrono_literals;
 /// The URL that this child wrote down when it was ready. Empty: not ready yet.
 std::string ready_url(const std::filesystem::path& file, int pid) {
   std::ifstream in(file);
-  const auto json = nlohmann::json::parse(in, nullptr, false);
-  // The file is half written, or left by another program.
-  if (json.is_discarded() || !json.is_object() || !json.contains("pid") || !json.contains("url")) return {};
-  if (!json["pid"].is_number_integer() || json["pid"].get<int>() != pid || !json["url"].is_string())
-    return {};
-  const auto url = json["url"].get<std::string>();
+  const auto json = json_value_from(std::string(std::istreambuf_iterator<char>(in), {}));
+  const JsonValue *of = json ? json->member("pid") : nullptr, *at = json ? json->member("url") : nullptr;
+  // The file may be that of an earlier sandbox.
+  if (!of || !at || of->text != std::to_string(pid)) return {};
+  const auto& url = at->text;
   return url.starts_with("http://127.0.0.1:") ? url : std::string();
 }
 }  // namespace

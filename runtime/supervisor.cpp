@@ -3,25 +3,31 @@
 #include <caf/all.hpp>
 
 #include <deque>
+#include <utility>
 
 namespace settled {
 namespace {
-using Time = caf::actor_clock::time_point;
-
 struct SlotState {
   Supervised spec;
   caf::actor child;
-  std::deque<Time> failures;
+  Failures failures;
+  bool parked = false;
   std::deque<std::pair<caf::response_promise, caf::message>> stash;
   static inline const char* name = "slot";
 };
 using Slot = caf::stateful_actor<SlotState>;
 using start_atom = caf::atom_constant<caf::atom("start")>;
+using wake_atom = caf::atom_constant<caf::atom("wake")>;
+using kill_atom = caf::atom_constant<caf::atom("killchild")>;
 
-void give_up(Slot* self, const caf::error& why) {
+void refuse_stash(Slot* self) {
   for (auto& [promise, message] : self->state.stash)
     promise.deliver(caf::make_error(caf::sec::request_receiver_down));
   self->state.stash.clear();
+}
+
+void give_up(Slot* self, const caf::error& why) {
+  refuse_stash(self);
   self->quit(why);
 }
 
@@ -29,17 +35,14 @@ void failed(Slot* self, const std::string& why) {
   auto& state = self->state;
   state.child = nullptr;
   if (!state.spec.may_restart()) return give_up(self, caf::make_error(caf::sec::runtime_error, why));
-  const auto now = self->clock().now();  // the actor system's clock, which tests can control
-  state.failures.push_back(now);
-  while (now - state.failures.front() > state.spec.policy.window) state.failures.pop_front();
-  const auto count = static_cast<int>(state.failures.size());
-  if (count > state.spec.policy.restarts_max) {
-    state.spec.on_give_up(state.spec.name, why);
-    return give_up(self, caf::make_error(caf::sec::runtime_error, why));
+  // The actor system's clock, which tests can control.
+  if (const auto pause = state.failures.add(state.spec.policy, self->clock().now())) {
+    state.spec.on_restart(state.spec.name, why);
+    return self->delayed_send(self, *pause, start_atom::value);
   }
-  state.spec.on_restart(state.spec.name, why);
-  const auto chance = static_cast<std::uint64_t>(now.time_since_epoch().count());
-  self->delayed_send(self, backoff(state.spec.policy.backoff, count, chance), start_atom::value);
+  state.spec.on_give_up(state.spec.name, why);
+  state.parked = state.spec.policy.then == GiveUp::park;
+  state.parked ? refuse_stash(self) : give_up(self, caf::make_error(caf::sec::runtime_error, why));
 }
 
 void start(Slot* self) {
@@ -50,6 +53,7 @@ void start(Slot* self) {
     return failed(self, e.what());
   }
   self->monitor(state.child);
+  state.spec.on_started(state.spec.name);
   for (auto& [promise, message] : state.stash) promise.delegate(state.child, std::move(message));
   state.stash.clear();
 }
@@ -74,18 +78,31 @@ caf::behavior slot(Slot* self, Supervised spec) {
     auto message = view.move_content_to_message();
     if (state.child)
       promise.delegate(state.child, std::move(message));
-    else if (state.stash.size() < state.spec.policy.stash_max)
+    else if (!state.parked && state.stash.size() < state.spec.stash_max)
       state.stash.emplace_back(std::move(promise), std::move(message));
     else
       promise.deliver(caf::make_error(caf::sec::request_receiver_down));
     return caf::delegated<caf::message>{};
   });
   start(self);
-  return {[=](start_atom) { start(self); }};
+  return {
+      [=](start_atom) { start(self); },
+      [=](wake_atom) {
+        if (!std::exchange(self->state.parked, false)) return;
+        self->state.failures = {};
+        start(self);
+      },
+      [=](kill_atom) {
+        if (self->state.child) self->send_exit(self->state.child, caf::exit_reason::kill);
+      },
+  };
 }
 }  // namespace
 
 caf::actor supervise(caf::actor_system& system, Supervised spec) {
   return system.spawn(slot, std::move(spec));
 }
+
+void wake(const caf::actor& slot) { caf::anon_send(slot, wake_atom::value); }
+void kill_child(const caf::actor& slot) { caf::anon_send(slot, kill_atom::value); }
 }  // namespace settled

@@ -94,32 +94,6 @@ void System::Impl::start_sandbox() {
   }
 }
 
-caf::actor System::Impl::supervised(std::string name,
-                                    std::function<caf::actor(caf::event_based_actor*)> start,
-                                    RestartPolicy policy) {
-  metrics.supervised(name);
-  auto slot = supervise(*actors, {.name = std::move(name),
-                                  .start = std::move(start),
-                                  .policy = policy,
-                                  // A process that has lost the ledger must not take it over again while it
-                                  // ends.
-                                  .may_restart = [this] { return !books.lost(); },
-                                  .on_restart =
-                                      [this](const std::string& who, const std::string& why) {
-                                        metrics.restarted(who);
-                                        if (who == "ledger_writer")
-                                          ledger_trouble.set("the writer starts again: " + why);
-                                        log_error("actor_restarts", {{"actor", who}, {"why", why}});
-                                      },
-                                  .on_give_up =
-                                      [this](const std::string& who, const std::string& why) {
-                                        log_error("actor_given_up", {{"actor", who}, {"why", why}});
-                                        end_process(exit_software);
-                                      }});
-  slots.push_back(slot);
-  return slot;
-}
-
 void System::Impl::end_process(int code) {
   int none = 0;
   // Only one signal: a second one would end the process without an orderly shutdown.
@@ -191,6 +165,7 @@ void System::stop() {
   it.scheduler_actor = nullptr;
   it.hub = nullptr;
   it.slots.clear();
+  it.tree.clear();
   it.front.reset();
   it.actors.reset();
   it.traces.reset();

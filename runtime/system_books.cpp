@@ -99,11 +99,9 @@ void System::Impl::start_ledger() {
             caf::anon_send(listener, EventsCommitted{0, commit.last_seq, commit.only_settlements});
           }};
   ledger = caf::actor_cast<LedgerActor>(
-      supervised("ledger_writer",
-                 [settings](caf::event_based_actor* self) {
-                   return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(ledger_writer, settings));
-                 },
-                 {.window = 10min}));  // each try to get the lease takes a while
+      supervised(ActorKind::ledger_writer, [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(ledger_writer, settings));
+      }));
   reader = start_reader("reader");
   // Questions about a single object do not wait behind a long list.
   searcher = start_reader("searcher");
@@ -112,15 +110,17 @@ void System::Impl::start_ledger() {
 }
 
 ReaderActor System::Impl::start_reader(const char* name, const std::string& whose) {
-  return caf::actor_cast<ReaderActor>(
-      supervised(name, [url = database_url, whose](caf::event_based_actor* self) {
+  return caf::actor_cast<ReaderActor>(supervised(
+      ActorKind::reader,
+      [url = database_url, whose](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_reader, url, whose));
-      }));
+      },
+      name));
 }
 
 void System::Impl::start_scheduler() {
-  const auto keeper =
-      caf::actor_cast<KeeperActor>(supervised("keeper", [url = database_url](caf::event_based_actor* self) {
+  const auto keeper = caf::actor_cast<KeeperActor>(
+      supervised(ActorKind::keeper, [url = database_url](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(
             self->spawn<caf::detached>(pg_keeper, PgKeeperSettings{.database_url = url}));
       }));
@@ -140,8 +140,8 @@ void System::Impl::start_scheduler() {
   settings.on_job = [](const JobView& job) {
     if (!job.last_ok) log_warning("job_failed", {{"job", job.name}, {"why", job.last_result}});
   };
-  scheduler_actor =
-      caf::actor_cast<SchedulerActor>(supervised("scheduler", [settings](caf::event_based_actor* self) {
+  scheduler_actor = caf::actor_cast<SchedulerActor>(
+      supervised(ActorKind::scheduler, [settings](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn(scheduler, settings));
       }));
 }
@@ -189,7 +189,7 @@ void System::Impl::start_figures() {
             if (!unreadable)
               metrics.disk(static_cast<double>(disk.available), static_cast<double>(disk.capacity));
           }};
-  supervised("figures", [settings](caf::event_based_actor* self) {
+  supervised(ActorKind::figures, [settings](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(figures, settings));
   });
 }

@@ -48,16 +48,19 @@ BulkFacts System::Impl::bulk_facts(Currency currency) {
 
 BulkDeskActor System::Impl::start_bulk() {
   const auto start_store = [this](const char* name) {
-    return caf::actor_cast<BulkStoreActor>(
-        supervised(name, [url = database_url](caf::event_based_actor* self) {
+    return caf::actor_cast<BulkStoreActor>(supervised(
+        ActorKind::bulk_store,
+        [url = database_url](caf::event_based_actor* self) {
           return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_bulk, url));
-        }));
+        },
+        name));
   };
   const auto store = start_store("bulk_store");
-  const auto recorder = caf::actor_cast<BulkRecorderActor>(supervised(
-      "bulk_recorder", [settings = BulkRecorderSettings{store, ledger}](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(bulk_recorder, settings));
-      }));
+  const auto recorder = caf::actor_cast<BulkRecorderActor>(
+      supervised(ActorKind::bulk_recorder,
+                 [settings = BulkRecorderSettings{store, ledger}](caf::event_based_actor* self) {
+                   return caf::actor_cast<caf::actor>(self->spawn(bulk_recorder, settings));
+                 }));
   const bool production = config.environment == Environment::production;
   BulkDeskSettings settings{
       .store = store,
@@ -77,13 +80,16 @@ BulkDeskActor System::Impl::start_bulk() {
                 .value_or(production ? 0 : largest_balance);
           },
       .quarantined = [this] { return books.quarantined(); },
+      .restarts = config.supervision.of(ActorKind::bulk_job),
       .on_failure =
-          [](BulkId job, const std::string& why) {
+          [this](BulkId job, const std::string& why, bool given_up) {
             log_error("bulk_job_restarts", {{"job", job.text()}, {"why", why}});
+            actor_failed(ActorKind::bulk_job, "bulk_job", job.text() + ": " + why, given_up);
           }};
-  bulk_slot = supervised("bulk_desk", [settings](caf::event_based_actor* self) {
+  bulk_slot = supervised(ActorKind::bulk_desk, [settings](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(bulk_desk, settings));
   });
+  supervised_by(ActorKind::bulk_desk, ActorKind::bulk_job);
   return caf::actor_cast<BulkDeskActor>(bulk_slot);
 }
 

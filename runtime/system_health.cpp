@@ -25,11 +25,12 @@ HealthActor System::Impl::start_health() {
       .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
       .lost_in_restore =
           [this] { return books.quarantined() ? books.records_seen().lost() : std::vector<std::string>(); },
+      .parked_actors = [this] { return tree.parked(); },
       .clock = clock,
       .ending = [this] { return ending.load(); }};
   for (const Rail& rail : rails)
     if (rail.breaker) sources.rails.push_back(rail.breaker);
-  return caf::actor_cast<HealthActor>(supervised("health", [sources](caf::event_based_actor* self) {
+  return caf::actor_cast<HealthActor>(supervised(ActorKind::health, [sources](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(health, sources));
   }));
 }

@@ -22,7 +22,7 @@ std::string declared(const HubNotice& notice) {
 HubDeskActor System::Impl::start_hub() {
   if (config.hub.base_url.empty()) return {};
   const auto hub_books = caf::actor_cast<HubBooksActor>(
-      supervised("hub_books", [url = database_url, whose = owner](caf::event_based_actor* self) {
+      supervised(ActorKind::hub_books, [url = database_url, whose = owner](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(
             self->spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url, .owner = whose}));
       }));
@@ -56,9 +56,20 @@ HubDeskActor System::Impl::start_hub() {
                 else
                   log_info("hub", {{"event", kind}, {"settlement", settlement}, {"what", payload}});
               }}),
+      .restarts = config.supervision.of(ActorKind::hub_settlement),
+      .on_failure =
+          [this](std::int64_t settlement, const std::string& why, bool given_up) {
+            log_error(given_up ? "hub_settlement_parked" : "hub_settlement_restarts",
+                      {{"settlement", settlement}, {"why", why}});
+            actor_failed(ActorKind::hub_settlement, "hub_settlement", std::to_string(settlement) + ": " + why,
+                         given_up);
+          },
       .on_reachable = [this](bool answers) { metrics.hub_reachable(answers); }};
-  return caf::actor_cast<HubDeskActor>(supervised("hub_desk", [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(hub_desk, settings));
-  }));
+  auto desk =
+      caf::actor_cast<HubDeskActor>(supervised(ActorKind::hub_desk, [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(hub_desk, settings));
+      }));
+  supervised_by(ActorKind::hub_desk, ActorKind::hub_settlement);
+  return desk;
 }
 }  // namespace settled

@@ -1,15 +1,15 @@
 // The parts of a System, and the functions that start them. For runtime/system*.cpp only. system.cpp has the
-// order, system_books.cpp the ledger and the actors that look after it, system_rails.cpp rails and
-// settlements, system_bulk.cpp files of payments, system_port.cpp the port.
+// order; each other file starts the parts of its name.
 #pragma once
+#include "api/published.hpp"
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
 #include "domain/bulk/bulk_check.hpp"
 #include "domain/rails/routing.hpp"
 #include "http/front.hpp"
-#include "http/published.hpp"
 #include "postgres/private_postgres.hpp"
 #include "runtime/actor_clock.hpp"
+#include "runtime/actor_tree.hpp"
 #include "runtime/books_guard.hpp"
 #include "runtime/clock.hpp"
 #include "runtime/connector_holds.hpp"
@@ -81,6 +81,7 @@ struct System::Impl {
   std::unique_ptr<SandboxChild> sandbox;
   Words own_url;  // of our port, once it is open
   std::shared_ptr<HttpClient> http_client;
+  ActorTree tree{clock};
   ActorConfig actor_config;
   std::unique_ptr<caf::actor_system> actors;
   std::unique_ptr<Front> front;
@@ -107,9 +108,14 @@ struct System::Impl {
   void start_traces();
   void start_database();
   void start_sandbox();
-  /// The handle stays valid when the actor is restarted. If the actor fails too often, the process ends.
-  caf::actor supervised(std::string name, std::function<caf::actor(caf::event_based_actor*)> start,
-                        RestartPolicy policy = {});
+  /// The handle stays valid when the actor is restarted. `name`: if there are several of its kind.
+  caf::actor supervised(ActorKind kind, std::function<caf::actor(caf::event_based_actor*)> start,
+                        std::string name = {});
+  /// Adds the row of the actors that `parent` supervises. REQUIRES: the parent was started.
+  void supervised_by(ActorKind parent, ActorKind kind);
+  /// Counts the failure. Ends the process if the policy gives the actor up, and says so.
+  void actor_failed(ActorKind kind, const std::string& name, const std::string& why, bool given_up);
+  SupervisorActor start_supervisor();
   void end_process(int code);
 
   // The ledger, and the actors that look after it.
@@ -129,13 +135,6 @@ struct System::Impl {
 
   // Rails and settlements.
   void start_rails();
-  /// The HTTP client may spend this time in its queue, and the same time on connecting. Together they fit
-  /// into the second half of send_begins_max.
-  std::chrono::milliseconds begins_quarter() const;
-  /// The longest time that a working connector takes to answer: its queues, and the slower of its two kinds
-  /// of calls.
-  std::chrono::milliseconds rail_answer_max(const ConnectorConfig& c) const;
-  static RailRule rule_of(const ConnectorConfig& c);
   std::vector<RailRule> rail_rules() const;
   /// Where the sandbox can call us back.
   std::function<std::string()> own_callback_url() const;
@@ -158,7 +157,6 @@ struct System::Impl {
 
   // The port.
   void make_front();
-  std::vector<ApiKey> keys() const;
   /// Runs on a thread of the port, so it must not wait. Values from the database were read before, by
   /// FIGURES.
   std::string exposition();
@@ -166,9 +164,6 @@ struct System::Impl {
   BankWatchActor start_bank_watch();
   HubDeskActor start_hub();
   void open_port();
-  std::string no_port(const std::error_code& why) const;
-  /// "127.0.0.1:8086", "[::1]:8086".
-  std::string address(std::uint16_t port) const;
   std::string http_url() const;
 };
 

@@ -7,22 +7,17 @@
 #include <filesystem>
 
 namespace settled {
-
-void System::Impl::open_port() {
-  hub = start_hub();
-  try {
-    front->start({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(),
-                  hub, start_bulk()});
-    own_url.set(http_url());
-  } catch (const std::system_error& e) {
-    throw StartFailure(exit_unavailable, no_port(e.code()));
-  }
+namespace {
+/// "127.0.0.1:8086", "[::1]:8086".
+std::string address(const ServerConfig& server, std::uint16_t port) {
+  const auto& host = server.http_host;
+  return (host.find(':') == std::string::npos ? host : '[' + host + ']') + ':' + std::to_string(port);
 }
 
-std::string System::Impl::no_port(const std::error_code& why) const {
-  const auto at = address(config.server.http_port);
+std::string no_port(const ServerConfig& server, const std::error_code& why) {
+  const auto at = address(server, server.http_port);
   if (why == std::errc::address_in_use)
-    return at + " is taken by " + port_holder(config.server.http_port) + ". Stop it or use --http-port 0.";
+    return at + " is taken by " + port_holder(server.http_port) + ". Stop it or use --http-port 0.";
   if (why == std::errc::permission_denied)
     return at + " may not be opened by this user. Use a port from 1024 on, such as --http-port 8086.";
   if (why == std::errc::address_not_available)
@@ -30,15 +25,22 @@ std::string System::Impl::no_port(const std::error_code& why) const {
   return at + " cannot be opened: " + why.message() + ". Use another one, or --http-port 0.";
 }
 
-std::string System::Impl::address(std::uint16_t port) const {
-  const auto& host = config.server.http_host;
-  return (host.find(':') == std::string::npos ? host : '[' + host + ']') + ':' + std::to_string(port);
-}
-
-std::vector<ApiKey> System::Impl::keys() const {
+std::vector<ApiKey> configured_keys(const std::string& api_key, const std::string& approver_key) {
   std::vector<ApiKey> all{{.id = "default", .digest = sha256(api_key)}};
   if (!approver_key.empty()) all.push_back({.id = "approver", .digest = sha256(approver_key)});
   return all;
+}
+}  // namespace
+
+void System::Impl::open_port() {
+  hub = start_hub();
+  try {
+    front->start({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(),
+                  hub, start_bulk(), start_supervisor()});
+    own_url.set(http_url());
+  } catch (const std::system_error& e) {
+    throw StartFailure(exit_unavailable, no_port(config.server, e.code()));
+  }
 }
 
 void System::Impl::make_front() {
@@ -57,7 +59,7 @@ void System::Impl::make_front() {
       .host = config.server.http_host,
       .port = config.server.http_port,
       .threads = config.server.http_threads,
-      .gate = {.keys = keys(),
+      .gate = {.keys = configured_keys(api_key, approver_key),
                .first_clients_are_persons = development,
                .metrics_open_on_loopback = development,
                .development = development},
@@ -73,6 +75,10 @@ void System::Impl::make_front() {
             if (seen.status == 500)
               log_error("request_failed", {{"route", seen.route}, {"trace_id", seen.trace_id}});
           },
+      .supervise =
+          [this](const std::function<caf::actor()>& spawn) {
+            return supervised(ActorKind::front, [spawn](caf::event_based_actor*) { return spawn(); });
+          },
       .now = clock};
   metrics.queue_limit(settings.front_limits.tickets_max);
   front = std::make_unique<Front>(*actors, std::move(settings));
@@ -83,5 +89,5 @@ std::string System::Impl::exposition() {
   return metrics.expose();
 }
 
-std::string System::Impl::http_url() const { return "http://" + address(front->port()); }
+std::string System::Impl::http_url() const { return "http://" + address(config.server, front->port()); }
 }  // namespace settled

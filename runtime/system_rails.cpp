@@ -13,6 +13,34 @@
 namespace settled {
 namespace {
 using namespace std::chrono_literals;
+
+/// The HTTP client may spend this time in its queue, and the same time on connecting. Together they fit into
+/// the second half of send_begins_max.
+std::chrono::milliseconds begins_quarter(const Config& config) {
+  return std::min<std::chrono::milliseconds>(2s, config.settlement.send_begins_max / 4);
+}
+
+/// The longest time that a working connector takes to answer: its queues, and the slower of its two kinds of
+/// calls.
+std::chrono::milliseconds rail_answer_max(const Config& config, const ConnectorConfig& c) {
+  return config.settlement.send_begins_max + std::max(c.send_timeout, c.inquiry_timeout) + 2s;
+}
+
+RailRule rule_of(const ConnectorConfig& c) {
+  const ConnectorType& type = connector_type(c.type);
+  const WalletServices services = type.services(c.own);
+  RailRule rule{.connector = c.name,
+                .banks = c.banks,
+                .methods = {},
+                .on_us = !type.make,
+                .wallets = type.wallets,
+                .collects = services.collects,
+                .pays = services.pays,
+                .any_party = services.any_party};
+  for (const auto& method : c.methods)
+    if (const auto known = method_from(method)) rule.methods.push_back(*known);
+  return rule;
+}
 }  // namespace
 
 void System::Impl::start_rails() {
@@ -21,8 +49,8 @@ void System::Impl::start_rails() {
     if (connector_type(c.type).make) send_timeout_min = std::min(send_timeout_min, c.send_timeout);
   http_client = std::make_shared<HttpClient>(
       HttpClientSettings{.http_to_loopback = config.environment == Environment::development,
-                         .connect_max = begins_quarter(),
-                         .queue_max = begins_quarter(),
+                         .connect_max = begins_quarter(config),
+                         .queue_max = begins_quarter(config),
                          .unacknowledged_max = send_timeout_min,
                          .connections_per_host = 2'048,  // each connector has its own limit
                          .may_post = [this] { return proof.stands(); }});
@@ -48,30 +76,6 @@ void System::Impl::hold_rails_after_restore() {
     self->request(ledger, 60s, hold).receive([](const RecordsFound&) {}, [](const caf::error&) {});
     if (!holds.of(name).held()) throw StartFailure(exit_unavailable, name + " cannot be held.");
   }
-}
-
-std::chrono::milliseconds System::Impl::begins_quarter() const {
-  return std::min<std::chrono::milliseconds>(2s, config.settlement.send_begins_max / 4);
-}
-
-std::chrono::milliseconds System::Impl::rail_answer_max(const ConnectorConfig& c) const {
-  return config.settlement.send_begins_max + std::max(c.send_timeout, c.inquiry_timeout) + 2s;
-}
-
-RailRule System::Impl::rule_of(const ConnectorConfig& c) {
-  const ConnectorType& type = connector_type(c.type);
-  const WalletServices services = type.services(c.own);
-  RailRule rule{.connector = c.name,
-                .banks = c.banks,
-                .methods = {},
-                .on_us = !type.make,
-                .wallets = type.wallets,
-                .collects = services.collects,
-                .pays = services.pays,
-                .any_party = services.any_party};
-  for (const auto& method : c.methods)
-    if (const auto known = method_from(method)) rule.methods.push_back(*known);
-  return rule;
 }
 
 std::vector<RailRule> System::Impl::rail_rules() const {
@@ -103,10 +107,12 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                                       .http = through_proxy(http_client, c.proxy.reveal()),
                                       .on_call = [this](const CallRecord& call) { tell_call(call); },
                                       .callback_url = ours ? own_callback_url() : nullptr});
-  const auto connector_actor = caf::actor_cast<ConnectorActor>(
-      supervised("connector:" + c.name, [rail, now = steady](caf::event_based_actor* self) {
+  const auto connector_actor = caf::actor_cast<ConnectorActor>(supervised(
+      ActorKind::connector,
+      [rail, now = steady](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn(connector, rail, now));
-      }));
+      },
+      "connector:" + c.name));
   const auto inquiries_max =
       promised.answers_later ? c.in_flight_max : std::max<std::size_t>(1, c.in_flight_max / 4);
   const CircuitBreakerSettings breaker{
@@ -120,7 +126,7 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                   .answers_questions = rail->capability().status_by_reference},
       .clock = steady,
       .wall = clock,
-      .answer_max = rail_answer_max(c),
+      .answer_max = rail_answer_max(config, c),
       .inquiries_per_s = c.inquiries_per_s,
       .inquiries_max = static_cast<std::int64_t>(inquiries_max),
       .sends_stopped =
@@ -136,10 +142,12 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                                                                 : Metrics::Breaker::half_open);
             log_warning("breaker", {{"connector", name}, {"state", to_string(state)}});
           }};
-  const auto breaker_actor =
-      supervised("breaker:" + c.name, [connector_actor, breaker](caf::event_based_actor* self) {
+  const auto breaker_actor = supervised(
+      ActorKind::breaker,
+      [connector_actor, breaker](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn(circuit_breaker, connector_actor, breaker));
-      });
+      },
+      "breaker:" + c.name);
   metrics.breaker(c.name, Metrics::Breaker::closed);
   if (const WalletServices services = type.services(c.own); type.wallets)
     board.add({.connector = c.name,
@@ -148,7 +156,7 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                .pays = services.pays,
                .any_party = services.any_party});
   rails.push_back({rule_of(c), caf::actor_cast<RailActor>(breaker_actor), rail->capability(), c.in_flight_max,
-                   c.send_timeout, rail_answer_max(c) + 3s,
+                   c.send_timeout, rail_answer_max(config, c) + 3s,
                    caf::actor_cast<WatchedRailActor>(breaker_actor)});
 }
 
@@ -171,9 +179,10 @@ BankWatchActor System::Impl::start_bank_watch() {
                                     .room = static_cast<std::int64_t>(rail.payments_max),
                                     .breaker = rail.watched});
   }
-  return caf::actor_cast<BankWatchActor>(supervised("bank_watch", [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(bank_watch, settings));
-  }));
+  return caf::actor_cast<BankWatchActor>(
+      supervised(ActorKind::bank_watch, [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(bank_watch, settings));
+      }));
 }
 
 void System::Impl::tell_call(const CallRecord& call) {
@@ -195,19 +204,24 @@ void System::Impl::tell_call(const CallRecord& call) {
 }
 
 void System::Impl::start_intake() {
-  metrics.supervised("settlement");
   IntakeSettings settings{
       .in_flight_max = config.settlement.max_in_flight,
       .policy = house_policy,
       .zone_offset = [this](std::string_view zone, std::int64_t at) { return time_zones.offset(zone, at); },
       .clock = clock,
+      .restarts = config.supervision.of(ActorKind::settlement),
       .ids = system_ids(),
       .ledger = ledger,
       .on_failure =
           [this](SettlementId id, const std::string& why, bool parked) {
-            metrics.restarted("settlement");
             log_error(parked ? "settlement_parked" : "settlement_restarts",
                       {{"settlement", id.text()}, {"why", why}});
+            actor_failed(ActorKind::settlement, "settlement", id.text() + ": " + why, parked);
+          },
+      .on_without_connector =
+          [this](SettlementId id, const std::string& why) {
+            metrics.restarted("settlement");
+            log_error("settlement_parked", {{"settlement", id.text()}, {"why", why}});
           },
       .on_ended = [this](const Settlement& s) { tell_end(s); },
       .on_ready = [this] { metrics.ready(true); },
@@ -249,9 +263,11 @@ void System::Impl::start_intake() {
                           {{"settlement", s.id.text()}, {"connector", s.connector}, {"why", warning}});
             }}));
   }
-  intake_actor = caf::actor_cast<IntakeActor>(supervised("intake", [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(intake, settings));
-  }));
+  intake_actor =
+      caf::actor_cast<IntakeActor>(supervised(ActorKind::intake, [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(intake, settings));
+      }));
+  supervised_by(ActorKind::intake, ActorKind::settlement);
 }
 
 void System::Impl::tell_end(const Settlement& s) {

@@ -228,9 +228,9 @@ void actor_ended(BulkDeskSelf self, const caf::down_msg& down) {
   // It may have been resumed while its actor was ending.
   if (!failed) return take_up(self, {});
   const auto why = self->system().render(down.reason);
-  state.settings.on_failure(id, why);
-  if (++state.failures[id] <= state.settings.restarts_max)
-    return self->delayed_send(self, state.settings.restart_after, TakeUpBulks{});
+  const auto pause = state.failures[id].add(state.settings.restarts, self->clock().now());
+  state.settings.on_failure(id, why, !pause);
+  if (pause) return self->delayed_send(self, *pause, TakeUpBulks{});
   state.failures.erase(id);
   self->request(
           state.settings.store, caf::infinite,
@@ -284,6 +284,10 @@ BulkDeskWithTimers::behavior_type bulk_desk(BulkDeskSelf self, BulkDeskSettings 
         tell_followers(self, *now.found);
       },
       [=](const TakeUpBulks& wish) { take_up(self, wish); },
+      [=](const KillOneChild&) {
+        if (!self->state.jobs.empty())
+          self->send_exit(self->state.jobs.begin()->second, caf::exit_reason::kill);
+      },
       [=](const KeepFollowers&) {
         std::erase_if(self->state.followers, [](const FollowBulk& one) { return !one.tell(nullptr); });
         self->delayed_send(self, keep_followers_every, KeepFollowers{});

@@ -7,7 +7,7 @@
 //              After a start it asks the store which jobs go on.
 // Answers      a change when its event is in the hash chain, and a stop when its payments are cancelled. It
 //              waits `follow_up_max` for each. The change is durable before, and both go on afterwards.
-// Supervises   A job whose actor fails is started again. After `restarts_max` failures it is paused, with the
+// Supervises   A job whose actor fails is started again. If it fails too often, it is paused, with the
 //              reason.
 // On failure   the supervisor spawns it again. The actors of its jobs end with it, and are started again.
 #pragma once
@@ -37,11 +37,13 @@ struct BulkDeskSettings {
   std::function<bool()> quarantined = [] { return false; };
   /// Files that are read at the same time.
   std::size_t files_max = 4;
-  int restarts_max = 5;
+  RestartPolicy restarts = default_policy(ActorKind::bulk_job);
+  /// Before the store is asked again, and before a reader or a stop that has failed begins anew.
   std::chrono::milliseconds restart_after{1'000};
   std::chrono::milliseconds follow_up_max{10'000};
   /// For the log.
-  std::function<void(BulkId, const std::string& why)> on_failure = [](BulkId, const std::string&) {};
+  std::function<void(BulkId, const std::string& why, bool given_up)> on_failure =
+      [](BulkId, const std::string&, bool) {};
 };
 
 struct BulkDeskState {
@@ -54,7 +56,7 @@ struct BulkDeskState {
   BulkDeskSettings settings;
   std::unordered_map<BulkId, BulkJobActor> jobs;
   std::unordered_map<BulkId, BulkStopActor> stops;
-  std::unordered_map<BulkId, int> failures;             // of the actors of a job
+  std::unordered_map<BulkId, Failures> failures;        // of the actors of a job
   std::unordered_map<BulkId, BulkReaderActor> readers;  // files that are being read
   bool files_wait = false;                              // for a reader, because there are `files_max`
   std::vector<FollowBulk> followers;
@@ -68,7 +70,8 @@ struct TakeUpBulks {
 /// Desk to itself: tell the followers that it is still there.
 struct KeepFollowers {};
 
-using BulkDeskWithTimers = BulkDeskActor::extend<caf::reacts_to<TakeUpBulks>, caf::reacts_to<KeepFollowers>>;
+using BulkDeskWithTimers = BulkDeskActor::extend<caf::reacts_to<TakeUpBulks>, caf::reacts_to<KeepFollowers>,
+                                                 caf::reacts_to<KillOneChild>>;
 BulkDeskWithTimers::behavior_type bulk_desk(BulkDeskWithTimers::stateful_pointer<BulkDeskState> self,
                                             BulkDeskSettings settings);
 

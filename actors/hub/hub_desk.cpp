@@ -13,6 +13,7 @@ constexpr int cases_at_once = 200;
 const HubSettlementActor& actor_of(HubDeskSelf self, std::int64_t id) {
   auto& actor = self->state.actors[id];
   if (actor) return actor;
+  self->state.parked.erase(id);
   actor = self->spawn(hub_settlement, self->state.settings.context, id);
   self->monitor(actor);
   return actor;
@@ -38,8 +39,12 @@ void ended(HubDeskSelf self, const caf::down_msg& down) {
   const auto id = at->first;
   state.actors.erase(at);
   // Without an error, the hub has no such settlement.
-  if (down.reason && down.reason != caf::exit_reason::normal)
-    self->delayed_send(self, state.settings.restart_after, StartHubCase{id});
+  if (!down.reason || down.reason == caf::exit_reason::normal) return;
+  const auto pause = state.failures[id].add(state.settings.restarts, self->clock().now());
+  state.settings.on_failure(id, self->system().render(down.reason), !pause);
+  if (pause) return self->delayed_send(self, *pause, StartHubCase{id});
+  state.failures.erase(id);
+  state.parked.insert(id);
 }
 
 void look(HubDeskSelf self) {
@@ -57,7 +62,8 @@ void listed(HubDeskSelf self, const HubList& list) {
   state.heard = true;
   state.trouble = list.trouble;
   state.settings.on_reachable(answers);
-  for (const auto id : list.ids) actor_of(self, id);
+  for (const auto id : list.ids)
+    if (!state.parked.contains(id)) actor_of(self, id);
   self->delayed_send(self, state.settings.look_every, LookAtHub{});
 }
 
@@ -102,6 +108,10 @@ HubDeskWithTimers::behavior_type hub_desk(HubDeskSelf self, HubDeskSettings sett
         return promise;
       },
       [=](const ReadHealth&) { return health_of(self->state); },
+      [=](const KillOneChild&) {
+        if (!self->state.actors.empty())
+          self->send_exit(self->state.actors.begin()->second, caf::exit_reason::kill);
+      },
       [=](const LookAtHub&) { look(self); },
       [=](const HubListed& found) { listed(self, found.list); },
       [=](const StartHubCase& one) { actor_of(self, one.settlement); },

@@ -13,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 
 namespace settled {
@@ -20,8 +21,10 @@ namespace settled {
 struct HubDeskSettings {
   std::shared_ptr<const HubContext> context;
   std::chrono::milliseconds look_every{30'000};
-  /// A settlement whose actor has failed is started again after this time.
-  std::chrono::milliseconds restart_after{1'000};
+  /// A settlement that is parked gets an actor again with the next notice or question about it.
+  RestartPolicy restarts = default_policy(ActorKind::hub_settlement);
+  std::function<void(std::int64_t settlement, const std::string& why, bool given_up)> on_failure =
+      [](std::int64_t, const std::string&, bool) {};
   std::function<void(bool answers)> on_reachable = [](bool) {};
 };
 
@@ -33,12 +36,14 @@ struct HubListed {
 struct StartHubCase {
   std::int64_t settlement = 0;
 };
-using HubDeskWithTimers =
-    HubDeskActor::extend<caf::reacts_to<LookAtHub>, caf::reacts_to<HubListed>, caf::reacts_to<StartHubCase>>;
+using HubDeskWithTimers = HubDeskActor::extend<caf::reacts_to<LookAtHub>, caf::reacts_to<HubListed>,
+                                               caf::reacts_to<StartHubCase>, caf::reacts_to<KillOneChild>>;
 
 struct HubDeskState {
   HubDeskSettings settings;
   std::map<std::int64_t, HubSettlementActor> actors;
+  std::map<std::int64_t, Failures> failures;
+  std::set<std::int64_t> parked;
   bool heard = false;  // the hub was asked once
   std::string trouble;
   Micros silent_since = 0;  // 0: it answers

@@ -73,6 +73,15 @@ std::optional<SettlementId> InFlightTable::actor_ended(const caf::actor_addr& ad
   return id;
 }
 
+std::optional<std::chrono::milliseconds> InFlightTable::add_failure(SettlementId id,
+                                                                    const RestartPolicy& policy,
+                                                                    Failures::Time now) {
+  auto& entry = entries_.at(id);
+  const auto pause = entry.failures.add(policy, now);
+  if (pause) entry.not_before = now + *pause;
+  return pause;
+}
+
 void InFlightTable::unpark(SettlementId id) {
   const auto at = entries_.find(id);
   if (at != entries_.end() && at->second.phase == Phase::parked) move_to(at->second, Phase::to_start);

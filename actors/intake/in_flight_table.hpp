@@ -28,8 +28,9 @@ class InFlightTable {
     SettlementActor actor;  // null in the phases to_start and parked
     std::size_t rail = 0;
     Phase phase = Phase::to_start;
-    int failures = 0;              // of its actors
-    std::string participant = {};  // whose share of the places it uses; empty: nobody's
+    Failures failures = {};          // of its actors
+    Failures::Time not_before = {};  // of its next actor
+    std::string participant = {};    // whose share of the places it uses; empty: nobody's
   };
 
   InFlightTable() = default;
@@ -62,8 +63,9 @@ class InFlightTable {
   /// The settlement whose actor had this address has no actor any more, and is to be started. Nothing if no
   /// settlement had it.
   std::optional<SettlementId> actor_ended(const caf::actor_addr& address);
-  /// REQUIRES: it is in the table. Returns the number of failures.
-  int add_failure(SettlementId id) { return ++entries_.at(id).failures; }
+  /// Returns the pause before its next actor; nothing: the policy gives it up. REQUIRES: it is in the table.
+  std::optional<std::chrono::milliseconds> add_failure(SettlementId id, const RestartPolicy& policy,
+                                                       Failures::Time now);
   /// REQUIRES: it is in the table and has no actor.
   void park(SettlementId id) { move_to(entries_.at(id), Phase::parked); }
   /// A parked settlement is to be started again.

@@ -164,6 +164,10 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const LookAtQueue&) { look_at_queue(self); },
       [=](const RecoveryWaited&) { now_ready(self); },
       [=](const TakeUp&) { take_up(self); },
+      [=](const KillOneChild&) {
+        for (const auto& [id, one] : self->state.in_flight.all())
+          if (one.actor) return self->send_exit(one.actor, caf::exit_reason::kill);
+      },
       [=](const LoadRules&) { load_rules(self); },
       [=](const ApproveAction& request) { return approve(self, request); },
       [=](const CancelSettlement& request) { return cancel(self, request); },

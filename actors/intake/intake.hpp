@@ -46,7 +46,7 @@ struct IntakeSettings {
     return zone == "UTC" ? std::optional(std::chrono::seconds(0)) : std::nullopt;
   };
   Clock clock;  // of what is recorded
-  int restarts_max = 3;
+  RestartPolicy restarts = default_policy(ActorKind::settlement);
   Ids ids;
   LedgerActor ledger;
   std::vector<RailRule> rules;  // same order as `rails`
@@ -54,6 +54,9 @@ struct IntakeSettings {
   /// Called when a settlement's actor failed: for the log and the metric.
   std::function<void(SettlementId, const std::string& why, bool parked)> on_failure =
       [](SettlementId, const std::string&, bool) {};
+  /// Called when a settlement is parked because its connector is not configured any more.
+  std::function<void(SettlementId, const std::string& why)> on_without_connector = [](SettlementId,
+                                                                                      const std::string&) {};
   /// Called for orders that ended without an actor: FAILED at once, or settled in our own ledger.
   std::function<void(const Settlement&)> on_ended = [](const Settlement&) {};
   /// Readiness waits at most this long for the banks' first answers. No payment depends on it: a payment is
@@ -108,7 +111,7 @@ struct WatchAgain {
 /// Intake with its messages to itself.
 using IntakeWithTimers =
     IntakeActor::extend<caf::reacts_to<LookAtQueue>, caf::reacts_to<RecoveryWaited>, caf::reacts_to<TakeUp>,
-                        caf::reacts_to<LoadRules>, caf::reacts_to<WatchAgain>>;
+                        caf::reacts_to<LoadRules>, caf::reacts_to<WatchAgain>, caf::reacts_to<KillOneChild>>;
 IntakeWithTimers::behavior_type intake(IntakeWithTimers::stateful_pointer<IntakeState> self,
                                        IntakeSettings settings);
 

@@ -27,11 +27,10 @@ std::size_t room_on(const IntakeState& state, std::size_t rail) {
 }
 
 namespace {
-void park(IntakeSelf self, SettlementId id, const std::string& why) {
+void park(IntakeSelf self, SettlementId id) {
   auto& state = self->state;
   state.in_flight.park(id);
   state.recovery.asked(id);
-  state.settings.on_failure(id, why, true);
   // No actor asks its bank now. If the payment may have left, its outcome is recorded as unknown, so that it
   // has an age and a place in the work list. If it did not leave, the ledger refuses this step, and only
   // health shows it.
@@ -44,7 +43,11 @@ void start(IntakeSelf self, const SettlementPtr& s, Start how) {
   auto& state = self->state;
   state.in_flight.add(s->id, rail_of(state, s), sharer_of(s->order));
   const auto context = context_of(state, s);
-  if (!context) return park(self, s->id, "its connector " + s->connector + " is not configured any more");
+  if (!context) {
+    state.settings.on_without_connector(s->id,
+                                        "its connector " + s->connector + " is not configured any more");
+    return park(self, s->id);
+  }
   const auto actor = self->spawn(settlement, context, caf::actor_cast<IntakeActor>(self), s, how);
   self->monitor(actor);
   state.in_flight.set_actor(s->id, actor, how == Start::fresh ? Phase::working : Phase::queued);
@@ -98,7 +101,9 @@ void compare(IntakeSelf self, const InFlight& ledger) {
     open.insert(one->id);
     state.waiting += holds_nothing(one->status);
     const auto known = state.in_flight.all().find(one->id);
-    if (known != state.in_flight.all().end() && known->second.phase != Phase::to_start) continue;
+    if (known != state.in_flight.all().end() &&
+        (known->second.phase != Phase::to_start || known->second.not_before > self->clock().now()))
+      continue;
     if (at_start) state.recovery.take_up(one);
     if (note_waiting(self, one)) continue;
     start(self, one, Start::recovered);
@@ -159,10 +164,12 @@ void ended(IntakeSelf self, const caf::down_msg& down) {
     return report_recovered(self);
   }
   const auto why = self->system().render(down.reason);
-  if (state.in_flight.add_failure(*id) > state.settings.restarts_max)
-    park(self, *id, why);
-  else
-    state.settings.on_failure(*id, why, false);
+  const auto pause = state.in_flight.add_failure(*id, state.settings.restarts, self->clock().now());
+  state.settings.on_failure(*id, why, !pause);
+  if (!pause)
+    park(self, *id);
+  else if (pause->count() > 0)
+    self->delayed_send(self, *pause, TakeUp{});
   take_up(self);  // also when it is parked: its last step may have been its end
   report_recovered(self);
 }

@@ -20,9 +20,10 @@ struct Line {
 CLI::App* command(CLI::App& parent, const char* name, const char* what, const std::string& examples);
 
 // The commands for operators, by group.
-void add_actions(CLI::App& app, Line& line);    // unknowns, actions, held, decide, cancel, compensate
-void add_breaks(CLI::App& app, Line& line);     // breaks, locks
-void add_outages(CLI::App& app, Line& line);    // bank, incidents, resolve
+void add_actions(CLI::App& app, Line& line);  // unknowns, actions, held, decide, cancel, compensate
+void add_breaks(CLI::App& app, Line& line);   // breaks, locks
+void add_outages(CLI::App& app, Line& line);  // bank, incidents, resolve
+void add_actors(CLI::App& app, Line& line);
 void add_checks(CLI::App& app, Line& line);     // invariants, jobs, recovery
 void add_rules(CLI::App& app, Line& line);      // windows, calendars, banks
 void add_records(CLI::App& app, Line& line);    // participant, client, key, record

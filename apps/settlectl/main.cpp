@@ -354,6 +354,7 @@ int run(int argc, char** argv) {
   add_payments(app, line);
   add_outages(app, line);
   add_checks(app, line);
+  add_actors(app, line);
   add_desk(app, line);
   add_hub(app, line);
   add_bulk(app, line);

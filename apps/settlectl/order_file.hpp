@@ -14,10 +14,11 @@ struct Row {
   std::size_t number = 0;
   std::string obligation_id;
   Money amount;
-  std::string key;     // idempotency key; empty if the row could not be read as an order
-  std::string body;    // the order as JSON, with its key
-  std::string id;      // set_…, once the server has accepted it
-  std::string status;  // COMPLETED …; REFUSED, DUPLICATE and UNKNOWN (no definite answer) are our own
+  std::string key;       // idempotency key; empty if the row could not be read as an order
+  std::string body;      // the order as JSON, with its key
+  std::string retry_of;  // in place of `body`: the order that ended unpaid
+  std::string id;        // set_…, once the server has accepted it
+  std::string status;    // COMPLETED …; REFUSED, DUPLICATE and UNKNOWN (no definite answer) are our own
   std::string bank_reference, code, detail;
   std::size_t duplicate_of = 0;  // 1 + the index of the first row with the same key
   bool settled() const;          // nothing more will happen to this row

@@ -2,45 +2,24 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/settle_rows.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <cstdio>
 
 namespace settled::ctl {
 namespace {
 using nlohmann::json;
 
-/// Finds another order for the same obligation that was paid or is still open. The client may have sent it in
-/// the meantime.
-std::string sent_meanwhile(ApiClient& client, const json& expired) {
-  const auto same =
-      all_pages(client, "/api/v1/settlements?limit=200" + filter("from_bank", text(expired, "from_bank")) +
-                            filter("obligation_id", text(expired, "obligation_id")));
-  for (const auto& other : same)
-    if (const auto status = text(other, "status"); status != "FAILED" && status != "ROLLED_BACK")
-      return text(other, "id");
-  return {};
-}
-
-/// The same order, with a key made of the expired order's id. So each is paid once, however often the list is
-/// sent.
 Row again(const json& expired, std::size_t number) {
-  json body{{"idempotency_key", "retry-" + text(expired, "id")}};
-  for (const OrderField& field : order_fields())
-    // Without the old settlement date, which is over. The order goes into the next session.
-    if (const auto value = expired.find(field.name);
-        value != expired.end() && field.name != "settlement_date")
-      body[std::string(field.name)] = *value;
   Row row;
   row.number = number;
   row.obligation_id = text(expired, "obligation_id");
-  row.key = body["idempotency_key"];
-  row.body = body.dump();
+  row.key = row.retry_of = text(expired, "id");
   return row;
 }
 }  // namespace
@@ -65,20 +44,20 @@ int retry_one(const Context& context, const std::string& id) {
 int retry_expired(const Context& context, const RetryOptions& options) {
   ApiClient client(context);
   constexpr std::size_t most = 100'000;
-  const auto ended = all_pages(
-      client, "/api/v1/settlements?status=ROLLED_BACK&limit=200" + filter("to_bank", options.bank), most);
+  const auto ended = all_pages(client,
+                               "/api/v1/settlements?status=ROLLED_BACK&failure_code=expired&limit=200" +
+                                   filter("to_bank", options.bank),
+                               most);
   std::size_t done = 0;
   OrderFile orders{.format = "expired orders", .rows = {}, .warnings = {}};
   Table table({"id", right(heading("col_amount")), "", heading("col_from"), heading("col_to"), "obligation",
                heading("col_expired")});
   for (const auto& s : ended) {
-    const auto failure = s.find("failure");
-    if (failure == s.end() || !failure->is_object() || text(*failure, "code") != "expired") continue;
     if (text(s, "finalized_at") < options.since) continue;
-    if (!sent_meanwhile(client, s).empty()) {
-      ++done;
+    done += text(s, "replaced_by").empty() ? 0 : 1;
+    if (const auto actions = s.value("actions", json::array());
+        std::find(actions.begin(), actions.end(), "retry") == actions.end())
       continue;
-    }
     orders.rows.push_back(again(s, orders.rows.size() + 1));
     table.add({text(s, "id"), grouped(text(s, "amount")), text(s, "currency"), text(s, "from_bank"),
                text(s, "to_bank"), text(s, "obligation_id"), text(s, "finalized_at")});

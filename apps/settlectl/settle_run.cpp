@@ -44,7 +44,8 @@ SettleRun::SettleRun(const Context& context, const SettleSettings& settings, std
     : context_(context), settings_(settings), rows_(rows), progress_("settle") {
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     if (rows_[i].key.empty()) continue;
-    if (to_send_.empty() || to_send_.back().size() >= settings_.batch) to_send_.emplace_back();
+    if (to_send_.empty() || to_send_.back().size() >= settings_.batch || !rows_[i].retry_of.empty())
+      to_send_.emplace_back();
     to_send_.back().push_back(i);
   }
 }
@@ -105,10 +106,7 @@ void SettleRun::send_batches() {
       to_send_.pop_front();
       ++in_flight_;
     }
-    std::string body = "{\"orders\":[";
-    for (const auto i : batch) body += (i == batch.front() ? "" : ",") + rows_[i].body;
-    body += "]}";
-    const auto answer = client.post("/api/v1/settlements/batch", body, batch_key(body));
+    const auto answer = post(client, batch);
     const bool definite = take_answer(batch, answer, client.url());
     if (!definite) {
       const auto wait =
@@ -125,6 +123,18 @@ void SettleRun::send_batches() {
     --in_flight_;
     changed_.notify_all();
   }
+}
+
+Answer SettleRun::post(ApiClient& client, const Batch& batch) const {
+  if (const auto& ended = rows_[batch.front()].retry_of; !ended.empty()) {
+    auto answer = client.post("/api/v1/settlements/" + ended + "/retry", "");
+    if (answer.ok()) answer.body = R"({"results":[{"index":0,"settlement":)" + answer.body + "}]}";
+    return answer;
+  }
+  std::string body = "{\"orders\":[";
+  for (const auto i : batch) body += (i == batch.front() ? "" : ",") + rows_[i].body;
+  body += "]}";
+  return client.post("/api/v1/settlements/batch", body, batch_key(body));
 }
 
 void SettleRun::requeue(Batch batch) {

@@ -42,6 +42,8 @@ class SettleRun {
   using Clock = std::chrono::steady_clock;
   void guarded(void (SettleRun::*work)());
   void send_batches();
+  /// An order that is sent again goes alone. Its answer gets the form of a batch's.
+  Answer post(ApiClient& client, const Batch& batch) const;
   /// False: send the same batch again later.
   bool take_answer(const Batch& batch, const Answer& answer, const std::string& url);
   bool take_results(const Batch& batch, const std::string& body);

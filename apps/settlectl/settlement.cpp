@@ -5,6 +5,7 @@
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/titles.hpp"
+#include "text/closest_name.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -105,6 +106,10 @@ int settlement_show(const Context& context, const std::string& id) {
        {"debit_account", "credit_account", "connector", "reference", "bank_reference", "attempts", "outcome",
         "value_date", "next_cut_off", "trace_id", "created_at", "sent_at", "confirmed_at", "finalized_at"})
     show(field);
+  show("flow");
+  show("replaced_by");
+  if (const auto actions = s.value("actions", std::vector<std::string>()); !actions.empty())
+    table.add({"actions", listed({actions.begin(), actions.end()})});
   for (const auto& checkpoint : s.value("checkpoints", json::array()))
     table.add({"✓ " + text(checkpoint, "name"), text(checkpoint, "at")});
   table.print();

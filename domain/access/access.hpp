@@ -50,7 +50,7 @@ struct Client {
   Role role = Role::admin;
   Scopes scopes;
   bool person = false;  // a system cannot be one of the two people who decide
-  /// The same client with the key of its request. http/key_ring.hpp fills it in.
+  /// The same client with the key of its request. api/key_ring.hpp fills it in.
   Caller acting = {};
 
   /// The participant whose wallets, transfers and payments alone the client sees. Empty for the house.

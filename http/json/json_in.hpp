@@ -1,6 +1,7 @@
 // Bodies as they come in: orders, batches, accounts and fundings, checked field by field. Everything that
 // is wrong with a body is told at once.
 #pragma once
+#include "api/idempotency.hpp"
 #include "domain/account.hpp"
 #include "domain/settlements/settlement.hpp"
 
@@ -19,20 +20,8 @@ struct Parsed {
   explicit operator bool() const { return value.has_value(); }
 };
 
-struct OrderIn {
-  SettlementOrder order;
-  std::string asked_date;       // settlement_date as it was given; the order's own is today's where there was
-                                // none, and none where it was past and past_date is "today"
-  std::string idempotency_key;  // of an element of a batch; empty when it carries none
-  std::string former_key = {};  // of an element: see NewSettlement
-  std::string asked_obligation = {};  // obligation_id as it was given, if blanks stood around it
-};
 struct BatchIn {
   std::vector<Parsed<OrderIn>> orders;  // 1 to 1,000
-};
-struct FundingIn {
-  Money amount;
-  std::string reference, value_date;  // may be empty
 };
 
 inline constexpr std::size_t batch_orders_max = 1000;

@@ -124,12 +124,21 @@ void append_receipt(std::string& out, const Settlement& view, Lang lang) {
   out += '}';
 }
 
-void append_settlement(std::string& out, const Settlement& view, Lang lang) {
+void append_receipt(std::string& out, const Settlement& s, const Viewer& viewer) {
+  viewer.of_the_house() ? append_receipt(out, s, viewer.lang)
+                        : append_receipt(out, for_partner(s, viewer.lang), viewer.lang);
+}
+
+void append_settlement(std::string& out, const Settlement& s, const Viewer& viewer, const Aftermath& after) {
+  const Lang lang = viewer.lang;
+  const auto of_partner = viewer.of_the_house() ? std::nullopt : std::optional(for_partner(s, lang));
+  const Settlement& view = of_partner ? *of_partner : s;
   const auto id = view.id.text();
   out += '{';
   append_json_member(out, "id", id);
   append_json_member(out, "status", to_string(view.status));
   append_order(out, view.order);
+  append_json_member(out, "flow", to_string(view.order.flow));
   append_json_nullable(out, "debit_account", view.debit_account ? view.debit_account.text() : "");
   append_json_nullable(out, "credit_account", view.credit_account ? view.credit_account.text() : "");
   if (view.order.parent) append_json_member(out, "parent", view.order.parent.text());
@@ -153,6 +162,12 @@ void append_settlement(std::string& out, const Settlement& view, Lang lang) {
   append_json_time(out, "next_cut_off", view.next_cut_off);
   append_waiting(out, view, lang);
   append_json_nullable(out, "compensated_by", view.compensated_by ? view.compensated_by.text() : "");
+  append_json_nullable(out, "replaced_by", after.replaced_by ? after.replaced_by.text() : "");
+  append_json_name(out, "actions");
+  out += '[';
+  for (const auto action : allowed_actions(viewer, s, after))
+    append_json_string(out += out.back() == '[' ? "" : ",", action);
+  out += ']';
   append_json_member(out, "trace_id", view.trace_id);
   append_json_time(out, "created_at", view.created_at);
   append_json_time(out, "locked_at", view.locked_at);
@@ -193,8 +208,6 @@ void append_sums(std::string& out, const Sums& sums) {
   out += ']';
   append_json_bool(out, "more", sums.more);
 }
-
-std::string event_id(int stream, std::int64_t seq) { return fmt::format("{}-{}", stream, seq); }
 
 void append_event(std::string& out, const EventView& event) {
   out += '{';

@@ -1,5 +1,7 @@
 // Answers: settlements, receipts, accounts, entries and events as JSON. Amounts are decimal text.
 #pragma once
+#include "api/event_feed.hpp"
+#include "api/viewer.hpp"
 #include "domain/sums.hpp"
 #include "http/problem.hpp"
 #include "messages/actors.hpp"
@@ -13,15 +15,15 @@ namespace settled {
 void append_receipt(std::string& out, const Settlement& view, Lang lang);
 /// The failure's members as an object. REQUIRES: it has failed.
 void append_failure_object(std::string& out, const Settlement& view, Lang lang);
+void append_receipt(std::string& out, const Settlement& view, const Viewer& viewer);
 /// The settlement as it stands.
-void append_settlement(std::string& out, const Settlement& view, Lang lang);
+void append_settlement(std::string& out, const Settlement& view, const Viewer& viewer,
+                       const Aftermath& after = {});
 void append_entry(std::string& out, const EntryView& entry, Currency currency);
 void append_event(std::string& out, const EventView& event);
 /// {"count":209, "amounts":[…], "more":false}, as an object without its closing brace, so that members can
 /// follow.
 void append_sums(std::string& out, const Sums& sums);
-/// "0-123"
-std::string event_id(int stream, std::int64_t seq);
 void append_health(std::string& out, const HealthReport& report, bool detailed);
 /// Opens {"data":[ … and closes with next_cursor (null when empty).
 template <class Items, class Append>

@@ -361,6 +361,7 @@ void widen_settlement(Json& schemas) {
       text("A BIC. In a payment of wallets: the code of an operator, a phone number, or empty.");
   members["obligation_id"] = text("In a payment of wallets it may be empty.");
   members["parent"] = text("The settlement that this one follows or refunds.");
+  for (const FlowRow& row : flow_rows) members["flow"]["enum"].push_back(row.name);
   Json kinds = Json::array();
   for (const FlowRow& row : flow_rows)
     if (std::find(kinds.begin(), kinds.end(), to_string(row.kind)) == kinds.end())

@@ -20,6 +20,7 @@ Resource bank_resource();
 Resource connector_resource();
 Resource incident_resource();
 Resource job_resource();
+Resource actor_resource();
 Resource record_resource();
 Resource key_resource();
 Resource event_resource();

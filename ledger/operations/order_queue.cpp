@@ -1,5 +1,6 @@
 #include "ledger/operations/order_queue.hpp"
 
+#include "domain/settlements/allowed.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
@@ -221,19 +222,7 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
     return {.refusal = {Errc::already_resolved, "path:id", say("settlement_ended", request.id.text())}};
   const SettlementPtr s = *found;
   if (auto refusal = steps_.ends_blindly()) return {.settlement = s, .refusal = std::move(*refusal)};
-  if (reverses(s->order))
-    return {.settlement = s,
-            .refusal = {Errc::illegal_transition, "path:id", say("reversal_stays", request.id.text()),
-                        say("order_of_a_client")}};
-  // In FUNDS_LOCKED each send has provably paid nothing.
-  const bool never_left = s->accepted_at == 0 && next(s->status, Event::cancel);
-  if (!holds_nothing(s->status) && !never_left)
-    return {.settlement = s,
-            .refusal = {Errc::illegal_transition, "path:id",
-                        s->status == Status::FUNDS_LOCKED
-                            ? say("cancel_locked", request.id.text())
-                            : say("cancel_sent", request.id.text(), to_string(s->status)),
-                        say("cancellable")}};
+  if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
   const auto why = say("cancelled_by", request.caller.client, request.reason);

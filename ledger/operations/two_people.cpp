@@ -1,6 +1,7 @@
 #include "ledger/operations/two_people.hpp"
 
 #include "domain/records/decisions.hpp"
+#include "domain/settlements/allowed.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
@@ -43,44 +44,10 @@ ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Ref
 
 std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const Settlement& s,
                                                const BreakHistory& past) const {
-  const auto id = s.id.text();
-  const auto status = to_string(s.status);
-  switch (a.kind) {
-    case ActionKind::resolve:
-      if (next(s.status, Event::book) && (past.may_be_paid || breaks_.find(Breaks::late_success, s.id))) {
-        if (a.verdict == "executed") return std::nullopt;
-        return Refusal{Errc::illegal_transition, "/verdict", say("bank_says_paid", id, status),
-                       say("executed_or_close")};
-      }
-      if (final_status(s.status))
-        return Refusal{Errc::already_resolved, "path:id", say("settlement_is", id, status)};
-      if (s.status != Status::CONFIRMING)
-        return Refusal{Errc::illegal_transition, "path:id", say("no_doubt", id, status), say("one_in_doubt")};
-      return std::nullopt;
-    case ActionKind::compensate:
-      // These have a refund instead, unless their operator says that it has moved no money.
-      if (stays_inside(s.order) || ((collects(s.order) || s.order.flow == Flow::repayment) &&
-                                    !past.may_be_unpaid && !breaks_.find(Breaks::late_refusal, s.id)))
-        return Refusal{Errc::illegal_transition, "path:id",
-                       say("not_for_kind", id, to_string(s.order.kind())), say("refund_of_transfer")};
-      if (s.compensated_by)
-        return Refusal{Errc::already_resolved, "path:id",
-                       say("compensated_already", id, s.compensated_by.text())};
-      if (s.status != Status::COMPLETED)
-        return Refusal{Errc::illegal_transition, "path:id", say("not_paid", id, status),
-                       say("a_completed_one")};
-      if (collects(s.order) && (into_transit(s.order) || s.refunded != 0 || open_.opened_after(s.id)->id))
-        return Refusal{Errc::illegal_transition, "path:id", say_control("money_has_moved_on", id),
-                       say_control("close_with_difference")};
-      return std::nullopt;
-    case ActionKind::decide:
-      if (final_status(s.status))
-        return Refusal{Errc::already_resolved, "path:id", say("settlement_is", id, status)};
-      if (s.waiting != Waiting::compliance)
-        return Refusal{Errc::illegal_transition, "path:id", say("not_held", id, status), say("one_held")};
-      return std::nullopt;
-  }
-  return std::nullopt;
+  return cannot_decide(a.kind, a.verdict, s,
+                       {.may_be_paid = past.may_be_paid || breaks_.find(Breaks::late_success, s.id),
+                        .may_be_unpaid = past.may_be_unpaid || breaks_.find(Breaks::late_refusal, s.id),
+                        .goes_on = collects(s.order) && open_.opened_after(s.id)->id});
 }
 
 ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,

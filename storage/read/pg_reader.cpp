@@ -30,7 +30,9 @@ SettlementFound read(pqxx::work& tx, const ReadSettlement& q) {
   const auto rows = tx.exec_params(
       "select " + settlement_columns + " from settlement_transactions where id = $1", to_string(q.id.uuid));
   SettlementFound answer{.found = !rows.empty()};
-  if (answer.found) answer.settlement = settlement_from_row(rows[0]);
+  if (!answer.found) return answer;
+  answer.settlement = settlement_from_row(rows[0]);
+  answer.after = read_aftermaths(tx, {&*answer.settlement, 1})[q.id];
   return answer;
 }
 

@@ -76,16 +76,18 @@ constexpr const char* retries =
     "(select * from settlement_transactions where idem_key like 'retry-set\\_%' offset 0) "
     "settlement_transactions";
 
-/// `offset 0` makes the server look up each order in the index. As a join, it might read all settlements.
-constexpr const char* not_sent_again_or_paid_late = R"(
-  (obligation_id = '' or not exists (
-    select from settlement_transactions later
-    where hashtextextended(later.obligation_id, 0) = hashtextextended(settlement_transactions.obligation_id, 0)
+// An order is still owed unless one of these two finds something. `offset 0` makes the server look up each
+// order in the index. As a join, it might read all settlements.
+const std::string same_order_later = R"(
+    select later.id from settlement_transactions later
+    where settlement_transactions.obligation_id <> ''
+      and hashtextextended(later.obligation_id, 0) = hashtextextended(settlement_transactions.obligation_id, 0)
       and (later.obligation_id, later.from_bank, later.to_bank, later.amount, later.currency)
         = (settlement_transactions.obligation_id, settlement_transactions.from_bank,
            settlement_transactions.to_bank, settlement_transactions.amount, settlement_transactions.currency)
-      and later.created_at > settlement_transactions.finalized_at offset 0))
-  and id not in (select settlement_id from breaks where state = 'open' and kind = 'late_success'))";
+      and later.created_at > settlement_transactions.finalized_at offset 0)";
+const std::string paid_after_the_end =
+    "select settlement_id from breaks where state = 'open' and kind = 'late_success'";
 
 Conditions::Conditions(const ListSettlements& q) {
   if (q.before) in_order("id < " + parameter(to_string(q.before)) + "::uuid");
@@ -129,7 +131,7 @@ Conditions::Conditions(const ListSettlements& q) {
   if (q.still_owed) {
     if (q.is_retry) other("idem_key like 'retry-set\\_%'");
     source_ = unpaid_orders;
-    other(not_sent_again_or_paid_late);
+    other("not exists (" + same_order_later + ") and id not in (" + paid_after_the_end + ")");
   }
   of_amount(q.amount, q.currency);
   within("finalized_at", q.finalized);
@@ -219,6 +221,33 @@ void prepare_search(PgConnection& db, const ListSettlements& search, std::int64_
   }
 }
 
+std::map<SettlementId, Aftermath> read_aftermaths(pqxx::transaction_base& tx,
+                                                  std::span<const Settlement> settlements) {
+  std::string ids;
+  for (const Settlement& s : settlements)
+    if (has_aftermath(s)) ids += (ids.empty() ? "" : ",") + to_string(s.id.uuid);
+  std::map<SettlementId, Aftermath> found;
+  if (ids.empty()) return found;
+  static const std::string sql = R"(
+      select id,
+             exists (select from breaks where settlement_id = settlement_transactions.id and kind in ('late_success','no_verdict')),
+             exists (select from breaks where settlement_id = settlement_transactions.id and kind = 'late_refusal'),
+             coalesce(id in ()" + paid_after_the_end +
+                                 R"(), false),
+             exists (select from settlement_transactions next
+                     where next.parent = settlement_transactions.id and next.finalized_at is null offset 0),
+             (select id from ()" +
+                                 same_order_later + R"() same order by id desc limit 1)
+      from settlement_transactions where id = any($1::uuid[]))";
+  const auto id_in = [](const pqxx::field& field) {
+    return SettlementId{uuid_from(field.c_str()).value_or(Uuid{})};
+  };
+  for (const auto& row : tx.exec_params(sql, '{' + ids + '}'))
+    found.emplace(id_in(row[0]), Aftermath{row[1].as<bool>(), row[2].as<bool>(), row[3].as<bool>(),
+                                           row[4].as<bool>(), id_in(row[5])});
+  return found;
+}
+
 SettlementPage search_settlements(pqxx::transaction_base& tx, const ListSettlements& q) {
   const Conditions wanted(q);
   choose_way(tx, wanted);
@@ -233,6 +262,10 @@ SettlementPage search_settlements(pqxx::transaction_base& tx, const ListSettleme
     }
     page.settlements.push_back(settlement_from_row(row));
   }
+  if (!q.with_aftermaths) return page;
+  if (wanted.indexed() || wanted.about_one())
+    tx.exec0("set local enable_indexscan = on; set local enable_bitmapscan = on");
+  page.aftermaths = read_aftermaths(tx, page.settlements);
   return page;
 }
 

@@ -53,7 +53,8 @@ BOOST_AUTO_TEST_CASE(a_settlement_whose_actor_failed_in_the_queue_asks_once_with
   BOOST_CHECK(table.actor_ended(old.address()) == id);
   BOOST_CHECK(table.actor_ended(old.address()) == std::nullopt);
   BOOST_TEST(!table.has_actor(id));
-  BOOST_TEST(table.add_failure(id) == 1);
+  BOOST_TEST(table.add_failure(id, {.restarts_max = 1}, {}).has_value());
+  BOOST_TEST(!table.add_failure(id, {.restarts_max = 1}, {}).has_value());
   const auto fresh = give_actor(id, Phase::queued);
   BOOST_CHECK(table.next_inquiry() == id);
   BOOST_CHECK(table.actor_of(id) == fresh);

@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(a_flag_beats_the_environment_which_beats_the_file) {
   BOOST_TEST(source(loaded, "server.http_threads") == "settled.toml:4");
 }
 
-BOOST_AUTO_TEST_CASE(our_own_variable_beats_the_name_of_the_documents_and_empty_is_not_set) {
+BOOST_AUTO_TEST_CASE(our_own_variable_beats_the_short_name_and_empty_is_not_set) {
   auto loaded = load({}, {"SETTLED_SERVER_HTTP_PORT=5", "HTTP_PORT=6", "DATABASE_URL="});
   BOOST_TEST(loaded.problems.empty());
   BOOST_TEST(loaded.config.server.http_port == 5);
@@ -356,7 +356,7 @@ BOOST_AUTO_TEST_CASE(all_problems_are_told_at_once) {
   BOOST_TEST(load({"--grpc-port", "abc"}, {"TRANSACTION_TIMEOUT_SECONDS=0"}).problems.size() == 4U);
 }
 
-BOOST_AUTO_TEST_CASE(the_names_of_the_documents_work_and_foreign_services_are_noted_once) {
+BOOST_AUTO_TEST_CASE(the_short_names_of_variables_work_and_foreign_services_are_noted_once) {
   auto loaded =
       load({}, {"DATABASE_URL=postgresql+asyncpg://u:hunter2@h:5433/d?sslmode=require", "GRPC_PORT=7",
                 "ENVIRONMENT=development", "TRANSACTION_TIMEOUT_SECONDS=60", "NATS_URL=nats://hunter2",

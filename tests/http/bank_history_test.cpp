@@ -21,7 +21,7 @@ ConnectorView connector(const std::string& name, std::int64_t in_doubt, std::int
 }
 Json shown(const BankHistory& history) {
   std::string out;
-  history.append(out);
+  append_history(out, history);
   return Json::parse(out);
 }
 }  // namespace

@@ -1,5 +1,7 @@
 // What the feed reads from the database, and for whom.
-#include "http/event_feed.hpp"
+#include "api/event_feed.hpp"
+
+#include "http/server_sent_events.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -8,11 +10,12 @@ using namespace settled;
 BOOST_AUTO_TEST_SUITE(event_feed_test)
 
 namespace {
-struct Client : StreamSink {
-  bool send(std::string text) override {
+struct Client : EventSink {
+  bool send(const std::string& text) override {
     received += text;
     return true;
   }
+  bool keep_alive() override { return true; }
   std::size_t buffered() const override { return 0; }
   bool closed() const override { return false; }
   void close() override {}
@@ -22,7 +25,7 @@ struct Client : StreamSink {
 struct Log {
   std::shared_ptr<Client> read(std::uint64_t reader, const std::string& kind) {
     auto client = std::make_shared<Client>();
-    feed.open(reader, StreamWriter(client), end(), end(), kind, {}, [] { return true; });
+    feed.open(reader, client, end(), end(), kind, {}, [] { return true; });
     return client;
   }
   std::int64_t end() const { return static_cast<std::int64_t>(events.size()); }
@@ -43,12 +46,13 @@ struct Log {
   std::vector<EventView> events;
   int pages = 0;
   EventFeed feed{[this](std::uint64_t reader, std::int64_t after, int limit, bool) {
-    ++pages;
-    std::vector<EventView> page;
-    for (const auto& event : events)
-      if (event.seq > after && static_cast<int>(page.size()) < limit) page.push_back(event);
-    feed.page(reader, page);
-  }};
+                   ++pages;
+                   std::vector<EventView> page;
+                   for (const auto& event : events)
+                     if (event.seq > after && static_cast<int>(page.size()) < limit) page.push_back(event);
+                   feed.page(reader, page);
+                 },
+                 server_sent_event};
 };
 }  // namespace
 

@@ -1,7 +1,7 @@
 // The REST contract, seen by a client of the whole front over small working actors.
 #include "http/front.hpp"
 
-#include "http/digest.hpp"
+#include "api/idempotency.hpp"
 #include "http/openapi/openapi.hpp"
 #include "http/query.hpp"
 #include "tests/http/house_impl.hpp"

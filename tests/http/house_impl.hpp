@@ -1,6 +1,6 @@
 // The whole front over simple but working actors, and a client for it.
 #pragma once
-#include "http/digest.hpp"
+#include "api/idempotency.hpp"
 #include "http/front.hpp"
 #include "tests/http/fake_books.hpp"
 #include "tests/http/raw_client.hpp"

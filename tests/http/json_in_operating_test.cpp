@@ -1,8 +1,8 @@
 // What operators may get wrong in a body is told by name, with a pointer to the place.
 #include "http/json/json_in_operating.hpp"
 
+#include "api/idempotency.hpp"
 #include "domain/rules/rule_records.hpp"
-#include "http/digest.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 // What is wrong with a body is told by name, with a pointer to the place, all of it at once.
 #include "http/json/json_in.hpp"
 
-#include "http/digest.hpp"
+#include "api/idempotency.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/json/json_tree.hpp"
 #include "text/json/json_text.hpp"

@@ -1,6 +1,6 @@
 // Bytes that clients have stored or that a repeated request is compared with. They stay equal in every
 // version: a receipt is repeated byte for byte, and a request is the same one if its digest is.
-#include "http/digest.hpp"
+#include "api/idempotency.hpp"
 #include "http/json/json_out.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -11,6 +11,8 @@ namespace {
 using namespace std::chrono_literals;
 
 struct Supervisor {
+  explicit Supervisor(const RestartPolicy& configured = {}) : policy(configured) { world.settle(); }
+  RestartPolicy policy;
   tests::VirtualActors world;
   bool may_restart = true;
   int starts = 0, restarts = 0, given_up = 0;
@@ -23,11 +25,10 @@ struct Supervisor {
                              return child =
                                         self->spawn([] { return caf::behavior{[](int n) { return n; }}; });
                            },
-                       .policy = {},
+                       .policy = policy,
                        .may_restart = [this] { return may_restart; },
                        .on_restart = [this](const std::string&, const std::string&) { ++restarts; },
                        .on_give_up = [this](const std::string&, const std::string&) { ++given_up; }});
-  Supervisor() { world.settle(); }
   ~Supervisor() { world.kill_all_but({}); }
   void fail() {
     world.kill(child);
@@ -54,6 +55,32 @@ BOOST_AUTO_TEST_CASE(a_child_that_must_not_come_back_stays_away_and_whoever_asks
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+
+BOOST_AUTO_TEST_CASE(the_pause_doubles_with_each_failure_in_the_window_and_begins_anew_after_it) {
+  Supervisor it({.window = 60s, .backoff = {.initial = 4s, .max = 30s, .jitter_percent = 0}});
+  const auto restarts_after = [&](std::chrono::milliseconds pause) {
+    const int before = it.starts;
+    it.world.kill(it.child);
+    it.world.advance(pause - 1ms);
+    BOOST_TEST(it.starts == before);
+    it.world.advance(1ms);
+    BOOST_TEST(it.starts == before + 1);
+  };
+  restarts_after(4s);
+  restarts_after(8s);
+  it.world.advance(2min);
+  restarts_after(4s);
+}
+
+BOOST_AUTO_TEST_CASE(a_parked_child_answers_with_errors_until_it_is_woken) {
+  Supervisor it({.restarts_max = 0, .then = GiveUp::park});
+  it.fail();
+  BOOST_TEST(it.given_up == 1);
+  BOOST_CHECK_THROW(it.world.ask<int>(it.slot, 7), std::runtime_error);
+  wake(it.slot);
+  BOOST_TEST(it.world.ask<int>(it.slot, 7) == 7);
+  BOOST_TEST(it.starts == 2);
+}
 
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled

@@ -24,7 +24,7 @@ SimProcess::SimProcess(VirtualActors& world, Verdict& verdict, SimProcessSetting
 
 caf::actor SimProcess::supervised(const std::string& name,
                                   std::function<caf::actor(caf::event_based_actor*)> start_child,
-                                  std::chrono::milliseconds window) {
+                                  std::chrono::seconds window) {
   return supervise(world_.system(), {.name = name,
                                      .start = std::move(start_child),
                                      .policy = {.window = window},

@@ -56,7 +56,7 @@ class SimProcess {
  private:
   caf::actor supervised(const std::string& name,
                         std::function<caf::actor(caf::event_based_actor*)> start_child,
-                        std::chrono::milliseconds window = std::chrono::minutes(1));
+                        std::chrono::seconds window = std::chrono::minutes(1));
   RailActor lossy(RailActor next, bool watch);
   void start_rail();
   void start_intake();

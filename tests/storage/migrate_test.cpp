@@ -100,6 +100,38 @@ BOOST_FIXTURE_TEST_CASE(a_payment_in_flight_of_the_first_release_is_taken_over, 
   BOOST_TEST(payment.order.purpose == "");
 }
 
+BOOST_FIXTURE_TEST_CASE(each_settlement_of_a_release_gets_the_flow_that_its_columns_show, Older) {
+  for (const auto files : {former_migrations(), embedded_migrations().subspan(1)})
+    for (const MigrationFile& step : files)
+      if (step.number <= 32)
+        execute(std::string(step.sql) + "; insert into schema_migrations values (" +
+                std::to_string(step.number) + ", '" + std::string(step.name) + "')");
+  execute(R"(
+    insert into settlement_transactions(
+      id, caller, idem_key, request_digest, obligation_id, from_bank, to_bank, amount, currency, settlement_date, priority,
+      method, status, debit_account, credit_account, reference, created_at, kind, payer_msisdn, payee_msisdn, own_account)
+    select gen_random_uuid(), 'client', flow, '', '', '', '', 1, 'GHS', '2026-12-17', 'NORMAL', 'MOCK', 'COMPLETED',
+           gen_random_uuid(), gen_random_uuid(), flow, now(), kind::settlement_kind, payer, payee,
+           case when own then gen_random_uuid() end
+    from (values ('between_banks', 'settlement', null::bigint, null::bigint, false),
+                 ('bank_collection', 'collection', null, null, false), ('bank_payout', 'payout', null, null, false),
+                 ('bank_reversal', 'reversal', null, null, false), ('transfer', 'transfer', null, null, true),
+                 ('refund', 'refund', null, null, false), ('to_another_house', 'payout', 1, 2, true),
+                 ('collection', 'collection', 1, null, true), ('late_collection', 'collection', 1, null, false),
+                 ('repayment', 'repayment', null, 1, true), ('disbursement', 'payout', null, 2, true),
+                 ('operator_collection', 'collection', 1, 2, false), ('operator_payout', 'payout', 1, 2, false),
+                 ('operator_reversal', 'reversal', 2, 1, false)) as old(flow, kind, payer, payee, own))");
+  migrate(url);
+  BOOST_TEST(query<int>("select count(*) from settlement_transactions where flow::text = idem_key") == 14);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_database_knows_each_flow_of_the_table, DatabaseFixture) {
+  for (const FlowRow& row : flow_rows)
+    BOOST_TEST(query<bool>("select '" + std::string(row.name) +
+                           "' = any(enum_range(null::settlement_flow)::text[])"),
+               row.name);
+}
+
 BOOST_FIXTURE_TEST_CASE(a_database_older_than_the_first_release_is_refused_with_what_to_do, Older) {
   execute("delete from schema_migrations where number > 5");
   expect_refusal(url, "has schema 5, which no release has");

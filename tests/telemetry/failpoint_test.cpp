@@ -21,7 +21,7 @@ std::map<std::string, int> used() {
   BOOST_REQUIRE_MESSAGE(source, "SETTLED_SOURCE names the source tree");
   static const std::regex call(R"re(failpoint\w*\((?:tx, )?"(\w+)")re");
   std::map<std::string, int> names;
-  for (const char* folder : {"actors", "apps", "config", "connectors", "http", "runtime", "security",
+  for (const char* folder : {"actors", "api", "apps", "config", "connectors", "http", "runtime", "security",
                              "storage", "ledger", "postgres", "port"}) {
     if (!fs::exists(fs::path(source) / folder)) continue;
     for (const auto& entry : fs::recursive_directory_iterator(fs::path(source) / folder)) {

@@ -37,10 +37,11 @@ const std::map<std::string, Folders>& rules() {
       {"connectors", {"config", "domain", "formats", "messages", "security", "text", "telemetry"}},
       {"actors", {"domain", "formats", "messages", "connectors", "text", "telemetry"}},
       {"port", {"domain", "text"}},
-      {"http", {"port", "domain", "formats", "messages", "security", "text", "telemetry"}},
+      {"api", {"domain", "messages", "security", "text", "telemetry"}},
+      {"http", {"api", "port", "domain", "formats", "messages", "security", "text", "telemetry"}},
       {"runtime",
        {"text", "domain", "formats", "messages", "telemetry", "security", "config", "postgres", "ledger",
-        "storage", "connectors", "actors", "port", "http"}},
+        "storage", "connectors", "actors", "port", "api", "http"}},
   };
   return table;
 }
@@ -116,6 +117,14 @@ BOOST_AUTO_TEST_CASE(each_folder_knows_only_whom_it_may) {
   check("See docs/architecture.md, \"Which folder may include which\".", [](const Include& i) {
     auto to = our_folder(i.included);
     return !may_do_all(i) && !to.empty() && to != i.folder && !rules().at(i.folder).contains(to);
+  });
+}
+
+BOOST_AUTO_TEST_CASE(the_use_cases_know_no_protocol) {
+  BOOST_TEST(std::ranges::count(all_includes(), "api", &Include::folder) > 20);
+  check("A front calls api/, never the other way round.", [](const Include& i) {
+    return i.folder == "api" && (our_folder(i.included) == "http" || our_folder(i.included) == "port" ||
+                                 i.included.starts_with("boost/beast"));
   });
 }
 

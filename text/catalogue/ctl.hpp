@@ -164,6 +164,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "en attente ({what}) : {detail}, jusqu'au {time}"},
 
     // Checks and jobs.
+    {"ctl_restart_policy", "{count} in {seconds} s, then {what}", "{count} en {seconds} s, puis {what}"},
     {"ctl_not_checked", "The books were not checked yet. Check now: settlectl jobs run check_invariants",
      "Les comptes n'ont pas encore été vérifiés. Pour les vérifier : settlectl jobs run check_invariants"},
     {"ctl_could_not_check",

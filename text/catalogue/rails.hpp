@@ -1,5 +1,5 @@
-// Texts about connections to banks, and about payments that a bank does not take. text/catalogue/general.hpp
-// says how one is written.
+// Texts about connections to banks, payments that a bank does not take, and actors.
+// text/catalogue/general.hpp says how one is written.
 #pragma once
 #include "text/say.hpp"
 
@@ -29,6 +29,17 @@ inline constexpr auto rail_catalogue = std::to_array<Phrase>({
     {"bank_held_and", "{held} Besides: {cause}", "{held} De plus : {cause}"},
     {"still_waiting", "we are still waiting", "nous attendons toujours"},
     {"not_reached_yet", "not reached since the start", "pas jointe depuis le démarrage"},
+
+    // Actors.
+    {"no_actor", "there is no actor \"{name}\"", "il n'y a pas d'acteur « {name} »"},
+    {"an_actor", "a name of GET /api/v1/actors", "un nom de GET /api/v1/actors"},
+    {"actor_not_parked", "the actor {name} is not parked", "l'acteur {name} n'est pas à l'arrêt"},
+    {"a_parked_actor",
+     "an actor in the state parked. The job retry starts parked settlements, and a paused file is resumed",
+     "un acteur à l'état parked. La tâche retry relance les règlements à l'arrêt, et un fichier en pause se "
+     "reprend"},
+    {"no_kill_in_production", "actors are killed in development only",
+     "un acteur ne peut être tué qu'en développement"},
 });
 
 /// say_rail("id", values…)

@@ -12,6 +12,7 @@
 #include "http/resources/bulk/bulk_sheets.hpp"
 #include "http/resources/bulk/bulk_upload.hpp"
 #include "http/resources/resources.hpp"
+#include "http/server_sent_events.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
@@ -134,24 +135,24 @@ Task rerun(Call& call) {
 /// Writes each change of the job to a stream, until the job or the client's right to see it has ended.
 class Progress {
  public:
-  Progress(StreamWriter writer, std::function<bool()> may_read, Lang lang)
+  Progress(std::shared_ptr<EventSink> writer, std::function<bool()> may_read, Lang lang)
       : writer_(std::move(writer)), may_read_(std::move(may_read)), lang_(lang) {}
 
   bool operator()(const BulkView* now) {
     // The last words must have left before the stream is closed.
     if (!may_read_() || (!now && over_)) {
-      writer_.close();
+      writer_->close();
       return false;
     }
-    if (!now) return writer_.send(": keep-alive\n\n");
+    if (!now) return writer_->keep_alive();
     over_ = now->job.ended_at != 0 || now->job.state == BulkState::REFUSED;
     std::string text = "event: bulk.progress\ndata: ";
     append_bulk(text, *now, lang_);
-    return writer_.send(text + "\n\n");
+    return writer_->send(text + "\n\n");
   }
 
  private:
-  StreamWriter writer_;
+  std::shared_ptr<EventSink> writer_;
   std::function<bool()> may_read_;
   Lang lang_;
   bool over_ = false;
@@ -164,25 +165,12 @@ Task progress(Call& call) {
   return [id = *id, key = key_of(call.request).value_or(Digest{})](Desk desk, const TicketPtr& ticket) {
     const auto place = take_stream_place(desk, *ticket);
     if (!place) return;
-    const auto may_read = [keys = desk.self->state.keys, key] {
-      using namespace std::chrono;
-      const auto now = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-      const auto client = keys->find(key, now).client;
-      return client && client->scopes.has(Scope::transfers_read);
-    };
+    const auto may_read = while_allowed(desk, key, Scope::transfers_read, ticket->viewer);
     desk.ask<BulkFound>(&FrontActors::bulk, ReadBulk{id}, ticket, [=](Ticket& t, BulkFound& found) {
       if (!found.found) return show_now(t, found);
-      auto& state = desk.self->state;
-      const auto reader = ++state.last_reader;
-      state.stream_places.emplace(reader, place);
-      Response head;
-      head.content_type = "text/event-stream";
-      head.body = "retry: 2000\n\n";
-      const auto front = caf::actor_cast<FrontActor>(desk.self);
-      auto writer =
-          t.stream(std::move(head),
-                   {{}, [=] { caf::anon_send(front, FeedSignal{.reader = reader, .closed = true}); }});
-      desk.self->send(state.actors.bulk, FollowBulk{id, Progress(std::move(writer), may_read, t.lang)});
+      auto writer = open_event_stream(t, keep_stream_place(desk, place));
+      desk.self->send(desk.self->state.actors.bulk,
+                      FollowBulk{id, Progress(std::move(writer), may_read, t.lang)});
     });
   };
 }

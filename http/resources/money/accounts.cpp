@@ -1,13 +1,14 @@
 // Accounts: open, list, change and fund them; their entries.
+#include "api/accounts.hpp"
+
+#include "api/idempotency.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
-#include "http/digest.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/partner_view.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "security/digest.hpp"
@@ -76,8 +77,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
   question.currency = currency_filter(call, *query);
   question.limit = limit_of(call, *query);
   question.after = cursor_of(call, *query);
-  question.only_bank = call.only_bank();
-  question.only_owner = call.client().only_owner();
+  only_own(call.viewer(), question);
   return search<AccountPage>(std::move(question), [](Ticket& ticket, const AccountPage& page) {
     answer_page(ticket, page.accounts, page.next ? base32(page.next) : "", append_account);
   });
@@ -91,12 +91,9 @@ Task list_vostro(Call& call) { return list_of_kind(call, "vostro"); }
 template <class Next>
 Task with_account(AccountId id, Next next) {
   return [=](Desk desk, const TicketPtr& ticket) {
-    desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, ticket,
-                          [=](Ticket& t, const AccountPage& found) {
-                            if (found.accounts.empty() || !sees(t, found.accounts.front()))
-                              return t.refuse(nothing_here(say("no_such_account")));
-                            if (const Task task = next(t, found.accounts.front())) task(desk, ticket);
-                          });
+    find_account(desk, ticket, id, [=](const Account& account) {
+      if (const Task task = next(*ticket, account)) task(desk, ticket);
+    });
   };
 }
 

@@ -92,16 +92,14 @@ Task notify(Call& call) {
                 call.request.body, {"participantId", "amount", "currency", "reference", "type", "settledAt"},
                 [](JsonFields& fields, const JsonTree&, auto&) { return read_notice(fields); }));
   if (!notice) return {};
-  const auto& own = call.client().dfsp;
-  if (!own.empty() && notice->participant != own) {
-    call.errors.push_back({Errc::forbidden, "/participantId",
-                           say_hub("speaks_for_another", own, excerpt(notice->participant)), verbatim(own)});
+  if (auto refusal = speaks_for_another(call.client(), notice->participant)) {
+    call.errors.push_back(std::move(*refusal));
     return {};
   }
   notice->settlement = *id;
   notice->caller = call.caller();
   auto submit = ask_hub<HubNoticeAnswered>(SubmitHubNotice{*notice}, answer_notice);
-  if (!own.empty()) return submit;
+  if (!call.client().dfsp.empty()) return submit;
   // The house speaks in a participant's name: the ledger says whether one client may do that alone.
   return [submit, asked = RecordNotice{call.acting(), std::move(*notice)}, now = call.now](
              Desk desk, const TicketPtr& ticket) {

@@ -1,13 +1,10 @@
 // POST /api/v1/settlements, one order or many: reads them and answers with their receipts.
 #include "http/resources/money/orders.hpp"
 
-#include "domain/bank.hpp"
-#include "domain/settlements/kinds.hpp"
+#include "api/settlements.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
-#include "http/digest.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/partner_view.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -23,29 +20,15 @@ std::string today_of(const Call& call) {
   return text.substr(1, 10);
 }
 
-/// A day that was not asked for is no earliest day. What "today" is depends on the window's zone, not on UTC.
-SettlementOrder order_of(OrderIn& in) {
-  if (in.order.settlement_date != in.asked_date) in.order.settlement_date.clear();
-  return std::move(in.order);
-}
-
-/// A client of another participant sends orders only with its own bank as payer.
-std::optional<Refusal> not_its_own(const Call& call, const OrderIn& in) {
-  const auto& own = call.only_bank();
-  if (own.empty() || one_bank(in.order.payer.bank, own)) return std::nullopt;
-  return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", call.caller(), in.order.payer.bank),
-                 own == no_bank ? say("participant_no_bank") : verbatim(own)};
-}
-
 void read_one(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_order(call.request.body, today_of(call)));
   if (!in) return;
-  if (auto foreign = not_its_own(call, *in)) return call.errors.push_back(std::move(*foreign));
+  auto order =
+      new_order(call.client(), std::move(*in), *idempotency_key_of(call.request), call.request.trace_id);
+  if (!order) return call.errors.push_back(std::move(order.refusal()));
   orders.orders.caller = call.acting();
   orders.wait = preferred_wait(call.request);
-  const auto digest = order_digest(*in);
-  orders.orders.orders.push_back(
-      {*idempotency_key_of(call.request), digest, order_of(*in), call.request.trace_id});
+  orders.orders.orders.push_back(std::move(*order));
 }
 
 void read_batch(Call& call, NewOrders& orders) {
@@ -56,19 +39,16 @@ void read_batch(Call& call, NewOrders& orders) {
   const auto key = *idempotency_key_of(call.request);
   for (std::size_t i = 0; i < in->orders.size(); ++i) {
     auto& element = in->orders[i];
-    if (element)
-      if (auto foreign = not_its_own(call, *element.value)) {
-        foreign->field = order_pointer(i) + foreign->field;
-        element.errors.push_back(std::move(*foreign));
-        element.value.reset();
-      }
-    orders.elements.push_back(std::move(element.errors));
+    auto& errors = orders.elements.emplace_back(std::move(element.errors));
     if (!element) continue;
     auto own = std::move(element.value->idempotency_key);
-    const auto digest = order_digest(*element.value);
-    orders.orders.orders.push_back({own.empty() ? key + '/' + std::to_string(i) : std::move(own), digest,
-                                    order_of(*element.value), call.request.trace_id,
-                                    std::move(element.value->former_key)});
+    auto order =
+        new_order(call.client(), std::move(*element.value),
+                  own.empty() ? key + '/' + std::to_string(i) : std::move(own), call.request.trace_id);
+    if (order)
+      orders.orders.orders.push_back(std::move(*order));
+    else
+      errors.emplace_back(std::move(order.refusal())).field.insert(0, order_pointer(i));
   }
 }
 
@@ -85,39 +65,19 @@ Response receipt(const Submission& submission, const Ticket& ticket) {
   response.headers.emplace_back("Location", location(submission.settlement->id));
   if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
   response.body.reserve(900);
-  append_receipt(response.body, submission.settlement, ticket);
+  append_receipt(response.body, submission.settlement, ticket.viewer);
   return response;
 }
 
 /// After Prefer: wait. `settlement` is as it was at the end of the wait.
-void answer_waited(Ticket& ticket, const Settlement& settlement, bool replayed) {
+void answer_waited(Ticket& ticket, const Settlement& settlement, const Aftermath& after, bool replayed) {
   auto response = json_response(final_status(settlement.status) ? 200 : 202);
   response.headers.emplace_back("Location", location(settlement.id));
   response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(ticket.orders->wait->count()));
   if (replayed) mark_replayed(response);
   response.body.reserve(1400);
-  append_settlement(response.body, settlement, ticket);
+  append_settlement(response.body, settlement, ticket.viewer, after);
   ticket.answer(std::move(response));
-}
-
-/// Waits until the settlement is final, or the client's patience ends. The order is durable, so the answer is
-/// a success whatever happens to the waiting.
-void wait_for_end(Desk desk, const TicketPtr& ticket, const SettlementPtr& recorded, bool replayed) {
-  const auto self = desk.self;
-  const auto answer_max = self->state.limits.answer_max;
-  const auto wait = *ticket->orders->wait;
-  const auto answer = [=](const Settlement& settlement) {
-    guarded(ticket, [&] { answer_waited(*ticket, settlement, replayed); });
-  };
-  // If the intake does not know the settlement any more, or does not answer, the database knows its state.
-  const auto look_up = [=] {
-    self->request(self->state.actors.reader, answer_max, ReadSettlement{recorded->id})
-        .then([=](SettlementFound& found) { answer(found.found ? found.settlement : recorded); },
-              [=](caf::error&) { answer(recorded); });
-  };
-  self->request(self->state.actors.intake, wait + answer_max, AwaitSettlement{recorded->id, wait})
-      .then([=](SettlementFound& found) { found.found ? answer(found.settlement) : look_up(); },
-            [=](caf::error&) { look_up(); });
 }
 
 void answer_one(Desk desk, const TicketPtr& ticket, const Submission& submission) {
@@ -128,11 +88,11 @@ void answer_one(Desk desk, const TicketPtr& ticket, const Submission& submission
   auto again = receipt(submission, *ticket);
   auto first = ticket->orders->wait ? Response{} : again;
   if (!replayed) mark_replayed(again);
-  desk.self->state.replays->keep(ticket->orders->key, std::move(again));
+  ticket->orders->replays->keep(ticket->orders->key, std::move(again));
   if (!ticket->orders->wait) return ticket->answer(std::move(first));
-  if (final_status(submission.settlement->status))
-    return answer_waited(*ticket, submission.settlement, replayed);
-  wait_for_end(desk, ticket, submission.settlement, replayed);
+  await_settlement(
+      desk, ticket, submission.settlement, *ticket->orders->wait,
+      [=](const Settlement& now, const Aftermath& after) { answer_waited(*ticket, now, after, replayed); });
 }
 
 void append_element(std::string& out, const Submission& s, std::size_t index, const Ticket& ticket) {
@@ -150,7 +110,7 @@ void append_element(std::string& out, const Submission& s, std::size_t index, co
   out += "\"status\":202";
   if (s.kind == Submission::Kind::replayed) out += ",\"replayed\":true";
   append_json_name(out, "settlement");
-  append_receipt(out, s.settlement, ticket);
+  append_receipt(out, s.settlement, ticket.viewer);
 }
 
 /// The refusals of malformed orders and the results of the others, in the batch's order.
@@ -181,14 +141,6 @@ void answer_batch(Ticket& ticket, const std::vector<Submission>& results) {
                  replayed, refused);
   ticket.answer(std::move(response));
 }
-/// The same order again, for one that ended unpaid. Its key is made of the old id, so that a second request
-/// pays nothing twice.
-SubmitSettlements order_again(const Settlement& ended, const Caller& caller, const std::string& trace_id) {
-  OrderIn in{.order = ended.order, .asked_date = {}, .idempotency_key = "retry-" + ended.id.text()};
-  in.order.settlement_date.clear();  // its day is over: the order goes into the next session
-  const auto digest = order_digest(in);
-  return {.caller = caller, .orders = {{in.idempotency_key, digest, std::move(in.order), trace_id}}};
-}
 
 Task retry(Call& call) {
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
@@ -196,25 +148,10 @@ Task retry(Call& call) {
   if (!id) return {};
   return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](Desk desk,
                                                                               const TicketPtr& ticket) {
-    desk.ask<SettlementFound>(
-        &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
-          const Settlement& s = found.settlement;
-          if (!found.found || (!t.only_bank.empty() && !one_bank(t.only_bank, s.order.payer.bank)))
-            return t.refuse(nothing_here(say("no_such_settlement")));
-          // Not what failed at an operator: another one may have collected it since.
-          if (!pays_obligation(s.order) || (s.status != Status::FAILED && s.status != Status::ROLLED_BACK))
-            return t.refuse(settled::problem_of(
-                Refusal{Errc::illegal_transition, "path:id", say("no_retry", id.text(), to_string(s.status)),
-                        say("ended_unpaid")},
-                MoneyState::untouched));
-          desk.ask<Submissions>(&FrontActors::intake, order_again(s, caller, trace_id), ticket,
-                                [](Ticket& asked, const Submissions& answer) {
-                                  const Submission& one = answer.results.at(0);
-                                  if (one.kind == Submission::Kind::refused)
-                                    return asked.refuse(problem_of(one));
-                                  asked.answer(receipt(one, asked));
-                                });
-        });
+    retry_settlement(desk, ticket, caller, id, trace_id, [ticket](const Submission& one) {
+      one.kind == Submission::Kind::refused ? ticket->refuse(problem_of(one))
+                                            : ticket->answer(receipt(one, *ticket));
+    });
   };
 }
 }  // namespace

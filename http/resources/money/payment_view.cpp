@@ -122,17 +122,6 @@ std::string_view payment_type(const SettlementOrder& order) {
   return order.flow == Flow::operator_collection ? "transfer" : "collect";
 }
 
-bool payment_ended(const PaymentView& payment) {
-  const auto state = payment_state(payment.legs);
-  return state != "PROCESSING" && state != "PENDING" && state != "VALIDATING";
-}
-
-const Settlement& last_leg(const PaymentView& payment) {
-  const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(),
-                               [](const Settlement& leg) { return leg.order.flow != Flow::repayment; });
-  return at == payment.legs.rend() ? payment.legs.at(0) : *at;
-}
-
 void append_payment_receipt(std::string& out, const Settlement& first, Lang lang) {
   const bool failed = first.opened_as == Status::FAILED;
   out += '{';
@@ -175,13 +164,6 @@ void append_payment_status(std::string& out, const PaymentView& payment, Lang la
   append_state(out, payment, lang);
   append_json_bool(out, "final", payment_ended(payment));
   out += '}';
-}
-
-const Settlement* refund_in(const PaymentView& payment, SettlementId id) {
-  const auto at = std::find_if(payment.legs.begin(), payment.legs.end(), [&](const Settlement& leg) {
-    return leg.id == id && leg.order.flow == Flow::repayment;
-  });
-  return at == payment.legs.end() ? nullptr : &*at;
 }
 
 void append_refund_receipt(std::string& out, SettlementId payment, const Settlement& refund, Lang lang) {

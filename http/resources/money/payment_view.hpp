@@ -1,6 +1,7 @@
 // Payments over operators as JSON: the payment with the names and states of its clients, and below it each
 // settlement that it is made of.
 #pragma once
+#include "api/payments.hpp"
 #include "messages/payments.hpp"
 #include "text/text.hpp"
 
@@ -11,11 +12,6 @@ namespace settled {
 
 /// "collect", "disburse", "transfer" or "refund": what the client ordered.
 std::string_view payment_type(const SettlementOrder& order);
-/// True if nothing more happens to the payment by itself.
-bool payment_ended(const PaymentView& payment);
-/// The settlement that decides about the state: the newest one that is no refund. REQUIRES: the payment has
-/// legs.
-const Settlement& last_leg(const PaymentView& payment);
 
 /// The answer to a new payment: a function of the first commit and the language, so that a repeated request
 /// gets it again.
@@ -24,8 +20,6 @@ void append_payment(std::string& out, const PaymentView& payment, Lang lang);
 /// The state and what belongs to it, for clients that ask often.
 void append_payment_status(std::string& out, const PaymentView& payment, Lang lang);
 
-/// The refund with this id; null if the id is that of the payment or of another of its settlements.
-const Settlement* refund_in(const PaymentView& payment, SettlementId id);
 /// The answer to a new refund: a function of the first commit and the language.
 void append_refund_receipt(std::string& out, SettlementId payment, const Settlement& refund, Lang lang);
 /// A refund has the members of a payment. Only `refunded` and `legs` are about the whole payment.

@@ -141,7 +141,7 @@ Task what_if(Call& call) {
   return [in = *in](Desk desk, const TicketPtr& ticket) {
     const auto compare = [=](Ticket&, const WaysFound& found) {
       const auto answer = [=](Ticket& t) { answer_what_if(t, found, in.weights); };
-      desk.self->send(desk.self->state.answer_maker, MakeAnswer{ticket, answer});
+      desk.answer_later(ticket, answer);
     };
     if (!in.payments.empty())
       return desk.ask<WaysFound>(&FrontActors::ledger, PlanWays{in.payments}, ticket, compare);

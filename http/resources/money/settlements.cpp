@@ -1,9 +1,9 @@
 // Settlements as they are recorded: list, state, events, and the cancellation of one that waits.
-#include "domain/bank.hpp"
+#include "api/settlements.hpp"
+
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/partner_view.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
@@ -51,8 +51,7 @@ bool flag_filter(Call& call, const Query& query, const char* name) {
 /// The filters of a list of settlements and of its sums.
 ListSettlements read_filters(Call& call, const Query& query) {
   ListSettlements question;
-  question.flows =
-      flows_where([](const FlowRow& row) { return row.carrier != Carrier::ledger && !row.gives_back; });
+  only_settlements_of(call.viewer(), question);
   question.status = query["status"];
   check_statuses(call, question.status);
   question.bank = bank_filter(call, query, "bank");
@@ -75,7 +74,6 @@ ListSettlements read_filters(Call& call, const Query& query) {
   question.in_doubt = flag_filter(call, query, "in_doubt");
   question.still_owed = flag_filter(call, query, "still_owed");
   question.is_retry = flag_filter(call, query, "is_retry");
-  question.only_bank = call.only_bank();
   return question;
 }
 
@@ -87,11 +85,16 @@ Task list_settlements(Call& call) {
   auto question = read_filters(call, *query);
   question.limit = limit_of(call, *query);
   question.before = cursor_of(call, *query);
+  question.with_aftermaths = true;
   return search<SettlementPage>(
       std::move(question),
       [](Ticket& ticket, const SettlementPage& page) {
         answer_page(ticket, page.settlements, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const Settlement& s) { append_settlement(out, s, ticket); });
+                    [&](std::string& out, const Settlement& s) {
+                      const auto after = page.aftermaths.find(s.id);
+                      append_settlement(out, s, ticket.viewer,
+                                        after == page.aftermaths.end() ? Aftermath{} : after->second);
+                    });
       },
       say("also_obligation"));
 }
@@ -120,45 +123,26 @@ Task sum_up_settlements(Call& call) {
       say("also_obligation"));
 }
 
+WithSettlement show_to(const TicketPtr& ticket) {
+  return [ticket](const Settlement& s, const Aftermath& after) {
+    answer_json(*ticket, 200, [&](std::string& out) { append_settlement(out, s, ticket->viewer, after); });
+  };
+}
+
 Task show_settlement(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  return ask<SettlementFound>(
-      &FrontActors::reader, ReadSettlement{*id}, [](Ticket& ticket, const SettlementFound& found) {
-        if (!found.found || !sees(ticket, found.settlement))
-          return ticket.refuse(nothing_here(say("no_such_settlement")));
-        answer_json(ticket, 200, [&](std::string& out) { append_settlement(out, found.settlement, ticket); });
-      });
+  return
+      [id = *id](Desk desk, const TicketPtr& ticket) { find_settlement(desk, ticket, id, show_to(ticket)); };
 }
 
-/// Continues with `next` if the order is paid by the client's own bank.
-Task ask_first(SettlementId id, Task next) {
-  return [id, next = std::move(next)](Desk desk, const TicketPtr& ticket) {
-    desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, ticket,
-                              [=](Ticket& t, const SettlementFound& found) {
-                                if (found.found && one_bank(found.settlement->order.payer.bank, t.only_bank))
-                                  return next(desk, ticket);
-                                t.refuse(nothing_here(say("not_paid_by_your_bank")));
-                              });
-  };
-}
-
-Task cancel_settlement(Call& call) {
+Task read_cancellation(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
-  if (!id) return {};
-  auto reason = body_of(call, parse_cancellation(call.request.body));
+  auto reason = id ? body_of(call, parse_cancellation(call.request.body)) : std::nullopt;
   if (!reason) return {};
-  auto cancelled = ask<ActionAnswered>(
-      &FrontActors::intake, CancelSettlement{call.acting(), *id, std::move(*reason)},
-      [](Ticket& ticket, const ActionAnswered& answered) {
-        if (refused(ticket, answered.refusal)) return;
-        answer_json(ticket, 200,
-                    [&](std::string& out) { append_settlement(out, answered.settlement, ticket); });
-      });
-  if (call.only_bank().empty()) return cancelled;
-  // Only the payer's bank may cancel.
-  return ask_first(*id, std::move(cancelled));
+  return [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](
+             Desk desk, const TicketPtr& ticket) { cancel_settlement(desk, ticket, wish, show_to(ticket)); };
 }
 }  // namespace
 
@@ -174,6 +158,8 @@ Resource settlement_resource() {
     "checkpoints": {"type": "array", "items": {"$ref": "#/components/schemas/Checkpoint"}},
     "failure": {"$ref": "#/components/schemas/Failure"}, "value_date": {"type": ["string", "null"], "format": "date", "description": "The business day that it counts for."},
     "next_cut_off": {"$ref": "#/components/schemas/Time"}, "waiting": {"$ref": "#/components/schemas/Waiting"},
+    "actions": {"type": "array", "items": {"enum": ["cancel", "retry", "resolve", "book", "compensate", "decide"]}, "description": "What you may ask for now."},
+    "replaced_by": {"type": ["string", "null"], "description": "The same order, sent after this one had ended unpaid."},
     "compensated_by": {"type": ["string", "null"], "description": "The entry that gave the money back."}, "trace_id": {"type": "string"},
     "created_at": {"$ref": "#/components/schemas/Time"}, "locked_at": {"$ref": "#/components/schemas/Time"},
     "sent_at": {"$ref": "#/components/schemas/Time"}, "confirmed_at": {"$ref": "#/components/schemas/Time"},
@@ -231,7 +217,7 @@ Resource settlement_resource() {
                .body = Route::cancellation,
                .answer = "Settlement",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
-               .read = cancel_settlement},
+               .read = read_cancellation},
           }};
 }
 }  // namespace settled

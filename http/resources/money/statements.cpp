@@ -1,11 +1,11 @@
 // The statement of an account: its entries on a day with what they were for, as JSON or as a file for
 // spreadsheets.
+#include "api/accounts.hpp"
 #include "domain/bank.hpp"
 #include "formats/csv.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/account_fields.hpp"
-#include "http/partner_view.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -122,9 +122,8 @@ Task read_entries(Account account, StatementAsked asked) {
     desk.search<StatementFound>(
         asked.period, ticket,
         [=](Ticket& t, const StatementFound& found) {
-          if (found.too_long) return answer_search_too_long(t, say("from_and_to"));
-          desk.self->send(desk.self->state.answer_maker,
-                          MakeAnswer{ticket, [=](Ticket& one) { answer(one, account, asked, found); }});
+          if (found.too_long) return t.decline(Desk::too_long(say("from_and_to")));
+          desk.answer_later(ticket, [=](Ticket& one) { answer(one, account, asked, found); });
         },
         say("from_and_to"));
   };
@@ -160,12 +159,8 @@ Task statement(Call& call) {
   const auto* accept = call.request.header("accept");
   asked.csv = format == "csv" || (format.empty() && accept && accept->find("text/csv") != accept->npos);
   return [asked](Desk desk, const TicketPtr& ticket) {
-    desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{asked.period.account}, ticket,
-                          [=](Ticket& t, const AccountPage& found) {
-                            if (found.accounts.empty() || !sees(t, found.accounts.front()))
-                              return t.refuse(nothing_here(say("no_such_account")));
-                            read_entries(found.accounts.front(), asked)(desk, ticket);
-                          });
+    find_account(desk, ticket, asked.period.account,
+                 [=](const Account& account) { read_entries(account, asked)(desk, ticket); });
   };
 }
 }  // namespace

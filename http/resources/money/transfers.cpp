@@ -1,18 +1,17 @@
 // Transfers between wallets: send, refund, look up; and what one costs. They have other names and states
 // than settlements (docs/api/wallets.md).
+#include "api/transfers.hpp"
+
 #include "domain/settlements/kinds.hpp"
 #include "domain/wallets/fees.hpp"
 #include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
-#include "http/digest.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
-#include "http/partner_view.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
-#include "text/catalogue/payments.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {
@@ -56,13 +55,13 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   out += "}}";
 }
 void append_now(std::string& out, const Settlement& s, const Ticket& ticket) {
-  append_transfer(out, as_seen(ticket, s), ticket.lang, false);
+  append_transfer(out, as_seen(ticket.viewer, s), ticket.lang, false);
 }
 
 /// A transfer that failed was recorded, and yet no money moved. So the client gets an error, with its id.
 Response answer_to(const Submission& submission, const Ticket& ticket) {
   const Lang lang = ticket.lang;
-  const auto seen = as_seen(ticket, submission.settlement);
+  const auto seen = as_seen(ticket.viewer, submission.settlement);
   const Settlement& s = seen;
   if (s.opened_as == Status::FAILED) {
     const Refusal why{errc_from(s.failure_code).value_or(Errc::internal), "/amount",
@@ -79,10 +78,9 @@ Response answer_to(const Submission& submission, const Ticket& ticket) {
 }
 
 void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder order) {
-  const auto digest = transfer_digest(order, key);
-  order.owner = call.client().only_owner();
   orders.orders.caller = call.acting();
-  orders.orders.orders.push_back({std::move(key), digest, std::move(order), call.request.trace_id});
+  orders.orders.orders.push_back(
+      new_transfer(call.client(), std::move(order), std::move(key), call.request.trace_id));
   orders.answer = answer_to;
 }
 
@@ -143,77 +141,36 @@ void refund(Call& call, NewOrders& orders) {
   add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));
 }
 
-ListSettlements transfers(const Call& call) {
-  ListSettlements question;
-  question.only_owner = call.client().only_owner();
-  question.flows = {Flow::transfer, Flow::refund, Flow::to_another_house};
-  question.by_phone = true;
-  return question;
-}
-
-void show_one(Ticket& ticket, const Settlement& s) {
-  answer_json(ticket, 200, [&](std::string& out) { append_now(out, s, ticket); });
-}
-
-/// Each client chooses its own ids, so two transfers can have the same one. Then a client gets only its own.
-void show_by_own_id(Desk desk, const TicketPtr& ticket, const ListSettlements& question,
-                    const std::string& caller) {
-  const auto show = [=](Ticket& t, const SettlementPage& page) {
-    const bool among_several = !question.caller.empty();
-    if (page.settlements.empty())
-      return t.refuse(nothing_here(among_several ? say_payment("several_transfers") : say("no_transfer")));
-    if (!page.next || among_several) return show_one(t, page.settlements.front());
-    auto own = question;
-    own.caller = caller;
-    show_by_own_id(desk, ticket, own, caller);
+WithTransfer show_transfer_to(const TicketPtr& ticket) {
+  return [ticket](const Settlement& s) {
+    answer_json(*ticket, 200, [&](std::string& out) { append_now(out, s, *ticket); });
   };
-  desk.search<SettlementPage>(question, ticket, show, Text());
 }
 
 Task show_transfer(Call& call) {
   query_of(call);
   const auto uuid = transfer_in_path(call);
   if (!uuid) return {};
-  auto by_own_id = transfers(call);
-  by_own_id.flows = {Flow::transfer, Flow::to_another_house};  // a refund has the transfer_id of its transfer
-  by_own_id.obligation_id = to_string(*uuid);
-  by_own_id.limit = 1;
-  return [id = SettlementId{*uuid}, by_own_id, caller = call.caller()](Desk desk, const TicketPtr& ticket) {
-    desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, ticket,
-                              [=](Ticket& t, const SettlementFound& found) {
-                                if (found.found && owns(t, found.settlement) &&
-                                    (stays_inside(found.settlement->order) ||
-                                     found.settlement->order.flow == Flow::to_another_house))
-                                  return show_one(t, found.settlement);
-                                show_by_own_id(desk, ticket, by_own_id, caller);
-                              });
+  return [id = *uuid, caller = call.caller()](Desk desk, const TicketPtr& ticket) {
+    find_transfer(desk, ticket, caller, id, show_transfer_to(ticket));
   };
 }
 
-Task cancel_transfer(Call& call) {
+Task stop_transfer(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto reason = id ? body_of(call, parse_cancellation(call.request.body)) : std::nullopt;
   if (!reason) return {};
-  return [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](Desk desk,
-                                                                           const TicketPtr& ticket) {
-    desk.ask<SettlementFound>(
-        &FrontActors::reader, ReadSettlement{wish.id}, ticket, [=](Ticket& t, const SettlementFound& found) {
-          const SettlementOrder& order = found.settlement->order;
-          if (!found.found || !is_transfer(order) || !(t.only_owner.empty() || t.only_owner == order.owner))
-            return t.refuse(nothing_here(say("no_transfer")));
-          desk.ask<ActionAnswered>(&FrontActors::intake, wish, ticket,
-                                   [](Ticket& last, const ActionAnswered& answered) {
-                                     if (!refused(last, answered.refusal))
-                                       show_one(last, answered.settlement);
-                                   });
-        });
-  };
+  return
+      [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](Desk desk, const TicketPtr& ticket) {
+        cancel_transfer(desk, ticket, wish, show_transfer_to(ticket));
+      };
 }
 
 Task list_transfers(Call& call) {
   const auto query = query_of(call, {"sender_msisdn", "receiver_msisdn", "currency", "limit", "cursor"});
   if (!query) return {};
-  auto question = transfers(call);
+  ListSettlements question;
+  only_transfers_of(call.viewer(), question);
   for (const auto& [name, place] :
        {std::pair("sender_msisdn", &question.from_bank), {"receiver_msisdn", &question.to_bank}}) {
     const std::string text((*query)[name]);
@@ -355,7 +312,7 @@ Resource transfer_resource() {
            .body = Route::cancellation,
            .answer = "Transfer",
            .refusals = {Errc::not_found, Errc::illegal_transition, Errc::already_resolved},
-           .read = cancel_transfer},
+           .read = stop_transfer},
           {.method = "POST",
            .pattern = "/api/v1/fees/quote",
            .summary = "What a transfer would cost",

@@ -146,7 +146,7 @@ Task ask_approval(Call& call, ApproveAction approval) {
                                  append_action(out, answered.action, answered.parts, ticket.lang);
                                  append_json_name(out, "settlement");
                                  if (answered.settlement->id)
-                                   append_settlement(out, answered.settlement, ticket.lang);
+                                   append_settlement(out, answered.settlement, ticket.viewer);
                                  else
                                    out += "null";
                                  out += '}';

@@ -1,3 +1,4 @@
+// The last hours of each connection to a bank, for pictures.
 #include "http/resources/operating/bank_history.hpp"
 
 #include "http/call.hpp"
@@ -9,34 +10,10 @@
 
 namespace settled {
 
-void BankHistory::note(Micros now, const std::vector<ConnectorView>& connectors) {
-  const auto number = now / every;
-  if (number <= last_) return;
-  // Of moments without an answer nothing is known.
-  const auto passed = last_ == 0 ? 1 : std::min(number - last_, moments_max);
-  last_ = number;
-  length_ = std::min(length_ + passed, moments_max);
-  for (const ConnectorView& each : connectors) connectors_[each.name];
-  const auto length = static_cast<std::size_t>(length_);
-  for (auto& [name, moments] : connectors_) {
-    moments.insert(moments.end(), static_cast<std::size_t>(passed), Moment{});
-    if (moments.size() < length) moments.insert(moments.begin(), length - moments.size(), Moment{});
-    while (moments.size() > length) moments.pop_front();
-  }
-  for (const ConnectorView& each : connectors) {
-    Moment& moment = connectors_[each.name].back();
-    if (const auto& times = each.rail.answer_times) {
-      moment.p50_ms = times->p50_ms;
-      moment.p95_ms = times->p95_ms;
-    }
-    moment.failed_calls = each.rail.failed_calls;
-    moment.in_doubt = each.money.in_doubt.count();
-    moment.money_in_doubt = each.money.in_doubt.amounts;
-    moment.waiting = each.money.waiting.count();
-  }
-}
+namespace {
+using Moment = BankHistory::Moment;
 
-void BankHistory::append_money_in_doubt(std::string& out, const std::deque<Moment>& moments) {
+void append_money_in_doubt(std::string& out, const std::deque<Moment>& moments) {
   append_json_name(out, "money_in_doubt");
   out += '[';
   for (const Moment& moment : moments) {
@@ -49,13 +26,21 @@ void BankHistory::append_money_in_doubt(std::string& out, const std::deque<Momen
   out += ']';
 }
 
-void BankHistory::append(std::string& out) const {
+Task show_bank_history(Call& call) {
+  query_of(call);
+  return [](Desk desk, const TicketPtr& ticket) {
+    answer_json(*ticket, 200, [&](std::string& out) { append_history(out, desk.self->state.bank_history); });
+  };
+}
+}  // namespace
+
+void append_history(std::string& out, const BankHistory& history) {
   out += '{';
-  append_json_time(out, "from", length_ == 0 ? 0 : (last_ - length_ + 1) * every);
-  append_json_number(out, "every_seconds", every / 1'000'000);
+  append_json_time(out, "from", history.from());
+  append_json_number(out, "every_seconds", BankHistory::every / 1'000'000);
   append_json_name(out, "connectors");
   out += '[';
-  for (const auto& [name, moments] : connectors_) {
+  for (const auto& [name, moments] : history.connectors()) {
     out += out.back() == '[' ? "{" : ",{";
     append_json_member(out, "name", name);
     const auto append_all = [&, &all = moments](std::string_view what, std::int64_t Moment::*value) {
@@ -77,15 +62,6 @@ void BankHistory::append(std::string& out) const {
   }
   out += "]}";
 }
-
-namespace {
-Task show_bank_history(Call& call) {
-  query_of(call);
-  return [](Desk desk, const TicketPtr& ticket) {
-    answer_json(*ticket, 200, [&](std::string& out) { desk.self->state.bank_history.append(out); });
-  };
-}
-}  // namespace
 
 Resource bank_history_resource() {
   return {

@@ -1,36 +1,11 @@
-// The last hours of each connection to a bank, for pictures: how fast it answered, and how much was in doubt.
+// The last hours of each connection to a bank, as the API prints them.
 #pragma once
-#include "messages/bank_watch.hpp"
 
-#include <cstddef>
-#include <cstdint>
-#include <deque>
-#include <functional>
-#include <map>
+#include "api/bank_history.hpp"
+
 #include <string>
-#include <vector>
 
 namespace settled {
-
-/// Notes a moment each half minute, for twelve hours. In memory only: each start begins a new history.
-class BankHistory {
- public:
-  static constexpr Micros every = 30'000'000;
-  void note(Micros now, const std::vector<ConnectorView>& connectors);
-  /// As JSON.
-  void append(std::string& out) const;
-
- private:
-  static constexpr std::int64_t moments_max = 12 * 120;
-  struct Moment {
-    std::int64_t p50_ms = -1, p95_ms = -1, failed_calls = -1, in_doubt = -1, waiting = -1;  // -1: not known
-    std::vector<Sum> money_in_doubt;
-  };
-  static void append_money_in_doubt(std::string& out, const std::deque<Moment>& moments);
-
-  std::int64_t last_ = 0;    // the newest moment, counted since 1970
-  std::int64_t length_ = 0;  // of each connector's moments
-  std::map<std::string, std::deque<Moment>, std::less<>> connectors_;
-};
-
+/// Appends the schema `ConnectorHistory`. A value that was not known is null.
+void append_history(std::string& out, const BankHistory& history);
 }  // namespace settled

@@ -1,4 +1,4 @@
-// Who uses the API, and the session of a browser: its cookie stands for an API key (http/session_table.hpp).
+// Who uses the API, and the session of a browser: its cookie stands for an API key (api/session_table.hpp).
 #include "http/answers.hpp"
 #include "http/gate.hpp"
 #include "http/json/json_values.hpp"

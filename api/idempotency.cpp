@@ -1,4 +1,4 @@
-#include "http/digest.hpp"
+#include "api/idempotency.hpp"
 
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"

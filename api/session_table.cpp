@@ -1,4 +1,4 @@
-#include "http/session_table.hpp"
+#include "api/session_table.hpp"
 
 #include "security/access_key.hpp"
 #include "security/digest.hpp"

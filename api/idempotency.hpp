@@ -1,11 +1,24 @@
-// What was asked, as a digest.
+// Orders and fundings as a client has asked for them, and the digest that tells whether a repeated key stands
+// for the same request. One key over two fronts is one payment.
 #pragma once
 #include "domain/settlements/netting.hpp"
-#include "http/json/json_in.hpp"
 #include "messages/operating.hpp"
 #include "security/digest.hpp"
 
 namespace settled {
+
+struct OrderIn {
+  SettlementOrder order;
+  std::string asked_date;       // settlement_date as it was given; the order's own is today's where there was
+                                // none, and none where it was past and past_date is "today"
+  std::string idempotency_key;  // of an element of a batch; empty when it carries none
+  std::string former_key = {};  // of an element: see NewSettlement
+  std::string asked_obligation = {};  // obligation_id as it was given, if blanks stood around it
+};
+struct FundingIn {
+  Money amount;
+  std::string reference, value_date;  // may be empty
+};
 
 /// What makes two requests under one idempotency key the same request: SHA-256 over the route's kind and
 /// the values of all fields, one per line in a fixed order. So blanks, the order of fields, "150.5" or

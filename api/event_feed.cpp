@@ -1,7 +1,6 @@
-#include "http/event_feed.hpp"
+#include "api/event_feed.hpp"
 
-#include "http/json/json_out.hpp"
-#include "http/partner_view.hpp"
+#include "api/viewer.hpp"
 #include "telemetry/failpoint.hpp"
 
 #include <algorithm>
@@ -29,20 +28,18 @@ bool wants_settlements(std::string_view beginnings) {
 }
 }  // namespace
 
-std::string EventFeed::frame_text(const EventView& event) {
-  std::string text = "id: " + event_id(event.stream, event.seq) + "\nevent: " + event.kind + "\ndata: ";
-  append_event(text, event);
-  text += "\n\n";
-  return text;
+EventFeed::~EventFeed() {
+  for (auto& [id, reader] : readers_) reader.writer->close();
 }
 
-EventFeed::Frame EventFeed::frame_of(const EventView& event, bool with_banks) {
-  return {event.seq,  event.kind,  frame_text(event),
-          with_banks, event.banks, event.banks.empty() ? "" : frame_text(for_partner(event))};
+EventFeed::Frame EventFeed::frame_of(const EventView& event, bool with_banks) const {
+  return {event.seq,  event.kind,  frame_text_(event),
+          with_banks, event.banks, event.banks.empty() ? "" : frame_text_(for_partner(event))};
 }
 
-void EventFeed::open(std::uint64_t id, StreamWriter writer, std::int64_t after, std::int64_t newest,
-                     std::string kind, std::vector<std::string> parties, std::function<bool()> may_read) {
+void EventFeed::open(std::uint64_t id, std::shared_ptr<EventSink> writer, std::int64_t after,
+                     std::int64_t newest, std::string kind, std::vector<std::string> parties,
+                     std::function<bool()> may_read) {
   if (tail_end_ < 0) tail_end_ = known_end_ = newest;
   known_end_ = std::max(known_end_, newest);
   others_end_ = std::max(others_end_, newest);
@@ -119,7 +116,7 @@ void EventFeed::page(std::uint64_t id, const std::vector<EventView>& events) {
   // What the client cannot take yet is read again when it has taken the rest.
   for (const EventView& event : events) {
     if (event.seq <= reader.after) continue;
-    if (reader.writer.buffered() >= pace_bytes) return;
+    if (reader.writer->buffered() >= pace_bytes) return;
     if (!tell(reader, frame_of(event, !reader.parties.empty()))) return close(id);
   }
   if (!events.empty() && !pump(id, reader)) close(id);
@@ -141,15 +138,15 @@ bool EventFeed::tell(Reader& reader, const Frame& frame) {
                      return frame.banks.find(' ' + party + ' ') != std::string::npos;
                    });
   const bool open =
-      !wanted || !own || reader.writer.send(reader.parties.empty() ? frame.text : frame.partner_text);
+      !wanted || !own || reader.writer->send(reader.parties.empty() ? frame.text : frame.partner_text);
   if (failpoint_fails("after_publish_before_cursor")) return false;
   reader.after = frame.seq;
   return open;
 }
 
 bool EventFeed::pump(std::uint64_t id, Reader& reader) {
-  if (reader.writer.closed()) return false;
-  while (!reader.reading && reader.after < tail_end_ && reader.writer.buffered() < pace_bytes) {
+  if (reader.writer->closed()) return false;
+  while (!reader.reading && reader.after < tail_end_ && reader.writer->buffered() < pace_bytes) {
     const auto frame = std::upper_bound(tail_.begin(), tail_.end(), reader.after,
                                         [](std::int64_t seq, const Frame& f) { return seq < f.seq; });
     // The log has no gaps: without the very next event in the tail, the reader is behind it.
@@ -176,7 +173,7 @@ void EventFeed::tick() {
   for (const auto& [id, reader] : readers_)
     if (!reader.may_read()) barred.push_back(id);
   for (const auto id : barred) {
-    readers_.at(id).writer.close();
+    readers_.at(id).writer->close();
     close(id);
   }
   if (readers_.empty()) return;
@@ -187,7 +184,7 @@ void EventFeed::tick() {
 void EventFeed::keep_alive() {
   std::vector<std::uint64_t> gone;
   for (auto& [id, reader] : readers_)
-    if (reader.writer.buffered() == 0 && !reader.writer.send(": keep-alive\n\n")) gone.push_back(id);
+    if (reader.writer->buffered() == 0 && !reader.writer->keep_alive()) gone.push_back(id);
   for (const auto id : gone) close(id);
 }
 

@@ -1,20 +1,22 @@
-// FRONT: turns one request into one question to the actor that knows, and its answer into a response.
+// FRONT: turns a request of a client into questions to the actors that know, and gives it their answers. It
+// knows no protocol.
 //
-// Spawned by   http/front.cpp, one per process, before anybody else needs its handle.
+// Spawned by   a front, such as http/front.cpp, under a supervisor.
 // Remembers    the event streams that are open, and for pictures how the banks answered; nothing that a
 //              restart must rebuild.
 // Gives away   the answers that take long to make: to ANSWER MAKER.
 // Gathers      orders while earlier ones are being written down: one question to the intake for many clients.
-// Waits for    an answer at most `answer_max` (with Prefer: wait, that plus the caller's patience); then
-//              the client gets a 503 and its key finds out what happened.
-// On failure   it catches what a handler throws and answers 500; tickets that die unanswered become 500s.
+// Waits for    an answer at most `answer_max`, or that plus the client's patience. Then the client's key
+//              finds out what happened.
+// On failure   it is restarted. The clients that waited learn that the outcome is unknown; streams are
+//              closed.
 #pragma once
-#include "http/answer_maker.hpp"
-#include "http/event_feed.hpp"
-#include "http/key_ring.hpp"
-#include "http/resources/operating/bank_history.hpp"
-#include "http/search_queue.hpp"
-#include "http/ticket.hpp"
+#include "api/answer_maker.hpp"
+#include "api/bank_history.hpp"
+#include "api/event_feed.hpp"
+#include "api/key_ring.hpp"
+#include "api/requester.hpp"
+#include "api/search_queue.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
 
@@ -39,6 +41,7 @@ struct FrontActors {
   BankWatchActor banks = {};
   HubDeskActor hub = {};  // null: no hub is configured
   BulkDeskActor bulk = {};
+  SupervisorActor supervisor = {};
 };
 
 struct FrontLimits {
@@ -83,7 +86,7 @@ struct FeedSignal {
 struct FrontTick {};
 struct HandGathered {};
 
-using FrontActor = caf::typed_actor<caf::reacts_to<TicketPtr>, caf::reacts_to<EventsCommitted>,
+using FrontActor = caf::typed_actor<caf::reacts_to<RequesterPtr>, caf::reacts_to<EventsCommitted>,
                                     caf::reacts_to<FrontConnected>, caf::reacts_to<FeedSignal>,
                                     caf::reacts_to<FrontTick>, caf::reacts_to<HandGathered>>;
 
@@ -91,7 +94,7 @@ using FrontActor = caf::typed_actor<caf::reacts_to<TicketPtr>, caf::reacts_to<Ev
 struct GatheredOrders {
   SubmitSettlements question;
   struct Call {
-    TicketPtr ticket;
+    RequesterPtr requester;
     std::size_t orders = 0;
   };
   std::vector<Call> calls;
@@ -101,7 +104,6 @@ struct GatheredOrders {
 struct FrontState {
   FrontActors actors;
   FrontLimits limits;
-  std::shared_ptr<Replays> replays;
   std::shared_ptr<const KeyRing> keys;
   std::unique_ptr<EventFeed> feed;
   std::deque<GatheredOrders> gathered;
@@ -120,10 +122,15 @@ struct FrontState {
   static inline const char* name = "front";
 };
 
+struct FrontActorSettings {
+  FrontLimits limits;
+  std::shared_ptr<Turn> turn;
+  std::shared_ptr<const KeyRing> keys;
+  WriteFrame frame = nullptr;
+};
 FrontActor::behavior_type front_actor(FrontActor::stateful_pointer<FrontState> self,
-                                      const FrontLimits& limits, std::shared_ptr<Replays> replays,
-                                      std::shared_ptr<Turn> turn, std::shared_ptr<const KeyRing> keys);
+                                      const FrontActorSettings& settings);
 
 }  // namespace settled
 
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(settled::TicketPtr)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(settled::RequesterPtr)

@@ -3,28 +3,55 @@
 // front actor brings pages in and calls `tick`.
 #pragma once
 #include "messages/views.hpp"
-#include "port/exchange.hpp"
 
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
 namespace settled {
 
+/// "0-17": the cursor of an event for clients.
+inline std::string event_id(int stream, std::int64_t seq) {
+  return std::to_string(stream) + '-' + std::to_string(seq);
+}
+
+/// The front's side of one reader.
+class EventSink {
+ public:
+  virtual ~EventSink() = default;
+  /// False: the reader is gone.
+  virtual bool send(const std::string& frame) = 0;
+  /// Something that keeps an idle connection open.
+  virtual bool keep_alive() = 0;
+  /// Bytes that wait for the reader.
+  virtual std::size_t buffered() const = 0;
+  virtual bool closed() const = 0;
+  virtual void close() = 0;
+};
+
+/// An event in the bytes of a front's protocol.
+using WriteFrame = std::string (*)(const EventView& event);
+
 class EventFeed {
  public:
   /// Asks for the events after `after`; answered by `page` or `page_failed` with the same reader.
   using ReadPage = std::function<void(std::uint64_t reader, std::int64_t after, int limit, bool with_banks)>;
-  explicit EventFeed(ReadPage read_page) : read_page_(std::move(read_page)) {}
+  EventFeed(ReadPage read_page, WriteFrame frame_text)
+      : read_page_(std::move(read_page)), frame_text_(frame_text) {}
+  /// Closes the streams. Their readers come back with their cursors.
+  ~EventFeed();
+  EventFeed(const EventFeed&) = delete;
+  EventFeed& operator=(const EventFeed&) = delete;
 
   /// A reader who has everything up to `after`; `newest` is the end of the log as it is now. Only kinds
   /// that begin with `kind` are told; it may be several beginnings, with commas between them. With
   /// `parties`, only events that one of them may see (EventView::banks). The stream is closed within a second
   /// after `may_read` has become false.
-  void open(std::uint64_t reader, StreamWriter writer, std::int64_t after, std::int64_t newest,
+  void open(std::uint64_t reader, std::shared_ptr<EventSink> writer, std::int64_t after, std::int64_t newest,
             std::string kind, std::vector<std::string> parties, std::function<bool()> may_read);
   void close(std::uint64_t reader);
   /// The reader's client has taken all there was.
@@ -36,7 +63,7 @@ class EventFeed {
   void page_failed(std::uint64_t reader);
   /// Once a second: looks for what nobody told us about.
   void tick();
-  /// A comment for every idle reader, so that proxies keep the connection.
+  /// For every idle reader, so that proxies keep the connection.
   void keep_alive();
   std::size_t readers() const { return readers_.size(); }
 
@@ -59,7 +86,7 @@ class EventFeed {
     std::size_t bytes() const { return text.size() + partner_text.size(); }
   };
   struct Reader {
-    StreamWriter writer;
+    std::shared_ptr<EventSink> writer;
     std::int64_t after = 0;
     std::string kind;
     std::vector<std::string> parties;
@@ -67,8 +94,7 @@ class EventFeed {
     bool reading = false;
     bool wants_settlements = true;
   };
-  static std::string frame_text(const EventView& event);
-  static Frame frame_of(const EventView& event, bool with_banks);
+  Frame frame_of(const EventView& event, bool with_banks) const;
   void read_tail();
   /// True if there was nothing for any reader since the end of the tail. Then the tail ends here.
   bool skip_tail();
@@ -78,6 +104,7 @@ class EventFeed {
   bool tell(Reader& reader, const Frame& frame);
 
   ReadPage read_page_;
+  WriteFrame frame_text_;
   std::unordered_map<std::uint64_t, Reader> readers_;
   std::deque<Frame> tail_;
   std::size_t tail_bytes_ = 0;

@@ -1,7 +1,7 @@
 // Searches wait here for their turn. The reader that makes them has one session; a search that its client no
 // longer waits for is not made at all.
 #pragma once
-#include "http/ticket.hpp"
+#include "api/requester.hpp"
 
 #include <chrono>
 #include <deque>
@@ -14,14 +14,14 @@ class SearchQueue {
   using Clock = std::chrono::steady_clock;
 
   /// `begin` asks the reader. When the answer is there, `ended` must be called.
-  void add(TicketPtr ticket, std::function<void()> begin);
+  void add(RequesterPtr requester, std::function<void()> begin);
   void ended();
   /// Answers those that have waited longer than `most` for their turn: overloaded.
   void turn_away(Clock::duration most);
 
  private:
   struct Search {
-    TicketPtr ticket;
+    RequesterPtr requester;
     std::function<void()> begin;
     Clock::time_point since;
   };

@@ -1,7 +1,10 @@
-#include "http/partner_view.hpp"
+#include "api/viewer.hpp"
 
+#include "api/refusal_table.hpp"
 #include "domain/bank.hpp"
-#include "http/json/json_out.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "text/catalogue/hub.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 #include "text/json/json_value.hpp"
 
@@ -30,7 +33,7 @@ void append_value(std::string& out, const JsonValue& value) {
     out += value.kind == JsonValue::Kind::null ? "null" : value.text;
 }
 
-/// The note of a receipt (ledger/ledger_book.cpp) without the detail of its reason to wait.
+/// The note of a receipt (ledger/operations/order_opener.cpp) without the detail of its reason to wait.
 std::string without_detail(const std::string& note) {
   const auto object = json_value_from('{' + note + '}');
   const JsonValue* waiting = object ? object->member("waiting") : nullptr;
@@ -57,6 +60,8 @@ std::string without_detail(const std::string& note) {
   return out;
 }
 
+}  // namespace
+
 Settlement for_partner(Settlement s, Lang lang) {
   if (names_the_house(s)) {
     const auto code = errc_from(s.failure_code);
@@ -67,25 +72,14 @@ Settlement for_partner(Settlement s, Lang lang) {
   if (!s.opened_note.empty()) s.opened_note = without_detail(s.opened_note);
   return s;
 }
-}  // namespace
 
-void append_receipt(std::string& out, const Settlement& s, const Ticket& ticket) {
-  if (ticket.only_bank.empty()) return append_receipt(out, s, ticket.lang);
-  append_receipt(out, for_partner(s, ticket.lang), ticket.lang);
+SettlementPtr as_seen(const Viewer& viewer, const SettlementPtr& s) {
+  return viewer.of_the_house() ? s : SettlementPtr(for_partner(*s, viewer.lang));
 }
 
-void append_settlement(std::string& out, const Settlement& s, const Ticket& ticket) {
-  if (ticket.only_bank.empty()) return append_settlement(out, s, ticket.lang);
-  append_settlement(out, for_partner(s, ticket.lang), ticket.lang);
-}
-
-SettlementPtr as_seen(const Ticket& ticket, const SettlementPtr& s) {
-  return ticket.only_owner.empty() ? s : SettlementPtr(for_partner(*s, ticket.lang));
-}
-
-PaymentView as_seen(const Ticket& ticket, PaymentView payment) {
-  if (!ticket.only_owner.empty())
-    for (Settlement& leg : payment.legs) leg = for_partner(std::move(leg), ticket.lang);
+PaymentView as_seen(const Viewer& viewer, PaymentView payment) {
+  if (!viewer.of_the_house())
+    for (Settlement& leg : payment.legs) leg = for_partner(std::move(leg), viewer.lang);
   return payment;
 }
 
@@ -116,20 +110,74 @@ EventView for_partner(EventView event) {
   return event;
 }
 
-bool sees(const Ticket& ticket, const Settlement& s) {
-  const auto& bank = ticket.only_bank;
+bool sees(const Viewer& viewer, const Settlement& s) {
+  const auto& bank = viewer.bank;
   return bank.empty() || one_bank(bank, s.order.payer.bank) || one_bank(bank, s.order.payee.bank);
 }
 
-bool owns(const Ticket& ticket, const Settlement& s) {
-  const auto& owner = ticket.only_owner;
+bool owns(const Viewer& viewer, const Settlement& s) {
+  const auto& owner = viewer.owner;
   return owner.empty() || owner == s.order.owner ||
          (owner == s.order.payee_owner && s.status == Status::COMPLETED);
 }
 
-bool sees(const Ticket& ticket, const Account& account) {
-  const auto& bank = ticket.only_bank;
+bool sees(const Viewer& viewer, const Account& account) {
+  const auto& bank = viewer.bank;
   return bank.empty() || (one_bank(bank, account.bank) && account.kind == AccountKind::vostro) ||
-         ticket.only_owner == account.owner;
+         viewer.owner == account.owner;
+}
+
+bool pays(const Viewer& viewer, const SettlementOrder& order) {
+  return viewer.bank.empty() || one_bank(viewer.bank, order.payer.bank);
+}
+
+std::vector<std::string> parties_of(const Viewer& viewer) {
+  if (viewer.of_the_house()) return {};
+  return {viewer.bank, other_spelling(viewer.bank), '@' + viewer.owner};
+}
+
+void only_settlements_of(const Viewer& viewer, ListSettlements& question) {
+  question.flows =
+      flows_where([](const FlowRow& row) { return row.carrier != Carrier::ledger && !row.gives_back; });
+  question.only_bank = viewer.bank;
+}
+
+void only_transfers_of(const Viewer& viewer, ListSettlements& question) {
+  question.flows = {Flow::transfer, Flow::refund, Flow::to_another_house};
+  question.by_phone = true;
+  question.only_owner = viewer.owner;
+}
+
+void only_own(const Viewer& viewer, ListPayments& question) { question.only_owner = viewer.owner; }
+
+void only_own(const Viewer& viewer, ListAccounts& question) {
+  question.only_bank = viewer.bank;
+  question.only_owner = viewer.owner;
+}
+
+void only_own(const Viewer& viewer, ReadTimeline& question) {
+  question.only_bank = viewer.bank;
+  question.only_owner = viewer.owner;
+}
+
+std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settlement& s,
+                                              const Aftermath& after) {
+  std::vector<std::string_view> allowed;
+  if (viewer.scopes.has(Scope::settlements_write) && pays(viewer, s.order)) {
+    if (!cannot_cancel(s)) allowed.emplace_back("cancel");
+    if (!cannot_retry(s) && !after.replaced_by && !after.paid_late) allowed.emplace_back("retry");
+  }
+  if (!viewer.scopes.has(Scope::operations_write)) return allowed;
+  if (!cannot_decide(ActionKind::resolve, "executed", s, after))
+    allowed.emplace_back(final_status(s.status) ? "book" : "resolve");
+  for (const ActionKind kind : {ActionKind::compensate, ActionKind::decide})
+    if (!cannot_decide(kind, "", s, after)) allowed.push_back(to_string(kind));
+  return allowed;
+}
+
+std::optional<Refusal> speaks_for_another(const Client& client, const std::string& participant) {
+  if (client.dfsp.empty() || client.dfsp == participant) return std::nullopt;
+  return Refusal{Errc::forbidden, "/participantId",
+                 say_hub("speaks_for_another", client.dfsp, excerpt(participant)), verbatim(client.dfsp)};
 }
 }  // namespace settled

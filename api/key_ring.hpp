@@ -2,10 +2,10 @@
 // without the database. The ledger writer reports each change of clients and keys before it answers the
 // person who made it. So a key that is revoked is refused from then on.
 #pragma once
+#include "api/published.hpp"
+#include "api/session_table.hpp"
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
-#include "http/published.hpp"
-#include "http/session_table.hpp"
 
 #include <atomic>
 #include <cstring>

@@ -1,0 +1,15 @@
+#include "api/accounts.hpp"
+
+namespace settled {
+
+void find_account(const Desk& desk, const RequesterPtr& requester, AccountId id,
+                  const std::function<void(const Account&)>& then) {
+  desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, requester,
+                        [then](Requester& asker, const AccountPage& found) {
+                          if (found.accounts.empty() || !sees(asker.viewer, found.accounts.front()))
+                            return asker.decline(not_found(say("no_such_account")));
+                          then(found.accounts.front());
+                        });
+}
+
+}  // namespace settled

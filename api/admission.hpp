@@ -1,0 +1,35 @@
+// Finds the client of a key, and checks that it may ask for what it asks.
+#pragma once
+#include "domain/access/scope.hpp"
+#include "domain/digest.hpp"
+#include "domain/refusal.hpp"
+#include "text/time.hpp"
+
+#include <memory>
+#include <optional>
+
+namespace settled {
+
+class KeyRing;
+struct Client;
+
+/// Has no default value: a route without its scope does not compile.
+struct Needs {
+  constexpr Needs(Scope needed) : scope(needed) {}
+  Scope scope;
+  bool of_house = false;
+};
+/// For clients of the house only, although others can have the scope.
+constexpr Needs house_only(Scope scope) {
+  Needs needs(scope);
+  needs.of_house = true;
+  return needs;
+}
+
+/// Errors: unauthorized. `key` is its SHA-256; nothing: the request has none.
+Result<std::shared_ptr<const Client>> client_of(const KeyRing& keys, const std::optional<Digest>& key,
+                                                Micros now);
+/// `by_person`: the client is one of two people who decide.
+std::optional<Refusal> not_admitted(const Client& client, Needs needs, bool by_person);
+
+}  // namespace settled

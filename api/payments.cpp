@@ -1,0 +1,129 @@
+#include "api/payments.hpp"
+
+#include "api/idempotency.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "text/catalogue/payments.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+using Moment = std::chrono::steady_clock::time_point;
+
+/// Waits until this settlement of a payment has ended, and then for the one that follows it.
+void follow_leg(const Desk& desk, const RequesterPtr& requester, SettlementId leg, Moment until,
+                const std::function<void(const PaymentView*)>& then) {
+  using namespace std::chrono;
+  const auto go_on = [=](const PaymentPage& found) {
+    const PaymentView payment = as_seen(requester->viewer, found.payments.at(0));
+    const SettlementId last = last_leg(payment).id;
+    if (!refund_in(payment, leg) && last != leg && !payment_ended(payment) && steady_clock::now() < until)
+      return follow_leg(desk, requester, last, until, then);
+    then(&payment);
+  };
+  desk.await(leg, std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now())),
+             [=](const SettlementPtr*) {
+               const auto& state = desk.self->state;
+               desk.self->request(state.actors.reader, state.limits.answer_max, ReadPayment{leg})
+                   .then([=](const PaymentPage& found) { guarded(requester, [&] { go_on(found); }); },
+                         [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
+             });
+}
+
+PaymentView after_cancellation(const Viewer& viewer, PaymentView payment, const ActionAnswered& answered) {
+  for (Settlement& leg : payment.legs)
+    if (leg.id == answered.settlement->id) leg = as_seen(viewer, answered.settlement);
+  for (const SettlementPtr& next : answered.successors) payment.legs.push_back(as_seen(viewer, next));
+  return payment;
+}
+
+/// The ledger speaks of one settlement. The client learns the state of its payment.
+Refusal in_words_of_payments(const PaymentView& payment, SettlementId id, const ActionAnswered& answered) {
+  const Status status = answered.settlement->status;
+  if (answered.refusal.code != Errc::already_resolved && status != Status::EXECUTING &&
+      status != Status::CONFIRMING)
+    return answered.refusal;
+  const Settlement* refund = refund_in(payment, id);
+  return {answered.refusal.code, "path:id",
+          say_payment("too_late_to_cancel", (refund ? id : payment.legs[0].id).text(),
+                      refund ? public_state(*refund) : payment_state(payment.legs)),
+          say_payment("not_sent_yet_payment")};
+}
+
+/// What the customer has paid: after a refusal, another operator may have collected it.
+SettlementId collected(const PaymentView& payment) {
+  for (const Settlement& leg : payment.legs)
+    if (collects(leg.order) && leg.status == Status::COMPLETED) return leg.id;
+  return payment.legs.at(0).id;  // the ledger says why it cannot be refunded
+}
+}  // namespace
+
+bool payment_ended(const PaymentView& payment) {
+  const auto state = payment_state(payment.legs);
+  return state != "PROCESSING" && state != "PENDING" && state != "VALIDATING";
+}
+
+const Settlement& last_leg(const PaymentView& payment) {
+  const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(),
+                               [](const Settlement& leg) { return leg.order.flow != Flow::repayment; });
+  return at == payment.legs.rend() ? payment.legs.at(0) : *at;
+}
+
+const Settlement* refund_in(const PaymentView& payment, SettlementId id) {
+  const auto at = std::find_if(payment.legs.begin(), payment.legs.end(), [&](const Settlement& leg) {
+    return leg.id == id && leg.order.flow == Flow::repayment;
+  });
+  return at == payment.legs.end() ? nullptr : &*at;
+}
+
+NewSettlement new_payment(const Client& client, SettlementOrder order, std::string key,
+                          const std::string& trace_id, std::string_view refund_of) {
+  const auto digest = payment_digest(order, refund_of);
+  order.owner = client.only_owner();
+  return {std::move(key), digest, std::move(order), trace_id};
+}
+
+void find_payment(const Desk& desk, const RequesterPtr& requester, SettlementId id, const WithPayment& then) {
+  desk.ask<PaymentPage>(
+      &FrontActors::reader, ReadPayment{id}, requester, [then](Requester& asker, const PaymentPage& found) {
+        if (found.payments.empty() || !owns(asker.viewer, found.payments.front().legs.at(0)))
+          return asker.decline(not_found(say_payment("no_such_payment"), say_payment("id_of_a_payment")));
+        then(as_seen(asker.viewer, found.payments.front()));
+      });
+}
+
+void await_payment(const Desk& desk, const RequesterPtr& requester, SettlementId id,
+                   std::chrono::milliseconds patience, const std::function<void(const PaymentView*)>& then) {
+  follow_leg(desk, requester, id, std::chrono::steady_clock::now() + patience, then);
+}
+
+void cancel_payment(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                    const WithPayment& then) {
+  find_payment(desk, requester, wish.id, [=](const PaymentView& payment) {
+    auto of_leg = wish;
+    if (!refund_in(payment, wish.id)) of_leg.id = last_leg(payment).id;
+    desk.ask<ActionAnswered>(&FrontActors::intake, std::move(of_leg), requester,
+                             [=](Requester& asker, const ActionAnswered& answered) {
+                               const auto now = after_cancellation(asker.viewer, payment, answered);
+                               answered.refusal.code == Errc::ok
+                                   ? then(now)
+                                   : asker.decline(in_words_of_payments(now, wish.id, answered));
+                             });
+  });
+}
+
+void refund_payment(const Desk& desk, const RequesterPtr& requester, const Caller& caller, SettlementId id,
+                    const NewSettlement& refund,
+                    const std::function<void(SettlementId, const Submission&)>& then) {
+  find_payment(desk, requester, id, [=](const PaymentView& payment) {
+    SubmitSettlements question{caller, {refund}};
+    // The ledger refuses the refund of a refund.
+    question.orders[0].order.parent = refund_in(payment, id) ? id : collected(payment);
+    desk.ask<Submissions>(&FrontActors::intake, std::move(question), requester,
+                          [then, first = payment.legs.at(0).id](Requester&, const Submissions& answer) {
+                            then(first, answer.results.at(0));
+                          });
+  });
+}
+
+}  // namespace settled

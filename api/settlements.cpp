@@ -1,0 +1,83 @@
+#include "api/settlements.hpp"
+
+#include "domain/bank.hpp"
+
+namespace settled {
+
+Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string key,
+                                const std::string& trace_id) {
+  if (!client.bank.empty() && !one_bank(in.order.payer.bank, client.bank))
+    return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", client.id, in.order.payer.bank),
+                   client.bank == no_bank ? say("participant_no_bank") : verbatim(client.bank)};
+  const auto digest = order_digest(in);
+  // A day that was not asked for is no earliest day. What "today" is depends on the window's zone, not on
+  // UTC.
+  if (in.order.settlement_date != in.asked_date) in.order.settlement_date.clear();
+  return NewSettlement{std::move(key), digest, std::move(in.order), trace_id, std::move(in.former_key)};
+}
+
+void find_settlement(const Desk& desk, const RequesterPtr& requester, SettlementId id,
+                     const WithSettlement& then) {
+  desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, requester,
+                            [then](Requester& asker, const SettlementFound& found) {
+                              if (!found.found || !sees(asker.viewer, found.settlement))
+                                return asker.decline(not_found(say("no_such_settlement")));
+                              then(found.settlement, found.after);
+                            });
+}
+
+void await_settlement(const Desk& desk, const RequesterPtr& requester, const SettlementPtr& recorded,
+                      std::chrono::milliseconds patience, const WithSettlement& then) {
+  if (final_status(recorded->status)) return then(recorded, {});
+  const auto answer = [=](const Settlement& s, const Aftermath& after) {
+    guarded(requester, [&] { then(s, after); });
+  };
+  desk.await(recorded->id, patience, [=](const SettlementPtr* now) {
+    if (now) return answer(*now, {});
+    const auto& state = desk.self->state;
+    desk.self->request(state.actors.reader, state.limits.answer_max, ReadSettlement{recorded->id})
+        .then(
+            [=](const SettlementFound& found) {
+              answer(found.found ? found.settlement : recorded, found.after);
+            },
+            [=](caf::error&) { answer(recorded, {}); });
+  });
+}
+
+void cancel_settlement(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                       const WithSettlement& then) {
+  const auto cancel = [=] {
+    desk.ask<ActionAnswered>(
+        &FrontActors::intake, wish, requester, [then](Requester& asker, const ActionAnswered& answered) {
+          answered.refusal.code == Errc::ok ? then(answered.settlement, {}) : asker.decline(answered.refusal);
+        });
+  };
+  if (requester->viewer.of_the_house()) return cancel();
+  desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{wish.id}, requester,
+                            [cancel](Requester& asker, const SettlementFound& found) {
+                              if (!found.found || !pays(asker.viewer, found.settlement->order))
+                                return asker.decline(not_found(say("not_paid_by_your_bank")));
+                              cancel();
+                            });
+}
+
+void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Caller& caller, SettlementId id,
+                      const std::string& trace_id, const std::function<void(const Submission&)>& then) {
+  desk.ask<SettlementFound>(
+      &FrontActors::reader, ReadSettlement{id}, requester,
+      [=](Requester& asker, const SettlementFound& found) {
+        const Settlement& ended = found.settlement;
+        if (!found.found || !pays(asker.viewer, ended.order))
+          return asker.decline(not_found(say("no_such_settlement")));
+        if (auto refusal = cannot_retry(ended)) return asker.decline(std::move(*refusal));
+        OrderIn in{.order = ended.order};
+        in.order.settlement_date.clear();  // its day is over: the order goes into the next session
+        const auto digest = order_digest(in);
+        SubmitSettlements again{.caller = caller,
+                                .orders = {{"retry-" + id.text(), digest, std::move(in.order), trace_id}}};
+        desk.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
+                              [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
+      });
+}
+
+}  // namespace settled

@@ -1,0 +1,26 @@
+// Orders between banks: send, find, wait for, cancel and repeat one.
+#pragma once
+#include "api/desk.hpp"
+#include "api/idempotency.hpp"
+
+namespace settled {
+
+/// The order as the intake takes it. Errors: forbidden, if the payer is not the client's own bank.
+Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string key,
+                                const std::string& trace_id);
+
+using WithSettlement = std::function<void(const Settlement&, const Aftermath&)>;
+void find_settlement(const Desk& desk, const RequesterPtr& requester, SettlementId id,
+                     const WithSettlement& then);
+/// Waits until it is final, or the patience ends. The order is durable, so `then` is called whatever happens
+/// to the waiting.
+void await_settlement(const Desk& desk, const RequesterPtr& requester, const SettlementPtr& recorded,
+                      std::chrono::milliseconds patience, const WithSettlement& then);
+void cancel_settlement(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                       const WithSettlement& then);
+/// Sends an order again that has ended unpaid. The new key is made of its id, so a second request pays
+/// nothing twice.
+void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Caller& caller, SettlementId id,
+                      const std::string& trace_id, const std::function<void(const Submission&)>& then);
+
+}  // namespace settled

@@ -1,0 +1,63 @@
+#include "api/transfers.hpp"
+
+#include "api/idempotency.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "text/catalogue/payments.hpp"
+
+namespace settled {
+namespace {
+void find_by_own_id(const Desk& desk, const RequesterPtr& requester, const ListSettlements& question,
+                    const std::string& caller, const WithTransfer& then) {
+  const auto choose = [=](Requester& asker, const SettlementPage& page) {
+    const bool among_several = !question.caller.empty();
+    if (page.settlements.empty())
+      return asker.decline(not_found(among_several ? say_payment("several_transfers") : say("no_transfer")));
+    if (!page.next || among_several) return then(page.settlements.front());
+    auto own = question;
+    own.caller = caller;
+    find_by_own_id(desk, requester, own, caller, then);
+  };
+  desk.search<SettlementPage>(question, requester, choose, Text());
+}
+}  // namespace
+
+NewSettlement new_transfer(const Client& client, SettlementOrder order, std::string key,
+                           const std::string& trace_id) {
+  const auto digest = transfer_digest(order, key);
+  order.owner = client.only_owner();
+  return {std::move(key), digest, std::move(order), trace_id};
+}
+
+void find_transfer(const Desk& desk, const RequesterPtr& requester, const std::string& caller, const Uuid& id,
+                   const WithTransfer& then) {
+  desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{{id}}, requester,
+                            [=](Requester& asker, const SettlementFound& found) {
+                              const Settlement& s = found.settlement;
+                              if (found.found && owns(asker.viewer, s) &&
+                                  (stays_inside(s.order) || s.order.flow == Flow::to_another_house))
+                                return then(s);
+                              ListSettlements question{.obligation_id = to_string(id), .limit = 1};
+                              only_transfers_of(asker.viewer, question);
+                              std::erase(question.flows,
+                                         Flow::refund);  // it has the transfer_id of its transfer
+                              find_by_own_id(desk, requester, question, caller, then);
+                            });
+}
+
+void cancel_transfer(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                     const WithTransfer& then) {
+  desk.ask<SettlementFound>(
+      &FrontActors::reader, ReadSettlement{wish.id}, requester,
+      [=](Requester& asker, const SettlementFound& found) {
+        const SettlementOrder& order = found.settlement->order;
+        if (!found.found || !is_transfer(order) ||
+            !(asker.viewer.of_the_house() || asker.viewer.owner == order.owner))
+          return asker.decline(not_found(say("no_transfer")));
+        desk.ask<ActionAnswered>(
+            &FrontActors::intake, wish, requester, [then](Requester& last, const ActionAnswered& answered) {
+              answered.refusal.code == Errc::ok ? then(answered.settlement) : last.decline(answered.refusal);
+            });
+      });
+}
+
+}  // namespace settled

@@ -1,0 +1,79 @@
+#include "domain/settlements/allowed.hpp"
+
+#include "domain/settlements/kinds.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/general.hpp"
+
+namespace settled {
+
+bool has_aftermath(const Settlement& s) {
+  return final_status(s.status) && (s.status != Status::COMPLETED || s.compensated_by || collects(s.order) ||
+                                    s.order.flow == Flow::repayment);
+}
+
+std::optional<Refusal> cannot_cancel(const Settlement& s) {
+  const auto id = [&] { return s.id.text(); };
+  if (final_status(s.status))
+    return Refusal{Errc::already_resolved, "path:id", say("settlement_ended", id())};
+  if (reverses(s.order))
+    return Refusal{Errc::illegal_transition, "path:id", say("reversal_stays", id()),
+                   say("order_of_a_client")};
+  // In FUNDS_LOCKED each send has provably paid nothing.
+  if (holds_nothing(s.status) || (s.accepted_at == 0 && next(s.status, Event::cancel))) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "path:id",
+                 s.status == Status::FUNDS_LOCKED ? say("cancel_locked", id())
+                                                  : say("cancel_sent", id(), to_string(s.status)),
+                 say("cancellable")};
+}
+
+std::optional<Refusal> cannot_retry(const Settlement& s) {
+  // Not what failed at an operator: another one may have taken it since.
+  if (pays_obligation(s.order) && (s.status == Status::FAILED || s.status == Status::ROLLED_BACK))
+    return std::nullopt;
+  return Refusal{Errc::illegal_transition, "path:id", say("no_retry", s.id.text(), to_string(s.status)),
+                 say("ended_unpaid")};
+}
+
+std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, const Settlement& s,
+                                     const Aftermath& after) {
+  const auto id = s.id.text();
+  const auto status = to_string(s.status);
+  switch (kind) {
+    case ActionKind::resolve:
+      if (next(s.status, Event::book) && after.may_be_paid) {
+        if (verdict == "executed") return std::nullopt;
+        return Refusal{Errc::illegal_transition, "/verdict", say("bank_says_paid", id, status),
+                       say("executed_or_close")};
+      }
+      if (final_status(s.status))
+        return Refusal{Errc::already_resolved, "path:id", say("settlement_is", id, status)};
+      if (s.status != Status::CONFIRMING)
+        return Refusal{Errc::illegal_transition, "path:id", say("no_doubt", id, status), say("one_in_doubt")};
+      return std::nullopt;
+    case ActionKind::compensate:
+      // These have a refund instead, unless their operator says that it has moved no money.
+      if (stays_inside(s.order) ||
+          ((collects(s.order) || s.order.flow == Flow::repayment) && !after.may_be_unpaid))
+        return Refusal{Errc::illegal_transition, "path:id",
+                       say("not_for_kind", id, to_string(s.order.kind())), say("refund_of_transfer")};
+      if (s.compensated_by)
+        return Refusal{Errc::already_resolved, "path:id",
+                       say("compensated_already", id, s.compensated_by.text())};
+      if (s.status != Status::COMPLETED)
+        return Refusal{Errc::illegal_transition, "path:id", say("not_paid", id, status),
+                       say("a_completed_one")};
+      if (collects(s.order) && (into_transit(s.order) || s.refunded != 0 || after.goes_on))
+        return Refusal{Errc::illegal_transition, "path:id", say_control("money_has_moved_on", id),
+                       say_control("close_with_difference")};
+      return std::nullopt;
+    case ActionKind::decide:
+      if (final_status(s.status))
+        return Refusal{Errc::already_resolved, "path:id", say("settlement_is", id, status)};
+      if (s.waiting != Waiting::compliance)
+        return Refusal{Errc::illegal_transition, "path:id", say("not_held", id, status), say("one_held")};
+      return std::nullopt;
+  }
+  return std::nullopt;
+}
+
+}  // namespace settled
