@@ -49,7 +49,7 @@ function(settled_library name)
   target_link_libraries(settled_${name} PUBLIC settled_options ${arg_LINK})
 endfunction()
 
-settled_library(text)
+settled_library(text LINK simdjson::simdjson PkgConfig::UTF8PROC)
 settled_library(domain LINK settled_text)
 settled_library(formats LINK settled_domain pugixml::pugixml LibXml2::LibXml2 PkgConfig::ZIP)
 settled_library(messages LINK settled_domain CAF::core)

@@ -3,6 +3,7 @@
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/closest_name.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
@@ -112,10 +113,8 @@ Refusal wrong_length(std::string_view text, const NumberPlan& plan, std::string_
 }
 
 Refusal wrong_start(std::string_view text, const NumberPlan& plan, std::string_view national) {
-  std::string starts;
-  for (const std::string& start : plan.starts) starts += (starts.empty() ? "" : ", ") + start;
   return wrong_phone(say_file("phone_start", excerpt(text), plan.country, national.substr(0, 2)),
-                     say_file("phone_starts", starts));
+                     say_file("phone_starts", listed({plan.starts.begin(), plan.starts.end()})));
 }
 
 /// REQUIRES: `national` has a length of the plan.

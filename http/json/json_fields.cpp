@@ -98,4 +98,14 @@ std::optional<std::string> JsonFields::line(std::string_view name, bool required
   }
   return std::string(*value);
 }
+
+Result<const JsonTree*> parse_json(std::string& body) {
+  auto [tree, fault] = read_json(body, JsonOrigin::request);
+  if (tree) return tree;
+  using Kind = JsonFault::Kind;
+  const Errc code = fault.kind == Kind::malformed ? Errc::malformed_body
+                    : fault.kind == Kind::scalar  ? Errc::wrong_type
+                                                  : Errc::invalid_value;
+  return Refusal{code, std::move(fault.pointer), std::move(fault.detail), std::move(fault.allowed)};
+}
 }  // namespace settled

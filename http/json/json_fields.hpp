@@ -1,7 +1,7 @@
 // One JSON object read field by field: collects what is wrong with each.
 #pragma once
 #include "domain/refusal.hpp"
-#include "http/json/json_tree.hpp"
+#include "text/json/json_tree.hpp"
 
 #include <functional>
 #include <optional>
@@ -10,6 +10,10 @@
 #include <vector>
 
 namespace settled {
+
+/// Errors: malformed_body, wrong_type for a single value, and invalid_value for a NUL character, with the
+/// JSON pointer in `field`.
+Result<const JsonTree*> parse_json(std::string& body);
 
 class JsonFields {
  public:

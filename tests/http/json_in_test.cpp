@@ -3,7 +3,7 @@
 
 #include "api/idempotency.hpp"
 #include "http/json/account_fields.hpp"
-#include "http/json/json_tree.hpp"
+#include "http/json/json_fields.hpp"
 #include "text/json/json_text.hpp"
 
 #include <boost/test/unit_test.hpp>

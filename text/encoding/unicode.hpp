@@ -7,7 +7,7 @@
 namespace settled {
 
 /// Appends a letter or digit without case and accents: "É" becomes "e", "ß" becomes "ss", "Ł" becomes "l".
-/// Letters of other scripts stay, but Greek and Cyrillic ones become lower case.
+/// Letters of other scripts stay, in lower case and without accents.
 /// Returns false for a character that separates words. Characters that are not visible in a word (combining
 /// accents, soft hyphens, zero-width characters, apostrophes) append nothing and return true.
 bool append_folded(std::string& out, char32_t code_point);

@@ -1,6 +1,8 @@
-// Reads a small JSON text into a tree. For values that are kept as JSON, such as records. The API reads the
-// bodies of requests with http/json/json_tree.hpp, which is faster and names the error in a bad text.
+// A JSON text as values that own their memory, for records and for the answers of other systems.
+// text/json/json_tree.hpp reads it.
 #pragma once
+#include "text/json/json_tree.hpp"
+
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,7 +11,7 @@
 namespace settled {
 
 struct JsonValue {
-  enum class Kind { null, boolean, number, text, array, object };
+  using Kind = JsonKind;
   Kind kind = Kind::null;
   std::string name;              // of a member of an object
   std::string text;              // a text without its quotes and escapes; a number or a boolean as written
@@ -21,7 +23,7 @@ struct JsonValue {
 /// "a string", "an object": for error texts.
 std::string_view to_string(JsonValue::Kind kind);
 
-/// Returns nothing if the text is not JSON, or is nested deeper than 32 levels.
+/// Returns nothing if the text is not JSON, or is nested too deep.
 std::optional<JsonValue> json_value_from(std::string_view text);
 
 }  // namespace settled

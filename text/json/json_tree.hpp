@@ -1,9 +1,10 @@
-// A JSON body as a checked tree: valid UTF-8, no key twice, not too deep, numbers kept as their digits.
+// A JSON text as a checked tree: valid UTF-8, no key twice, not too deep, numbers kept as their digits.
 // simdjson does the reading; what it leaves open is closed here.
 #pragma once
-#include "domain/refusal.hpp"
+#include "text/text.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,16 +21,30 @@ struct JsonNode {
   std::string_view text;  // of a text, unescaped; of a number, its digits as written
 };
 
-/// Nodes in the order of the document; the first child of `i` is `i + 1`. The views live until the next
-/// body is parsed on the same thread.
+/// Nodes in the order of the document; the first child of `i` is `i + 1`. The views live until the next text
+/// is read in the same way on the same thread.
 using JsonTree = std::vector<JsonNode>;
 
 inline constexpr int json_depth_max = 32;
 inline constexpr std::size_t json_elements_max = 10'000;  // of one array or object
 
-/// Errors: malformed_body, and invalid_value for a NUL character, with the JSON pointer in `field`.
-/// `body` may be moved in memory: the reader needs room behind the text.
-Result<const JsonTree*> parse_json(std::string& body);
+struct JsonFault {
+  enum class Kind : std::uint8_t { malformed, nul_character, scalar };
+  Kind kind = Kind::malformed;
+  Text detail, allowed;
+  std::string pointer = {};
+};
+struct JsonRead {
+  const JsonTree* tree = nullptr;  // null: see the fault
+  JsonFault fault = {};
+};
+
+enum class JsonOrigin : std::uint8_t {
+  request,  // no key twice, and at most json_elements_max
+  other,    // a record of ours, or the answer of another system: we take it as it comes
+};
+/// Reads an object or an array. `text` may be moved in memory: the reader needs room behind it.
+JsonRead read_json(std::string& text, JsonOrigin origin);
 
 /// The node again as JSON: no blanks, one spelling per string, numbers as written.
 void append_json(std::string& out, const JsonTree& tree, std::uint32_t node);

@@ -1,4 +1,4 @@
-#include "http/json/json_tree.hpp"
+#include "text/json/json_tree.hpp"
 
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
@@ -7,8 +7,10 @@
 
 #include <simdjson.h>
 
+#include <array>
 #include <optional>
 #include <unordered_set>
+#include <utility>
 
 namespace settled {
 namespace {
@@ -42,9 +44,9 @@ bool is_json_number(std::string_view s) {
   return i == s.size();
 }
 
-class Reader {
+class TreeReader {
  public:
-  explicit Reader(JsonTree& tree) : tree_(tree) {}
+  TreeReader(JsonTree& tree, JsonOrigin origin) : tree_(tree), strict_(origin == JsonOrigin::request) {}
 
   bool read(od::value value, std::string_view key, int depth) {
     od::json_type type{};
@@ -73,18 +75,19 @@ class Reader {
     return ok;
   }
 
-  Refusal refusal() {
-    Refusal r = error_ ? std::move(*error_) : malformed(say("not_json"));
-    for (auto step = path_.rbegin(); step != path_.rend(); ++step) r.field = pointer_below(r.field, *step);
+  JsonFault fault() {
+    JsonFault r = error_ ? std::move(*error_) : malformed(say("not_json"));
+    for (auto step = path_.rbegin(); step != path_.rend(); ++step)
+      r.pointer = pointer_below(r.pointer, *step);
     return r;
   }
 
  private:
-  static Refusal malformed(Text detail) {
-    return {Errc::malformed_body, "", std::move(detail), say("json_form")};
+  static JsonFault malformed(Text detail) {
+    return {JsonFault::Kind::malformed, std::move(detail), say("json_form")};
   }
-  bool fail(Refusal refusal) {
-    if (!error_) error_ = std::move(refusal);
+  bool fail(JsonFault fault) {
+    if (!error_) error_ = std::move(fault);
     return false;
   }
   bool fail(simdjson::error_code code) {
@@ -127,8 +130,9 @@ class Reader {
       if (const auto error = std::move(each).get(field)) return fail(error);
       std::string_view key;
       if (const auto error = field.unescaped_key().get(key)) return fail(error);
-      if (!below(key, without_nul(key) && first_of_its_name(key, index, count, many))) return false;
-      if (++count > json_elements_max) return fail(too_many());
+      if (!below(key, without_nul(key) && (!strict_ || first_of_its_name(key, index, count, many))))
+        return false;
+      if (++count > json_elements_max && strict_) return fail(too_many());
       if (!below(key, read(field.value(), key, depth + 1))) return false;
     }
     return true;
@@ -142,14 +146,14 @@ class Reader {
     for (auto each : elements) {
       od::value element;
       if (const auto error = each.get(element)) return fail(error);
-      if (count == json_elements_max) return fail(too_many());
+      if (count == json_elements_max && strict_) return fail(too_many());
       if (!read(element, {}, depth + 1)) return below(std::to_string(count), false);
       ++count;
     }
     return true;
   }
 
-  static Refusal too_many() { return malformed(say("json_too_many", json_elements_max)); }
+  static JsonFault too_many() { return malformed(say("json_too_many", json_elements_max)); }
 
   bool first_of_its_name(std::string_view key, std::uint32_t index, std::size_t count,
                          std::unordered_set<std::string_view>& many) {
@@ -167,7 +171,7 @@ class Reader {
 
   bool without_nul(std::string_view s) {
     if (s.find('\0') == std::string_view::npos) return true;
-    return fail({Errc::invalid_value, "", say("nul_character"), say("any_other_character")});
+    return fail({JsonFault::Kind::nul_character, say("nul_character"), say("any_other_character")});
   }
 
   bool text(od::value value, JsonNode& node) {
@@ -197,39 +201,42 @@ class Reader {
   }
 
   JsonTree& tree_;
-  std::optional<Refusal> error_;
+  const bool strict_;
+  std::optional<JsonFault> error_;
   std::vector<std::string> path_;  // from the inside out
 };
 
-Refusal not_json(simdjson::error_code code) {
+JsonFault not_json(simdjson::error_code code) {
   auto detail = code == simdjson::EMPTY             ? say("body_empty")
                 : code == simdjson::UTF8_ERROR      ? say("body_not_utf8")
                 : code == simdjson::UNCLOSED_STRING ? say("not_json_because", say("json_open_string"))
                 : code == simdjson::UNESCAPED_CHARS ? say("not_json_because", say("json_raw_control"))
                                                     : say("not_json_because", say("json_open_or_more"));
-  return {Errc::malformed_body, "", std::move(detail), say("json_form")};
+  return {JsonFault::Kind::malformed, std::move(detail), say("json_form")};
 }
 }  // namespace
 
-Result<const JsonTree*> parse_json(std::string& body) {
-  thread_local od::parser parser;
-  thread_local JsonTree tree;
+JsonRead read_json(std::string& text, JsonOrigin origin) {
+  // One for each origin: a record may be read while the tree of a request is in use.
+  thread_local std::array<std::pair<od::parser, JsonTree>, 2> readers;
+  auto& [parser, tree] = readers.at(static_cast<std::size_t>(origin));
   tree.clear();
-  body.reserve(body.size() + simdjson::SIMDJSON_PADDING);
+  text.reserve(text.size() + simdjson::SIMDJSON_PADDING);
   od::document document;
-  if (const auto error = parser.iterate(body.data(), body.size(), body.capacity()).get(document))
-    return not_json(error);
+  if (const auto error = parser.iterate(text.data(), text.size(), text.capacity()).get(document))
+    return {nullptr, not_json(error)};
   bool is_scalar = false;
-  if (const auto error = document.is_scalar().get(is_scalar)) return not_json(error);
-  if (is_scalar) return Refusal{Errc::wrong_type, "", say("body_scalar"), say("json_object_form")};
+  if (const auto error = document.is_scalar().get(is_scalar)) return {nullptr, not_json(error)};
+  if (is_scalar)
+    return {nullptr, JsonFault{JsonFault::Kind::scalar, say("body_scalar"), say("json_object_form")}};
   od::value root;
-  if (const auto error = document.get_value().get(root)) return not_json(error);
-  Reader reader(tree);
-  if (!reader.read(root, {}, 1)) return reader.refusal();
+  if (const auto error = document.get_value().get(root)) return {nullptr, not_json(error)};
+  TreeReader reader(tree, origin);
+  if (!reader.read(root, {}, 1)) return {nullptr, reader.fault()};
   const char* rest = nullptr;
   if (document.current_location().get(rest) == simdjson::SUCCESS)
-    return Refusal{Errc::malformed_body, "", say("body_goes_on"), say("one_document")};
-  return &std::as_const(tree);
+    return {nullptr, JsonFault{JsonFault::Kind::malformed, say("body_goes_on"), say("one_document")}};
+  return {&tree};
 }
 
 void append_json(std::string& out, const JsonTree& tree, std::uint32_t index) {
