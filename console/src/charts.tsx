@@ -55,7 +55,10 @@ export function Times({ label, times, lines, show, short = show, height = 150, d
         height,
         legend: { show: false },
         cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
-        scales: { x: { range: (_, first, last) => [Math.min(first, last - 900), last] }, y: { range: (_, __, highest) => [0, Math.max(highest * 1.15, 1)] } },
+        scales: {
+          x: { range: (_, first, last) => [Math.min(first, last - 900), last] },
+          y: { range: (_, __, highest) => [0, Math.max(highest * 1.15, 1)] },
+        },
         axes: [
           { ...axis, grid: { show: false }, size: 26, space: 70, ...(days ? dayAxis : timeAxis) },
           { ...axis, size: 64, space: 34, values: (_, all) => all.map((value) => short(value)) },
@@ -107,7 +110,9 @@ export function Times({ label, times, lines, show, short = show, height = 150, d
 /** The money in doubt at one connector, or at all of them. Each currency has a chart of its own. */
 export function MoneyInDoubt({ connector }: { connector: string }) {
   const recent = recentSamples.value;
-  const amounts = recent.map(({ of }) => (connector ? [of[connector]] : Object.values(of)).flatMap((each) => each?.doubt ?? []));
+  const amounts = recent.map(({ of }) =>
+    (connector ? [of[connector]] : Object.values(of)).flatMap((each) => (each?.doubt ? [each.doubt] : [])),
+  );
   const currencies = [...new Set(amounts.flat().flatMap(Object.keys))].sort();
   if (!currencies.length) return <p class="empty">{t("doubt_none")}</p>;
   return (
@@ -118,8 +123,12 @@ export function MoneyInDoubt({ connector }: { connector: string }) {
         const values = exact.map((amount) => (amount === null ? null : Number(amount)));
         return (
           <Times
-            key={currency} label={t("money_in_doubt")} times={recent.map((sample) => sample.at / 1_000)} height={130}
-            show={(value) => money(exact[values.indexOf(value)] ?? "0", currency)} short={compact}
+            key={currency}
+            label={t("money_in_doubt")}
+            times={recent.map((sample) => sample.at / 1_000)}
+            height={130}
+            show={(value) => money(exact[values.indexOf(value)] ?? "0", currency)}
+            short={compact}
             lines={[{ label: connector || t("all_banks"), colour: "doubt", fill: true, values }]}
           />
         );
@@ -140,13 +149,18 @@ export function Night({ names, incidents, hours = 12 }: { names: string[]; incid
   return (
     <div class="night">
       {names.map((name) => {
-        const outages = incidents.filter((each) => each.connector === name && Date.parse(each.closed_at ?? new Date(end).toISOString()) > start);
-        const heard = samples.value.filter((sample) => sample.at >= start).map((sample) => ({ at: sample.at, ms: sample.of[name]?.p95 ?? null }));
+        const outages = incidents.filter(
+          (each) => each.connector === name && Date.parse(each.closed_at ?? new Date(end).toISOString()) > start,
+        );
+        const heard = samples.value
+          .filter((sample) => sample.at >= start)
+          .map((sample) => ({ at: sample.at, ms: sample.of[name]?.p95 ?? null }));
         const slowest = Math.max(0, ...heard.map((each) => each.ms ?? 0));
         let before: number | null = null;
         const path = heard
           .map(({ at: when, ms }) => {
-            const point = ms === null ? "" : `${before === null ? "M" : "L"}${(x(when) * 10).toFixed(1)} ${(34 - (ms / slowest) * 30).toFixed(1)}`;
+            const point =
+              ms === null ? "" : `${before === null ? "M" : "L"}${(x(when) * 10).toFixed(1)} ${(34 - (ms / slowest) * 30).toFixed(1)}`;
             before = ms;
             return point;
           })
@@ -164,11 +178,17 @@ export function Night({ names, incidents, hours = 12 }: { names: string[]; incid
                 const from = x(Date.parse(each.opened_at));
                 const until = x(each.closed_at ? Date.parse(each.closed_at) : end);
                 const words = t(each.closed_at ? "outage_then" : "outage_now", {
-                  from: at(each.opened_at), until: at(each.closed_at), most: each.most_in_doubt,
+                  from: at(each.opened_at),
+                  until: at(each.closed_at),
+                  most: each.most_in_doubt,
                 });
                 return (
                   <span
-                    key={each.id} class={`outage ${each.state}`} title={words} role="img" aria-label={words}
+                    key={each.id}
+                    class={`outage ${each.state}`}
+                    title={words}
+                    role="img"
+                    aria-label={words}
                     style={{ left: `min(${from}%, 100% - 7px)`, width: `max(7px, ${until - from}%)` }}
                   />
                 );
@@ -199,7 +219,11 @@ export interface Stage {
   filters: Record<string, string>;
 }
 const colours: Record<Stage["id"], string> = {
-  waiting: "wait", at_bank: "held", in_doubt: "doubt", unpaid: "ink-3", paid: "good",
+  waiting: "wait",
+  at_bank: "held",
+  in_doubt: "doubt",
+  unpaid: "ink-3",
+  paid: "good",
 };
 
 /** The payments of a day as one stream from left to right. Where some stay behind, it gets thinner by as many. */
@@ -225,7 +249,10 @@ export function Flow({ stages, label }: { stages: Stage[]; label: string }) {
     const own = stage.id === "paid" ? left : Math.min(scale(stage.count), left);
     const turn = (index + 1) * step;
     if (stage.id === "paid") {
-      if (own) shapes.push(<path key="paid" fill="var(--good)" d={`M${turn} 0H${width - 16}L${width} ${own / 2}L${width - 16} ${own}H${turn}z`} />);
+      if (own)
+        shapes.push(
+          <path key="paid" fill="var(--good)" d={`M${turn} 0H${width - 16}L${width} ${own / 2}L${width - 16} ${own}H${turn}z`} />,
+        );
       shapes.push(<rect key="last" class="trunk" x={x} y={0} width={turn - x + 1} height={left} />);
       break;
     }
@@ -236,7 +263,8 @@ export function Flow({ stages, label }: { stages: Stage[]; label: string }) {
     const start = turn - bend;
     shapes.push(
       <path
-        key={stage.id} fill={`var(--${colours[stage.id]})`}
+        key={stage.id}
+        fill={`var(--${colours[stage.id]})`}
         d={`M${start} ${top}H${turn}a${own} ${own} 0 0 1 ${own} ${own}V${floor}H${turn}V${left + bend}a${bend} ${bend} 0 0 0 ${-bend} ${-bend}z`}
       />,
     );
@@ -263,7 +291,9 @@ export function Flow({ stages, label }: { stages: Stage[]; label: string }) {
               {count(stage.count)}
             </b>
             <span>{t(`flow_${stage.id}`)}</span>
-            {stage.amounts.map((sum) => <small key={sum.currency}>{listed([sum])}</small>)}
+            {stage.amounts.map((sum) => (
+              <small key={sum.currency}>{listed([sum])}</small>
+            ))}
           </Link>
         ))}
       </div>
@@ -283,7 +313,9 @@ export function Balance({ account, most }: { account: Account; most: number }) {
   const balance = x(number(account.balance));
   const free = x(number(account.balance) - number(account.held));
   const words = t("balance_in_words", {
-    available: money(account.available, account.currency), held: grouped(account.held), floor: grouped(account.floor),
+    available: money(account.available ?? account.balance, account.currency),
+    held: grouped(account.held),
+    floor: grouped(account.floor ?? "0"),
   });
   return (
     <div class={`balance${isLow(account) ? " low" : ""}`} role="img" aria-label={words} title={words}>

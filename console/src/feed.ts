@@ -1,6 +1,6 @@
 // What all tabs of a browser share: one event stream, the state of the banks, and its history. It runs in a
 // shared worker (worker.ts), or in the page itself where a browser has no shared workers.
-import type { Connector } from "./api";
+import type { Connector, Shown } from "./api";
 
 /** Events that change what people see. Those of single payments are too many for a stream: lists ask. */
 const kinds = "account.,action.,break.,connector.,incident.,record.,rules.";
@@ -11,11 +11,7 @@ const samples_max = 7_000; // twelve hours of the server's, and eight of ours
 
 /** The amount under each currency's code. */
 type Amounts = Record<string, string>;
-interface History {
-  from: string;
-  every_seconds: number;
-  connectors: ({ name: string; money_in_doubt: (Amounts | null)[] } & Record<"p50_ms" | "p95_ms" | "failed_calls", (number | null)[]>)[];
-}
+type History = Shown<"ConnectorHistory">;
 /** Of one moment: for each connector its answer times, its failed calls and the money in doubt. */
 export interface Sample {
   at: number;
@@ -51,15 +47,20 @@ export class Feed {
       const answer = await fetch("/api/v1/connector-history", { signal: AbortSignal.timeout(4_000) });
       if (!answer.ok) return;
       const { from, every_seconds, connectors } = (await answer.json()) as History;
-      const start = Date.parse(from);
+      const start = Date.parse(from ?? "");
       const length = Math.max(0, ...connectors.map((each) => each.p50_ms.length));
       this.samples = Array.from({ length }, (_, index) => ({
         at: start + index * every_seconds * 1_000,
         of: Object.fromEntries(
-          connectors.map((each) => [each.name, {
-            p50: each.p50_ms[index] ?? null, p95: each.p95_ms[index] ?? null,
-            failed: each.failed_calls[index] ?? null, doubt: each.money_in_doubt[index] ?? null,
-          }]),
+          connectors.map((each) => [
+            each.name,
+            {
+              p50: each.p50_ms[index] ?? null,
+              p95: each.p95_ms[index] ?? null,
+              failed: each.failed_calls[index] ?? null,
+              doubt: each.money_in_doubt[index] ?? null,
+            },
+          ]),
         ),
       }));
       this.tell({ about: "history", samples: this.samples });

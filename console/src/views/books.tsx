@@ -1,5 +1,5 @@
 // Do the books balance? May we send? Is there enough in each account until the cut-off?
-import { type Account, type Jobs, type Page, type Settlement } from "../api";
+import type { Account, Jobs, Page, Settlement, Shown } from "../api";
 import { Balance, isLow } from "../charts";
 import { countdown, grouped, lasting, listed, sums } from "../format";
 import { Answer, Loaded, Mark, Section, Since } from "../parts";
@@ -8,24 +8,9 @@ import { banks, now, useAsked } from "../store";
 import { known, t } from "../text";
 import { bankInWords } from "./banks";
 
-interface Invariants {
-  ok: boolean | null;
-  checked_at: string | null;
-  invariants: { name: string; violations: number; example: string | null }[];
-  failure: string | null;
-  stale: boolean;
-}
-interface Health {
-  status: string;
-  ready: boolean;
-  items: { name: string; ok: boolean; detail: string }[];
-  in_flight: number;
-}
-interface Window {
-  state: string;
-  next_cut_off: string | null;
-  reason?: string;
-}
+type Invariants = Shown<"Invariants">;
+type Health = Shown<"HealthDetailed">;
+type Window = Shown<"NextWindow">;
 
 /** The server's detail is English. It is shown where only it can say what is wrong. */
 function healthInWords({ name, ok, detail }: Health["items"][0]): string {
@@ -47,7 +32,13 @@ export function Books() {
         tone={check?.ok === false ? "act" : undefined}
         note={health.data && (health.data.ready ? t("takes_orders", { count: health.data.in_flight }) : t("takes_no_orders"))}
       >
-        {!check ? t("view_books") : check.ok === null ? t("books_unchecked") : check.ok ? t("books_right", { ago: lasting(now.value - Date.parse(check.checked_at ?? "")) }) : t("books_wrong")}
+        {!check
+          ? t("view_books")
+          : check.ok === null
+            ? t("books_unchecked")
+            : check.ok
+              ? t("books_right", { ago: lasting(now.value - Date.parse(check.checked_at ?? "")) })
+              : t("books_wrong")}
       </Answer>
       {accounts.data && pending && <Enough accounts={accounts.data} pending={pending} />}
       <Loaded asked={accounts}>{(page) => <Accounts all={page.data} />}</Loaded>
@@ -58,7 +49,8 @@ export function Books() {
               <ul class="checks">
                 {[...bad, ...found.items.filter((item) => item.ok)].map((item, index) => (
                   <li key={index}>
-                    <Mark tone={item.ok ? "good" : "act"} /> <b>{known(`health_${item.name}`, item.name.replace(/^rail:/, ""))}</b> · <span title={item.detail}>{healthInWords(item)}</span>
+                    <Mark tone={item.ok ? "good" : "act"} /> <b>{known(`health_${item.name}`, item.name.replace(/^rail:/, ""))}</b> ·{" "}
+                    <span title={item.detail}>{healthInWords(item)}</span>
                   </li>
                 ))}
               </ul>
@@ -69,7 +61,11 @@ export function Books() {
           <Loaded asked={books}>
             {(found) => (
               <ul class="checks">
-                {found.failure && <li><Mark tone="act" /> <b>{t("check_failed")}</b> <span>{found.failure}</span></li>}
+                {found.failure && (
+                  <li>
+                    <Mark tone="act" /> <b>{t("check_failed")}</b> <span>{found.failure}</span>
+                  </li>
+                )}
                 {found.invariants.map((rule) => (
                   <li key={rule.name}>
                     <Mark tone={rule.violations ? "act" : "good"} /> <b>{known(`rule_${rule.name.replaceAll(" ", "_")}`, rule.name)}</b>{" "}
@@ -93,7 +89,9 @@ export function Books() {
                     </td>
                     <td>{known(`purpose_${job.name}`, job.purpose)}</td>
                     <td>{job.last_result}</td>
-                    <td class="right"><Since when={job.last_ended} /></td>
+                    <td class="right">
+                      <Since when={job.last_ended} />
+                    </td>
                   </tr>
                 ))}
               </tbody>
@@ -111,13 +109,23 @@ function Enough({ accounts, pending }: { accounts: Page<Account>; pending: Page<
   const starved = pending.data.filter(({ waiting }) => waiting?.for === "liquidity");
   return (
     <>
-      {low.length > 0 && <p class="trouble">{t("accounts_low", { names: low.map(({ bank, name, currency }) => `${bank ?? name} ${currency}`).join(", ") })}</p>}
-      {starved.length > 0 && (
+      {low.length > 0 && (
         <p class="trouble">
-          <Link href={to("payments", "", { status: "PENDING" })}>{t("wait_for_money", { count: starved.length, sum: listed(sums(starved)) })}</Link>
+          {t("accounts_low", { names: low.map(({ bank, name, currency }) => `${bank ?? name} ${currency}`).join(", ") })}
         </p>
       )}
-      {low.length + starved.length === 0 && !pending.next_cursor && <p><Mark tone="good" /> {t("enough_money")}</p>}
+      {starved.length > 0 && (
+        <p class="trouble">
+          <Link href={to("payments", "", { status: "PENDING" })}>
+            {t("wait_for_money", { count: starved.length, sum: listed(sums(starved)) })}
+          </Link>
+        </p>
+      )}
+      {low.length + starved.length === 0 && !pending.next_cursor && (
+        <p>
+          <Mark tone="good" /> {t("enough_money")}
+        </p>
+      )}
     </>
   );
 }
@@ -128,7 +136,12 @@ function Accounts({ all }: { all: Account[] }) {
   return (
     <>
       {currencies.map((currency) => (
-        <Currency key={currency} currency={currency} wanted={wanted} all={all.filter((account) => account.currency === currency && ["nostro", "vostro", "treasury"].includes(account.kind))} />
+        <Currency
+          key={currency}
+          currency={currency}
+          wanted={wanted}
+          all={all.filter((account) => account.currency === currency && ["nostro", "vostro", "treasury"].includes(account.kind))}
+        />
       ))}
     </>
   );
@@ -140,7 +153,10 @@ function Currency({ currency, all, wanted }: { currency: string; all: Account[];
   const most = Math.max(...all.map((account) => Number(account.balance)), 1);
   if (!all.length) return null;
   return (
-    <Section title={`${t("accounts_in")} ${currency}`} aside={end ? <span>{t("cut_off_in", { time: countdown(Date.parse(end) - now.value) })}</span> : <span>{window.data?.reason}</span>}>
+    <Section
+      title={`${t("accounts_in")} ${currency}`}
+      aside={end ? <span>{t("cut_off_in", { time: countdown(Date.parse(end) - now.value) })}</span> : <span>{window.data?.reason}</span>}
+    >
       <table class="plain accounts">
         <thead>
           <tr>
@@ -157,12 +173,12 @@ function Currency({ currency, all, wanted }: { currency: string; all: Account[];
               <td>
                 <b>{account.bank ?? account.name}</b> <small>{known(`account_${account.kind}`, account.kind)}</small>
               </td>
-              <td class="right money">{grouped(account.available)}</td>
+              <td class="right money">{grouped(account.available ?? account.balance)}</td>
               <td class="picture">
                 <Balance account={account} most={most} />
               </td>
               <td class="right money">{Number(account.held) === 0 ? "–" : grouped(account.held)}</td>
-              <td class="right money">{grouped(account.floor)}</td>
+              <td class="right money">{grouped(account.floor ?? "0")}</td>
             </tr>
           ))}
         </tbody>

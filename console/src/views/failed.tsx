@@ -1,7 +1,7 @@
 // Whom do we call? What can be sent again?
 import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
-import { type Incident, type Page, query, type Settlement } from "../api";
+import { type Incident, type Page, query, type Settlement, type Shown } from "../api";
 import { at, count, listed, sums } from "../format";
 import { Answer, Money, Parties, Section, StatusWord, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -11,9 +11,7 @@ import { known, t } from "../text";
 import { Payers } from "./payers";
 import { Retry } from "./payment";
 
-interface Summary {
-  data: { status: string; currency: string; count: number; amount: string }[];
-}
+type Summary = Shown<"StatusSums">;
 const ago = (hours: number) => new Date(Math.floor(Date.now() / 600_000) * 600_000 - hours * 3_600_000).toISOString();
 
 export function Failed() {
@@ -22,7 +20,9 @@ export function Failed() {
   const outage = outages.find(({ id }) => id === set.get("outage"));
   const code = set.get("failure_code") ?? "";
   const hours = Number(set.get("hours") ?? 12);
-  const period = outage ? { connector: outage.connector, finalized_from: outage.opened_at, finalized_to: outage.closed_at } : { finalized_from: ago(hours) };
+  const period = outage
+    ? { connector: outage.connector, finalized_from: outage.opened_at, finalized_to: outage.closed_at }
+    : { finalized_from: ago(hours) };
   const filters = query({ still_owed: true, failure_code: code, ...period });
   const summary = useAsked<Summary>(`/api/v1/settlements/summary${filters}`, 10);
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
@@ -44,9 +44,11 @@ export function Failed() {
   return (
     <>
       <Answer counted={summary} note={number ? t("failed_note", { sum: listed(sums(all)) }) : undefined}>
-        {!summary.data ? t("view_failed")
-          : outage ? t("failed_in_outage", { count: number, name: outage.connector })
-          : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
+        {!summary.data
+          ? t("view_failed")
+          : outage
+            ? t("failed_in_outage", { count: number, name: outage.connector })
+            : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
       <Payers title={t("whom_to_call")} payments={list.rows} more={list.more} />
@@ -55,7 +57,10 @@ export function Failed() {
           <ul class="checks">
             {denied.map((each) => (
               <li key={each.id}>
-                <Link href={to("payments", each.id)}><Money {...each} /></Link> <Parties from={each.from_bank} to={each.to_bank} /> {each.obligation_id} <StatusWord {...each} />
+                <Link href={to("payments", each.id)}>
+                  <Money {...each} />
+                </Link>{" "}
+                <Parties from={each.from_bank} to={each.to_bank} /> {each.obligation_id} <StatusWord {...each} />
               </li>
             ))}
           </ul>
@@ -67,7 +72,9 @@ export function Failed() {
           <select value={outage?.id ?? ""} onChange={(event) => filter("outage", event.currentTarget.value)}>
             <option value="">–</option>
             {outages.map((each) => (
-              <option key={each.id} value={each.id}>{each.connector}, {at(each.opened_at)}</option>
+              <option key={each.id} value={each.id}>
+                {each.connector}, {at(each.opened_at)}
+              </option>
             ))}
           </select>
         </label>
@@ -75,7 +82,9 @@ export function Failed() {
           <span>{t("of_the_last")}</span>
           <select value={String(hours)} disabled={!!outage} onChange={(event) => filter("hours", event.currentTarget.value)}>
             {[1, 4, 12, 24, 72].map((each) => (
-              <option key={each} value={String(each)}>{each} h</option>
+              <option key={each} value={String(each)}>
+                {each} h
+              </option>
             ))}
           </select>
         </label>
@@ -84,7 +93,9 @@ export function Failed() {
           <select value={code} onChange={(event) => filter("failure_code", event.currentTarget.value)}>
             <option value="">{t("all_reasons")}</option>
             {[...new Set([...codes, ...(code ? [code] : [])])].map((each) => (
-              <option key={each} value={each}>{known(`failure_${each}`, each)} ({count(list.rows.filter((row) => row.failure?.code === each).length)})</option>
+              <option key={each} value={each}>
+                {known(`failure_${each}`, each)} ({count(list.rows.filter((row) => row.failure?.code === each).length)})
+              </option>
             ))}
           </select>
         </label>
@@ -95,11 +106,32 @@ export function Failed() {
       </div>
       <Trouble refusal={summary.refusal ? undefined : list.refusal} />
       <Table
-        label={t("view_failed")} list={{ ...list, rows: list.rows.filter((row) => !row.compensated_by) }} id={(row) => row.id} href={(row) => to("payments", row.id)} selected={selected} empty={t("failed_empty")}
+        label={t("view_failed")}
+        list={{ ...list, rows: list.rows.filter((row) => !row.compensated_by) }}
+        id={(row) => row.id}
+        href={(row) => to("payments", row.id)}
+        selected={selected}
+        empty={t("failed_empty")}
         columns={[
           { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
-          { head: t("why"), width: "minmax(10rem, 3fr)", phone: "b", cell: (row) => <span title={row.failure?.detail}>{row.failure?.code === "bank_refused" || row.failure?.code === "cancelled" ? row.failure.detail : known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}</span> },
+          {
+            head: t("payer_payee"),
+            width: "minmax(12.5rem, 1fr)",
+            phone: "c",
+            cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
+          },
+          {
+            head: t("why"),
+            width: "minmax(10rem, 3fr)",
+            phone: "b",
+            cell: (row) => (
+              <span title={row.failure?.detail}>
+                {row.failure?.code === "bank_refused" || row.failure?.code === "cancelled"
+                  ? row.failure.detail
+                  : known(`failure_${row.failure?.code}`, row.failure?.detail ?? "")}
+              </span>
+            ),
+          },
           { head: t("obligation"), width: "minmax(6rem, 8rem)", cell: (row) => row.obligation_id },
           { head: t("ended"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.finalized_at} /> },
         ]}

@@ -22,7 +22,11 @@ type Said = Record<string, string>;
 const remembered = ["account", "country"];
 
 /** Only a file that leaves something open needs these. */
-const choices: [string, TextId][] = [["sheet", "file_sheet"], ["msisdn_column", "file_phone_column"], ["amount_column", "file_amount_column"]];
+const choices: [string, TextId][] = [
+  ["sheet", "file_sheet"],
+  ["msisdn_column", "file_phone_column"],
+  ["amount_column", "file_amount_column"],
+];
 
 function firstSaid(draft?: Draft): Said {
   if (draft) return { replaces: draft.id, account: draft.account, policy: draft.policy, country: draft.country ?? "" };
@@ -35,7 +39,7 @@ function useOpenAccounts(kind: string, wanted: boolean): Account[] {
 }
 const option = (account: Account) => (
   <option key={account.id} value={account.id}>
-    {nameOf(account)} · {money(account.available, account.currency)}
+    {nameOf(account)} · {money(account.available ?? account.balance, account.currency)}
   </option>
 );
 
@@ -55,8 +59,7 @@ export function Upload({ draft }: { draft?: Draft }) {
   });
   const send = async (file: File | undefined) => {
     if (!file || busy) return;
-    if (!draft && ![...wallets, ...vostros].some(({ id }) => id === said.account))
-      return setRefused({ file, words: t("file_no_account") });
+    if (!draft && ![...wallets, ...vostros].some(({ id }) => id === said.account)) return setRefused({ file, words: t("file_no_account") });
     setBusy(true);
     setRefused(null);
     const form = new FormData();
@@ -105,7 +108,9 @@ export function Upload({ draft }: { draft?: Draft }) {
           <span>{t("file_policy")}</span>
           <select {...field("policy")} value={said.policy || "continue"}>
             {(["continue", "stop_on_error", "all_or_nothing"] as const).map((policy) => (
-              <option key={policy} value={policy}>{t(`file_policy_${policy}`)}</option>
+              <option key={policy} value={policy}>
+                {t(`file_policy_${policy}`)}
+              </option>
             ))}
           </select>
         </label>
@@ -113,7 +118,9 @@ export function Upload({ draft }: { draft?: Draft }) {
       <label class="field">
         <span>{t(draft ? "file_choose_corrected" : "file_choose")}</span>
         <input
-          type="file" accept=".xlsx,.xlsm,.csv,.tsv,.txt,.xml" disabled={busy}
+          type="file"
+          accept=".xlsx,.xlsm,.csv,.tsv,.txt,.xml"
+          disabled={busy}
           onChange={(event) => {
             const input = event.currentTarget;
             void send(input.files?.[0]).then(() => (input.value = ""));
@@ -122,9 +129,13 @@ export function Upload({ draft }: { draft?: Draft }) {
       </label>
       <p class="hint">
         {t(busy ? "file_reading" : draft ? "file_replace_hint" : "file_hint")}{" "}
-        <a href={`${path}/template?format=xlsx&lang=${lang.value}`} download>{t("file_template")}</a>
+        <a href={`${path}/template?format=xlsx&lang=${lang.value}`} download>
+          {t("file_template")}
+        </a>
       </p>
-      <p class="trouble" role="alert">{refused?.words}</p>
+      <p class="trouble" role="alert">
+        {refused?.words}
+      </p>
       <details open={!!refused?.asks}>
         <summary>{t("file_choices")}</summary>
         <div class="side-by-side">
@@ -146,7 +157,9 @@ export function Upload({ draft }: { draft?: Draft }) {
       </details>
       {refused && (
         <div class="actions">
-          <button type="button" onClick={() => void send(refused.file)}>{t("file_check_again", { name: refused.file.name })}</button>
+          <button type="button" onClick={() => void send(refused.file)}>
+            {t("file_check_again", { name: refused.file.name })}
+          </button>
         </div>
       )}
     </div>

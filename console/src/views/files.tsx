@@ -1,7 +1,7 @@
 // Is this file of salaries right? Who has approved it? How far is it?
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { type Account, post, type Refusal, session } from "../api";
+import { type Account, post, type Refusal, session, type Shown } from "../api";
 import { count, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Loaded, Mark, Money, PaymentLink, Section, type Tone, Trouble, When } from "../parts";
 import { go, Link, place, to } from "../route";
@@ -10,66 +10,20 @@ import { Table } from "../table";
 import { known, lang, t } from "../text";
 import { nameOf, path, Upload } from "./file_upload";
 
-type State = "CHECKING" | "CHECKED" | "REFUSED" | "APPROVED" | "RUNNING" | "PAUSED" | "STOPPED" | "DONE";
-interface Summary {
-  id: string;
-  file_name: string;
-  state: State;
-  rows: number;
-  wrong: number;
-  needed: string;
-  currency: string;
-  uploaded_by: string;
-  uploaded_at: string;
-}
-interface Job extends Summary {
-  digest: string;
-  account: string;
-  payments: number;
-  repeated: number;
-  to_be_held: number;
-  policy: string;
-  country: string | null;
-  layout: { sheet: string | null; columns: Record<string, string>; columns_left_out: string[]; rows_left_out: number[] };
-  available: string;
-  operators: { operator: string; payments: number; amount: string; fee: string; currency: string }[];
-  pays_again: { job: string; rows: number }[];
-  expected_seconds: number;
-  needs_second_person: boolean;
-  paid: number;
-  paid_amount: string;
-  failed: number;
-  in_progress: number;
-  in_doubt: number;
-  not_sent: number;
-  cancelled: number;
-  had_left: number | null;
-  stopped_by: string | null;
-  replaces: string | null;
-  replaced_by: string | null;
-  note: string | null;
-  rerun_of: string | null;
-  approved_by: string | null;
-  approved_at: string | null;
-  started_at: string | null;
-  ended_at: string | null;
-}
-interface Row {
-  row: number;
-  msisdn: string;
-  amount: string;
-  currency: string;
-  status: string;
-  name: string | null;
-  reference: string | null;
-  transfer_id: string | null;
-  same_as_row: number | null;
-  errors: { message: string }[];
-  failure: { detail: string } | null;
-}
+type State = Shown<"BulkState">;
+type Summary = Shown<"BulkSummary">;
+type Job = Shown<"Bulk">;
+type Row = Shown<"BulkRow">;
 
 const tones: Record<State, Tone> = {
-  CHECKING: "held", CHECKED: "wait", REFUSED: "quiet", APPROVED: "held", RUNNING: "held", PAUSED: "act", STOPPED: "quiet", DONE: "good",
+  CHECKING: "held",
+  CHECKED: "wait",
+  REFUSED: "quiet",
+  APPROVED: "held",
+  RUNNING: "held",
+  PAUSED: "act",
+  STOPPED: "quiet",
+  DONE: "good",
 };
 function StateWord({ state }: { state: State }) {
   return (
@@ -93,12 +47,31 @@ function All() {
       {may("transfers:write") && <Upload />}
       <Trouble refusal={list.refusal} />
       <Table
-        label={t("view_files")} list={list} id={(job) => job.id} href={(job) => to("files", job.id)} empty={t("files_empty")}
+        label={t("view_files")}
+        list={list}
+        id={(job) => job.id}
+        href={(job) => to("files", job.id)}
+        empty={t("files_empty")}
         columns={[
-          { head: t("file"), width: "2fr", phone: "a", cell: (job) => <Link href={to("files", job.id)} tabIndex={-1}>{job.file_name || job.id}</Link> },
+          {
+            head: t("file"),
+            width: "2fr",
+            phone: "a",
+            cell: (job) => (
+              <Link href={to("files", job.id)} tabIndex={-1}>
+                {job.file_name || job.id}
+              </Link>
+            ),
+          },
           { head: t("state"), width: "10rem", phone: "c", cell: (job) => <StateWord state={job.state} /> },
           { head: t("file_rows"), width: "6rem", right: true, cell: (job) => count(job.rows) },
-          { head: t("amount"), width: "11rem", right: true, phone: "b", cell: (job) => <Money amount={job.needed} currency={job.currency} /> },
+          {
+            head: t("amount"),
+            width: "11rem",
+            right: true,
+            phone: "b",
+            cell: (job) => <Money amount={job.needed} currency={job.currency} />,
+          },
           { head: t("file_by"), width: "9rem", cell: (job) => job.uploaded_by },
           { head: t("file_when"), width: "8rem", phone: "d", cell: (job) => <When when={job.uploaded_at} /> },
         ]}
@@ -112,10 +85,10 @@ function One({ id }: { id: string }) {
   const asked = useAsked<Job>(`${path}/${id}`, running ? 1 : 5);
   const moves = ["CHECKING", "APPROVED", "RUNNING"].includes(asked.data?.state ?? "");
   useEffect(() => setRunning(moves), [moves]);
-  return <Loaded asked={asked}>{(job) => <Shown job={job} again={asked.again} />}</Loaded>;
+  return <Loaded asked={asked}>{(job) => <OneFile job={job} again={asked.again} />}</Loaded>;
 }
 
-function Shown({ job, again }: { job: Job; again: () => void }) {
+function OneFile({ job, again }: { job: Job; again: () => void }) {
   const rows = useList<Row>(`${path}/${job.id}/rows`, job.state === "RUNNING" ? 3 : 15);
   const account = useAsked<Account>(`/api/v1/accounts/${job.account}`, 0).data;
   const payer = account ? nameOf(account) : job.account;
@@ -125,9 +98,7 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
       <Answer tone={job.state === "PAUSED" ? "act" : undefined} note={job.note ?? undefined}>
         {t(job.replaced_by ? "file_answer_replaced" : `file_answer_${job.state}`, values)}
       </Answer>
-      {job.started_at && (
-        <progress max={Math.max(1, job.payments)} value={job.paid + job.failed} aria-label={t("file_progress")} />
-      )}
+      {job.started_at && <progress max={Math.max(1, job.payments)} value={job.paid + job.failed} aria-label={t("file_progress")} />}
       <Verbs job={job} payer={payer} again={again} />
       <div class="two">
         <Facts
@@ -143,15 +114,31 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
             job.repeated > 0 && [t("file_repeated"), count(job.repeated)],
             job.to_be_held > 0 && job.state === "CHECKED" && [t("file_to_be_held"), count(job.to_be_held)],
             ...job.pays_again.map((twin): [string, ComponentChildren] => [
-              t("file_paid_before"), <Link href={to("files", twin.job)}>{t("file_same_rows", { count: twin.rows })}</Link>,
+              t("file_paid_before"),
+              <Link href={to("files", twin.job)}>{t("file_same_rows", { count: twin.rows })}</Link>,
             ]),
             [t("file_needs"), <Money amount={job.needed} currency={job.currency} />],
             [t("file_account"), payer],
             [t("file_has"), <Money amount={job.available} currency={job.currency} />],
             job.state === "CHECKED" && [t("file_lasts"), lasting(job.expected_seconds * 1_000)],
-            [t("file_by"), <>{job.uploaded_by}, <When when={job.uploaded_at} /></>],
-            job.approved_by && [t("approved_by_head"), <>{job.approved_by}, <When when={job.approved_at} /></>],
-            job.stopped_by && [t("file_stopped_by"), <>{job.stopped_by}, <When when={job.ended_at} /></>],
+            [
+              t("file_by"),
+              <>
+                {job.uploaded_by}, <When when={job.uploaded_at} />
+              </>,
+            ],
+            job.approved_by && [
+              t("approved_by_head"),
+              <>
+                {job.approved_by}, <When when={job.approved_at} />
+              </>,
+            ],
+            job.stopped_by && [
+              t("file_stopped_by"),
+              <>
+                {job.stopped_by}, <When when={job.ended_at} />
+              </>,
+            ],
             job.replaces && [t("file_replaces"), <Link href={to("files", job.replaces)}>{job.replaces}</Link>],
             job.replaced_by && [t("file_replaced_by"), <Link href={to("files", job.replaced_by)}>{job.replaced_by}</Link>],
             job.rerun_of && [t("file_rerun_of"), <Link href={to("files", job.rerun_of)}>{job.rerun_of}</Link>],
@@ -160,9 +147,17 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
         <Facts
           rows={[
             ...job.operators.map((one): [string, ComponentChildren] => [
-              one.operator === "house" ? t("file_house") : one.operator, <>{t("payments", { count: one.payments })} · <Money {...one} /></>,
+              one.operator === "house" ? t("file_house") : one.operator,
+              <>
+                {t("payments", { count: one.payments })} · <Money {...one} />
+              </>,
             ]),
-            job.approved_by && [t("file_paid"), <>{t("payments", { count: job.paid })} · <Money amount={job.paid_amount} currency={job.currency} /></>],
+            job.approved_by && [
+              t("file_paid"),
+              <>
+                {t("payments", { count: job.paid })} · <Money amount={job.paid_amount} currency={job.currency} />
+              </>,
+            ],
             job.approved_by && [t("file_failed"), count(job.failed)],
             job.cancelled > 0 && [t("file_cancelled"), count(job.cancelled)],
             job.had_left !== null && [t("file_had_left"), count(job.had_left)],
@@ -173,10 +168,20 @@ function Shown({ job, again }: { job: Job; again: () => void }) {
         />
       </div>
       <Problems rows={rows.rows} />
-      <Section title={t("file_rows")} aside={<a href={`${path}/${job.id}/result?lang=${lang.value}`} download>{t("file_result")}</a>}>
+      <Section
+        title={t("file_rows")}
+        aside={
+          <a href={`${path}/${job.id}/result?lang=${lang.value}`} download>
+            {t("file_result")}
+          </a>
+        }
+      >
         <Trouble refusal={rows.refusal} />
         <Table
-          label={t("file_rows")} list={rows} id={(row) => String(row.row)} empty={t("files_empty")}
+          label={t("file_rows")}
+          list={rows}
+          id={(row) => String(row.row)}
+          empty={t("files_empty")}
           columns={[
             { head: t("file_row"), width: "5rem", right: true, cell: (row) => count(row.row) },
             { head: t("file_employee"), width: "1fr", cell: who },
@@ -245,30 +250,55 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
     <>
       <div class="actions">
         {job.state === "CHECKED" && (
-          <button type="button" class="primary" disabled={own || !may("approve")} onClick={() => setOpen("approve")}>{t("file_approve", { sum })}…</button>
+          <button type="button" class="primary" disabled={own || !may("approve")} onClick={() => setOpen("approve")}>
+            {t("file_approve", { sum })}…
+          </button>
         )}
         {job.state === "CHECKED" && own && <span>{t("file_second_person")}</span>}
         {draft && (
-          <button type="button" disabled={!may("transfers:write")} aria-expanded={open === "replace"} onClick={() => setOpen(open === "replace" ? null : "replace")}>
+          <button
+            type="button"
+            disabled={!may("transfers:write")}
+            aria-expanded={open === "replace"}
+            onClick={() => setOpen(open === "replace" ? null : "replace")}
+          >
             {t("file_replace")}…
           </button>
         )}
-        {moves && <button type="button" disabled={!may("transfers:write")} onClick={() => void act("pause")}>{t("file_pause")}</button>}
-        {job.state === "PAUSED" && <button type="button" class="primary" disabled={!may("transfers:write")} onClick={() => void act("resume")}>{t("file_resume")}</button>}
+        {moves && (
+          <button type="button" disabled={!may("transfers:write")} onClick={() => void act("pause")}>
+            {t("file_pause")}
+          </button>
+        )}
+        {job.state === "PAUSED" && (
+          <button type="button" class="primary" disabled={!may("transfers:write")} onClick={() => void act("resume")}>
+            {t("file_resume")}
+          </button>
+        )}
         {(moves || job.state === "PAUSED" || job.state === "CHECKED") && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("stop")}>{t("file_stop")}…</button>
+          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("stop")}>
+            {t("file_stop")}…
+          </button>
         )}
         {(job.state === "DONE" || job.state === "STOPPED") && job.approved_by && job.failed + job.not_sent > 0 && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => void act("rerun")}>{t("file_rerun")}</button>
+          <button type="button" disabled={!may("transfers:write")} onClick={() => void act("rerun")}>
+            {t("file_rerun")}
+          </button>
         )}
       </div>
-      <p class="trouble" role="alert">{said}</p>
+      <p class="trouble" role="alert">
+        {said}
+      </p>
       {draft && open === "replace" && <Upload draft={job} />}
       {open === "approve" && <Approve job={job} payer={payer} close={() => setOpen(null)} again={again} />}
       {open === "stop" && (
         <Dialog
-          title={t("file_stop_title", { name: job.file_name })} verb={t("file_stop")} danger close={() => setOpen(null)}
-          effects={[t("file_stop_effect"), t("file_stop_final")]} act={() => act("stop")}
+          title={t("file_stop_title", { name: job.file_name })}
+          verb={t("file_stop")}
+          danger
+          close={() => setOpen(null)}
+          effects={[t("file_stop_effect"), t("file_stop_final")]}
+          act={() => act("stop")}
         />
       )}
     </>
@@ -285,7 +315,9 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
   const sum = money(job.needed, job.currency);
   return (
     <Dialog
-      title={t("file_approve_title", { name: job.file_name })} verb={t("file_approve", { sum })} close={close}
+      title={t("file_approve_title", { name: job.file_name })}
+      verb={t("file_approve", { sum })}
+      close={close}
       missing={repeats && !due ? t("file_due_missing") : undefined}
       effects={[
         t("file_pays", { count: job.payments, sum }),
@@ -309,7 +341,11 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
     >
       {repeats && (
         <label class="check">
-          <input type="checkbox" checked={due} onChange={(event) => setSeen(event.currentTarget.checked ? job.pays_again.map((twin) => twin.job) : null)} />
+          <input
+            type="checkbox"
+            checked={due}
+            onChange={(event) => setSeen(event.currentTarget.checked ? job.pays_again.map((twin) => twin.job) : null)}
+          />
           {t("file_due_again")}
         </label>
       )}

@@ -1,21 +1,20 @@
 // Where is the customer's 1 250 041 XOF? Which payment is this bank reference?
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { type Break, isDispute, type Page, query, type Settlement } from "../api";
+import { type Break, isDispute, type Page, query, type Settlement, type Shown } from "../api";
 import { ungrouped, withoutCurrency } from "../format";
 import { Answer, StatusWord, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
 import { known, t } from "../text";
 
-interface Hit {
-  type: string;
-  id: string;
-  matched: string;
-  title: string;
-  status?: string;
-  at: string | null;
-}
-const views: Record<string, string> = { settlement: "payments", action: "signatures", break: "breaks", account: "books", incident: "banks" };
+type Hit = Shown<"Found">["data"][number];
+const views: Record<string, string> = {
+  settlement: "payments",
+  action: "signatures",
+  break: "breaks",
+  account: "books",
+  incident: "banks",
+};
 
 export function Find() {
   const text = place.value.filters.get("text") ?? "";
@@ -30,15 +29,26 @@ export function Find() {
     const timer = setTimeout(() => filter("text", typed.trim()), 250);
     return () => clearTimeout(timer);
   }, [typed]);
-  const asked = useAsked<{ data: Hit[]; more?: boolean }>(text ? `/api/v1/find${query({ text: ungrouped(withoutCurrency(text)) })}` : null, 0);
+  const asked = useAsked<{ data: Hit[]; more?: boolean }>(
+    text ? `/api/v1/find${query({ text: ungrouped(withoutCurrency(text)) })}` : null,
+    0,
+  );
   const hits = asked.data?.data;
   const breaks = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data ?? [];
   const disputed = (hit: Hit) => breaks.some(({ kind, settlement }) => settlement === hit.id && isDispute(kind));
   return (
     <>
-      <Answer note={t("find_note")}>{!text ? t("find_answer") : hits ? t(hits.length ? "found" : "found_nothing", { count: hits.length, text }) : t("asking")}</Answer>
+      <Answer note={t("find_note")}>
+        {!text ? t("find_answer") : hits ? t(hits.length ? "found" : "found_nothing", { count: hits.length, text }) : t("asking")}
+      </Answer>
       <input
-        class="find" type="search" id="find" value={typed} aria-label={t("find")} placeholder={t("find_example")} spellcheck={false}
+        class="find"
+        type="search"
+        id="find"
+        value={typed}
+        aria-label={t("find")}
+        placeholder={t("find_example")}
+        spellcheck={false}
         onInput={(event) => setTyped(event.currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key === "Escape") event.currentTarget.blur();
@@ -53,7 +63,8 @@ export function Find() {
           class="hits"
           onKeyDown={(event) => {
             const all = [...event.currentTarget.querySelectorAll("a")];
-            const next = all.indexOf(document.activeElement as HTMLAnchorElement) + (event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0);
+            const next =
+              all.indexOf(document.activeElement as HTMLAnchorElement) + (event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0);
             if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
             event.preventDefault();
             (all[next] ?? document.getElementById("find"))?.focus();
@@ -64,7 +75,13 @@ export function Find() {
               <Link href={to(views[hit.type] ?? "find", hit.type === "incident" ? "" : hit.id)}>
                 <small>{known(`type_${hit.type}`, hit.type)}</small>
                 <b>{hit.title}</b>
-                {disputed(hit) ? <span class="act">{t("bank_disagrees")}</span> : hit.status ? <State id={hit.id} status={hit.status} /> : <span />}
+                {disputed(hit) ? (
+                  <span class="act">{t("bank_disagrees")}</span>
+                ) : hit.status ? (
+                  <State id={hit.id} status={hit.status} />
+                ) : (
+                  <span />
+                )}
                 <small>{known(`matched_${hit.matched}`, hit.matched)}</small>
                 <When when={hit.at} />
               </Link>
@@ -80,6 +97,9 @@ export function Find() {
 
 /** Only the payment itself says whether it is in doubt, or was given back. */
 function State({ id, status }: { id: string; status: string }) {
-  const payment = useAsked<Settlement>(["CONFIRMING", "COMPLETED"].includes(status) ? `/api/v1/settlements/${id}` : null, status === "CONFIRMING" ? 10 : 0).data;
+  const payment = useAsked<Settlement>(
+    ["CONFIRMING", "COMPLETED"].includes(status) ? `/api/v1/settlements/${id}` : null,
+    status === "CONFIRMING" ? 10 : 0,
+  ).data;
   return <StatusWord status={status} {...payment} />;
 }

@@ -1,35 +1,49 @@
 // One payment, told in sentences.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Action, answers, type Break, type Connector, isDispute, type Page, paymentsOf, post, query, type Settlement, type TimelineEvent } from "../api";
+import {
+  type Action,
+  answers,
+  type Break,
+  type Connector,
+  isDispute,
+  type Page,
+  paymentsOf,
+  post,
+  type Settlement,
+  type TimelineEvent,
+} from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
 import { go, Link, to } from "../route";
-import { banks, lookAgain, may, useAsked } from "../store";
+import { banks, lookAgain, useAsked } from "../store";
 import { known, t } from "../text";
 import { bankInWords, nextCheck } from "./banks";
 import { Resolve } from "./doubt";
 import { Cancel } from "./waiting";
 
-const ended = ["COMPLETED", "FAILED", "ROLLED_BACK"];
 type Asking = "book" | "compensate" | "release" | "reject";
 
 export function Payment({ id }: { id: string }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
-  const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
+  const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, [
+    "action.",
+  ]);
   const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 60, ["action."]);
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
-  const same = useAsked<Page<Settlement>>((payment?.failure || payment?.compensated_by) && payment.obligation_id ? sameOrders(payment) : null, 10).data;
   const breaks = useAsked<Page<Break>>(`/api/v1/breaks?state=all&settlement=${id}`, 60, ["break."]).data?.data;
   const disputes = breaks?.filter(({ kind }) => isDispute(kind));
   const dispute = breaks?.find(({ kind, closed_at }) => !closed_at && known(`advice_${kind}`, ""));
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
-  const later = sentAgain(payment, same);
+  const later = payment.replaced_by;
+  const allows = (action: Settlement["actions"][number]) => payment.actions.includes(action);
   const row = { settlement: payment.id, amount: payment.amount, currency: payment.currency };
-  const decision = actions.data?.data.find((action) => action.settlement === id || (!payment.finalized_at && action.settlements?.includes(id)));
+  const decision = actions.data?.data.find(
+    (action) => action.settlement === id || (!payment.finalized_at && action.settlements?.includes(id)),
+  );
   const bank = banks.value?.find((each) => each.name === payment.connector);
   const close = () => setOpen(null);
   const again = () => {
@@ -38,18 +52,28 @@ export function Payment({ id }: { id: string }) {
     lookAgain();
   };
   const collects = isCollection(timeline.data?.data ?? []);
-  const compliance = payment.waiting?.for === "compliance";
-  const waits = !ended.includes(payment.status) && !payment.unknown && ["PENDING", "VALIDATING", "FUNDS_LOCKED"].includes(payment.status);
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
-  const decided = past.data?.data.find((action) => action.state === "approved" && action.verdict === "executed" && paymentsOf(action).includes(id));
+  const decided = past.data?.data.find(
+    (action) => action.state === "approved" && action.verdict === "executed" && paymentsOf(action).includes(id),
+  );
   // The books still say the opposite of the bank.
   const dismissed = disputes?.find(({ kind }) => (kind === "late_success" ? unpaid : !unpaid && !payment.compensated_by));
-  const note = payment.compensated_by && !later ? t("next_compensated")
-    : dispute ? known(`advice_${dispute.kind}`, dispute.detail)
-    : dismissed ? t("next_dispute_closed", { what: known(`break_${dismissed.kind}`, dismissed.detail), by: dismissed.closed_by, text: dismissed.close_reason })
-    : later ? t("next_sent_again")
-    : decided ? t("next_decided", { first: decided.requested_by, second: decided.approved_by ?? "", text: decided.reason })
-    : next(payment, bank);
+  const note =
+    payment.compensated_by && !later
+      ? t("next_compensated")
+      : dispute
+        ? known(`advice_${dispute.kind}`, dispute.detail)
+        : dismissed
+          ? t("next_dispute_closed", {
+              what: known(`break_${dismissed.kind}`, dismissed.detail),
+              by: dismissed.closed_by ?? "",
+              text: dismissed.close_reason ?? "",
+            })
+          : later
+            ? t("next_sent_again")
+            : decided
+              ? t("next_decided", { first: decided.requested_by, second: decided.approved_by ?? "", text: decided.reason })
+              : next(payment, bank);
   return (
     <>
       <Answer tone={dispute ? "act" : payment.unknown ? "doubt" : undefined} note={note}>
@@ -57,31 +81,55 @@ export function Payment({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StatusWord {...payment} />
-        {payment.unknown && (
-          <button type="button" class="primary" disabled={!may("operations:write")} onClick={() => setOpen("resolve")}>
+        {allows("resolve") && (
+          <button type="button" class="primary" onClick={() => setOpen("resolve")}>
             {t("record_answer", { count: 1 })}…
           </button>
         )}
-        {decision && <Link class="button" href={to("signatures", decision.id)}>{t("waits_for_signature")}</Link>}
-        {compliance && !decision && (
+        {decision && (
+          <Link class="button" href={to("signatures", decision.id)}>
+            {t("waits_for_signature")}
+          </Link>
+        )}
+        {allows("decide") && !decision && (
           <>
-            <button type="button" onClick={() => setOpen("release")}>{t("decide_release")}…</button>
-            <button type="button" onClick={() => setOpen("reject")}>{t("decide_reject")}…</button>
+            <button type="button" onClick={() => setOpen("release")}>
+              {t("decide_release")}…
+            </button>
+            <button type="button" onClick={() => setOpen("reject")}>
+              {t("decide_reject")}…
+            </button>
           </>
         )}
-        {waits && !compliance && (
-          <button type="button" disabled={!may("settlements:write")} onClick={() => setOpen("cancel")}>{t("cancel_verb", { count: 1 })}…</button>
+        {allows("cancel") && (
+          <button type="button" onClick={() => setOpen("cancel")}>
+            {t("cancel_verb", { count: 1 })}…
+          </button>
         )}
-        {payment.status === "COMPLETED" && !payment.compensated_by && !decision && (
-          <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("compensate")}>{t(collects ? "uncollect_verb" : "compensate_verb")}…</button>
+        {allows("compensate") && !decision && (
+          <button type="button" onClick={() => setOpen("compensate")}>
+            {t(collects ? "uncollect_verb" : "compensate_verb")}…
+          </button>
         )}
-        {later && <Link class="button" href={to("payments", later.id)}>{t("the_new_order")}</Link>}
-        {dispute && <Link class="button" href={to("breaks", dispute.id)}>{t("the_disagreement")}</Link>}
-        {dispute && unpaid && !decision && (
-          <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("book")}>{t("book_verb")}…</button>
+        {later && (
+          <Link class="button" href={to("payments", later)}>
+            {t("the_new_order")}
+          </Link>
         )}
-        {unpaid && !later && !dispute && (
-          <button type="button" disabled={!may("settlements:write")} onClick={() => setOpen("retry")}>{t("retry_verb", { count: 1 })}…</button>
+        {dispute && (
+          <Link class="button" href={to("breaks", dispute.id)}>
+            {t("the_disagreement")}
+          </Link>
+        )}
+        {allows("book") && !decision && (
+          <button type="button" onClick={() => setOpen("book")}>
+            {t("book_verb")}…
+          </button>
+        )}
+        {allows("retry") && (
+          <button type="button" onClick={() => setOpen("retry")}>
+            {t("retry_verb", { count: 1 })}…
+          </button>
         )}
       </div>
       <Section title={t("what_happened")}>
@@ -99,22 +147,22 @@ export function Payment({ id }: { id: string }) {
             [t("value_date"), payment.value_date ?? "–"],
             [t("times_sent"), String(payment.attempts)],
             [t("trace"), <Copied text={payment.trace_id} />],
-            ...Object.entries(payment.metadata).map(([name, value]): [string, ComponentChildren] => [name, typeof value === "string" ? value : JSON.stringify(value)]),
+            ...Object.entries(payment.metadata).map(([name, value]): [string, ComponentChildren] => [
+              name,
+              typeof value === "string" ? value : JSON.stringify(value),
+            ]),
           ]}
         />
       </Section>
       {open === "resolve" && <Resolve payments={[row]} close={close} />}
       {open === "cancel" && <Cancel payments={[row]} close={close} done={again} />}
-      {(open === "book" || open === "compensate" || open === "release" || open === "reject") && <Ask payment={payment} kind={open} collects={collects} close={close} />}
+      {(open === "book" || open === "compensate" || open === "release" || open === "reject") && (
+        <Ask payment={payment} kind={open} collects={collects} close={close} />
+      )}
       {open === "retry" && <Retry payments={[payment]} close={close} done={again} />}
     </>
   );
 }
-
-const sameOrders = ({ obligation_id, amount, currency }: Settlement): string => `/api/v1/settlements${query({ obligation_id, amount, currency })}`;
-/** The order that took the place of an unpaid one, by the rule of the API's filter `still_owed`. */
-const sentAgain = ({ from_bank, to_bank, finalized_at }: Settlement, same?: Page<Settlement>): Settlement | undefined =>
-  same?.data.find((other) => other.from_bank === from_bank && other.to_bank === to_bank && other.created_at > finalized_at!);
 
 /** The words about a held bank say that nothing is sent. That is not true of a payment in doubt. */
 function whenWeAsk(bank: Connector): string {
@@ -128,7 +176,10 @@ function next(payment: Settlement, bank?: Connector): string {
   if (payment.waiting) {
     const { for: cause, detail, release_at, until } = payment.waiting;
     if (cause === "bank" && bank?.hold) return `${t("next_not_sent")} ${t("next_bank_held", { name: bank.name })}`;
-    const why = cause === "bank" && bank?.state === "silent" ? t("bank_silent", { name: bank.name }) : detail.charAt(0).toUpperCase() + detail.slice(1);
+    const why =
+      cause === "bank" && bank?.state === "silent"
+        ? t("bank_silent", { name: bank.name })
+        : detail.charAt(0).toUpperCase() + detail.slice(1);
     const when = release_at ? t("next_goes_at", { at: at(release_at) }) : until ? t("next_fails_at", { at: at(until) }) : "";
     return `${t("next_not_sent")} ${why.replace(/\.$/, "")}. ${when}`;
   }
@@ -162,7 +213,13 @@ export function Story({ events, payment }: { events: TimelineEvent[]; payment: T
       last.events.push(event);
     } else {
       const unclear = event.payload.sent === "unknown" || event.payload.asked === "unknown";
-      lines.push({ text, at: event.at, times: 1, events: [event], tone: unclear ? "doubt" : toneOf(event.kind.startsWith("settlement.") ? event.kind.slice(11).toUpperCase() : "FAILED") });
+      lines.push({
+        text,
+        at: event.at,
+        times: 1,
+        events: [event],
+        tone: unclear ? "doubt" : toneOf(event.kind.startsWith("settlement.") ? event.kind.slice(11).toUpperCase() : "FAILED"),
+      });
     }
   }
   const start = Date.parse(events[0]?.at ?? "");
@@ -182,7 +239,10 @@ export function Story({ events, payment }: { events: TimelineEvent[]; payment: T
                 key={event.id}
                 rows={[
                   [event.id, event.kind],
-                  ...Object.entries(event.payload).map(([name, value]): [string, string] => [name, typeof value === "string" ? value : JSON.stringify(value)]),
+                  ...Object.entries(event.payload).map(([name, value]): [string, string] => [
+                    name,
+                    typeof value === "string" ? value : JSON.stringify(value),
+                  ]),
                 ]}
               />
             ))}
@@ -198,8 +258,13 @@ const elapsed = (ms: number) => (ms < 1_000 ? `${ms} ms` : lasting(ms));
 function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boolean): string {
   const text = (name: string) => (typeof payload[name] === "string" ? payload[name] : "");
   const values = {
-    sum: money(payment.amount, payment.currency), bank: payment.to_bank, from: payment.from_bank, words: text("words"),
-    reference: text("bank_reference"), by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by") || text("client"), text: text("why") || text("text") || text("reason"),
+    sum: money(payment.amount, payment.currency),
+    bank: payment.to_bank,
+    from: payment.from_bank,
+    words: text("words"),
+    reference: text("bank_reference"),
+    by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by") || text("client"),
+    text: text("why") || text("text") || text("reason"),
   };
   if (kind === "settlement.confirming" && text("sent") === "unknown") return t("event_no_answer", values);
   const lastStepOnly = String(payload.steps) === "COMPLETED";
@@ -222,10 +287,16 @@ function Ask({ payment, kind, collects, close }: { payment: Settlement; kind: As
   const effect = t(collects && kind === "book" ? "book_collection_effect" : `${deed}_effect`, values);
   return (
     <Dialog
-      title={t(`${deed}_payment_title`, values)} verb={t("ask_second_person")} close={close} effects={[effect, t("second_person")]}
+      title={t(`${deed}_payment_title`, values)}
+      verb={t("ask_second_person")}
+      close={close}
+      effects={[effect, t("second_person")]}
       missing={reason.trim() ? undefined : t("reason_missing")}
       act={async () => {
-        const path = kind === "book" ? `unknowns/${payment.id}/resolve` : `settlements/${payment.id}/${kind === "compensate" ? "compensate" : "decide"}`;
+        const path =
+          kind === "book"
+            ? `unknowns/${payment.id}/resolve`
+            : `settlements/${payment.id}/${kind === "compensate" ? "compensate" : "decide"}`;
         const verdict = { book: "executed", compensate: undefined, release: "release", reject: "reject" }[kind];
         const action = await post<Action>(`/api/v1/${path}`, { verdict, reason: reason.trim() });
         go(to("signatures", action.id));
@@ -244,15 +315,22 @@ export function Retry({ payments, close, done }: { payments: Settlement[]; close
     return count ? [<span class="act">{t(id, { count })}</span>] : [];
   };
   const unheard = (banks.value ?? []).filter(
-    (bank) => !answers(bank) && fixed.some(({ connector, failure }) => connector === bank.name && failure?.code === "resolved_not_executed"),
+    (bank) =>
+      !answers(bank) && fixed.some(({ connector, failure }) => connector === bank.name && failure?.code === "resolved_not_executed"),
   );
   return (
     <Dialog
-      title={t("retry_title", { count: fixed.length })} verb={t("retry_verb", { count: fixed.length })} close={close}
+      title={t("retry_title", { count: fixed.length })}
+      verb={t("retry_verb", { count: fixed.length })}
+      close={close}
       effects={[
-        t("retry_new", { count: fixed.length, sum: listed(sums(fixed)) }), ...warning("cancelled", "retry_cancelled"), ...warning("bank_refused", "retry_refused"),
+        t("retry_new", { count: fixed.length, sum: listed(sums(fixed)) }),
+        ...warning("cancelled", "retry_cancelled"),
+        ...warning("bank_refused", "retry_refused"),
         ...warning("resolved_not_executed", "retry_decided"),
-        ...(unheard.length ? [<span class="act">{t("retry_unconfirmed", { names: unheard.map(({ name }) => name).join(", ") })}</span>] : []),
+        ...(unheard.length
+          ? [<span class="act">{t("retry_unconfirmed", { names: unheard.map(({ name }) => name).join(", ") })}</span>]
+          : []),
         t("retry_once"),
       ]}
       act={async () => {
@@ -265,7 +343,16 @@ export function Retry({ payments, close, done }: { payments: Settlement[]; close
         done(fixed);
       }}
     >
-      {fixed.length > 1 && <p class="hint">{made.length ? t("retry_progress", { done: made.length, count: fixed.length }) : fixed.slice(0, 3).map((each) => each.obligation_id || shortId(each.id)).join(", ") + (fixed.length > 3 ? " …" : "")}</p>}
+      {fixed.length > 1 && (
+        <p class="hint">
+          {made.length
+            ? t("retry_progress", { done: made.length, count: fixed.length })
+            : fixed
+                .slice(0, 3)
+                .map((each) => each.obligation_id || shortId(each.id))
+                .join(", ") + (fixed.length > 3 ? " …" : "")}
+        </p>
+      )}
     </Dialog>
   );
 }

@@ -1,6 +1,6 @@
 // Where are the payments of today? And of one payment: has it left, what does it wait for, what comes next?
 import { useEffect } from "preact/hooks";
-import { type Settlement, type Status, query } from "../api";
+import { type Settlement, type Status, query, type Shown } from "../api";
 import { Flow, type Stage } from "../charts";
 import { add, count, ungrouped } from "../format";
 import { Answer, Money, Parties, StatusWord, Trouble, When } from "../parts";
@@ -10,10 +10,7 @@ import { Table } from "../table";
 import { known, t } from "../text";
 import { Payment } from "./payment";
 
-interface Summary {
-  data: { status: Status; currency: string; count: number; amount: string }[];
-  more: boolean;
-}
+type Summary = Shown<"StatusSums">;
 const stages: Record<Stage["id"], Status[]> = {
   waiting: ["PENDING", "VALIDATING", "FUNDS_LOCKED"],
   at_bank: ["EXECUTING", "CONFIRMING"],
@@ -31,7 +28,10 @@ function Day() {
   const set = place.value.filters;
   const since = set.get("created_from") ?? midnight();
   const summary = useAsked<Summary>(`/api/v1/settlements/summary${query({ created_from: since, created_to: set.get("created_to") })}`, 10);
-  const doubt = useAsked<Summary>(`/api/v1/settlements/summary${query({ created_from: since, created_to: set.get("created_to"), in_doubt: true })}`, 0);
+  const doubt = useAsked<Summary>(
+    `/api/v1/settlements/summary${query({ created_from: since, created_to: set.get("created_to"), in_doubt: true })}`,
+    0,
+  );
   // One is subtracted from the other, so they are counted together.
   useEffect(() => {
     if (summary.at) doubt.again();
@@ -51,7 +51,9 @@ function Day() {
     }
     const all = [...amounts.values()].filter((sum) => sum.count > 0).sort((a, b) => b.count - a.count);
     return {
-      id, amounts: all, count: all.reduce((sum, each) => sum + each.count, 0),
+      id,
+      amounts: all,
+      count: all.reduce((sum, each) => sum + each.count, 0),
       filters: (id === "in_doubt" ? { in_doubt: "true" } : { status: statuses.join(",") }) as Record<string, string>,
     };
   });
@@ -59,12 +61,21 @@ function Day() {
   const of = (id: Stage["id"]) => flow.find((stage) => stage.id === id)!.count;
   return (
     <>
-      <Answer counted={summary} note={total ? t("day_note", { waiting: of("waiting"), bank: of("at_bank"), doubt: of("in_doubt"), unpaid: of("unpaid") }) : undefined}>
+      <Answer
+        counted={summary}
+        note={
+          total ? t("day_note", { waiting: of("waiting"), bank: of("at_bank"), doubt: of("in_doubt"), unpaid: of("unpaid") }) : undefined
+        }
+      >
         {summary.data ? t(summary.data.more ? "day_answer_more" : "day_answer", { paid: of("paid"), count: total }) : t("view_payments")}
       </Answer>
       <Trouble refusal={summary.refusal} />
       {total > 0 && <Flow stages={flow} label={t("flow")} />}
-      {of("unpaid") > 0 && <p class="hint">{t("day_counts_orders")} <Link href={to("failed")}>{t("what_is_owed")}</Link></p>}
+      {of("unpaid") > 0 && (
+        <p class="hint">
+          {t("day_counts_orders")} <Link href={to("failed")}>{t("what_is_owed")}</Link>
+        </p>
+      )}
       <Filters />
       <Trouble refusal={list.refusal} />
       <SettlementTable list={list} empty={set.size ? t("no_match") : t("payments_empty")} />
@@ -72,16 +83,42 @@ function Day() {
   );
 }
 
-export function SettlementTable({ list, empty, selected }: { list: ReturnType<typeof useList<Settlement>>; empty: string; selected?: Parameters<typeof Table<Settlement>>[0]["selected"] }) {
+export function SettlementTable({
+  list,
+  empty,
+  selected,
+}: {
+  list: ReturnType<typeof useList<Settlement>>;
+  empty: string;
+  selected?: Parameters<typeof Table<Settlement>>[0]["selected"];
+}) {
   return (
     <Table
-      label={t("view_payments")} list={list} id={(row) => row.id} href={(row) => to("payments", row.id)} empty={empty} selected={selected}
+      label={t("view_payments")}
+      list={list}
+      id={(row) => row.id}
+      href={(row) => to("payments", row.id)}
+      empty={empty}
+      selected={selected}
       columns={[
         { head: t("amount"), width: "minmax(9rem, 11rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-        { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
+        {
+          head: t("payer_payee"),
+          width: "minmax(12.5rem, 1fr)",
+          phone: "c",
+          cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
+        },
         { head: t("state"), width: "minmax(9rem, 12rem)", phone: "b", cell: (row) => <StatusWord {...row} /> },
         { head: t("why"), width: "minmax(8rem, 1.4fr)", cell: (row) => row.failure?.detail ?? row.waiting?.detail ?? "" },
-        { head: t("obligation"), width: "minmax(6rem, 10rem)", cell: (row) => <a class="id" tabIndex={-1} href={to("payments", row.id)}>{row.obligation_id || row.id}</a> },
+        {
+          head: t("obligation"),
+          width: "minmax(6rem, 10rem)",
+          cell: (row) => (
+            <a class="id" tabIndex={-1} href={to("payments", row.id)}>
+              {row.obligation_id || row.id}
+            </a>
+          ),
+        },
         { head: t("came"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
       ]}
     />
@@ -110,25 +147,45 @@ function Filters() {
           <option value="">{t("all")}</option>
           <option value="in_doubt">{t("in_doubt")}</option>
           {groups.map(([id, all]) => (
-            <option key={id} value={all.join(",")}>{t(`flow_${id as Stage["id"]}`)}</option>
+            <option key={id} value={all.join(",")}>
+              {t(`flow_${id as Stage["id"]}`)}
+            </option>
           ))}
-          {state && state !== "in_doubt" && !groups.some(([, all]) => all.join(",") === state) && <option value={state}>{known(`status_${state}`, state)}</option>}
+          {state && state !== "in_doubt" && !groups.some(([, all]) => all.join(",") === state) && (
+            <option value={state}>{known(`status_${state}`, state)}</option>
+          )}
         </select>
       </label>
       {fields.map((name) => (
         <label class={`field ${name}`} key={name}>
           <span>{t(`filter_${name}`)}</span>
           <input
-            value={set.get(name) ?? ""} autocomplete="off" spellcheck={false}
+            value={set.get(name) ?? ""}
+            autocomplete="off"
+            spellcheck={false}
             onChange={(event) => {
               const value = event.currentTarget.value.trim();
-              filter(name, name === "amount" ? ungrouped(value).replace(/[\s ]/g, "").replace(",", ".") : name === "bank_reference" ? value : value.toUpperCase());
+              filter(
+                name,
+                name === "amount"
+                  ? ungrouped(value).replace(/[\s ]/g, "").replace(",", ".")
+                  : name === "bank_reference"
+                    ? value
+                    : value.toUpperCase(),
+              );
             }}
           />
         </label>
       ))}
       {set.size > 0 && (
-        <button type="button" onClick={() => [...set.keys()].forEach((name) => filter(name, ""))}>
+        <button
+          type="button"
+          onClick={() =>
+            [...set.keys()].forEach((name) => {
+              filter(name, "");
+            })
+          }
+        >
           {t("all_payments", { count: count(0) })}
         </button>
       )}

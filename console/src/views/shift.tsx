@@ -1,7 +1,18 @@
 // What happened since the shift began, and what is still open? What does the accountant get?
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Account, type Action, type Break, type Incident, type Page, post, query, type Settlement, type TimelineEvent } from "../api";
+import {
+  type Account,
+  type Action,
+  type Break,
+  type Incident,
+  type Page,
+  post,
+  query,
+  type Settlement,
+  type TimelineEvent,
+  type Shown,
+} from "../api";
 import { at, count, grouped, listed, longDay, money, sums } from "../format";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
@@ -11,21 +22,9 @@ import { Outage } from "./banks";
 import { recordId, recordTitle, useProposals } from "./proposal";
 import { amounts } from "./signatures";
 
-interface Part {
-  count: number;
-  amount: string;
-}
+type Part = Shown<"CountAndAmount">;
 const parts = ["completed", "failed", "expired", "cancelled", "in_doubt", "waiting"] as const;
-type Payments = { connector: string; currency: string } & Record<(typeof parts)[number], Part>;
-interface Report {
-  payments: Payments[];
-  open_breaks: { kind: string; connector: string; currency: string; count: number; amount: string }[];
-  incidents: TimelineEvent[];
-  decisions: TimelineEvent[];
-  notes: TimelineEvent[];
-  others: TimelineEvent[];
-  more: boolean;
-}
+type Report = Shown<"ShiftReport">;
 
 /** Shifts change at 8 and at 20. */
 function shiftBegan(): string {
@@ -49,7 +48,10 @@ export function Shift() {
   const report = useAsked<Report>(`/api/v1/report${query({ since, until })}`, 30, ["action.", "incident.", "record."]);
   const unsigned = useAsked<Page<Action>>("/api/v1/actions?limit=200", 30, ["action."]).data?.data.length ?? 0;
   const outages = useAsked<Page<Incident>>("/api/v1/incidents?state=open", 60, ["incident."]);
-  const owed = useAsked<Page<Part>>(`/api/v1/settlements/summary${query({ still_owed: true, finalized_from: since, finalized_to: until })}`, 30).data?.data;
+  const owed = useAsked<Page<Part>>(
+    `/api/v1/settlements/summary${query({ still_owed: true, finalized_from: since, finalized_to: until })}`,
+    30,
+  ).data?.data;
   const found = report.data;
   const sum = (...of: (typeof parts)[number][]) =>
     found?.payments.reduce((all, row) => all + of.reduce((own, part) => own + row[part].count, 0), 0) ?? 0;
@@ -61,17 +63,36 @@ export function Shift() {
     ["failed", owed?.reduce((all, row) => all + row.count, 0) ?? 0],
     ["breaks", found?.open_breaks.reduce((all, row) => all + row.count, 0) ?? 0],
   ] as const;
-  const open = numbers.filter(([, number]) => number > 0).map(([view, number], index) => (
-    <span key={view}>{index > 0 && ", "}<Link href={to(view)}>{t(`shift_${view}`, { count: number })}</Link></span>
-  ));
+  const open = numbers
+    .filter(([, number]) => number > 0)
+    .map(([view, number], index) => (
+      <span key={view}>
+        {index > 0 && ", "}
+        <Link href={to(view)}>{t(`shift_${view}`, { count: number })}</Link>
+      </span>
+    ));
   const change = (name: string) => (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
     filter(name, value && new Date(value).toISOString());
   };
   return (
     <>
-      <Answer counted={report} note={found && (open.length ? <>{t("shift_open")} {open}.</> : t("shift_nothing_open"))}>
-        {found ? t("shift_answer", { since: at(since), paid: sum("completed"), failed: sum("failed", "expired", "cancelled") }) : t("view_shift")}
+      <Answer
+        counted={report}
+        note={
+          found &&
+          (open.length ? (
+            <>
+              {t("shift_open")} {open}.
+            </>
+          ) : (
+            t("shift_nothing_open")
+          ))
+        }
+      >
+        {found
+          ? t("shift_answer", { since: at(since), paid: sum("completed"), failed: sum("failed", "expired", "cancelled") })
+          : t("view_shift")}
       </Answer>
       <div class="actions">
         <label class="field">
@@ -82,12 +103,18 @@ export function Shift() {
           <span>{t("until")}</span>
           <input type="datetime-local" value={until && local(until)} onChange={change("until")} />
         </label>
-        <button type="button" onClick={() => print()}>{t("print")}</button>
-        <button type="button" disabled={!may("operations:write")} onClick={() => setNoting(true)}>{t("add_note")}…</button>
+        <button type="button" onClick={() => print()}>
+          {t("print")}
+        </button>
+        <button type="button" disabled={!may("operations:write")} onClick={() => setNoting(true)}>
+          {t("add_note")}…
+        </button>
       </div>
       <Trouble refusal={report.refusal} />
       {found && <Told report={found} since={since} until={until} />}
-      {outages.data?.data.map((incident) => <Outage key={incident.id} incident={incident} again={outages.again} />)}
+      {outages.data?.data.map((incident) => (
+        <Outage key={incident.id} incident={incident} again={outages.again} />
+      ))}
       <Day />
       {noting && <Note close={() => setNoting(false)} done={report.again} />}
     </>
@@ -98,7 +125,10 @@ function Note({ close, done }: { close: () => void; done: () => void }) {
   const [text, setText] = useState("");
   return (
     <Dialog
-      title={t("note_for_next_shift")} verb={t("add_note")} close={close} missing={text.trim() ? undefined : t("reason_missing")}
+      title={t("note_for_next_shift")}
+      verb={t("add_note")}
+      close={close}
+      missing={text.trim() ? undefined : t("reason_missing")}
       act={() => post("/api/v1/report/notes", { text: text.trim() }).then(done)}
     >
       <Field label={t("note")} value={text} change={setText} focus />
@@ -107,8 +137,13 @@ function Note({ close, done }: { close: () => void; done: () => void }) {
 }
 
 const tones: Record<string, Tone> = {
-  "incident.opened": "act", "incident.closed": "good", "connector.held": "held", "connector.released": "good",
-  "action.requested": "wait", "action.approved": "held", "break.opened": "act",
+  "incident.opened": "act",
+  "incident.closed": "good",
+  "connector.held": "held",
+  "connector.released": "good",
+  "action.requested": "wait",
+  "action.approved": "held",
+  "break.opened": "act",
 };
 /** An event of the log in a sentence. */
 function told(event: TimelineEvent): string {
@@ -119,9 +154,15 @@ function told(event: TimelineEvent): string {
   };
   const decision = `action_${text("kind")}${text("verdict") && "_" + text("verdict")}`;
   const values = {
-    name: text("connector", "name", "bank"), by: text("rejected_by", "approved_by", "by", "requested_by", "caller", "client"), first: text("requested_by"),
-    text: text("why", "text", "reason", "owner", "detail", "cause"), job: text("job"), record: recordTitle(recordId(event)),
-    what: known(decision, "") ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) }) : known(`break_${text("kind")}`, text("kind")),
+    name: text("connector", "name", "bank"),
+    by: text("rejected_by", "approved_by", "by", "requested_by", "caller", "client"),
+    first: text("requested_by"),
+    text: text("why", "text", "reason", "owner", "detail", "cause"),
+    job: text("job"),
+    record: recordTitle(recordId(event)),
+    what: known(decision, "")
+      ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) })
+      : known(`break_${text("kind")}`, text("kind")),
   };
   const id = kind === "incident.noted" && !text("text") ? "log_incident_owned" : `log_${kind.replace(".", "_")}`;
   return known(id, "") ? t(id as "log_incident_opened", values) : [kind, values.name, values.text, values.by].filter(Boolean).join(" · ");
@@ -129,13 +170,37 @@ function told(event: TimelineEvent): string {
 
 function Line({ event, actions, breaks }: { event: TimelineEvent; actions: Action[]; breaks: Break[] }) {
   const about = breaks.find(({ id }) => id === event.payload.break);
-  if (about) return <span><Link href={to("breaks", about.id)}>{told(event)}</Link> <b>{about.amount && money(about.amount, about.currency ?? "")}</b></span>;
+  if (about)
+    return (
+      <span>
+        <Link href={to("breaks", about.id)}>{told(event)}</Link> <b>{about.amount && money(about.amount, about.currency ?? "")}</b>
+      </span>
+    );
   const action = actions.find(({ id }) => id === event.payload.action);
-  if (action) return <span><Link href={to("signatures", action.id)}>{told(event)}</Link> <b>{listed(amounts(action.shown))}</b></span>;
+  if (action)
+    return (
+      <span>
+        <Link href={to("signatures", action.id)}>{told(event)}</Link> <b>{listed(amounts(action.shown))}</b>
+      </span>
+    );
   const { job, amount, currency } = event.payload;
-  if (event.kind.startsWith("bulk.")) return <span><Link href={to("files", String(job))}>{told(event)}</Link> <b>{money(String(amount), String(currency))}</b></span>;
-  if (event.kind === "account.adjusted") return <span>{told(event)} <small>{String(event.payload.booking)}</small></span>;
-  return event.kind === "record.proposed" ? <Link href={to("signatures", recordId(event))}>{told(event)}</Link> : <span>{told(event)}</span>;
+  if (event.kind.startsWith("bulk."))
+    return (
+      <span>
+        <Link href={to("files", String(job))}>{told(event)}</Link> <b>{money(String(amount), String(currency))}</b>
+      </span>
+    );
+  if (event.kind === "account.adjusted")
+    return (
+      <span>
+        {told(event)} <small>{String(event.payload.booking)}</small>
+      </span>
+    );
+  return event.kind === "record.proposed" ? (
+    <Link href={to("signatures", recordId(event))}>{told(event)}</Link>
+  ) : (
+    <span>{told(event)}</span>
+  );
 }
 
 interface Entry {
@@ -145,7 +210,13 @@ interface Entry {
   line: ComponentChildren;
 }
 /** What people did with many payments at once: one entry for each minute. `field` says when it was done. */
-function useDeeds(text: "log_cancelled" | "log_sent_again", filters: Record<string, string>, field: "created" | "finalized", since: string, until: string) {
+function useDeeds(
+  text: "log_cancelled" | "log_sent_again",
+  filters: Record<string, string>,
+  field: "created" | "finalized",
+  since: string,
+  until: string,
+) {
   const between = (from: string, end: string) => ({ ...filters, [`${field}_from`]: from, [`${field}_to`]: end });
   const page = useAsked<Page<Settlement>>(`/api/v1/settlements${query({ ...between(since, until), limit: 200 })}`, 30).data;
   const timeOf = (payment: Settlement) => payment[`${field}_at`] ?? "";
@@ -155,8 +226,15 @@ function useDeeds(text: "log_cancelled" | "log_sent_again", filters: Record<stri
     const address = to("payments", "", between(`${minute}:00Z`, `${minute}:59.999999Z`));
     const reasons = new Set(field === "finalized" ? payments.map(({ failure }) => failure?.detail) : []);
     return {
-      id: text + minute, at: timeOf(payments.at(-1)!), tone: "held",
-      line: <span><Link href={address}>{t(text, { count: payments.length })}</Link> <small>{[...reasons].join("; ")}</small> <b>{listed(sums(payments))}</b></span>,
+      id: text + minute,
+      at: timeOf(payments.at(-1)!),
+      tone: "held",
+      line: (
+        <span>
+          <Link href={address}>{t(text, { count: payments.length })}</Link> <small>{[...reasons].join("; ")}</small>{" "}
+          <b>{listed(sums(payments))}</b>
+        </span>
+      ),
     };
   });
   return { entries, more: !!page?.next_cursor };
@@ -173,17 +251,34 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
   const givenBack = actions.filter(({ id, kind }) => kind === "compensate" && approved.has(id)).flatMap(({ shown }) => amounts(shown));
   const notes = report.notes.filter(({ kind }) => kind === "shift.noted");
   const others = report.others.filter(({ kind, payload }) =>
-    kind === "break.opened" ? known(`advice_${String(payload.kind)}`, "") : kind.startsWith("bulk.") || kind === "job.run" || kind === "account.adjusted");
+    kind === "break.opened"
+      ? known(`advice_${String(payload.kind)}`, "")
+      : kind.startsWith("bulk.") || kind === "job.run" || kind === "account.adjusted",
+  );
   // "connector.changed" says once more what the outage says.
   const log = [...report.incidents.filter((event) => event.kind !== "connector.changed"), ...report.decisions, ...report.notes, ...others]
-    .map((event): Entry => ({ id: event.id, at: event.at, tone: tones[event.kind] ?? "quiet", line: <Line event={event} actions={actions} breaks={breaks} /> }))
+    .map(
+      (event): Entry => ({
+        id: event.id,
+        at: event.at,
+        tone: tones[event.kind] ?? "quiet",
+        line: <Line event={event} actions={actions} breaks={breaks} />,
+      }),
+    )
     .concat(deeds.flatMap(({ entries }) => entries))
     .sort((a, b) => a.at.localeCompare(b.at) || a.id.localeCompare(b.id));
   return (
     <>
       {notes.length > 0 && (
         <Section title={t("note_for_next_shift")}>
-          <ol class="notes">{notes.map((note) => <li key={note.id}><small>{at(note.at)}</small>{told(note)}</li>)}</ol>
+          <ol class="notes">
+            {notes.map((note) => (
+              <li key={note.id}>
+                <small>{at(note.at)}</small>
+                {told(note)}
+              </li>
+            ))}
+          </ol>
         </Section>
       )}
       {report.payments.length > 0 && (
@@ -194,17 +289,27 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
                 <tr>
                   <th>{t("bank")}</th>
                   {parts.map((part) => (
-                    <th class="right" key={part}>{t(`part_${part}`)}</th>
+                    <th class="right" key={part}>
+                      {t(`part_${part}`)}
+                    </th>
                   ))}
                 </tr>
               </thead>
               <tbody>
                 {report.payments.map((row) => (
                   <tr key={row.connector + row.currency}>
-                    <td>{row.connector || "–"} <small>{row.currency}</small></td>
+                    <td>
+                      {row.connector || "–"} <small>{row.currency}</small>
+                    </td>
                     {parts.map((part) => (
                       <td class="right" key={part}>
-                        {row[part].count ? <>{count(row[part].count)} <small class="money">({grouped(row[part].amount)})</small></> : <span class="none">–</span>}
+                        {row[part].count ? (
+                          <>
+                            {count(row[part].count)} <small class="money">({grouped(row[part].amount)})</small>
+                          </>
+                        ) : (
+                          <span class="none">–</span>
+                        )}
                       </td>
                     ))}
                   </tr>
@@ -221,7 +326,9 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
             {report.open_breaks.map((row) => (
               <li key={row.kind + row.connector + row.currency}>
                 <Link href={to("breaks")}>{known(`break_${row.kind}`, row.kind)}</Link>{" "}
-                <span>{row.connector}, {t("payments", { count: row.count })}, {money(row.amount, row.currency)}</span>
+                <span>
+                  {row.connector}, {t("payments", { count: row.count })}, {money(row.amount, row.currency)}
+                </span>
               </li>
             ))}
           </ul>
@@ -253,20 +360,27 @@ function Day() {
   return (
     <Section
       title={t("statements", { day: longDay(Date.parse(day + "T12:00:00")) })}
-      aside={<input type="date" aria-label={t("day")} value={day} max={today} onChange={(event) => filter("day", event.currentTarget.value)} />}
+      aside={
+        <input type="date" aria-label={t("day")} value={day} max={today} onChange={(event) => filter("day", event.currentTarget.value)} />
+      }
     >
       {day === today && <p class="hint">{t("day_not_over")}</p>}
       <Loaded asked={accounts}>
         {(page) => (
           <ul class="files">
-            {page.data.filter((account) => ["nostro", "vostro", "treasury"].includes(account.kind)).map((account) => (
-              <li key={account.id}>
-                <a href={`/api/v1/accounts/${account.id}/statement?date=${day}&format=csv`} download={`${account.bank ?? account.kind}-${account.currency}-${day}.csv`}>
-                  {account.bank ?? account.name} {account.currency}
-                </a>{" "}
-                <small>{known(`account_${account.kind}`, account.kind)}, CSV</small>
-              </li>
-            ))}
+            {page.data
+              .filter((account) => ["nostro", "vostro", "treasury"].includes(account.kind))
+              .map((account) => (
+                <li key={account.id}>
+                  <a
+                    href={`/api/v1/accounts/${account.id}/statement?date=${day}&format=csv`}
+                    download={`${account.bank ?? account.kind}-${account.currency}-${day}.csv`}
+                  >
+                    {account.bank ?? account.name} {account.currency}
+                  </a>{" "}
+                  <small>{known(`account_${account.kind}`, account.kind)}, CSV</small>
+                </li>
+              ))}
           </ul>
         )}
       </Loaded>

@@ -18,7 +18,10 @@ export function Signatures() {
   useEffect(() => setHalves([]), [signedOut.value]);
   const past = recent.data?.data.filter((action) => action.state !== "pending") ?? [];
   const asked = pending.data?.data.filter((action) => !past.some(({ id }) => id === action.id)) ?? [];
-  const waiting = [...asked.map((action) => ({ id: action.id, title: titleWithSum(action), by: action.requested_by, at: action.requested_at })), ...proposals.open];
+  const waiting = [
+    ...asked.map((action) => ({ id: action.id, title: titleWithSum(action), by: action.requested_by, at: action.requested_at })),
+    ...proposals.open,
+  ];
   const lines = [
     ...waiting.map((each) => ({ ...each, state: "pending", note: t("asked_by", { by: each.by, at: at(each.at) }) })),
     ...past.map((action) => ({ id: action.id, title: titleWithSum(action), state: "ended", note: ending(action) })),
@@ -39,7 +42,11 @@ export function Signatures() {
   return (
     <>
       <Answer note={waiting.length ? t("signatures_note", { count: waiting.length - mine, mine }) : t("signatures_none_note")}>
-        {waiting.length ? t("signatures_answer", { count: waiting.length }) : pending.data && proposals.answered ? t("signatures_none") : t("asking")}
+        {waiting.length
+          ? t("signatures_answer", { count: waiting.length })
+          : pending.data && proposals.answered
+            ? t("signatures_none")
+            : t("asking")}
       </Answer>
       <Trouble refusal={pending.refusal} />
       <Trouble refusal={pending.refusal ? undefined : proposals.refusal} />
@@ -47,7 +54,9 @@ export function Signatures() {
       <div role="status">
         {halves.map(({ holder, half }) => (
           <Section key={half} title={t("second_half", { holder })}>
-            <p><Copied text={half} /></p>
+            <p>
+              <Copied text={half} />
+            </p>
             <p>{t("second_half_hint", { holder })}</p>
           </Section>
         ))}
@@ -73,7 +82,9 @@ export function Signatures() {
 }
 
 const ending = ({ state, approved_by, approved_at }: Action): string =>
-  state === "superseded" ? t("was_replaced") : t(state === "rejected" ? "rejected_by" : "approved_by", { by: approved_by ?? "", at: at(approved_at) });
+  state === "superseded"
+    ? t("was_replaced")
+    : t(state === "rejected" ? "rejected_by" : "approved_by", { by: approved_by ?? "", at: at(approved_at) });
 
 /** Earlier requests about one of the same payments. They may say the opposite. */
 function earlierThan(action: Action, past: Action[]): Action[] {
@@ -81,7 +92,7 @@ function earlierThan(action: Action, past: Action[]): Action[] {
   return past.filter((other) => other.requested_at < action.requested_at && paymentsOf(other).some((id) => payments.has(id)));
 }
 
-const verdict = (action: Action): string => action.outcome ?? action.verdict ?? "";
+const verdict = (action: Action): string => action.verdict ?? "";
 const number = (action: Action): number => action.settlements?.length ?? 1;
 const title = (action: Action): string =>
   known(`action_${action.kind}${verdict(action) && "_" + verdict(action)}`, "") === ""
@@ -92,15 +103,21 @@ const titleWithSum = (action: Action): string => [title(action), listed(amounts(
 /** The sums in the text that is approved: "58 425 175 XOF in 209 payments", or "150000 XOF from ABIDCIAB …". */
 export const amounts = (shown: string) =>
   [...shown.matchAll(/^([\d\p{Zs}]*\d(?:\.\d+)?) ([A-Z]{3}) (?:in \d|from )/gmu)].map(([, amount = "", currency = ""]) => ({
-    amount: amount.replace(/\s/g, ""), currency,
+    amount: amount.replace(/\s/g, ""),
+    currency,
   }));
 
 function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; done: () => void }) {
   const one = action.settlements ? null : action.settlement;
   const total = amounts(action.shown);
-  const effect = action.kind === "compensate" ? "given_back_effect"
-    : action.kind !== "resolve" ? null
-    : verdict(action) === "executed" ? "outcome_executed_effect" : "outcome_not_executed_effect";
+  const effect =
+    action.kind === "compensate"
+      ? "given_back_effect"
+      : action.kind !== "resolve"
+        ? null
+        : verdict(action) === "executed"
+          ? "outcome_executed_effect"
+          : "outcome_not_executed_effect";
   const [results, setResults] = useState<Outcome[]>([]);
   const left = results.filter((each) => each.detail);
   return (
@@ -112,15 +129,26 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
       {action.state === "pending" && effect && <p>{t(effect, { count: number(action), sum: listed(total) })}</p>}
       <Facts
         rows={[
-          [t("asked_for_by"), <>{action.requested_by}, <When when={action.requested_at} seconds /></>],
+          [
+            t("asked_for_by"),
+            <>
+              {action.requested_by}, <When when={action.requested_at} seconds />
+            </>,
+          ],
           [t("reason"), action.reason],
-          action.approved_by && [t(action.state === "rejected" ? "rejected_by_head" : "approved_by_head"), <>{action.approved_by}, <When when={action.approved_at} seconds /></>],
+          action.approved_by && [
+            t(action.state === "rejected" ? "rejected_by_head" : "approved_by_head"),
+            <>
+              {action.approved_by}, <When when={action.approved_at} seconds />
+            </>,
+          ],
           action.state === "superseded" && [t("state"), ending(action)],
           earlier.length > 0 && [
             t("asked_before"),
             earlier.map((other) => (
               <p key={other.id}>
-                <Link href={to("signatures", other.id)}>{title(other)}</Link> ({other.requested_by}, {at(other.requested_at)}), {ending(other)}
+                <Link href={to("signatures", other.id)}>{title(other)}</Link> ({other.requested_by}, {at(other.requested_at)}),{" "}
+                {ending(other)}
               </p>
             )),
           ],
@@ -142,7 +170,11 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
       )}
       {action.state === "pending" && (
         <Decide<{ action: Action }>
-          title={title(action)} path={`/api/v1/actions/${action.id}`} digest={action.digest} requester={action.requested_by} sum={total[0]}
+          title={title(action)}
+          path={`/api/v1/actions/${action.id}`}
+          digest={action.digest}
+          requester={action.requested_by}
+          sum={total[0]}
           mayReject={may("approve") || action.requested_by === session.value?.client}
           done={(approved) => {
             setResults(approved?.action.results ?? []);

@@ -24,8 +24,9 @@ export function WalletState({ status, in_doubt }: Pick<WalletPayment, "status" |
 }
 
 /** An operator's code has a hyphen, and a BIC has none. */
-const isOperator = (code: string | null): code is string => code !== null && code.includes("-");
-const dayBefore = (days: number): string => new Date(Date.now() - days * 86_400_000 - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+const isOperator = (code: string | null): code is string => code?.includes("-") ?? false;
+const dayBefore = (days: number): string =>
+  new Date(Date.now() - days * 86_400_000 - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 function All() {
   const set = place.value.filters;
@@ -41,14 +42,19 @@ function All() {
   return (
     <>
       <Answer counted={report} note={t("wallets_note")}>
-        {some ? t("wallets_answer", { came: listed(total("came_in")), went: listed(total("went_out")) }) : report.data ? t("wallets_none") : t("view_wallets")}
+        {some
+          ? t("wallets_answer", { came: listed(total("came_in")), went: listed(total("went_out")) })
+          : report.data
+            ? t("wallets_none")
+            : t("view_wallets")}
       </Answer>
       <Trouble refusal={report.refusal} />
       <Section
         title={t("operators")}
         aside={
           <span>
-            {t("day_report")} <a href={path + query({ zone, format: "html", lang: lang.value })}>{t("print")}</a>{" · "}
+            {t("day_report")} <a href={path + query({ zone, format: "html", lang: lang.value })}>{t("print")}</a>
+            {" · "}
             <a href={path + query({ zone, format: "csv", lang: lang.value })}>CSV</a>
           </span>
         }
@@ -59,12 +65,27 @@ function All() {
       <Filters />
       <Trouble refusal={list.refusal} />
       <Table
-        label={t("view_wallets")} list={list} id={(row) => row.id} href={(row) => to("wallets", row.id)} empty={set.size ? t("no_match") : t("wallets_empty")}
+        label={t("view_wallets")}
+        list={list}
+        id={(row) => row.id}
+        href={(row) => to("wallets", row.id)}
+        empty={set.size ? t("no_match") : t("wallets_empty")}
         columns={[
           { head: t("amount"), width: "8rem", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          { head: t("payer_payee"), width: "minmax(19rem, 1.3fr)", phone: "c", cell: (row) => <Parties from={row.payer_msisdn ?? shortId(payerOf(row))} to={row.payee_msisdn ?? row.payee_id ?? shortId(payeeOf(row))} /> },
+          {
+            head: t("payer_payee"),
+            width: "minmax(19rem, 1.3fr)",
+            phone: "c",
+            cell: (row) => (
+              <Parties from={row.payer_msisdn ?? shortId(payerOf(row))} to={row.payee_msisdn ?? row.payee_id ?? shortId(payeeOf(row))} />
+            ),
+          },
           { head: t("state"), width: "9rem", phone: "b", cell: (row) => <WalletState {...row} /> },
-          { head: t("operator"), width: "minmax(8rem, 1fr)", cell: (row) => [row.payer_operator, row.payee_operator].filter(Boolean).join(" → ") },
+          {
+            head: t("operator"),
+            width: "minmax(8rem, 1fr)",
+            cell: (row) => [row.payer_operator, row.payee_operator].filter(Boolean).join(" → "),
+          },
           { head: t("why"), width: "minmax(6rem, 1fr)", cell: (row) => row.failure?.detail ?? row.waiting ?? "" },
           { head: t("your_reference"), width: "minmax(5rem, 7rem)", cell: (row) => row.reference ?? "" },
           { head: t("came"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
@@ -93,19 +114,29 @@ const percent = (share: number | null): string => (share === null ? "–" : `${M
 function Week({ accounts, report }: { accounts: Account[]; report?: DailyReport }) {
   const days = [6, 5, 4, 3, 2, 1].map(dayBefore);
   const reports: (DailyReport | undefined)[] = [];
-  for (const day of days) reports.push(useAsked<DailyReport>(reports.every(Boolean) ? `/api/v1/reports/daily/${day}?format=json` : null, 0).data);
+  for (const day of days)
+    reports.push(useAsked<DailyReport>(reports.every(Boolean) ? `/api/v1/reports/daily/${day}?format=json` : null, 0).data);
   reports.push(report);
   const times = [...days, dayBefore(0)].map((day) => Date.parse(`${day}T00:00`) / 1_000);
   const lines = (value: (day: DailyReport | undefined, account: Account) => number | null) =>
     accounts.map((account, index) => ({
-      label: `${account.bank} ${account.currency}`, colour: ["held", "doubt", "good", "ink-3"][index % 4]!, values: reports.map((day) => value(day, account)),
+      label: `${account.bank} ${account.currency}`,
+      colour: ["held", "doubt", "good", "ink-3"][index % 4]!,
+      values: reports.map((day) => value(day, account)),
     }));
   const money = (day: DailyReport | undefined, { bank, currency }: Account) =>
     day ? Number(day.accounts.find((one) => one.operator === bank && one.currency === currency)?.closing_balance ?? 0) : null;
   return (
     <div class="two">
       <Section title={t("week_of_money")}>
-        <Times label={t("week_of_money")} times={times} lines={lines(money)} show={(amount) => grouped(String(Math.round(amount)))} height={110} days />
+        <Times
+          label={t("week_of_money")}
+          times={times}
+          lines={lines(money)}
+          show={(amount) => grouped(String(Math.round(amount)))}
+          height={110}
+          days
+        />
       </Section>
       <Section title={t("week_of_success")}>
         <Times label={t("week_of_success")} times={times} lines={lines(success)} show={percent} height={110} days />
@@ -136,10 +167,18 @@ function Operators({ accounts, report }: { accounts: Account[]; report?: DailyRe
             <tr key={account.id}>
               <td>
                 <Mark tone={connector ? toneOfBank[connector.state] : "quiet"} /> <b>{account.bank}</b>{" "}
-                {connector && <Link href={to("banks", connector.name)}>{t(connector.state === "working" && !connector.last_answer_at ? "now_unreached" : `now_${connector.state}`)}</Link>}
+                {connector && (
+                  <Link href={to("banks", connector.name)}>
+                    {t(connector.state === "working" && !connector.last_answer_at ? "now_unreached" : `now_${connector.state}`)}
+                  </Link>
+                )}
               </td>
-              <td class="right"><Money amount={account.available} currency={account.currency} /></td>
-              <td class="picture"><Balance account={account} most={most} /></td>
+              <td class="right">
+                <Money amount={account.available ?? account.balance} currency={account.currency} />
+              </td>
+              <td class="picture">
+                <Balance account={account} most={most} />
+              </td>
               <td class="right money">{day ? `+${grouped(day.came_in)} −${grouped(day.went_out)}` : "–"}</td>
               <td class="right">{percent(success(report, account))}</td>
             </tr>
@@ -159,7 +198,9 @@ function Filters() {
         <label class={`field ${name}`} key={name}>
           <span>{t(`filter_${name}`)}</span>
           <input
-            value={set.get(name) ?? ""} autocomplete="off" spellcheck={false}
+            value={set.get(name) ?? ""}
+            autocomplete="off"
+            spellcheck={false}
             onChange={(event) => {
               const value = event.currentTarget.value.trim();
               filter(name, name === "operator" || name === "currency" ? value.toUpperCase() : value);
@@ -168,7 +209,14 @@ function Filters() {
         </label>
       ))}
       {set.size > 0 && (
-        <button type="button" onClick={() => [...set.keys()].forEach((name) => filter(name, ""))}>
+        <button
+          type="button"
+          onClick={() =>
+            [...set.keys()].forEach((name) => {
+              filter(name, "");
+            })
+          }
+        >
           {t("all_payments")}
         </button>
       )}
