@@ -119,7 +119,7 @@ set_tests_properties(alerts PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit}
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox)
   add_test(NAME console COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests)
-  # Nothing runs beside it: the first view has one second.
+  # The browser and the service take a core each.
   set_tests_properties(console PROPERTIES TIMEOUT ${time_limit} PROCESSORS 2 LABELS "e2e" ENVIRONMENT "${test_environment}")
 endif()
 

@@ -73,7 +73,7 @@ void no_faults() { hub().remove("/hub/sandbox/faults"); }
 
 BOOST_AUTO_TEST_SUITE(hub_test, *boost::unit_test::fixture<Running>())
 
-BOOST_AUTO_TEST_CASE(the_document_is_followed_to_the_letter) {
+BOOST_AUTO_TEST_CASE(notices_close_a_settlement_at_the_hub) {
   const auto id = new_settlement();
   const auto first = notify(id, notice("mtn-ci", "RTGS-2024-001"));
   BOOST_REQUIRE_MESSAGE(first.status == 201, first.body);

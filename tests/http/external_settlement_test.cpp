@@ -13,7 +13,7 @@ const std::string good =
     R"({"participantId":"mtn-ci","amount":50000,"currency":"XOF","reference":"RTGS-2024-001"})";
 }
 
-BOOST_FIXTURE_TEST_CASE(a_notice_with_errors_names_its_fields_as_the_document_does, House) {
+BOOST_FIXTURE_TEST_CASE(a_notice_with_errors_names_its_fields_in_camel_case, House) {
   const auto answer = post("/external-settlement/32",
                            R"({"participantId":"","amount":-1,"currency":"XOF","typ":"paid"})", "");
   BOOST_REQUIRE(answer);

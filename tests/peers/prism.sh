@@ -1,8 +1,11 @@
-# For the scripts that put Prism between a connector and its peer. They work in $folder, and end with 77 (skipped) if
-# Node is not there, or if Prism cannot be fetched.
-command -v node >/dev/null || exit 77
+# shellcheck shell=sh
+# For the scripts that put Prism between a connector and its peer.
+: "${folder:?where they work}" "${source:?their own folder}"
+# shellcheck source=tests/peers/missing.sh
+. "$source/../missing.sh"
+command -v node >/dev/null || missing node
 mkdir -p "$folder"
-cd "$folder"
+cd "$folder" || exit
 
 children=
 trap 'kill $children 2>/dev/null || true' EXIT
@@ -15,7 +18,10 @@ start() {
   child=$!
   children="$children $child"
   until grep -q "$pattern" "$log"; do
-    kill -0 $child 2>/dev/null || { cat "$log"; exit 1; }
+    kill -0 $child 2>/dev/null || {
+      cat "$log"
+      exit 1
+    }
     sleep 0.1
   done
 }
@@ -24,8 +30,9 @@ start() {
 start_prism() {
   cp "$source/../package.json" .
   prism=node_modules/@stoplight/prism-cli/dist/index.js
-  [ -f $prism ] || npm install --ignore-scripts --no-audit --no-fund --silent || exit 77
+  [ -f $prism ] || npm install --ignore-scripts --no-audit --no-fund --silent || missing Prism
   port=$(node -e 'const s = require("net").createServer().listen(0, () => { console.log(s.address().port); s.close(); })')
   start prism.log 'is listening' node $prism proxy "$@" --host 127.0.0.1 --port "$port"
+  # shellcheck disable=SC2034 # for the caller
   address=http://127.0.0.1:$port
 }
