@@ -22,6 +22,7 @@ namespace {
 
 std::vector<std::string> names_of(const auto& settings) {
   std::vector<std::string> out;
+  out.reserve(settings.size());
   for (const auto& one : settings) out.push_back(one.name);
   return out;
 }
@@ -146,7 +147,7 @@ class Loader {
     for (const auto& [name, value] : environment_)
       if (AmountLimits::is_setting(name)) {
         std::erase_if(out_.config.settlement.amount_limits,
-                      [&](const auto& limit) { return limit.name == name; });
+                      [&variable = name](const auto& limit) { return limit.name == variable; });
         out_.config.settlement.amount_limits.push_back({name, value});
         sources_["settlement.amount_limits"] = "environment " + name;
       }
@@ -189,10 +190,9 @@ class Loader {
           "server.http_host = \"" + config.server.http_host +
           "\" can be reached from other machines, without TLS: put a proxy with TLS in front.");
     if (config.environment == Environment::production && config.security.approver_key.empty())
-      out_.notes.push_back(
+      out_.notes.emplace_back(
           "security.approver_key is not set: nothing that takes two people can be approved (payments in "
-          "doubt, "
-          "held orders, compensations). Set it to \"env:NAME\" or \"file:PATH\".");
+          "doubt, held orders, compensations). Set it to \"env:NAME\" or \"file:PATH\".");
     // A wrong value leaves the default in its place, and checks of that default would mislead.
     if (!out_.problems.empty()) return;
     out_.problems = problems(config, types_);
@@ -354,11 +354,13 @@ class Loader {
 
   void unknown_to(const ConnectorSchema& type, const std::string& name, const std::string& where,
                   const std::vector<std::string>& allowed) {
-    for (const ConnectorSchema& other : types_)
-      if (find_setting(other.settings, name))
-        return problem(where + "connector." + name + " is a setting of the type \"" + other.type +
-                       "\", but this connector has the type \"" + type.type +
-                       "\". Remove it, or change the type.");
+    const auto other = std::find_if(types_.begin(), types_.end(), [&](const ConnectorSchema& one) {
+      return find_setting(one.settings, name);
+    });
+    if (other != types_.end())
+      return problem(where + "connector." + name + " is a setting of the type \"" + other->type +
+                     "\", but this connector has the type \"" + type.type +
+                     "\". Remove it, or change the type.");
     unknown(name, where, allowed, "[[connector]] ", 0);
   }
 

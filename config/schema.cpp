@@ -158,9 +158,10 @@ Setting<ConnectorConfig> connector_proxy() {
 }
 
 template <class Target>
-Setting<Target> also(Setting<Target> key, std::vector<std::string> variables, std::string flag = "") {
-  key.variables = std::move(variables);
-  key.flag = std::move(flag);
+Setting<Target> also(Setting<Target> key, const std::vector<std::string>& variables,
+                     std::string_view flag = "") {
+  key.variables = variables;
+  key.flag = flag;
   return key;
 }
 
@@ -179,8 +180,7 @@ Setting<Config> secret_in(const std::string& variable, std::string name, At at) 
   return key;
 }
 
-#define AT(member) \
-  [](auto& c) -> auto& { return c.member; }
+#define AT(member) ([](auto& c) -> auto& { return c.member; })
 
 std::vector<Setting<Config>> make_config_settings() {
   using E = Environment;
@@ -296,6 +296,7 @@ std::vector<Setting<ConnectorConfig>> connector_settings(const std::vector<Conne
                                                          const ConnectorSchema* type) {
   using C = ConnectorConfig;
   std::vector<std::string> names;
+  names.reserve(types.size());
   for (const auto& one : types) names.push_back(one.type);
   auto type_setting = text<C>("type", &C::type, joined(names, ", "));
   type_setting.set = [names](C& c, const RawValue& raw) -> std::optional<std::string> {

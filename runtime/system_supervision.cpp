@@ -48,8 +48,7 @@ void System::Impl::actor_failed(ActorKind kind, const std::string& name, const s
 }
 
 SupervisorActor System::Impl::start_supervisor() {
-  const SupervisorActor root =
-      actors->spawn(supervisor, &tree, config.environment == Environment::development);
+  SupervisorActor root = actors->spawn(supervisor, &tree, config.environment == Environment::development);
   slots.push_back(caf::actor_cast<caf::actor>(root));
   return root;
 }

@@ -185,8 +185,8 @@ std::optional<SettlementPtr> Decider::transfer(const std::string& client, Settle
   // Perhaps it is the client's own transfer_id.
   const auto key = to_string(id.uuid);
   const std::string_view ids[] = {key};
-  for (SettlementPtr& s : store_.find_transfers(ids))
-    if (s->caller == client) return std::move(s);
+  for (const SettlementPtr& s : store_.find_transfers(ids))
+    if (s->caller == client) return s;
   return std::nullopt;
 }
 

@@ -32,7 +32,7 @@ struct BreakHistory {
   bool paid_to_suspense = false, unpaid_to_suspense = false;
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
-inline std::string adjustment_key(std::string_view kind, SettlementId settlement) {
+inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {
   return std::string(kind) + " of " + settlement.text();
 }
 

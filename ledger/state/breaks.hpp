@@ -48,7 +48,7 @@ class Breaks {
   bool has_conflict(const std::string& participant, const std::string& reference) const;
   const BreakId* find(const char* kind, const Uuid& subject) const;
   const BreakId* find(const char* kind, SettlementId settlement) const { return find(kind, settlement.uuid); }
-  bool contains(BreakId id) const { return place_of(id) != open_.end(); }
+  bool contains(const BreakId& id) const { return place_of(id) != open_.end(); }
 
   /// Does nothing if the subject has an open break of this kind.
   void open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,

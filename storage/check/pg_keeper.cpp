@@ -105,8 +105,9 @@ WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
   WatchEnded ended;
   std::set<SettlementId> listed;
   const auto add = [&](const std::string& which, bool needs_verdict) {
-    for (const auto& row :
-         tx.exec("select " + settlement_columns + " from settlement_transactions s where " + which)) {
+    const auto rows =
+        tx.exec("select " + settlement_columns + " from settlement_transactions s where " + which);
+    for (const auto& row : rows) {
       auto s = settlement_from_row(row);
       if (needs_verdict) ended.need_verdict.insert(s.id);
       if (listed.insert(s.id).second) ended.settlements.push_back(std::move(s));
@@ -135,10 +136,10 @@ WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
   add("status = 'ROLLED_BACK' and attempts > 0 and finalized_at >= " + time_of(q.since) +
           " and failure_code <> 'resolved_not_executed' and not " + abandoned + some(watched_at_once),
       false);
-  for (const auto& row : tx.exec("select " + settlement_columns + " from settlement_transactions s where " +
-                                 abandoned + no_verdict + " and finalized_at < " + time_of(q.since) +
-                                 " and not" + its_break + ")" + some(watched_at_once)))
-    ended.overdue.emplace_back(settlement_from_row(row));
+  const auto overdue = tx.exec("select " + settlement_columns + " from settlement_transactions s where " +
+                               abandoned + no_verdict + " and finalized_at < " + time_of(q.since) +
+                               " and not" + its_break + ")" + some(watched_at_once));
+  for (const auto& row : overdue) ended.overdue.emplace_back(settlement_from_row(row));
   tx.commit();
   return ended;
 }

@@ -136,9 +136,10 @@ class Finder {
   }
 
   void accounts(const std::string& where, const std::string& value, std::string_view matched) {
-    for (const auto& one : tx_.exec_params("select " + account_columns + " from accounts where " + where +
-                                               " order by id limit " + std::to_string(each_max),
-                                           value)) {
+    const auto rows = tx_.exec_params("select " + account_columns + " from accounts where " + where +
+                                          " order by id limit " + std::to_string(each_max),
+                                      value);
+    for (const auto& one : rows) {
       const Account a = account_from_row(one);
       add({.type = "account",
            .id = a.id.text(),

@@ -2,6 +2,7 @@
 #include "tests/sim/virtual_actors.hpp"
 
 #include <boost/test/unit_test.hpp>
+#include <caf/event_based_actor.hpp>
 
 #include <algorithm>
 

@@ -241,7 +241,7 @@ BOOST_AUTO_TEST_CASE(the_sdk_has_habits_that_nobody_expects) {
   const auto quoted = [this](const std::string& ends) {
     const auto begun =
         json::parse(call("POST", sdk + "/transfers", MojaloopSdk::encode_order(payment(ends))).body);
-    const auto id = begun.value("transferId", "");
+    auto id = begun.value("transferId", "");
     BOOST_TEST(begun.value("currentState", "") == "WAITING_FOR_PARTY_ACCEPTANCE");
     BOOST_TEST(json::parse(put(id, R"({"acceptParty":true})").body).value("currentState", "") ==
                "WAITING_FOR_QUOTE_ACCEPTANCE");

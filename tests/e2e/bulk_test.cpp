@@ -540,9 +540,11 @@ BOOST_AUTO_TEST_CASE(a_twin_is_found_behind_many_other_files) {
 
 BOOST_AUTO_TEST_CASE(of_approvals_at_once_of_files_that_pay_the_same_one_passes) {
   std::vector<Reply> jobs;
+  jobs.reserve(4);
   for (int i = 0; i < 4; ++i)
     jobs.push_back(upload(salaries(22'000, 1) + std::string(static_cast<std::size_t>(i), '\n')));
   std::vector<std::future<Reply>> approvals;
+  approvals.reserve(jobs.size());
   for (const Reply& job : jobs)
     approvals.push_back(
         std::async(std::launch::async, [&job, key = second_key()] { return approve(job, "", key); }));
@@ -666,10 +668,8 @@ BOOST_AUTO_TEST_CASE(a_crash_between_an_approval_and_its_event_neither_loses_nor
       tx.exec(
           "create function waits() returns trigger language plpgsql as $$ begin "
           "if pg_postmaster_start_time() < " +
-          now +
-          " then perform pg_sleep(600); end if; "
-          "return coalesce(new, old); end $$; create trigger waits before " +
-          step + " for each row execute function waits()");
+          now + " then perform pg_sleep(600); end if; return coalesce(new, old); end $$");
+      tx.exec("create trigger waits before " + step + " for each row execute function waits()");
       const auto approval =
           std::async(std::launch::async, [&job, key = second_key()] { return approve(job, "", key); });
       BOOST_TEST(eventually(

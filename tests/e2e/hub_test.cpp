@@ -100,6 +100,7 @@ BOOST_AUTO_TEST_CASE(a_thousand_last_notices_close_it_once_although_the_hub_lose
   fault(R"({"kind":"error","rate":1.0,"status":500,"when":"after","op":"SEND"})");
   std::atomic<int> first{0}, replayed{0};
   std::vector<std::thread> clients;
+  clients.reserve(20);
   for (int client = 0; client < 20; ++client)
     clients.emplace_back([&] {
       auto http = Running::it->http();

@@ -27,7 +27,7 @@ struct Config : caf::actor_system_config {
 };
 
 struct House {
-  explicit House(FrontLimits limits = {}) {
+  explicit House(const FrontLimits& limits = {}) {
     FrontSettings settings;
     settings.port = 0;
     settings.front_limits = limits;

@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(a_recorded_detail_is_shown_in_the_readers_language) {
     std::string settlement, receipt;
     append_settlement(settlement, s, Viewer(lang));
     append_receipt(receipt, s, lang);
-    const std::string told = nlohmann::json::parse(settlement).at("failure").at("detail");
+    std::string told = nlohmann::json::parse(settlement).at("failure").at("detail");
     BOOST_TEST(nlohmann::json::parse(receipt).at("failure").at("detail") == told);
     return told;
   };

@@ -89,7 +89,7 @@ struct Disputed : tests::Payments {
   }
   /// A transfer that neither operator takes. Returns its collection.
   SettlementPtr stuck(std::int64_t minor) {
-    const auto first = transfer(minor);
+    auto first = transfer(minor);
     ends(ends(ends(first, true), false), false);
     return first;
   }

@@ -79,7 +79,7 @@ struct LedgerByHand {
     commit();
     return released;
   }
-  void close(AccountId account) {
+  void close(const AccountId& account) {
     const auto changed =
         book.accounts.change_account({.caller = "ops", .id = account, .status = "closed"}, batch);
     BOOST_REQUIRE_MESSAGE(changed.refusal.code == Errc::ok, changed.refusal.detail.in(Lang::en));

@@ -260,6 +260,7 @@ BOOST_AUTO_TEST_CASE(a_refused_batch_is_halved_until_its_culprit_is_alone) {
       if (i != culprit) BOOST_TEST(to_string(results[i].kind) == "accepted");
   };
   std::vector<NewSettlement> orders;
+  orders.reserve(1'000);
   for (int i = 0; i < 1'000; ++i) orders.push_back(order(i == 700 ? "poison" : std::to_string(i), 1));
   auto before = commits();
   const auto of_one_call = ask<Submissions>(call(orders)).results;

@@ -95,8 +95,9 @@ BOOST_FIXTURE_TEST_CASE(count_what_is_held_and_what_a_credit_line_allows, House)
 
 BOOST_FIXTURE_TEST_CASE(are_chosen_by_currency_value_date_method_and_banks, House) {
   for (const auto& bic : {a, b, c}) bank(bic, 1'000);
-  const auto ids = [](std::vector<Settlement> orders) {
+  const auto ids = [](const std::vector<Settlement>& orders) {
     std::vector<std::string> out;
+    out.reserve(orders.size());
     for (const auto& s : orders) out.push_back(s.id.text());
     return out;
   };

@@ -13,7 +13,7 @@ RailAnswer unknown(const char* code) { return {.outcome = Outcome::unknown, .cod
 }  // namespace
 
 SimBank::SimBank(VirtualActors& world, Verdict& verdict, SimBankSettings settings)
-    : world_(world), verdict_(verdict), settings_(settings) {}
+    : world_(world), verdict_(verdict), settings_(std::move(settings)) {}
 
 /// The course of one send, drawn before it begins. Times are in microseconds from now.
 struct SimBank::Plan {

@@ -21,15 +21,15 @@ struct Server {
 };
 
 /// A log that says all of it at the first call, or `before` the snapshot and `after` it.
-std::function<std::vector<BankEffect>()> log_of(std::vector<BankEffect> before,
-                                                std::vector<BankEffect> after = {}) {
+std::function<std::vector<BankEffect>()> log_of(const std::vector<BankEffect>& before,
+                                                const std::vector<BankEffect>& after = {}) {
   auto calls = std::make_shared<int>(0);
   return [=] { return ++*calls == 1 ? before : after; };
 }
-Verdict judge(const std::string& database, std::vector<BankEffect> bank = Books::bank_effects()) {
+Verdict judge(const std::string& database, const std::vector<BankEffect>& bank = Books::bank_effects()) {
   VerifyInput input;
   input.database_url = server->url(database);
-  input.bank_log = log_of(std::move(bank));
+  input.bank_log = log_of(bank);
   return verify(input);
 }
 std::string all(const Verdict& v) {
