@@ -39,6 +39,7 @@ class RawServer {
     listener_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     port_ = ntohs(bind_to_loopback(listener_).sin_port);
     ::listen(listener_, 512);
+    const std::lock_guard lock(mutex_);  // the new thread adds to the list, too
     threads_.emplace_back([this] { accept_all(); });
   }
   ~RawServer() {
