@@ -26,6 +26,15 @@ constexpr std::vector<std::string_view> slots_of(std::string_view words) {
   return slots;
 }
 
+/// One catalogue of several lists of phrases.
+template <std::size_t... sizes>
+consteval auto joined(const std::array<Phrase, sizes>&... lists) {
+  std::array<Phrase, (sizes + ...)> all{};
+  auto end = all.begin();
+  ((end = std::copy(lists.begin(), lists.end(), end)), ...);
+  return all;
+}
+
 /// The id of a phrase of this catalogue with this number of slots. The compiler looks it up.
 template <const auto& phrases, std::size_t values>
 struct PhraseWith {

@@ -16,7 +16,7 @@ inline constexpr std::size_t lang_count = 2;
 /// "en", "fr": the language tag.
 std::string_view to_string(Lang lang);
 
-/// A row of text/catalogue/general.hpp. Its words have slots for values: "{bank} is suspended."
+/// A row of a catalogue in text/catalogue/. Its words have slots for values: "{bank} is suspended."
 struct Phrase {
   std::string_view id;                             // stored with settlements: never change or reuse one
   std::array<std::string_view, lang_count> words;  // by Lang

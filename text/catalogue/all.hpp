@@ -6,7 +6,7 @@
 
 namespace settled {
 
-/// A new catalogue is a line in catalogues.cpp.
+/// A new catalogue is a line in all.cpp.
 std::span<const std::span<const Phrase>> catalogues();
 
 }  // namespace settled
