@@ -1,17 +1,11 @@
 #include "api/desk.hpp"
 
-#include "api/gathering.hpp"
-
 namespace settled {
 
 NoAnswer no_answer(const caf::error& why) {
   return why == not_recorded                ? NoAnswer::not_recorded
          : why == caf::sec::request_timeout ? NoAnswer::silent
                                             : NoAnswer::away;
-}
-
-void Desk::submit(const RequesterPtr& requester, SubmitSettlements& orders) const {
-  gather(self, requester, orders);
 }
 
 void Desk::await(SettlementId id, std::chrono::milliseconds patience,

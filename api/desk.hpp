@@ -18,9 +18,6 @@ class Desk {
   using LimitOf = std::chrono::milliseconds FrontLimits::*;
   Desk(Self front) : self(front) {}
 
-  /// Has the orders recorded, together with those of other requests. Takes them out of `orders`.
-  void submit(const RequesterPtr& requester, SubmitSettlements& orders) const;
-
   /// One question to one actor. `then(*asker, answer)` continues; without an answer the asker fails.
   template <class Answer, class Handle, class Question, class Asker, class Then>
   void ask(Handle FrontActors::*whom, Question question, const std::shared_ptr<Asker>& asker, Then then,

@@ -3,6 +3,9 @@
 #include "domain/bank.hpp"
 
 namespace settled {
+namespace {
+bool is_payer(const Viewer& viewer, const Settlement& s) { return pays(viewer, s.order); }
+}  // namespace
 
 Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string key,
                                 const std::string& trace_id) {
@@ -16,14 +19,20 @@ Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string ke
   return NewSettlement{std::move(key), digest, std::move(in.order), trace_id, std::move(in.former_key)};
 }
 
+void find_settlement_if(Concerns concerns, Text otherwise, const Desk& desk, const RequesterPtr& requester,
+                        SettlementId id, const WithSettlement& then) {
+  desk.ask<SettlementFound>(
+      &FrontActors::reader, ReadSettlement{id}, requester,
+      [concerns, then, otherwise = std::move(otherwise)](Requester& asker, const SettlementFound& found) {
+        if (!found.found || !concerns(asker.viewer, found.settlement))
+          return asker.decline(not_found(otherwise));
+        then(found.settlement, found.after);
+      });
+}
+
 void find_settlement(const Desk& desk, const RequesterPtr& requester, SettlementId id,
                      const WithSettlement& then) {
-  desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{id}, requester,
-                            [then](Requester& asker, const SettlementFound& found) {
-                              if (!found.found || !sees(asker.viewer, found.settlement))
-                                return asker.decline(not_found(say("no_such_settlement")));
-                              then(found.settlement, found.after);
-                            });
+  find_settlement_if(sees, say("no_such_settlement"), desk, requester, id, then);
 }
 
 void await_settlement(const Desk& desk, const RequesterPtr& requester, const SettlementPtr& recorded,
@@ -44,40 +53,34 @@ void await_settlement(const Desk& desk, const RequesterPtr& requester, const Set
   });
 }
 
+void cancel_unchecked(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                      const WithSettlement& then) {
+  desk.ask<ActionAnswered>(
+      &FrontActors::intake, wish, requester, [then](Requester& asker, const ActionAnswered& answered) {
+        answered.refusal.code == Errc::ok ? then(answered.settlement, {}) : asker.decline(answered.refusal);
+      });
+}
+
 void cancel_settlement(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
                        const WithSettlement& then) {
-  const auto cancel = [=] {
-    desk.ask<ActionAnswered>(
-        &FrontActors::intake, wish, requester, [then](Requester& asker, const ActionAnswered& answered) {
-          answered.refusal.code == Errc::ok ? then(answered.settlement, {}) : asker.decline(answered.refusal);
-        });
-  };
+  const auto cancel = [=](auto&&...) { cancel_unchecked(desk, requester, wish, then); };
   if (requester->viewer.of_the_house()) return cancel();
-  desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{wish.id}, requester,
-                            [cancel](Requester& asker, const SettlementFound& found) {
-                              if (!found.found || !pays(asker.viewer, found.settlement->order))
-                                return asker.decline(not_found(say("not_paid_by_your_bank")));
-                              cancel();
-                            });
+  find_settlement_if(is_payer, say("not_paid_by_your_bank"), desk, requester, wish.id, cancel);
 }
 
 void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Caller& caller, SettlementId id,
                       const std::string& trace_id, const std::function<void(const Submission&)>& then) {
-  desk.ask<SettlementFound>(
-      &FrontActors::reader, ReadSettlement{id}, requester,
-      [=](Requester& asker, const SettlementFound& found) {
-        const Settlement& ended = found.settlement;
-        if (!found.found || !pays(asker.viewer, ended.order))
-          return asker.decline(not_found(say("no_such_settlement")));
-        if (auto refusal = cannot_retry(ended)) return asker.decline(std::move(*refusal));
-        OrderIn in{.order = ended.order};
-        in.order.settlement_date.clear();  // its day is over: the order goes into the next session
-        const auto digest = order_digest(in);
-        SubmitSettlements again{.caller = caller,
-                                .orders = {{"retry-" + id.text(), digest, std::move(in.order), trace_id}}};
-        desk.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
-                              [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
-      });
+  const auto send_again = [=](const Settlement& ended, const Aftermath&) {
+    if (auto refusal = cannot_retry(ended)) return requester->decline(std::move(*refusal));
+    OrderIn in{.order = ended.order};
+    in.order.settlement_date.clear();  // its day is over: the order goes into the next session
+    const auto digest = order_digest(in);
+    SubmitSettlements again{.caller = caller,
+                            .orders = {{"retry-" + id.text(), digest, std::move(in.order), trace_id}}};
+    desk.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
+                          [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
+  };
+  find_settlement_if(is_payer, say("no_such_settlement"), desk, requester, id, send_again);
 }
 
 }  // namespace settled

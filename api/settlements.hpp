@@ -10,12 +10,19 @@ Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string ke
                                 const std::string& trace_id);
 
 using WithSettlement = std::function<void(const Settlement&, const Aftermath&)>;
+using Concerns = bool (*)(const Viewer&, const Settlement&);
+/// A settlement that does not concern the requester gets the same answer as one that does not exist.
+void find_settlement_if(Concerns concerns, Text otherwise, const Desk& desk, const RequesterPtr& requester,
+                        SettlementId id, const WithSettlement& then);
 void find_settlement(const Desk& desk, const RequesterPtr& requester, SettlementId id,
                      const WithSettlement& then);
 /// Waits until it is final, or the patience ends. The order is durable, so `then` is called whatever happens
 /// to the waiting.
 void await_settlement(const Desk& desk, const RequesterPtr& requester, const SettlementPtr& recorded,
                       std::chrono::milliseconds patience, const WithSettlement& then);
+/// For a use case that has checked that the requester may cancel it.
+void cancel_unchecked(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                      const WithSettlement& then);
 void cancel_settlement(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
                        const WithSettlement& then);
 /// Sends an order again that has ended unpaid. The new key is made of its id, so a second request pays

@@ -1,11 +1,16 @@
 #include "api/transfers.hpp"
 
 #include "api/idempotency.hpp"
+#include "api/settlements.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/payments.hpp"
 
 namespace settled {
 namespace {
+bool is_sender(const Viewer& viewer, const Settlement& s) {
+  return is_transfer(s.order) && (viewer.of_the_house() || viewer.owner == s.order.owner);
+}
+
 void find_by_own_id(const Desk& desk, const RequesterPtr& requester, const ListSettlements& question,
                     const std::string& caller, const WithTransfer& then) {
   const auto choose = [=](Requester& asker, const SettlementPage& page) {
@@ -46,18 +51,9 @@ void find_transfer(const Desk& desk, const RequesterPtr& requester, const std::s
 
 void cancel_transfer(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
                      const WithTransfer& then) {
-  desk.ask<SettlementFound>(
-      &FrontActors::reader, ReadSettlement{wish.id}, requester,
-      [=](Requester& asker, const SettlementFound& found) {
-        const SettlementOrder& order = found.settlement->order;
-        if (!found.found || !is_transfer(order) ||
-            !(asker.viewer.of_the_house() || asker.viewer.owner == order.owner))
-          return asker.decline(not_found(say("no_transfer")));
-        desk.ask<ActionAnswered>(
-            &FrontActors::intake, wish, requester, [then](Requester& last, const ActionAnswered& answered) {
-              answered.refusal.code == Errc::ok ? then(answered.settlement) : last.decline(answered.refusal);
-            });
-      });
+  find_settlement_if(is_sender, say("no_transfer"), desk, requester, wish.id, [=](auto&&...) {
+    cancel_unchecked(desk, requester, wish, [then](const Settlement& s, const Aftermath&) { then(s); });
+  });
 }
 
 }  // namespace settled

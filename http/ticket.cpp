@@ -1,5 +1,6 @@
 #include "http/ticket.hpp"
 
+#include "api/gathering.hpp"
 #include "domain/access/access.hpp"
 #include "http/answers.hpp"
 #include "http/resources/money/orders.hpp"
@@ -30,7 +31,7 @@ Ticket::~Ticket() {
 }
 
 void Ticket::begin(const Desk& desk) {
-  orders ? desk.submit(shared_from_this(), orders->orders) : task(desk, shared_from_this());
+  orders ? gather(desk.self, shared_from_this(), orders->orders) : task(desk, shared_from_this());
 }
 void Ticket::recorded(const Desk& desk, const Submissions& answer) {
   answer_orders(desk, shared_from_this(), answer);
