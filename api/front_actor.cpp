@@ -1,6 +1,7 @@
 #include "api/front_actor.hpp"
 
 #include "api/gathering.hpp"
+#include "text/time.hpp"
 
 namespace settled {
 namespace {
@@ -16,9 +17,7 @@ void note_banks(Self self) {
   self->request(self->state.actors.banks, self->state.limits.answer_max, ReadConnectors{})
       .then(
           [self](const ConnectorsFound& found) {
-            using namespace std::chrono;
-            const auto now = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-            self->state.bank_history.note(now, found.connectors);
+            self->state.bank_history.note(wall_time(), found.connectors);
           },
           [](caf::error&) {});
 }

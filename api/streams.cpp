@@ -1,5 +1,7 @@
 #include "api/streams.hpp"
 
+#include "text/time.hpp"
+
 #include <caf/send.hpp>
 
 namespace settled {
@@ -27,9 +29,7 @@ StreamSignals keep_stream_place(const Desk& desk, std::shared_ptr<void> place) {
 
 std::function<bool()> while_allowed(const Desk& desk, const Digest& key, Scope scope, const Viewer& viewer) {
   return [keys = desk.self->state.keys, key, scope, bank = viewer.bank] {
-    using namespace std::chrono;
-    const auto client =
-        keys->find(key, duration_cast<microseconds>(system_clock::now().time_since_epoch()).count()).client;
+    const auto client = keys->find(key, wall_time()).client;
     return client && client->scopes.has(scope) && client->bank == bank;
   };
 }

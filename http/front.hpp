@@ -5,6 +5,7 @@
 #include "http/gate.hpp"
 #include "http/ticket.hpp"
 #include "port/limits.hpp"
+#include "text/time.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -37,10 +38,7 @@ struct FrontSettings {
   std::function<caf::actor(const std::function<caf::actor()>& spawn)> supervise =
       [](const std::function<caf::actor()>& spawn) { return spawn(); };
   /// Microseconds since 1970: decides what "today" is for orders without a date.
-  std::function<std::int64_t()> now = [] {
-    using namespace std::chrono;
-    return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-  };
+  std::function<std::int64_t()> now = wall_time;
 };
 
 class Front {

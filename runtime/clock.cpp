@@ -2,6 +2,7 @@
 
 #include "connectors/boot_clock.hpp"
 #include "domain/refusal.hpp"
+#include "text/time.hpp"
 
 #include <openssl/rand.h>
 
@@ -33,13 +34,7 @@ std::uint64_t random64() {
 }
 }  // namespace
 
-Clock system_clock() {
-  return [] {
-    return std::chrono::duration_cast<std::chrono::microseconds>(
-               std::chrono::system_clock::now().time_since_epoch())
-        .count();
-  };
-}
+Clock system_clock() { return wall_time; }
 
 Clock steady_clock() {
   return [] {

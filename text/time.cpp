@@ -108,4 +108,10 @@ std::optional<int> minutes_from(std::string_view text) {
   if (hours > 23 || minutes > 59) return std::nullopt;
   return hours * 60 + minutes;
 }
+
+Micros wall_time() {
+  using namespace std::chrono;
+  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+}
+
 }  // namespace settled

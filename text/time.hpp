@@ -12,6 +12,8 @@ namespace settled {
 using Micros = std::int64_t;
 inline constexpr Micros one_second = 1'000'000;
 constexpr Micros micros(std::chrono::microseconds time) { return time.count(); }
+/// The machine's time. What decides about money takes a Clock (domain/clock.hpp), which a test can move.
+Micros wall_time();
 
 /// "2026-11-21T10:02:31.000000Z" (RFC 3339).
 std::string rfc3339(Micros at);

@@ -25,9 +25,7 @@ struct HubFlags {
 std::string time_left(const json& one) {
   const auto cut_off = time_from(text(one, "cut_off"));
   if (!cut_off || one.value("quorum", false)) return {};
-  using namespace std::chrono;
-  const auto left =
-      (*cut_off - duration_cast<microseconds>(system_clock::now().time_since_epoch()).count()) / 1'000'000;
+  const auto left = (*cut_off - wall_time()) / 1'000'000;
   return in_own(left >= 0 ? say_ctl("ctl_cut_off_in", age(left)) : say_ctl("ctl_cut_off_ago", age(-left)));
 }
 

@@ -152,10 +152,7 @@ class Rows {
   std::unordered_map<std::size_t, std::string> former_keys_;   // by row
 };
 
-std::string today_utc() {
-  using namespace std::chrono;
-  return rfc3339(duration_cast<microseconds>(system_clock::now().time_since_epoch()).count()).substr(0, 10);
-}
+std::string today_utc() { return rfc3339(wall_time()).substr(0, 10); }
 
 OrderFile read_sheet(const std::string& path, const FileBytes& content, const FileChoices& choices) {
   OrderFile file;

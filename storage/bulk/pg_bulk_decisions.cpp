@@ -7,6 +7,7 @@
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/time.hpp"
 
 #include <pqxx/pqxx>
 
@@ -15,11 +16,6 @@
 
 namespace settled {
 namespace {
-Micros time_of_decision() {
-  using namespace std::chrono;
-  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-}
-
 /// Until the end of the transaction. So of two approvals at once, the second sees what the first one pays.
 void wait_for_other_approvals(pqxx::transaction_base& tx) {
   tx.exec("select pg_advisory_xact_lock(hashtextextended('settled bulk approval', 0))");
@@ -109,7 +105,7 @@ bool sign(BulkJob& job, const ChangeBulk& q) {
   }
   job.approved_by = q.caller.client;
   job.seconded = !job.first_person.empty() && !cannot_be_second(q.caller, job.first_person, job.uploaded_at);
-  job.approved_at = time_of_decision();
+  job.approved_at = wall_time();
   return true;
 }
 
@@ -150,8 +146,8 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);
   job->state = *to;
   job->note = q.note;
-  if (*to == BulkState::RUNNING && job->started_at == 0) job->started_at = time_of_decision();
-  if (*to == BulkState::STOPPED || *to == BulkState::DONE) job->ended_at = time_of_decision();
+  if (*to == BulkState::RUNNING && job->started_at == 0) job->started_at = wall_time();
+  if (*to == BulkState::STOPPED || *to == BulkState::DONE) job->ended_at = wall_time();
   record_change(tx, *job, event_kind(q.step), q.caller);
   if (q.step == BulkStep::approve)
     for (BulkJob& draft : drafts_corrected_by(tx, *job))
@@ -175,7 +171,7 @@ void replace_draft(pqxx::transaction_base& tx, BulkJob draft, BulkId by, const C
   if (draft.state == BulkState::CHECKED) {
     stop_job(tx, draft, caller);
     draft.state = BulkState::STOPPED;
-    draft.ended_at = time_of_decision();
+    draft.ended_at = wall_time();
     draft.note = say_bulk("bulk_replaced", draft.id.text(), by.text());
   }
   record_change(tx, draft, "bulk.replaced", caller);
