@@ -13,8 +13,10 @@ set(time_limit 300)
 if(SETTLED_SANITIZE STREQUAL "thread")
   set(time_limit 1500)  # ten times slower
 endif()
+# TSan takes each hand-over of a message for a race (tsan.supp). Its list of their addresses would grow with each
+# message, and be searched for the next one.
 set(test_environment
-  "SETTLED_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SETTLED_SOURCE=${CMAKE_SOURCE_DIR};LSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/lsan.supp:print_suppressions=0;TSAN_OPTIONS=ignore_noninstrumented_modules=1 suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp")
+  "SETTLED_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SETTLED_SOURCE=${CMAKE_SOURCE_DIR};LSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/lsan.supp:print_suppressions=0;TSAN_OPTIONS=suppress_equal_addresses=0 ignore_noninstrumented_modules=1 suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp")
 
 add_library(settled_test_main OBJECT main.cpp)
 target_link_libraries(settled_test_main PRIVATE settled_options Boost::unit_test_framework settled_test_options)
