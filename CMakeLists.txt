@@ -1,7 +1,7 @@
 # One library for each folder, one program for each file of apps/. docs/architecture.md says which folder may
 # include which; tests/tree/include_rules_test.cpp checks it.
 cmake_minimum_required(VERSION 3.25)
-project(settled VERSION 0.1.0 LANGUAGES CXX)
+project(settled VERSION 0.2.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -16,6 +16,7 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 include(cmake/packages.cmake)
 include(cmake/options.cmake)
 include(cmake/migrations.cmake)
+include(cmake/version.cmake)
 
 # Each sub-folder is compiled by itself, so that a new file changes what is compiled together in its folder only.
 function(settled_compile_by_folder target)
@@ -53,17 +54,16 @@ settled_library(text LINK simdjson::simdjson PkgConfig::UTF8PROC)
 settled_library(domain LINK settled_text)
 settled_library(formats LINK settled_domain pugixml::pugixml LibXml2::LibXml2 PkgConfig::ZIP)
 settled_library(messages LINK settled_domain CAF::core)
-settled_library(telemetry LINK settled_text prometheus-cpp::core spdlog::spdlog fmt::fmt)
-settled_library(security LINK settled_domain OpenSSL::Crypto)
-settled_library(config LINK settled_domain settled_telemetry tomlplusplus::tomlplusplus CLI11::CLI11)
-target_compile_definitions(settled_config PRIVATE SETTLED_VERSION="${PROJECT_VERSION}")
+settled_library(telemetry LINK settled_text settled_version prometheus-cpp::core spdlog::spdlog fmt::fmt)
+settled_library(security LINK settled_domain OpenSSL::SSL)
+settled_library(config LINK settled_security settled_telemetry tomlplusplus::tomlplusplus CLI11::CLI11)
 settled_library(postgres LINK settled_text)
 settled_library(ledger LINK settled_messages settled_security settled_telemetry)
 settled_library(storage LINK settled_ledger settled_postgres PkgConfig::PQXX settled_migrations)
 settled_library(connectors LINK settled_config settled_formats settled_messages settled_security
                 settled_telemetry CURL::libcurl simdjson::simdjson nlohmann_json::nlohmann_json)
 settled_library(actors LINK settled_messages settled_connectors settled_telemetry)
-settled_library(port LINK settled_domain fmt::fmt Boost::headers)
+settled_library(port LINK settled_domain fmt::fmt Boost::headers OpenSSL::SSL)
 settled_library(api LINK settled_messages settled_security settled_telemetry)
 settled_library(http LINK settled_api settled_port settled_formats settled_messages settled_security settled_telemetry
                 simdjson::simdjson nlohmann_json::nlohmann_json)

@@ -1,9 +1,13 @@
 // settled: the settlement runtime. Reads its configuration, starts, settles until it is told to end.
+#include "apps/init/init.hpp"
 #include "config/load.hpp"
+#include "config/places.hpp"
 #include "connectors/registry.hpp"
+#include "runtime/service_manager.hpp"
 #include "runtime/system.hpp"
 #include "storage/migrations.hpp"
 #include "telemetry/failpoint.hpp"
+#include "telemetry/log.hpp"
 
 #include <chrono>
 #include <csignal>
@@ -43,6 +47,18 @@ void end_a_start_that_hangs(const std::stop_token& started) {
     ::_exit(128 + signal);
   }
 }
+
+void say_ready(const settled::Config& config, const std::string& url, bool first_start) {
+  // Then standard output has lines of the log only.
+  if (config.log.to == settled::LogStream::out) return settled::log_info("ready", {{"url", url}});
+  const auto& folder = config.storage.data_dir;
+  if (first_start && config.sandbox.enabled) {
+    const auto beside = settled::program_folder() / "settlectl";
+    std::cerr << "The ledger is new. For accounts and payments to look at, run in another terminal: "
+              << beside.string() << " --data-dir " << std::filesystem::absolute(folder) << " demo\n";
+  }
+  std::cout << "settled ready " << url << " (data in " << folder << "; stop with Ctrl-C)" << std::endl;
+}
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -51,6 +67,7 @@ int main(int argc, char** argv) {
     print_failpoints();
     return 0;
   }
+  if (loaded.command == settled::Command::init) return settled::init_installation(loaded.init);
   if (const int code = settled::answer_command(loaded, std::cout, std::cerr);
       code != 0 || loaded.command != settled::Command::run)
     return code;
@@ -65,8 +82,10 @@ int main(int argc, char** argv) {
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
   std::signal(SIGPIPE, SIG_IGN);
 
-  const auto program_dir = std::filesystem::read_symlink("/proc/self/exe").parent_path().string();
-  settled::System system(loaded.config, program_dir);
+  std::error_code unknown;
+  const bool first_start = !std::filesystem::exists(
+      std::filesystem::path(loaded.config.storage.data_dir) / "settled.lock", unknown);
+  settled::System system(loaded.config, settled::program_folder());
   try {
     const std::jthread watch(end_a_start_that_hangs);
     system.start();
@@ -74,9 +93,10 @@ int main(int argc, char** argv) {
     std::cerr << "settled: " << failure.what() << " Not started (" << failure.code << ").\n";
     return failure.code;
   }
-  std::cout << "settled ready " << system.http_url() << " (data in " << loaded.config.storage.data_dir
-            << "; stop with Ctrl-C)" << std::endl;
+  say_ready(loaded.config, system.http_url(), first_start);
+  settled::tell_service_manager("READY=1");
   const int code = system.wait_for_end();
+  settled::tell_service_manager("STOPPING=1");
   system.stop();
   return code;
 }

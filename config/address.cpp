@@ -1,7 +1,10 @@
 #include "config/address.hpp"
 
+#include <algorithm>
 #include <arpa/inet.h>
+#include <array>
 #include <charconv>
+#include <optional>
 #include <string>
 
 namespace settled {
@@ -31,6 +34,40 @@ bool is_this_machine(std::string_view host) {
 
 bool is_near(std::string_view host) {
   return is_this_machine(host) || host.find_first_of(".:") == std::string_view::npos;
+}
+
+namespace {
+/// In the form of IPv6.
+struct IpNetwork {
+  std::array<unsigned char, 16> bytes{};
+  unsigned bits = 128;  // that count
+};
+
+std::optional<IpNetwork> network_from(std::string_view text) {
+  const auto slash = std::min(text.find('/'), text.size());
+  const bool v4 = text.find(':') == std::string_view::npos;
+  const auto address = (v4 ? "::ffff:" : "") + std::string(text.substr(0, slash));
+  IpNetwork network;
+  if ((v4 && address.find('.') == std::string::npos) ||
+      ::inet_pton(AF_INET6, address.c_str(), network.bytes.data()) != 1)
+    return std::nullopt;
+  if (slash == text.size()) return network;
+  const char* last = text.data() + text.size();
+  const auto [end, error] = std::from_chars(text.data() + slash + 1, last, network.bits);
+  if (error != std::errc{} || end != last || network.bits > (v4 ? 32U : 128U)) return std::nullopt;
+  if (v4) network.bits += 96;
+  return network;
+}
+}  // namespace
+
+bool is_network(std::string_view text) { return network_from(text).has_value(); }
+
+bool is_in_network(std::string_view address, std::string_view network) {
+  const auto one = network_from(address), all = network_from(network);
+  if (!one || !all) return false;
+  for (unsigned bit = 0; bit < all->bits; ++bit)
+    if (((one->bytes.at(bit / 8) ^ all->bytes.at(bit / 8)) & (0x80U >> bit % 8)) != 0) return false;
+  return true;
 }
 
 }  // namespace settled

@@ -1,7 +1,9 @@
 // What must hold between values, and how problems are printed.
+#include "config/address.hpp"
 #include "config/load.hpp"
 #include "config/schema.hpp"
 #include "domain/bank.hpp"
+#include "security/tls.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/encoding/plain_text.hpp"
@@ -58,9 +60,10 @@ std::string problem_of_key(const std::string& name, const Secret& key, Environme
            ") holds a line feed, a blank or another character that no client can send in a header. Use "
            "visible ASCII." +
            remedy;
-  if (environment == Environment::production && key.reveal().size() < production_key_length_min)
-    return "ENVIRONMENT=production refuses: " + name + " (" + key.reference() + ") has fewer than " +
-           std::to_string(production_key_length_min) + " characters and could be guessed." + remedy;
+  if (has_production_rules(environment) && key.reveal().size() < production_key_length_min)
+    return refused_in(environment, name + " (" + key.reference() + ") has fewer than " +
+                                       std::to_string(production_key_length_min) +
+                                       " characters and could be guessed." + remedy);
   return {};
 }
 
@@ -73,9 +76,9 @@ std::vector<std::string> problems_of_hub(const HubConfig& hub, Environment envir
     if (!plain && !url.starts_with("https://"))
       out.push_back(std::string(name) +
                     " does not begin with https:// (or http://). Write https://hub.example/v2.");
-    if (plain && environment == Environment::production)
-      out.push_back("ENVIRONMENT=production refuses: " + std::string(name) +
-                    " reaches the hub by plain HTTP. Set it to https://….");
+    if (plain && has_production_rules(environment))
+      out.push_back(refused_in(environment,
+                               std::string(name) + " reaches the hub by plain HTTP. Set it to https://…."));
   }
   if (hub.policy.quorum == HubQuorum::notice_and_evidence)
     out.emplace_back(
@@ -90,10 +93,38 @@ bool is_address(const std::string& host) {
          ::inet_pton(AF_INET6, host.c_str(), &ignored) == 1;
 }
 
+std::vector<std::string> problems_of_port(const ServerConfig& server) {
+  std::vector<std::string> out;
+  for (const auto& proxy : server.trusted_proxies)
+    if (!is_network(proxy))
+      out.push_back("server.trusted_proxies has \"" + proxy +
+                    "\". Write an IP address, or a network such as \"10.1.0.0/16\".");
+  const TlsFiles& tls = server.tls;
+  if (tls.certificate.empty() && tls.key.empty() && tls.client_ca.empty()) return out;
+  if (tls.certificate.empty() || tls.key.empty()) {
+    out.emplace_back("TLS on the port needs both server.tls_certificate and server.tls_key. Set both.");
+    return out;
+  }
+  try {
+    server_identity(tls);
+  } catch (const WrongTlsFile& wrong) {
+    out.push_back(std::string("TLS on the port: ") + wrong.what());
+  }
+  return out;
+}
+
+void check_authorities(const std::string& setting, const std::string& file, std::vector<std::string>& out) {
+  try {
+    if (!file.empty()) certificates_in(file);
+  } catch (const WrongTlsFile& wrong) {
+    out.push_back(setting + ": " + wrong.what());
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> problems(const Config& config, const std::vector<ConnectorSchema>& types) {
-  std::vector<std::string> out;
+  auto out = problems_of_port(config.server);
   if (config.storage.data_dir.empty()) out.emplace_back("storage.data_dir is empty. Name a folder.");
   if (config.server.http_host.empty())
     out.emplace_back("server.http_host is empty. Write \"127.0.0.1\", or the address to be reached at.");
@@ -133,6 +164,7 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
           who + "a connector to the sandbox has this name. Choose another, or set sandbox.enabled=false.");
     if (c.name == "netting")
       out.push_back(who + "orders that were settled by netting have this name. Choose another.");
+    check_authorities(who + "ca_file", c.ca_file, out);
     for (const auto& bank : c.banks)
       if (bank != "*" && !bank_or_operator_from(bank))
         out.push_back(who + "banks has \"" + bank +
@@ -142,21 +174,21 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
       for (auto& problem : type->problems(c.own, "connector \"" + c.name + "\"", config.environment))
         out.push_back(std::move(problem));
   }
+  check_authorities("hub.ca_file", config.hub.ca_file, out);
   for (auto& wrong : problems_of_hub(config.hub, config.environment)) out.push_back(std::move(wrong));
   if (auto wrong = failpoint_problem(config.failpoint); !wrong.empty()) out.push_back(std::move(wrong));
-  if (config.environment == Environment::production) {
-    if (!config.failpoint.empty())
-      out.emplace_back("ENVIRONMENT=production refuses: FAILPOINT is set. Unset FAILPOINT.");
+  if (has_production_rules(config.environment)) {
+    const auto refuse = [&](const char* why) { out.push_back(refused_in(config.environment, why)); };
+    if (!config.failpoint.empty()) refuse("FAILPOINT is set. Unset FAILPOINT.");
     if (config.security.api_key.empty())
-      out.emplace_back(
-          "ENVIRONMENT=production refuses: no API key is configured. Set security.api_key to \"env:NAME\" or "
+      refuse(
+          "no API key is configured. Set security.api_key to \"env:NAME\" or "
           "\"file:PATH\".");
     if (config.security.secret_key.empty())
-      out.emplace_back(
-          "ENVIRONMENT=production refuses: SECRET_KEY is not set. "
+      refuse(
+          "SECRET_KEY is not set. "
           "Set it to what `openssl rand -hex 32` prints, and keep it.");
-    if (config.sandbox.enabled)
-      out.emplace_back("ENVIRONMENT=production refuses: the sandbox is on. Set sandbox.enabled=false.");
+    if (config.sandbox.enabled) refuse("the sandbox is on. Set sandbox.enabled=false.");
   }
   return out;
 }
@@ -165,6 +197,7 @@ int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& 
   switch (loaded.command) {
     case Command::help:
     case Command::version:
+    case Command::init:
     case Command::failpoints:
       out << loaded.text << '\n';
       return 0;

@@ -26,7 +26,7 @@ std::optional<std::string> header_value_from(std::string_view encoded) {
 
 /// Traces have ids of payments and names of clients, so they go further only encrypted.
 bool may_get_plain_http(std::string_view host, Environment environment) {
-  return environment == Environment::production ? is_this_machine(host) : is_near(host);
+  return has_production_rules(environment) ? is_this_machine(host) : is_near(host);
 }
 }  // namespace
 

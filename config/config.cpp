@@ -8,6 +8,8 @@ std::string_view to_string(Environment environment) {
       return "development";
     case Environment::production:
       return "production";
+    case Environment::staging:
+      return "staging";
   }
   return "?";
 }
@@ -21,6 +23,8 @@ std::string_view to_string(LogFormat format) {
   }
   return "?";
 }
+
+std::string_view to_string(LogStream stream) { return stream == LogStream::out ? "stdout" : "stderr"; }
 
 std::string_view to_string(LogLevel level) {
   switch (level) {

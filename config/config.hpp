@@ -9,6 +9,7 @@
 #include "domain/rules/limits.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "domain/supervision.hpp"
+#include "security/tls_files.hpp"
 
 #include <algorithm>
 #include <any>
@@ -24,8 +25,10 @@
 namespace settled {
 
 enum class LogFormat : std::uint8_t { text, json };
+enum class LogStream : std::uint8_t { err, out };
 enum class LogLevel : std::uint8_t { debug, info, warning, error };
 std::string_view to_string(LogFormat format);
+std::string_view to_string(LogStream stream);
 std::string_view to_string(LogLevel level);
 
 /// Whether orders wait for their settlement windows.
@@ -41,6 +44,10 @@ struct ServerConfig {
   std::uint16_t grpc_port = 50056;
   /// No thread waits for an answer, so two threads serve thousands of connections.
   int http_threads = 2;
+  /// Without a certificate, the port speaks plain HTTP.
+  TlsFiles tls;
+  /// Addresses or networks. If there are any, the port refuses all other machines.
+  std::vector<std::string> trusted_proxies;
 };
 
 /// [database]
@@ -58,6 +65,7 @@ struct StorageConfig {
 struct LogConfig {
   LogFormat format = LogFormat::text;
   LogLevel level = LogLevel::info;
+  LogStream to = LogStream::err;
 };
 
 /// [sandbox]
@@ -171,6 +179,7 @@ struct ConnectorConfig {
   std::size_t in_flight_max = 256;
   std::size_t inquiries_per_s = 0;  // 0: no limit
   Secret proxy{};                   // its calls leave through this HTTP proxy; empty: directly
+  std::string ca_file{};            // who signs its bank's certificate; empty: those that the machine trusts
 };
 
 /// [telemetry]
@@ -190,6 +199,8 @@ struct HubConfig {
   std::string ledger_url;
   /// For the gateway before it. Empty: it asks for none.
   Secret token;
+  /// Who signs its certificate. Empty: those that the machine trusts.
+  std::string ca_file;
   HubPolicy policy;
 };
 

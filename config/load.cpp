@@ -1,6 +1,5 @@
 #include "config/load.hpp"
 
-#include "config/address.hpp"
 #include "config/collector.hpp"
 #include "config/dot_env.hpp"
 #include "config/flags.hpp"
@@ -92,16 +91,23 @@ class Loader {
     if (std::ifstream in(".env"); in) add_dot_env(in, ".env", environment_, out_.problems);
   }
 
-  void file(const std::string& path, bool must_exist) {
+  /// `given` is the value of --config, or empty.
+  void file(const std::string& given) {
+    const auto variable = environment_.find("SETTLED_CONFIG");
+    const auto named = given.empty() && variable != environment_.end() ? variable->second : given;
+    const auto path = named.empty() ? "settled.toml" : named;
     std::error_code error;
     if (!std::filesystem::exists(path, error)) {
-      if (must_exist) problem("--config " + path + ": there is no such file.");
+      if (!named.empty()) problem("--config " + path + ": there is no such file.");
       return;
     }
     if (std::filesystem::is_directory(path, error)) {
       problem("--config " + path + " is a folder. Name the file.");
       return;
     }
+    if (!std::ifstream(path))
+      return problem(path + " cannot be read by this user. Check its owner and its mode.");
+    out_.file = path;
     toml::table root;
     try {
       root = toml::parse_file(path);
@@ -185,18 +191,20 @@ class Loader {
     for (std::size_t i = 0; i < config.connectors.size(); ++i)
       for (const auto& key : connector_settings(types_, find_type(types_, config.connectors[i].type)))
         entry(connector_name(i, key.name), key, config.connectors[i]);
-    if (!is_this_machine(config.server.http_host))
-      out_.notes.push_back(
-          "server.http_host = \"" + config.server.http_host +
-          "\" can be reached from other machines, without TLS: put a proxy with TLS in front.");
-    if (config.environment == Environment::production && config.security.approver_key.empty())
+    if (!has_production_rules(config.environment) && is_open_without_tls(config.server))
+      out_.notes.push_back("server.http_host = \"" + config.server.http_host +
+                           "\" can be reached from other machines, without TLS: set server.tls_certificate "
+                           "and server.tls_key, or put a proxy with TLS in front.");
+    if (has_production_rules(config.environment) && config.security.approver_key.empty())
       out_.notes.emplace_back(
           "security.approver_key is not set: nothing that takes two people can be approved (payments in "
           "doubt, held orders, compensations). Set it to \"env:NAME\" or \"file:PATH\".");
     // A wrong value leaves the default in its place, and checks of that default would mislead.
     if (!out_.problems.empty()) return;
     out_.problems = problems(config, types_);
-    for (auto& warning : warnings(config, types_, process_environment_))
+    auto all = warnings(config, types_, process_environment_);
+    all.insert(all.end(), path_warnings_.begin(), path_warnings_.end());
+    for (auto& warning : all)
       if (config.strict)
         problem("strict = true refuses: " + warning);
       else
@@ -254,8 +262,24 @@ class Loader {
   void apply(const Setting<Target>& key, Target& target, RawValue raw, const std::string& where,
              const std::string& name) {
     raw.environment = &environment_;
+    if (raw.typed) raw.locate = [&](const std::string& path) { return located(path, where + name); };
     auto wrong = key.set(target, raw);
     if (wrong) problem(where + name + " = " + (key.secret ? "***" : raw.written) + " " + *wrong);
+  }
+
+  /// A path in the file is relative to the file. Released versions counted from the working folder. So a file
+  /// that is only there is still taken, and a folder there always: another data folder would be another
+  /// ledger.
+  std::string located(const std::string& path, const std::string& setting) {
+    const auto beside = std::filesystem::path(out_.file).parent_path() / path;
+    std::error_code none;
+    const bool as_released = std::filesystem::is_directory(path, none) ||
+                             (std::filesystem::exists(path, none) && !std::filesystem::exists(beside, none));
+    if (!as_released || std::filesystem::equivalent(path, beside, none)) return beside;
+    path_warnings_.push_back(setting + " leads to " + std::filesystem::absolute(path).string() +
+                             " in the working folder, and not to " + beside.string() +
+                             " beside the configuration. Write the whole path of the one that you mean.");
+    return path;
   }
 
   void set_by_name(const std::string& name, RawValue raw, const std::string& where,
@@ -378,6 +402,7 @@ class Loader {
   Variables environment_;
   Variables process_environment_;  // without the file .env, which libraries do not read
   std::map<std::string, std::string> sources_;
+  std::vector<std::string> path_warnings_;
 };
 
 }  // namespace
@@ -388,9 +413,10 @@ LoadedConfig load_config(int argc, const char* const* argv, const char* const* e
   LoadedConfig out;
   out.command = flags.command;
   out.text = flags.text;
+  out.init = flags.init;
   if (out.command != Command::run && out.command != Command::config_check) return out;
   Loader loader(out, envp, types);
-  loader.file(flags.config_file.empty() ? "settled.toml" : flags.config_file, !flags.config_file.empty());
+  loader.file(flags.config_file);
   loader.environment();
   loader.flags(flags.values);
   loader.finish();

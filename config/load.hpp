@@ -3,6 +3,7 @@
 #pragma once
 #include "config/config.hpp"
 #include "config/connector_schema.hpp"
+#include "config/init_wish.hpp"
 
 #include <iosfwd>
 #include <string>
@@ -10,7 +11,7 @@
 
 namespace settled {
 
-enum class Command : std::uint8_t { run, config_check, failpoints, version, help, wrong_usage };
+enum class Command : std::uint8_t { run, config_check, init, failpoints, version, help, wrong_usage };
 
 /// As in sysexits.h and settlectl: 64 is a wrong command line, 78 a wrong configuration.
 inline constexpr int exit_usage = 64;
@@ -27,6 +28,8 @@ struct ConfigEntry {
 struct LoadedConfig {
   Command command = Command::run;
   Config config;
+  std::string file;  // the configuration that was read; empty: none
+  InitWish init;     // of the command init
   std::vector<ConfigEntry> entries;
   std::vector<std::string> problems;  // if there is one, the program must not start
   std::vector<std::string> warnings;  // with `strict`, they are problems instead
@@ -34,8 +37,8 @@ struct LoadedConfig {
   std::string text;                   // of help, version and wrong_usage
 };
 
-/// `argv` and `envp` are those of main. Reads --config FILE, or ./settled.toml if it exists. `types` are the
-/// types of connector; a [[connector]] without a type is of the first one.
+/// `argv` and `envp` are those of main. Reads --config FILE, SETTLED_CONFIG, or ./settled.toml if it exists.
+/// `types` are the types of connector; a [[connector]] without a type is of the first one.
 LoadedConfig load_config(int argc, const char* const* argv, const char* const* envp,
                          const std::vector<ConnectorSchema>& types);
 

@@ -37,7 +37,7 @@ Setting<Config> database_url() {
     auto url = *s;
     if (is_reference(url)) {
       Secret secret;
-      if (auto wrong = resolve_secret(url, raw.environment, secret)) return wrong;
+      if (auto wrong = resolve_secret(url, raw, secret)) return wrong;
       url = secret.reveal();
     }
     url = plain_database_url(url);
@@ -87,12 +87,7 @@ Setting<Config> daily_sums(const char* name, FundingLimits LimitsConfig::*sums) 
   key.allowed = R"(["XOF=5000000", …])";
   key.set = [sums](Config& config, const RawValue& raw) -> std::optional<std::string> {
     std::vector<std::string> values;
-    if (const auto* list = std::get_if<std::vector<std::string>>(&raw.value)) values = *list;
-    // An environment variable has commas between them.
-    if (const auto* line = std::get_if<std::string>(&raw.value); line && !raw.typed)
-      for (std::size_t at = 0; at < line->size(); at = std::min(line->find(',', at), line->size() - 1) + 1)
-        values.push_back(line->substr(at, line->find(',', at) - at));
-    if (values.empty()) return R"(is not a list of texts. Write ["XOF=5000000"].)";
+    if (read_list(raw, {}, values)) return R"(is not a list of texts. Write ["XOF=5000000"].)";
     for (const auto& value : values)
       if (const auto wrong = read_funding_limit(value, config.limits.*sums))
         return "has \"" + value + "\": " + wrong->detail.in(Lang::en) +
@@ -140,7 +135,7 @@ Setting<ConnectorConfig> connector_proxy() {
     if (auto wrong = read_text(raw, text)) return wrong;
     Secret proxy("", text);
     if (is_reference(text)) {
-      if (auto wrong = resolve_secret(text, raw.environment, proxy)) return wrong;
+      if (auto wrong = resolve_secret(text, raw, proxy)) return wrong;
     } else if (text.find('@') != std::string::npos) {
       return R"(has a password. A secret does not stand in the configuration: write "env:NAME" or "file:PATH".)";
     }
@@ -189,17 +184,24 @@ std::vector<Setting<Config>> make_config_settings() {
   using Q = HubQuorum;
   constexpr auto any = std::numeric_limits<std::int32_t>::max();
   return {
-      also(choice<Config>("environment", AT(environment), std::array{E::development, E::production}),
+      also(choice<Config>("environment", AT(environment),
+                          std::array{E::development, E::staging, E::production}),
            {"ENVIRONMENT"}, "--environment"),
       on_off<Config>("strict", AT(strict)),
       text<Config>("server.http_host", AT(server.http_host), "an address of this machine"),
       also(number<Config>("server.http_port", AT(server.http_port), 0, 65535), {"HTTP_PORT"}, "--http-port"),
       also(number<Config>("server.grpc_port", AT(server.grpc_port), 0, 65535), {"GRPC_PORT"}, "--grpc-port"),
       number<Config>("server.http_threads", AT(server.http_threads), 1, 64),
+      path<Config>("server.tls_certificate", AT(server.tls.certificate), "a PEM file | empty: plain HTTP"),
+      path<Config>("server.tls_key", AT(server.tls.key), "a PEM file without a passphrase"),
+      path<Config>("server.tls_client_ca", AT(server.tls.client_ca),
+                   "a PEM file | empty: no client certificates"),
+      list<Config>("server.trusted_proxies", AT(server.trusted_proxies), R"(["10.0.0.5", "10.1.0.0/16", …])"),
       database_url(),
-      also(text<Config>("storage.data_dir", AT(storage.data_dir), "a folder"), {}, "--data-dir"),
+      also(path<Config>("storage.data_dir", AT(storage.data_dir), "a folder"), {}, "--data-dir"),
       also(choice<Config>("log.format", AT(log.format), std::array{F::text, F::json}), {}, "--log-format"),
       choice<Config>("log.level", AT(log.level), std::array{L::debug, L::info, L::warning, L::error}),
+      choice<Config>("log.to", AT(log.to), std::array{LogStream::err, LogStream::out}),
       also(on_off<Config>("sandbox.enabled", AT(sandbox.enabled)), {}, "--sandbox"),
       number<Config>("sandbox.port", AT(sandbox.port), 0, 65535),
       also(number<Config>("settlement.transaction_timeout_s", AT(settlement.transaction_timeout), 1, 86'400,
@@ -223,7 +225,7 @@ std::vector<Setting<Config>> make_config_settings() {
       daily_sums("limits.on_behalf_max", &LimitsConfig::on_behalf_max),
       number<Config>("limits.operator_share_percent", AT(limits.operator_share_percent), 1, 100, "percent"),
       number<Config>("settlement.unknown_limit_s", AT(settlement.unknown_limit), 1, 604'800, "seconds"),
-      text<Config>("compliance.blocked_list", AT(compliance.blocked_list), "a file: name; reason; source"),
+      path<Config>("compliance.blocked_list", AT(compliance.blocked_list), "a file: name; reason; source"),
       number<Config>("jobs.retry_every_s", AT(jobs.retry_every), 1, 86'400, "seconds"),
       number<Config>("jobs.cleanup_every_s", AT(jobs.cleanup_every), 1, 86'400, "seconds"),
       number<Config>("jobs.escalate_every_s", AT(jobs.escalate_every), 1, 86'400, "seconds"),
@@ -247,6 +249,7 @@ std::vector<Setting<Config>> make_config_settings() {
       also(text<Config>("hub.ledger_url", AT(hub.ledger_url), "https://… | empty: as base_url"),
            {"HUB_LEDGER_URL"}),
       secret<Config>("hub.token", AT(hub.token)),
+      path<Config>("hub.ca_file", AT(hub.ca_file), "a PEM file | empty: those that this machine trusts"),
       choice<Config>("hub.quorum", AT(hub.policy.quorum),
                      std::array{Q::all, Q::net_debtors, Q::amount, Q::notice_and_evidence}),
       number<Config>("hub.quorum_percent", AT(hub.policy.percent), 51, 100),
@@ -327,6 +330,9 @@ std::vector<Setting<ConnectorConfig>> connector_settings(const std::vector<Conne
       number<C>("inquiries_per_s", &C::inquiries_per_s, 0, 100'000)
           .means("the bank is asked about payments at most this often; 0: no limit"),
       connector_proxy().means("its calls leave through a tunnel of this proxy; empty: directly"),
+      path<C>("ca_file", &C::ca_file, "a PEM file")
+          .means("the only authorities that may sign the bank's certificate; empty: those that this machine "
+                 "trusts"),
   };
   if (!type) return all;
   auto place = all.begin() + 2;  // behind `type`

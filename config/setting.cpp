@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <fstream>
+#include <sstream>
 
 namespace settled {
 namespace {
@@ -40,8 +41,7 @@ bool is_reference(std::string_view text) {
   return text.starts_with("env:") || text.starts_with("file:") || text.starts_with("vault:");
 }
 
-std::optional<std::string> resolve_secret(std::string_view reference, const Variables* environment,
-                                          Secret& out) {
+std::optional<std::string> resolve_secret(std::string_view reference, const RawValue& source, Secret& out) {
   auto colon = reference.find(':');
   if (!is_reference(reference))
     return "is not a reference. A secret does not stand in the configuration: write \"env:NAME\" or "
@@ -49,10 +49,11 @@ std::optional<std::string> resolve_secret(std::string_view reference, const Vari
   auto name = std::string(reference.substr(colon + 1));
   std::string value;
   if (reference.starts_with("env:")) {
-    if (environment)
-      if (auto found = environment->find(name); found != environment->end()) value = found->second;
+    if (const Variables* all = source.environment)
+      if (auto found = all->find(name); found != all->end()) value = found->second;
     if (value.empty()) return "names the environment variable " + name + ", which is not set.";
   } else if (reference.starts_with("file:")) {
+    if (source.locate) name = source.locate(name);
     std::ifstream in(name);
     if (!in || !std::getline(in, value) || value.empty())
       return "names the file " + name + ", which is missing, empty or not readable.";
@@ -112,6 +113,12 @@ std::optional<std::string> read_text(const RawValue& raw, std::string& out) {
   return std::nullopt;
 }
 
+std::optional<std::string> read_path(const RawValue& raw, std::string& out) {
+  auto wrong = read_text(raw, out);
+  if (!wrong && raw.locate && !out.empty()) out = raw.locate(out);
+  return wrong;
+}
+
 std::optional<std::string> read_on_off(const RawValue& raw, bool& out) {
   if (const auto* b = std::get_if<bool>(&raw.value)) {
     out = *b;
@@ -127,19 +134,24 @@ std::optional<std::string> read_on_off(const RawValue& raw, bool& out) {
 
 std::optional<std::string> read_list(const RawValue& raw, const std::vector<std::string>& only,
                                      std::vector<std::string>& out) {
-  const auto* values = std::get_if<std::vector<std::string>>(&raw.value);
-  if (!values || values->empty()) return R"(is not a list of texts. Write ["…", "…"].)";
-  for (const auto& value : *values)
+  std::vector<std::string> values;
+  if (const auto* list = std::get_if<std::vector<std::string>>(&raw.value)) values = *list;
+  if (const auto* line = std::get_if<std::string>(&raw.value); line && !raw.typed) {
+    std::istringstream parts(*line);  // an environment variable has commas between them
+    for (std::string part; std::getline(parts >> std::ws, part, ',');) values.push_back(part);
+  }
+  if (values.empty()) return R"(is not a list of texts. Write ["…", "…"].)";
+  for (const auto& value : values)
     if (!only.empty() && std::find(only.begin(), only.end(), value) == only.end())
       return "names \"" + value + "\", which is not one of " + joined(only, ", ") + ".";
-  out = *values;
+  out = std::move(values);
   return std::nullopt;
 }
 
 std::optional<std::string> read_secret(const RawValue& raw, Secret& out) {
   const auto* s = std::get_if<std::string>(&raw.value);
   if (!s) return "is not a reference. Write \"env:NAME\" or \"file:PATH\".";
-  return resolve_secret(*s, raw.environment, out);
+  return resolve_secret(*s, raw, out);
 }
 
 }  // namespace setting

@@ -31,6 +31,8 @@ struct RawValue {
   bool typed = false;
   std::string written{};                   // as it stands in its source, for the error text
   const Variables* environment = nullptr;  // where "env:NAME" is looked up
+  /// Where a path in this value leads. Not set: it counts from the working folder.
+  std::function<std::string(const std::string& path)> locate{};
 };
 
 /// One setting of a Target, which is the struct that holds the value.
@@ -54,8 +56,7 @@ struct Setting {
 
 /// "env:NAME" and "file:PATH" become their secret. Returns what is wrong, without a value that could be a
 /// secret itself.
-std::optional<std::string> resolve_secret(std::string_view reference, const Variables* environment,
-                                          Secret& out);
+std::optional<std::string> resolve_secret(std::string_view reference, const RawValue& source, Secret& out);
 bool is_reference(std::string_view text);
 
 /// The usual kinds of settings. `at` leads from a Target to its member: &RestBankSettings::key_id, or a
@@ -70,6 +71,7 @@ struct Range {
 
 // Each stores the value in `out`, or returns what is wrong with it.
 std::optional<std::string> read_text(const RawValue& raw, std::string& out);
+std::optional<std::string> read_path(const RawValue& raw, std::string& out);
 std::optional<std::string> read_on_off(const RawValue& raw, bool& out);
 std::optional<std::string> read_secret(const RawValue& raw, Secret& out);
 /// `only`: the texts that are allowed; empty: all.
@@ -112,6 +114,14 @@ Setting<Target> text(std::string name, At at, std::string allowed) {
       .allowed = std::move(allowed),
       .set = [at](Target& target, const RawValue& raw) { return read_text(raw, std::invoke(at, target)); },
       .show = [at](const Target& target) -> std::string { return std::invoke(at, target); }};
+}
+
+/// A file or a folder. In settled.toml it is relative to that file.
+template <class Target, class At>
+Setting<Target> path(std::string name, At at, std::string allowed) {
+  auto one = text<Target>(std::move(name), at, std::move(allowed));
+  one.set = [at](Target& target, const RawValue& raw) { return read_path(raw, std::invoke(at, target)); };
+  return one;
 }
 
 template <class Target, class At>

@@ -1,10 +1,16 @@
 #include "config/warnings.hpp"
 
+#include "config/address.hpp"
 #include "config/collector.hpp"
 #include "config/database_tls.hpp"
 #include "config/schema.hpp"
 
 namespace settled {
+
+bool is_open_without_tls(const ServerConfig& server) {
+  return !is_this_machine(server.http_host) && server.tls.certificate.empty() &&
+         server.trusted_proxies.empty();
+}
 
 std::vector<std::string> warnings(const Config& config, const std::vector<ConnectorSchema>& types,
                                   const Variables& environment) {
@@ -12,8 +18,14 @@ std::vector<std::string> warnings(const Config& config, const std::vector<Connec
   const auto add = [&out](std::string warning) {
     if (!warning.empty()) out.push_back(std::move(warning));
   };
-  if (config.environment == Environment::production)
+  if (has_production_rules(config.environment)) {
     add(problem_of_database_tls(config.database.url, environment));
+    if (is_open_without_tls(config.server))
+      add("server.http_host = \"" + config.server.http_host +
+          "\" can be reached from other machines without TLS, so keys and payments travel as plain text. Set "
+          "server.tls_certificate and server.tls_key, or name the proxy that has TLS in "
+          "server.trusted_proxies.");
+  }
   add(problem_of_collector(config.telemetry, config.environment));
   for (const ConnectorConfig& c : config.connectors)
     if (const auto* type = find_type(types, c.type); type && type->warnings)

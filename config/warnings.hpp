@@ -12,6 +12,9 @@
 
 namespace settled {
 
+/// True if other machines reach the port by plain HTTP, and no proxy is named.
+bool is_open_without_tls(const ServerConfig& server);
+
 /// A sentence for each demand that is not met, with its remedy. `environment` is that of the process, without
 /// the file .env.
 std::vector<std::string> warnings(const Config& config, const std::vector<ConnectorSchema>& types,

@@ -23,9 +23,8 @@ std::string problem_of_bank_url(const std::string& url) {
 
 std::string problem_of_plain_http(const std::string& url, const std::string& who, Environment environment) {
   if (!url.starts_with("http://")) return {};
-  if (environment == Environment::production)
-    return "ENVIRONMENT=production refuses: " + who +
-           " reaches its bank by plain HTTP. Set url to https://….";
+  if (has_production_rules(environment))
+    return refused_in(environment, who + " reaches its bank by plain HTTP. Set url to https://….");
   if (!problem_of_bank_url(url).empty() || is_near(host_in(url))) return {};
   return who + ": url = \"" + url +
          "\" is plain HTTP to another machine. Write https://…; http:// is for a bank on this machine "

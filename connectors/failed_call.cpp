@@ -22,7 +22,7 @@ constexpr auto own_faults = std::to_array<OwnFault>({
     {"token_http_401", check_keys},
     {"token_http_403", check_keys},
     {"token_request", check_keys},
-    {"tls", "Check the url of this connector, and the certificates that this machine trusts"},
+    {"tls", "Check the url of this connector. If the bank has a private CA, name it in ca_file"},
     {"proxy_refused", "Check the proxy of this connector, and what the proxy allows"},
 });
 

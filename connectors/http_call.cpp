@@ -172,6 +172,10 @@ CURL* new_handle(const HttpClientSettings& settings) {
   set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L, "no headers of the proxy");
   set(CURLOPT_SSL_VERIFYPEER, 1L, "verify the certificate");
   set(CURLOPT_SSL_VERIFYHOST, 2L, "verify the host name");
+  if (!settings.ca_file.empty()) {
+    set(CURLOPT_CAINFO, settings.ca_file.c_str(), "authorities");
+    set(CURLOPT_CAPATH, static_cast<const char*>(nullptr), "no other authorities");
+  }
   set(CURLOPT_SSLVERSION, CURL_SSLVERSION_TLSv1_2, "TLS 1.2 or later");
   set(CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(settings.connect_max.count()), "connect time-out");
   set(CURLOPT_MAXAGE_CONN, static_cast<long>(settings.idle_max.count()), "age of kept connections");

@@ -227,11 +227,12 @@ void HttpClient::perform(HttpRequest request, Done done) {
 
 const HttpClientSettings& HttpClient::settings() const { return loop_->settings(); }
 
-std::shared_ptr<HttpClient> through_proxy(const std::shared_ptr<HttpClient>& direct,
-                                          const std::string& proxy) {
-  if (proxy.empty()) return direct;
-  auto settings = direct->settings();
+std::shared_ptr<HttpClient> client_with(const std::shared_ptr<HttpClient>& common, const std::string& proxy,
+                                        const std::string& ca_file) {
+  if (proxy.empty() && ca_file.empty()) return common;
+  auto settings = common->settings();
   settings.proxy = proxy;
+  settings.ca_file = ca_file;
   return std::make_shared<HttpClient>(settings);
 }
 }  // namespace settled

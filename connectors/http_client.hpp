@@ -41,6 +41,8 @@ struct HttpClientSettings {
   /// "http://proxy.example:3128": each call goes through a tunnel of this proxy. Empty: directly, whatever
   /// the environment says.
   std::string proxy = {};
+  /// A PEM file with the only authorities that may sign a server's certificate. Empty: the machine's.
+  std::string ca_file = {};
 };
 
 struct HttpRequest {
@@ -98,9 +100,9 @@ class HttpClient {
   std::unique_ptr<Loop> loop_;
 };
 
-/// A client like `direct`, with a thread of its own, whose calls go through the proxy. Without a proxy it is
-/// `direct` itself.
-std::shared_ptr<HttpClient> through_proxy(const std::shared_ptr<HttpClient>& direct,
-                                          const std::string& proxy);
+/// A client like `common`, with a thread of its own, for this proxy and these authorities. Without either it
+/// is `common` itself.
+std::shared_ptr<HttpClient> client_with(const std::shared_ptr<HttpClient>& common, const std::string& proxy,
+                                        const std::string& ca_file);
 
 }  // namespace settled

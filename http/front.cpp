@@ -206,6 +206,7 @@ void Front::start(FrontActors actors) {
   server.host = impl.settings.host;
   server.port = impl.settings.port;
   server.threads = impl.settings.threads;
+  server.access = impl.settings.access;
   server.limits = impl.settings.limits;
   server.upload_folder = impl.settings.upload_folder;
   server.body_max = [usual = impl.settings.limits.body_bytes, large = large_bodies(impl.settings.limits),

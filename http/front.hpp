@@ -4,6 +4,7 @@
 #include "api/front_actor.hpp"
 #include "http/gate.hpp"
 #include "http/ticket.hpp"
+#include "port/access.hpp"
 #include "port/limits.hpp"
 #include "text/time.hpp"
 
@@ -22,6 +23,7 @@ struct FrontSettings {
   std::string host = "127.0.0.1";
   std::uint16_t port = 8086;  // 0 picks a free one
   int threads = 2;
+  PortAccess access;
   HttpLimits limits;
   FrontLimits front_limits;
   GateRules gate;

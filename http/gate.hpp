@@ -14,9 +14,10 @@ namespace settled {
 
 struct GateRules {
   std::vector<ApiKey> keys;
-  bool first_clients_are_persons = true;  // those of `keys`; see KeyRing
-  bool metrics_open_on_loopback = false;  // development only
-  bool development = false;               // a browser on this machine is the first of `keys`
+  bool first_clients_are_persons = true;        // those of `keys`; see KeyRing
+  bool metrics_open_on_loopback = false;        // development only
+  bool development = false;                     // a browser on this machine is the first of `keys`
+  std::string_view environment = "production";  // its name, for clients
 };
 
 /// The header Host in two parts: "127.0.0.1" and "8086".

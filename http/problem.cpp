@@ -154,6 +154,7 @@ Response port_refusal(int status, Text detail, const Request* request) {
   problem.code = status == 413 || status == 431 ? Errc::body_too_large
                  : status == 503                ? Errc::overloaded
                  : status == 500                ? Errc::internal
+                 : status == 403                ? Errc::forbidden
                                                 : Errc::malformed_body;
   problem.status = status;
   const bool asks = request && (request->method == "GET" || request->method == "HEAD");

@@ -1,4 +1,4 @@
-// The only file in port/ that includes Boost.Beast.
+// With wire.hpp, the only file in port/ that includes Boost.Beast.
 //
 // A connection lives on one thread. Its coroutine, its timers and the answers that are posted to it all run
 // there, so nothing in it needs a lock.
@@ -10,19 +10,17 @@
 #include "port/head.hpp"
 #include "port/response_text.hpp"
 #include "port/trace.hpp"
+#include "port/wire.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/redirect_error.hpp>
-#include <boost/asio/write.hpp>
-#include <boost/beast/core/basic_stream.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/parser.hpp>
 
 #include <algorithm>
-#include <array>
 
 // With sanitizers, g++ 12 warns here without reason: it inlines only one half of the allocator of Asio's
 // coroutine frames.
@@ -34,7 +32,6 @@ namespace asio = boost::asio;
 namespace beast = boost::beast;
 namespace http = boost::beast::http;
 using asio::ip::tcp;
-using Stream = beast::basic_stream<tcp, PortExecutor>;
 using boost::system::error_code;
 
 // Keeps a body up to the parser's limit, or drops it as it arrives.
@@ -121,7 +118,8 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   PortTask<bool> write(Response response, bool keep_alive, bool with_body);
   PortTask<void> write_last(Response response, bool with_body);
   PortTask<void> run_stream(Response head);
-  PortTask<void> serve();
+  PortTask<bool> let_in(bool has_room);
+  PortTask<void> serve(bool has_room);
   void watch_for_close();
   Response refused(int status, Text detail, const Request* request = nullptr) const {
     return shared_->settings.refuse(status, std::move(detail), request);
@@ -147,7 +145,8 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   Loop& loop_;
   std::shared_ptr<PortShared> shared_;
   const HttpLimits& limits_;
-  Stream stream_;
+  Wire::Stream stream_;
+  Wire wire_{stream_};
   beast::flat_buffer buffer_;
   PortTimer wake_;
   std::string peer_;
@@ -167,7 +166,7 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
 PortTask<bool> Connection::read_more(std::size_t most) {
   error_code ec;
   const auto room = buffer_.prepare(std::min(most, buffer_.max_size() - buffer_.size()));
-  const auto n = co_await stream_.async_read_some(room, asio::redirect_error(use_task, ec));
+  const auto n = co_await wire_.read_some(room, ec);
   buffer_.commit(n);
   co_return !ec && n > 0;
 }
@@ -212,17 +211,11 @@ PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBod
 }
 
 PortTask<bool> Connection::write(Response response, bool keep_alive, bool with_body) {
-  auto text = head_text(response, request_id_, keep_alive, true);
+  const auto text = head_text(response, request_id_, keep_alive, true);
   if (!with_body) response.body.clear();
   error_code ec;
   stream_.expires_after(limits_.write_max);
-  if (response.body.size() < 65536) {
-    text += response.body;
-    co_await asio::async_write(stream_, asio::buffer(text), asio::redirect_error(use_task, ec));
-  } else {
-    const std::array parts{asio::buffer(text), asio::buffer(response.body)};
-    co_await asio::async_write(stream_, parts, asio::redirect_error(use_task, ec));
-  }
+  co_await wire_.write(text, response.body, ec);
   co_return !ec;
 }
 
@@ -231,6 +224,7 @@ PortTask<bool> Connection::write(Response response, bool keep_alive, bool with_b
 // lose the answer.
 PortTask<void> Connection::write_last(Response response, bool with_body) {
   if (!co_await write(std::move(response), false, with_body)) co_return;
+  co_await wire_.end_tls();
   error_code ignored;
   stream_.socket().shutdown(PortSocket::shutdown_send, ignored);
   stream_.expires_after(limits_.linger_max);
@@ -338,8 +332,7 @@ PortTask<bool> Connection::serve_one() {
     if (waits) {
       error_code ec;
       stream_.expires_after(limits_.write_max);
-      co_await asio::async_write(stream_, asio::buffer("HTTP/1.1 100 Continue\r\n\r\n", 25),
-                                 asio::redirect_error(use_task, ec));
+      co_await wire_.write("HTTP/1.1 100 Continue\r\n\r\n", "", ec);
       if (ec) co_return false;
     }
     body.discard = screened.has_value();
@@ -386,7 +379,7 @@ PortTask<void> Connection::run_stream(Response head) {
   std::size_t counted = 0;
   while (!abandoned_ && !loop_.stopping) {
     stream_.expires_after(limits_.write_max);
-    co_await asio::async_write(stream_, asio::buffer(text), asio::redirect_error(use_task, ec));
+    co_await wire_.write(text, "", ec);
     if (ec) break;
     if (counted > 0) sink->wrote(counted);
     while ((text = sink->take()).empty() && !sink->closed() && !abandoned_ && !loop_.stopping) {
@@ -397,12 +390,36 @@ PortTask<void> Connection::run_stream(Response head) {
     counted = text.size();
     if (text.empty() || sink->closed()) break;
   }
-  if (ec != beast::error::timeout && !sink->cut())
-    stream_.socket().set_option(asio::socket_base::linger(false, 0), ec);
+  const bool in_order = ec != beast::error::timeout && !sink->cut();
+  if (in_order) stream_.socket().set_option(asio::socket_base::linger(false, 0), ec);
   sink->finish();
+  stream_.expires_after(limits_.linger_max);
+  if (in_order) co_await wire_.end_tls();
 }
 
-PortTask<void> Connection::serve() {
+// All that comes before the first request. Returns false to end the connection.
+PortTask<bool> Connection::let_in(bool has_room) {
+  const PortAccess& access = shared_->settings.access;
+  std::optional<Response> refusal;
+  if (access.tls) {
+    if (has_room) has_request(false);  // a client that never ends its handshake gives way, too
+    idle_ = true;
+    stream_.expires_after(limits_.head_max);
+    const auto context = access.tls();
+    const auto handshake = co_await wire_.begin_tls(context);
+    idle_ = false;
+    if (handshake == Wire::Handshake::failed) co_return false;
+    if (handshake == Wire::Handshake::plain_http) refusal = refused(400, say("http_wants_tls"));
+  }
+  if (!has_room) refusal = refused(503, say("http_full"));
+  if (access.admits && !access.admits(peer_)) refusal = refused(403, say("http_not_a_proxy", peer_));
+  if (!refusal) co_return true;
+  request_id_ = make_request_id();
+  co_await write_last(std::move(*refusal), true);
+  co_return false;
+}
+
+PortTask<void> Connection::serve(bool has_room) {
   error_code ec;
   stream_.socket().set_option(tcp::no_delay(true), ec);
   if (const auto peer = stream_.socket().remote_endpoint(ec); !ec) {
@@ -417,7 +434,8 @@ PortTask<void> Connection::serve() {
         shared->waiting.gone();
     });
   };
-  for (bool open = true; open && !loop_.stopping;) {
+  bool open = co_await let_in(has_room);
+  while (open && !loop_.stopping) {
     has_request(false);
     if (buffer_.size() == 0) {
       if (buffer_.capacity() > 8192) buffer_.shrink_to_fit();
@@ -434,13 +452,8 @@ PortTask<void> Connection::serve() {
 PortTask<void> Connection::run([[maybe_unused]] std::shared_ptr<Connection> self, bool full) {
   loop_.connections.insert(this);
   try {
-    if (full && !shared_->waiting.make_room()) {
-      request_id_ = make_request_id();
-      auto answer = refused(503, say("http_full"));
-      co_await write_last(std::move(answer), true);
-    } else {
-      co_await serve();
-    }
+    const bool has_room = !full || shared_->waiting.make_room();
+    co_await serve(has_room);
   } catch (const std::exception&) {
     // Out of memory, for example: only this connection ends.
   }

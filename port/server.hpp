@@ -1,6 +1,7 @@
 // The public port: Boost.Beast, with one coroutine per connection on a few threads. No thread waits for a
 // handler. The handler answers through its Responder when it is ready.
 #pragma once
+#include "port/access.hpp"
 #include "port/exchange.hpp"
 #include "port/limits.hpp"
 #include "port/response_text.hpp"
@@ -19,6 +20,7 @@ struct ServerSettings {
   std::string host = "127.0.0.1";
   std::uint16_t port = 0;  // 0 picks a free one
   int threads = 2;
+  PortAccess access;
   HttpLimits limits;
   /// For the large bodies of requests that take a file.
   std::string upload_folder = "/tmp";

@@ -4,10 +4,13 @@
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
+#include <fstream>
 #include <grp.h>
+#include <iterator>
 #include <pwd.h>
 #include <signal.h>
 #include <stdexcept>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -123,6 +126,14 @@ std::optional<UnixUser> unix_user(const std::string& name) {
   return UnixUser{found->pw_uid, found->pw_gid, name};
 }
 
+std::string name_of_user(uid_t uid) {
+  std::array<char, 4096> buffer{};
+  passwd entry{};
+  passwd* found = nullptr;
+  ::getpwuid_r(uid, &entry, buffer.data(), buffer.size(), &found);
+  return found ? found->pw_name : std::to_string(uid);
+}
+
 pid_t spawn_child(const ChildSpec& spec) {
   auto arguments = pointers(spec.command);
   auto environment = pointers(spec.environment);
@@ -150,6 +161,31 @@ pid_t spawn_child(const ChildSpec& spec) {
   }
   fail("cannot start " + spec.command.front() + " (" + steps.at(static_cast<std::size_t>(failure.step)) + ")",
        failure.error);
+}
+
+ChildRun run_to_end(ChildSpec spec) {
+  // In memory, because the child may have to say that the disk is full.
+  const Descriptor output(::memfd_create("output", MFD_CLOEXEC));
+  if (output.get() < 0) fail("cannot start " + spec.command.front(), errno);
+  spec.log = "/proc/self/fd/" + std::to_string(output.get());
+  const pid_t child = spawn_child(spec);
+  int status = 0;
+  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
+  }
+  std::ifstream in(spec.log);
+  ChildRun run{WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status),
+               {std::istreambuf_iterator<char>(in), {}}};
+  if (WIFSIGNALED(status)) run.said += spec.command.front() + ' ' + describe_end(status);
+  while (run.said.ends_with('\n')) run.said.pop_back();
+  return run;
+}
+
+std::vector<std::string> libpq_variables() {
+  std::vector<std::string> all;
+  for (char** at = environ; *at; ++at)
+    if (const std::string_view one = *at; one.starts_with("PG") || one.starts_with("HOME="))
+      all.emplace_back(one);
+  return all;
 }
 
 std::optional<int> child_ended(pid_t child) {

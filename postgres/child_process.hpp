@@ -15,6 +15,8 @@ struct UnixUser {
 };
 /// Returns nullopt if the machine has no such user.
 std::optional<UnixUser> unix_user(const std::string& name);
+/// The name of the user, or the number if it has none.
+std::string name_of_user(uid_t uid);
 
 /// The path at which a child finds the folder `door` of its ChildSpec.
 inline constexpr const char* child_door = "/proc/self/fd/3";
@@ -36,6 +38,16 @@ struct ChildSpec {
 /// REQUIRES: the calling thread lives as long as the child is needed. The kernel sends `death_signal` when
 /// the thread that forked ends, not when the process ends.
 pid_t spawn_child(const ChildSpec& spec);
+
+struct ChildRun {
+  int code = 0;      // its exit code, or 128 and the signal that ended it
+  std::string said;  // on both streams, without the last line end; and the signal, if there was one
+};
+/// Starts the program as `spawn_child` does, and waits for its end. The spec's `log` is not used.
+ChildRun run_to_end(ChildSpec spec);
+
+/// The variables of this process that libpq reads, such as PGSSLMODE and HOME, as "NAME=value".
+std::vector<std::string> libpq_variables();
 
 /// Returns the wait status of a child that has ended, or nullopt while it runs.
 std::optional<int> child_ended(pid_t child);

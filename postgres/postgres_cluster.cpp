@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <cerrno>
 #include <charconv>
+#include <cstdlib>
 #include <cstring>
 #include <fcntl.h>
 #include <fstream>
 #include <iterator>
 #include <signal.h>
+#include <sstream>
 #include <stdexcept>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -38,6 +40,17 @@ bool usable(const fs::path& bin) {
   return ::access((bin / "initdb").c_str(), X_OK) == 0 && ::access((bin / "postgres").c_str(), X_OK) == 0;
 }
 
+/// Each with the folder of its programs, the oldest first.
+std::vector<std::pair<int, fs::path>> debians_versions() {
+  std::vector<std::pair<int, fs::path>> found;
+  std::error_code ignored;
+  for (const auto& entry : fs::directory_iterator("/usr/lib/postgresql", ignored))
+    if (const auto version = number_in<int>(entry.path().filename().string()))
+      found.emplace_back(*version, entry.path() / "bin");
+  std::sort(found.begin(), found.end());
+  return found;
+}
+
 }  // namespace
 
 ClusterPaths cluster_paths(const fs::path& data_dir) {
@@ -57,18 +70,41 @@ ClusterPaths cluster_paths(const fs::path& data_dir) {
   return paths;
 }
 
+std::string why_not_our_folder(const fs::path& data_dir) {
+  struct stat is {};
+  const bool used = ::stat((data_dir / "settled.lock").c_str(), &is) == 0;
+  if (!used && (::stat(data_dir.c_str(), &is) != 0 || ::access(data_dir.c_str(), W_OK | X_OK) == 0))
+    return {};
+  if (is.st_uid == ::geteuid()) return {};
+  const auto owner = name_of_user(is.st_uid);
+  return "the data folder " + data_dir.string() + " belongs to the user " + owner +
+         ". Nothing was touched. Run this as that user (sudo -u " + owner +
+         " …), or choose another --data-dir.";
+}
+
+fs::path find_postgres_client(const std::string& program, int server_major) {
+  for (const auto& [version, bin] : debians_versions())
+    if (version >= server_major && ::access((bin / program).c_str(), X_OK) == 0) return bin / program;
+  const char* path = std::getenv("PATH");
+  std::istringstream folders(path ? path : "");
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    std::error_code missing;
+    // Debian's pg_wrapper only leads to those above.
+    const auto found = fs::canonical(fs::path(folder) / program, missing);
+    if (!missing && found.filename() == program) return found;
+  }
+  const auto major = std::to_string(server_major);
+  throw std::runtime_error("The server is PostgreSQL " + major + ", and this machine has no " + program +
+                           " that is as new. Install postgresql-client-" + major + '.');
+}
+
 fs::path find_postgres(const fs::path& preferred, std::optional<int> major) {
   if (!preferred.empty()) {
     if (usable(preferred)) return preferred;
     throw std::runtime_error("no initdb and postgres in " + preferred.string());
   }
-  std::vector<std::pair<int, fs::path>> found;
-  std::error_code ignored;
-  for (const auto& entry : fs::directory_iterator("/usr/lib/postgresql", ignored)) {
-    auto version = number_in<int>(entry.path().filename().string());
-    if (version && usable(entry.path() / "bin")) found.emplace_back(*version, entry.path() / "bin");
-  }
-  std::sort(found.begin(), found.end());
+  auto found = debians_versions();
+  std::erase_if(found, [](const auto& one) { return !usable(one.second); });
   if (found.empty())
     throw std::runtime_error(
         "PostgreSQL is not installed: no initdb in /usr/lib/postgresql/*/bin. Install it (apt-get install "

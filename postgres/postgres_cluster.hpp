@@ -32,6 +32,15 @@ ClusterPaths cluster_paths(const std::filesystem::path& data_dir);
 /// std::runtime_error.
 void make_private(const std::filesystem::path& folder, const std::optional<UnixUser>& owner);
 
+/// Why this process must not work in the data folder, with the remedy: another user's settled works there, or
+/// only that user may write it. Empty: it may. Root may not either, because its files would lock that user
+/// out.
+std::string why_not_our_folder(const std::filesystem::path& data_dir);
+
+/// Returns a client such as pg_dump that can work with a server of this version: the oldest such one of
+/// Debian, or else that on the PATH. Throws std::runtime_error that says what to install.
+std::filesystem::path find_postgres_client(const std::string& program, int server_major);
+
 /// Returns the folder with initdb and postgres: `preferred` if it is given, otherwise Debian's folder.
 /// `major` is the version that made an existing cluster; without it, the newest version is taken. Throws
 /// std::runtime_error that says what to install.

@@ -13,9 +13,11 @@ void BooksGuard::look_for_older_books(const std::string& database_url, const std
   const auto seen = high_water_->seen();
   const auto stands = high_water_->quarantine();
   std::string ignored;  // why the setting has no effect
-  if (books.last_event < seen.number ||
+  // This folder has not seen the end of the lost ledger, which may have gone further than the copy.
+  const bool unseen = books.restored && books.last_event > seen.number;
+  if (unseen || books.last_event < seen.number ||
       (seen.hash != Digest{} && !has_event(database_url, seen.number, seen.hash))) {
-    high_water_->begin_quarantine(quarantine_of(books.last_event, books.last_event_at));
+    high_water_->begin_quarantine(quarantine_of(books.last_event, books.last_event_at, unseen));
     high_water_->go_back_to({books.last_event, books.last_hash});
     ignored = "the quarantine has only begun with this start";
   } else if (!stands) {
@@ -38,12 +40,12 @@ void BooksGuard::look_for_older_books(const std::string& database_url, const std
   records_seen_ = std::make_unique<RecordsSeen>(data_dir, books.id, quarantined());
 }
 
-Quarantine BooksGuard::quarantine_of(std::int64_t last_event, Micros last_event_at) const {
+Quarantine BooksGuard::quarantine_of(std::int64_t last_event, Micros last_event_at, bool unseen) const {
   const auto number = std::to_string(last_event), seen = std::to_string(high_water_->seen().number);
   const bool ends_earlier = last_event < high_water_->seen().number;
-  const auto found = ends_earlier
-                         ? "the database ends with event " + number + ", this node has seen event " + seen
-                         : "event " + seen + " of the database is not the one that this node has seen";
+  auto found = ends_earlier ? "the database ends with event " + number + ", this node has seen event " + seen
+                            : "event " + seen + " of the database is not the one that this node has seen";
+  if (unseen) found = "this data folder does not know how far the ledger had come";
   std::string period = "after the backup";
   if (ends_earlier && last_event_at != 0) {
     period = "after " + rfc3339(last_event_at);

@@ -84,7 +84,8 @@ class BooksGuard {
 
  private:
   /// The quarantine for an older ledger that ends with this event, at this time. 0: the time is not known.
-  Quarantine quarantine_of(std::int64_t last_event, Micros last_event_at = 0) const;
+  /// `unseen`: it is a restored copy that goes further than what this node has seen.
+  Quarantine quarantine_of(std::int64_t last_event, Micros last_event_at = 0, bool unseen = false) const;
 
   Told told_;
   std::optional<std::int64_t> lift_quarantine_;  // the setting

@@ -15,6 +15,7 @@ void write_endpoint(const std::filesystem::path& data_dir, const Endpoint& endpo
     return text.empty() ? nlohmann::json() : nlohmann::json(text);
   };
   const auto text = nlohmann::json{{"http", endpoint.http},
+                                   {"certificate", or_null(endpoint.certificate)},
                                    {"grpc", nullptr},
                                    {"sandbox", or_null(endpoint.sandbox)},
                                    {"database_url", or_null(endpoint.database_url)},

@@ -47,7 +47,7 @@ std::function<Text(const std::string&)> listed_in(const std::shared_ptr<const Po
 }
 
 std::function<std::int64_t(Currency)> daily_max(const FundingLimits& sums, Environment environment) {
-  return [sums, otherwise = environment == Environment::production ? 0 : largest_balance](Currency currency) {
+  return [sums, otherwise = has_production_rules(environment) ? 0 : largest_balance](Currency currency) {
     const auto at = sums.find(currency);
     return at != sums.end() ? at->second : otherwise;
   };

@@ -56,4 +56,21 @@ std::string port_holder(std::uint16_t port) {
   }
   return "another process";
 }
+
+std::string port_address(const ServerConfig& server, std::uint16_t port) {
+  const auto& host = server.http_host;
+  return (host.find(':') == std::string::npos ? host : '[' + host + ']') + ':' + std::to_string(port);
+}
+
+std::string why_no_port(const ServerConfig& server, const std::error_code& why) {
+  const auto at = port_address(server, server.http_port);
+  if (why == std::errc::address_in_use)
+    return at + " is taken by " + port_holder(server.http_port) + ". Stop it or use --http-port 0.";
+  if (why == std::errc::permission_denied)
+    return at + " may not be opened by this user. Use a port from 1024 on, such as --http-port 8086.";
+  if (why == std::errc::address_not_available)
+    return at + " cannot be opened: server.http_host is not an address of this machine.";
+  return at + " cannot be opened: " + why.message() + ". Use another one, or --http-port 0.";
+}
+
 }  // namespace settled

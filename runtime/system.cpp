@@ -6,12 +6,14 @@
 #include "storage/migrate.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "telemetry/log.hpp"
+#include "telemetry/version.hpp"
 
 #include <caf/scoped_actor.hpp>
 
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 
 namespace settled {
 namespace {
@@ -35,8 +37,12 @@ std::string sandbox_key(const fs::path& folder) {
 }  // namespace
 
 void System::Impl::start_log() {
+  std::function<void(std::string_view)> to;
+  if (config.log.to == LogStream::out) to = [](std::string_view line) { std::cout << line << std::endl; };
   open_log(config.log.format == LogFormat::json ? LogShape::json : LogShape::text,
-           static_cast<LogSeverity>(config.log.level));
+           static_cast<LogSeverity>(config.log.level), to);
+  log_info("starting", {{"version", this_build.version}, {"commit", this_build.commit}});
+  metrics.build(this_build.version, this_build.commit, this_build.schema);
 }
 
 void System::Impl::start_traces() {
@@ -110,8 +116,11 @@ void System::start() {
   it.start_traces();
   const fs::path data_dir = it.config.storage.data_dir;
   try {
+    if (const auto why = why_not_our_folder(data_dir); !why.empty())
+      throw StartFailure(exit_cannot_create, why);
     it.data_folder = std::make_unique<DataFolder>(data_dir);
     remove_endpoint(data_dir);  // left by a killed process; a running one would hold the folder's lock
+    it.take_certificate();
     it.start_database();
     it.start_sandbox();
     it.actors = std::make_unique<caf::actor_system>(it.actor_config);
@@ -131,6 +140,7 @@ void System::start() {
     write_endpoint(data_dir,
                    {.http = it.http_url(),
                     .sandbox = it.sandbox ? it.sandbox->url() : "",
+                    .certificate = it.certificate ? it.certificate->shown_file() : "",
                     .database_url = development ? it.database_url : without_password(it.database_url),
                     .api_key = development ? it.api_key : "",
                     .approver_key = development ? it.approver_key : ""});

@@ -52,7 +52,7 @@ void System::Impl::start_ledger() {
                          .keep_waiting = [this] { return !ending.load(); },
                          // Another process writes to the ledger now, so our state in memory may be wrong.
                          .on_fenced = [this](const std::string& why) { books.lose(why); }};
-  const bool production = config.environment == Environment::production;
+  const bool production = has_production_rules(config.environment);
   house_policy = std::make_shared<const Policy>(policy_of(config));
   LedgerWriterSettings settings{
       .make_store = [store] { return make_pg_ledger_store(store); },
@@ -184,6 +184,7 @@ void System::Impl::start_figures() {
           [this, connectors] {
             for (const auto& connector : connectors)
               metrics.held(connector, !holds.why_held(connector).empty());
+            if (certificate) certificate->look();
             std::error_code unreadable;
             const auto disk = std::filesystem::space(config.storage.data_dir, unreadable);
             if (!unreadable)

@@ -61,7 +61,7 @@ BulkDeskActor System::Impl::start_bulk() {
                  [settings = BulkRecorderSettings{store, ledger}](caf::event_based_actor* self) {
                    return caf::actor_cast<caf::actor>(self->spawn(bulk_recorder, settings));
                  }));
-  const bool production = config.environment == Environment::production;
+  const bool production = has_production_rules(config.environment);
   BulkDeskSettings settings{
       .store = store,
       .answers = start_store("bulk_answers"),

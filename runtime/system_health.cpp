@@ -28,6 +28,7 @@ HealthActor System::Impl::start_health() {
       .parked_actors = [this] { return tree.parked(); },
       .clock = clock,
       .ending = [this] { return ending.load(); }};
+  if (certificate) sources.certificate = [this] { return certificate->health(clock()); };
   for (const Rail& rail : rails)
     if (rail.breaker) sources.rails.push_back(rail.breaker);
   return caf::actor_cast<HealthActor>(supervised(ActorKind::health, [sources](caf::event_based_actor* self) {

@@ -31,7 +31,7 @@ HubDeskActor System::Impl::start_hub() {
                           .ledger_url = config.hub.ledger_url,
                           .token = config.hub.token.reveal(),
                           .on_call = [this](const CallRecord& call) { tell_call(call); }},
-      http_client);
+      client_with(http_client, "", config.hub.ca_file));
   const auto key = config.security.secret_key.empty()
                        ? development_api_key(config.storage.data_dir, "secret_key")
                        : config.security.secret_key;

@@ -17,6 +17,7 @@
 #include "runtime/last_proof.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/policy.hpp"
+#include "runtime/port_certificate.hpp"
 #include "runtime/rail_board.hpp"
 #include "runtime/sandbox_child.hpp"
 #include "runtime/supervisor.hpp"
@@ -76,6 +77,7 @@ struct System::Impl {
   std::atomic<int> exit_code{0};
 
   std::unique_ptr<DataFolder> data_folder;
+  std::unique_ptr<PortCertificate> certificate;  // none: plain HTTP
   std::unique_ptr<PrivatePostgres> postgres;
   std::string database_url;
   std::unique_ptr<SandboxChild> sandbox;
@@ -156,6 +158,7 @@ struct System::Impl {
   std::int64_t payments_per_second(const WalletRail& rail) const;
 
   // The port.
+  void take_certificate();
   void make_front();
   /// Runs on a thread of the port, so it must not wait. Values from the database were read before, by
   /// FIGURES.

@@ -1,4 +1,6 @@
+#include "config/address.hpp"
 #include "config/load.hpp"
+#include "config/places.hpp"
 #include "runtime/port_holder.hpp"
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
@@ -8,21 +10,22 @@
 
 namespace settled {
 namespace {
-/// "127.0.0.1:8086", "[::1]:8086".
-std::string address(const ServerConfig& server, std::uint16_t port) {
-  const auto& host = server.http_host;
-  return (host.find(':') == std::string::npos ? host : '[' + host + ']') + ':' + std::to_string(port);
+PortAccess access_to(const ServerConfig& server, const PortCertificate* certificate) {
+  PortAccess access;
+  if (certificate) access.tls = [certificate] { return certificate->now().context; };
+  if (server.trusted_proxies.empty()) return access;
+  auto proxies = server.trusted_proxies;
+  proxies.insert(proxies.end(), {"127.0.0.0/8", "::1"});  // this machine
+  access.admits = [proxies](const std::string& peer) {
+    return std::ranges::any_of(proxies, [&](const auto& proxy) { return is_in_network(peer, proxy); });
+  };
+  return access;
 }
 
-std::string no_port(const ServerConfig& server, const std::error_code& why) {
-  const auto at = address(server, server.http_port);
-  if (why == std::errc::address_in_use)
-    return at + " is taken by " + port_holder(server.http_port) + ". Stop it or use --http-port 0.";
-  if (why == std::errc::permission_denied)
-    return at + " may not be opened by this user. Use a port from 1024 on, such as --http-port 8086.";
-  if (why == std::errc::address_not_available)
-    return at + " cannot be opened: server.http_host is not an address of this machine.";
-  return at + " cannot be opened: " + why.message() + ". Use another one, or --http-port 0.";
+/// A build has its pages beside the program.
+std::filesystem::path pages_folder(const std::filesystem::path& programs) {
+  const auto installed = share_folder(programs) / "pages";
+  return std::filesystem::exists(installed) ? installed : programs / "pages";
 }
 
 std::vector<ApiKey> configured_keys(const std::string& api_key, const std::string& approver_key) {
@@ -32,6 +35,11 @@ std::vector<ApiKey> configured_keys(const std::string& api_key, const std::strin
 }
 }  // namespace
 
+void System::Impl::take_certificate() {
+  if (!config.server.tls.certificate.empty())
+    certificate = std::make_unique<PortCertificate>(config.server.tls, config.storage.data_dir);
+}
+
 void System::Impl::open_port() {
   hub = start_hub();
   try {
@@ -39,7 +47,7 @@ void System::Impl::open_port() {
                   hub, start_bulk(), start_supervisor()});
     own_url.set(http_url());
   } catch (const std::system_error& e) {
-    throw StartFailure(exit_unavailable, no_port(config.server, e.code()));
+    throw StartFailure(exit_unavailable, why_no_port(config.server, e.code()));
   }
 }
 
@@ -59,11 +67,13 @@ void System::Impl::make_front() {
       .host = config.server.http_host,
       .port = config.server.http_port,
       .threads = config.server.http_threads,
+      .access = access_to(config.server, certificate.get()),
       .gate = {.keys = configured_keys(api_key, approver_key),
                .first_clients_are_persons = development,
                .metrics_open_on_loopback = development,
-               .development = development},
-      .pages_folder = std::filesystem::path(program_dir) / "pages",
+               .development = development,
+               .environment = to_string(config.environment)},
+      .pages_folder = pages_folder(program_dir),
       .upload_folder = config.storage.data_dir,
       .metrics_text = [this] { return exposition(); },
       .on_request =
@@ -86,8 +96,12 @@ void System::Impl::make_front() {
 
 std::string System::Impl::exposition() {
   metrics.queue_depth(front->pending());
+  if (certificate)
+    metrics.certificate_ends(static_cast<double>(certificate->now().certificate.ends_at) / 1e6);
   return metrics.expose();
 }
 
-std::string System::Impl::http_url() const { return "http://" + address(config.server, front->port()); }
+std::string System::Impl::http_url() const {
+  return (certificate ? "https://" : "http://") + port_address(config.server, front->port());
+}
 }  // namespace settled

@@ -104,7 +104,7 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                                       .send_max = c.send_timeout,
                                       .inquiry_max = c.inquiry_timeout,
                                       .capability = promised,
-                                      .http = through_proxy(http_client, c.proxy.reveal()),
+                                      .http = client_with(http_client, c.proxy.reveal(), c.ca_file),
                                       .on_call = [this](const CallRecord& call) { tell_call(call); },
                                       .callback_url = ours ? own_callback_url() : nullptr});
   const auto connector_actor = caf::actor_cast<ConnectorActor>(supervised(

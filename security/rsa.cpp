@@ -1,25 +1,18 @@
 #include "security/rsa.hpp"
 
+#include "security/openssl_owner.hpp"
 #include "text/encoding/base64.hpp"
 
 #include <openssl/evp.h>
 #include <openssl/rsa.h>
 #include <openssl/x509.h>
 
-#include <memory>
 #include <stdexcept>
 
 namespace settled {
 namespace {
-template <auto release>
-struct Release {
-  template <class T>
-  void operator()(T* one) const {
-    release(one);
-  }
-};
-using Key = std::unique_ptr<EVP_PKEY, Release<EVP_PKEY_free>>;
-using Context = std::unique_ptr<EVP_PKEY_CTX, Release<EVP_PKEY_CTX_free>>;
+using Key = OpensslOwner<EVP_PKEY, EVP_PKEY_free>;
+using Context = OpensslOwner<EVP_PKEY_CTX, EVP_PKEY_CTX_free>;
 
 Key key_from(std::string_view text) {
   const auto der = bytes_from_base64(text);

@@ -7,10 +7,16 @@
 #include <algorithm>
 
 namespace settled {
+namespace {
+constexpr std::string_view just_restored =
+    "This is a restored backup, and settled has not started on it yet.";
+}  // namespace
+
 Installation read_installation(const std::string& database_url) {
   const auto db = pg_connect(database_url);
   pqxx::work tx(*db);
-  Installation books{.id = tx.exec1("select id::text from installation")[0].c_str()};
+  const auto row = tx.exec1("select id::text, quarantine from installation");
+  Installation books{.id = row[0].c_str(), .restored = row[1].c_str() == just_restored};
   for (const auto& writer : tx.exec("select last_seq, last_hash from ledger_writers where writer = 0")) {
     books.last_event = writer[0].as<std::int64_t>();
     const pqxx::binarystring hash(writer[1]);
@@ -35,5 +41,9 @@ void note_quarantine(const std::string& database_url, const std::string& why) {
   const auto db = pg_connect(database_url);
   pqxx::nontransaction(*db).exec_params("update installation set quarantine = $1 where quarantine <> $1",
                                         why);
+}
+
+void note_restore(const std::string& database_url) {
+  note_quarantine(database_url, std::string(just_restored));
 }
 }  // namespace settled

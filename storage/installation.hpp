@@ -12,6 +12,7 @@ struct Installation {
   std::int64_t last_event = 0;  // of the writer's event stream
   Digest last_hash{};
   Micros last_event_at = 0;
+  bool restored = false;  // `note_restore` was called, and no settled has started on it since
 };
 /// All functions throw what libpqxx throws.
 Installation read_installation(const std::string& database_url);
@@ -19,4 +20,6 @@ Installation read_installation(const std::string& database_url);
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash);
 /// Lets `verify` know of a quarantine. An empty `why`: there is none. REQUIRES: this process owns the ledger.
 void note_quarantine(const std::string& database_url, const std::string& why);
+/// Marks a restored copy, so that even a settled with a new data folder knows what it is.
+void note_restore(const std::string& database_url);
 }  // namespace settled

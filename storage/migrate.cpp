@@ -17,15 +17,6 @@ namespace settled {
 namespace {
 constexpr long lock_key = 0x5E77'1ED0;  // ours among the database's advisory locks
 
-/// Elsewhere PostgreSQL would give back other bytes than it was given, and the chain of events breaks.
-void check_encoding(pqxx::nontransaction& session) {
-  const std::string encoding = session.exec1("show server_encoding")[0].c_str();
-  if (encoding == "UTF8") return;
-  throw UnsuitableDatabase("database.url names a database in the encoding " + encoding +
-                           "; settled needs UTF8. Nothing was changed. Make another one: create database … "
-                           "encoding 'UTF8' template template0.");
-}
-
 /// The names of the migrations that a database has, by their numbers.
 using AppliedMigrations = std::map<int, std::string>;
 
@@ -56,9 +47,10 @@ std::vector<MigrationFile> migrations_after(const AppliedMigrations& applied) {
   if (applied.empty()) return {known.begin(), known.end()};
   const int newest = applied.rbegin()->first, oldest = former.front().number - 1;
   if (newest > known.back().number)
-    throw std::runtime_error("the database has schema " + std::to_string(newest) +
-                             ", this program knows up to " + std::to_string(known.back().number) +
-                             ": start a newer settled");
+    throw std::runtime_error(
+        "the database has schema " + std::to_string(newest) + ", this program knows up to " +
+        std::to_string(known.back().number) +
+        ". Nothing was changed: start a newer settled, or restore a backup from before the upgrade.");
   if (newest < oldest)
     throw UnsuitableDatabase("The database has schema " + std::to_string(newest) +
                              ", which no release has. This version opens schema " + std::to_string(oldest) +
@@ -93,11 +85,20 @@ void check_server_version(int version) {
                            " or later. Nothing was changed. Upgrade the server.");
 }
 
+// In another encoding, PostgreSQL would give back other bytes than it was given, and the chain of events
+// breaks.
+void check_server_encoding(const std::string& encoding) {
+  if (encoding == "UTF8") return;
+  throw UnsuitableDatabase("database.url names a database in the encoding " + encoding +
+                           "; settled needs UTF8. Nothing was changed. Make another one: create database … "
+                           "encoding 'UTF8' template template0.");
+}
+
 int migrate(const std::string& database_url) {
   const auto db = pg_connect_plainly(database_url);
   check_server_version(PQserverVersion(db->handle()));
   pqxx::nontransaction session(*db);
-  check_encoding(session);
+  check_server_encoding(session.exec1("show server_encoding")[0].c_str());
   // The role may have a limit. But a migration may write a large table anew, here or in another starter.
   session.exec("set statement_timeout = 0");
   session.exec("select pg_advisory_lock(" + std::to_string(lock_key) + ")");

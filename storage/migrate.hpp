@@ -20,4 +20,6 @@ int migrate(const std::string& database_url);
 
 /// Throws UnsuitableDatabase if this PostgreSQL is too old. `version` is as the server gives it: 150008.
 void check_server_version(int version);
+/// The same if the database's encoding is not UTF8.
+void check_server_encoding(const std::string& encoding);
 }  // namespace settled

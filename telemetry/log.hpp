@@ -28,7 +28,7 @@ enum class LogShape : std::uint8_t { text, json };
 enum class LogSeverity : std::uint8_t { debug, info, warning, error };
 
 /// Sets up the log. Must be called at most once, before other threads log. Without this call, text from info
-/// upwards goes to stderr. `to` is for tests: it gets the finished lines without their line end, in place of
+/// upwards goes to stderr. `to` gets the finished lines without their line end, one at a time, in place of
 /// stderr.
 void open_log(LogShape shape, LogSeverity least, std::function<void(std::string_view)> to = {});
 

@@ -160,7 +160,7 @@ struct Metrics::Impl {
   using Gauges = Children<prometheus::Gauge, n>;
 
   prometheus::Family<prometheus::Gauge>& build_info =
-      gauges("settled_build_info", "Version and revision; always 1");
+      gauges("settled_build_info", "Version, commit and schema; always 1");
   prometheus::Gauge& ready = gauges("settled_ready", "1 while requests are taken").Add({});
 
   Counters<3> payments{counters("settled_payments_total", "Payments over operators of wallets that ended"),
@@ -217,6 +217,8 @@ struct Metrics::Impl {
   prometheus::Gauge& books_check_seconds =
       gauges("settled_books_check_seconds", "How long the last check of the books took").Add({});
   prometheus::Gauge& database_up = gauges("settled_database_up", "1 while the database answers").Add({});
+  prometheus::Family<prometheus::Gauge>& certificate_ends =
+      gauges("settled_certificate_expiry_timestamp_seconds", "When the certificate of the port ends");
   prometheus::Gauge& disk_free =
       gauges("settled_disk_free_bytes", "Free space on the disk that has the data folder").Add({});
   prometheus::Gauge& disk_size =
@@ -271,8 +273,12 @@ std::string Metrics::expose() const {
   return out.str();
 }
 
-void Metrics::build(std::string_view version, std::string_view revision) {
-  impl_->build_info.Add({{"version", std::string(version)}, {"revision", std::string(revision)}}).Set(1);
+void Metrics::build(std::string_view version, std::string_view commit, int schema) {
+  impl_->build_info
+      .Add({{"version", std::string(version)},
+            {"commit", std::string(commit)},
+            {"schema", std::to_string(schema)}})
+      .Set(1);
 }
 
 void Metrics::sends_stopped(bool is) { impl_->sends_stopped.Set(is ? 1 : 0); }
@@ -322,6 +328,8 @@ void Metrics::books_checked(double at, double seconds) {
   impl_->books_check_seconds.Set(seconds);
 }
 void Metrics::database_up(bool is) { impl_->database_up.Set(is ? 1 : 0); }
+void Metrics::certificate_ends(double at) { impl_->certificate_ends.Add({}).Set(at); }
+
 void Metrics::disk(double free_bytes, double size_bytes) {
   impl_->disk_free.Set(free_bytes);
   impl_->disk_size.Set(size_bytes);

@@ -24,7 +24,7 @@ class Metrics {
   /// The output in Prometheus' text format ("text/plain; version=0.0.4; charset=utf-8").
   std::string expose() const;
 
-  void build(std::string_view version, std::string_view revision);
+  void build(std::string_view version, std::string_view commit, int schema);
   void ready(bool is);
 
   /// A settlement became final, `seconds` after it was received. The sum of amounts is a double in major
@@ -64,6 +64,8 @@ class Metrics {
   void database_up(bool is);
   /// Of the disk that has the data folder.
   void disk(double free_bytes, double size_bytes);
+  /// When the certificate of the port ends, in seconds since 1970.
+  void certificate_ends(double at);
 
   /// One group commit of the ledger writer. `oldest_waited`: how many seconds its oldest request had waited.
   /// `waiting`: requests that wait for the next commit.

@@ -1,5 +1,6 @@
 // settled-sandbox: a bank and three operators of wallets, for development and tests, on a port of its own.
 #include "apps/tools/sandbox/server.hpp"
+#include "telemetry/version.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -40,7 +41,8 @@ int main(int argc, char** argv) {
   CLI::App app{
       "A bank and three wallet operators to settle against: they execute each reference once, keep a log, "
       "and take "
-      "fault scripts."};
+      "fault scripts.",
+      "settled-sandbox"};
   app.add_option("--port", settings.port, "port on 127.0.0.1; 0 takes a free one")
       ->check(CLI::Range(0, 65535));
   app.add_option("--data-dir", data_dir, "folder of bank.jsonl and sandbox.json")->required();
@@ -50,6 +52,10 @@ int main(int argc, char** argv) {
       ->envname("SETTLED_SANDBOX_KEY");
   app.add_option("--response-delay-ms", delay_ms, "wait before each answer about a payment")
       ->check(CLI::Range(0, 3'600'000));
+  app.add_flag(
+      "--tls", settings.tls,
+      "speak TLS, with certificate.pem and key.pem of the folder; they are made if they are missing");
+  app.set_version_flag("--version", settled::version_line("settled-sandbox"));
   app.add_flag("--exit-with-parent", exit_with_parent, "end when the process that started this one ends");
   const auto parent = ::getppid();
   CLI11_PARSE(app, argc, argv);

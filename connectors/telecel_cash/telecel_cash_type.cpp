@@ -53,7 +53,7 @@ std::vector<std::string> TelecelCashSettings::problems(const std::string& who,
   check_header_value(out, who, "origin", origin);
   check_header_value(out, who, "service_provider_code", service_provider_code);
   check_header_value(out, who, "country", country);
-  if (public_key.empty() && environment == Environment::production)
+  if (public_key.empty() && has_production_rules(environment))
     out.push_back(who + ": public_key is missing: without it our API key would travel as it is.");
   if (!public_key.empty() && !is_rsa_public_key(public_key))
     out.push_back(who +

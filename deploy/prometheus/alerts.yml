@@ -237,6 +237,24 @@ groups:
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/runbook.md#disk
 
+      - alert: SettledCertificateEnds
+        expr: settled_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: The certificate of the port ends within 14 days. Renew it.
+          summary_fr: Le certificat du port expire dans moins de 14 jours. Renouvelez-le.
+          console: "{{ $externalLabels.settled_url }}/console"
+          runbook: docs/runbook.md#secrets
+
+      - alert: SettledCertificateEndsNow
+        expr: settled_certificate_expiry_timestamp_seconds - time() < 2 * 86400
+        labels: {severity: page}
+        annotations:
+          summary: The certificate of the port ends within two days. After that, no client can connect.
+          summary_fr: Le certificat du port expire dans moins de deux jours. Ensuite, aucun client ne pourra se connecter.
+          console: "{{ $externalLabels.settled_url }}/console"
+          runbook: docs/runbook.md#secrets
+
       - alert: SettledCommitsSlow
         expr: histogram_quantile(0.95, sum by (instance, le) (rate(settled_commit_seconds_bucket[5m]))) > 0.25
         for: 10m

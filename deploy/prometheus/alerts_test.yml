@@ -189,6 +189,24 @@ tests:
           - {labels: '{alertname="SettledDiskFilling"}', value: 1}
           - {labels: '{alertname="SettledDiskFull"}', value: 1}
 
+  - name: The certificate ends, in 14 days and in two days
+    interval: 1m
+    input_series:
+      - {series: 'settled_certificate_expiry_timestamp_seconds{job="settled"}', values: '1210200+0x20 172800+0x10'}
+      - {series: 'up{job="settled"}', values: '1+0x31'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples: [{labels: '{alertname="SettledCertificateEnds"}', value: 1}]
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="SettledCertificateEnds"}', value: 1}
+          - {labels: '{alertname="SettledCertificateEndsNow"}', value: 1}
+
   - name: Too much work, and parts that fail
     interval: 1m
     input_series:

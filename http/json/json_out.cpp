@@ -2,6 +2,7 @@
 
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/order_fields.hpp"
+#include "telemetry/version.hpp"
 #include "text/json/json_text.hpp"
 
 #include <fmt/format.h>
@@ -223,6 +224,9 @@ void append_health(std::string& out, const HealthReport& report, bool detailed) 
   const bool ok = std::all_of(report.items.begin(), report.items.end(), [](const auto& i) { return i.ok; });
   out += '{';
   append_json_member(out, "status", ok ? "ok" : "degraded");
+  append_json_member(out, "version", this_build.version);
+  append_json_member(out, "commit", this_build.commit);
+  append_json_number(out, "schema", this_build.schema);
   if (detailed) {
     append_json_bool(out, "ready", report.ready);
     append_json_name(out, "items");

@@ -101,6 +101,13 @@ std::string without_password(const std::string& database_url) {
   return database_url;
 }
 
+std::string password_in(const std::string& database_url) {
+  const auto options = options_of(database_url);
+  for (const auto* o = options.get(); o->keyword; ++o)
+    if (o->val && std::string_view(o->keyword) == "password") return o->val;
+  return {};
+}
+
 PgConnection::PgConnection(const std::string& options) : connection_base(policy_), policy_(options) {
   init();
 }

@@ -31,6 +31,8 @@ std::string connection_string(const std::string& database_url, PgServer server =
 /// The same database without its password, for a program that gets the password elsewhere (PGPASSWORD,
 /// ~/.pgpass). A URL without a password stays as it is. Throws WrongDatabaseUrl.
 std::string without_password(const std::string& database_url);
+/// The password in the URL; empty if it has none. Throws WrongDatabaseUrl.
+std::string password_in(const std::string& database_url);
 
 /// A connection of libpqxx that also gives us libpq's handle. pg_pipeline needs it, because libpqxx 6 has no
 /// pipeline mode.

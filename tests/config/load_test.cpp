@@ -1,9 +1,11 @@
 #include "config/load.hpp"
 
+#include "config/address.hpp"
 #include "config/collector.hpp"
 #include "config/schema.hpp"
 #include "connectors/registry.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
+#include "security/tls.hpp"
 #include "telemetry/database_url.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -170,6 +172,93 @@ BOOST_AUTO_TEST_CASE(a_warning_is_printed_at_the_start_and_in_the_check_and_refu
   }
 }
 
+BOOST_AUTO_TEST_CASE(plain_http_beyond_loopback_needs_tls_or_a_trusted_proxy_in_production) {
+  const std::string open = "SETTLED_SERVER_HTTP_HOST=0.0.0.0";
+  BOOST_TEST(contains(only_warning(in_production({open})), "server.trusted_proxies"));
+  BOOST_TEST(contains(only_problem(in_production({open, "SETTLED_STRICT=true"})), "without TLS"));
+  BOOST_TEST(load({}, {open}).warnings.empty());
+  const auto proxied = in_production({open, "SETTLED_SERVER_TRUSTED_PROXIES=10.0.0.5, 10.1.0.0/16"});
+  BOOST_TEST((proxied.warnings.empty() && proxied.problems.empty()));
+  BOOST_TEST(proxied.config.server.trusted_proxies.size() == 2U);
+  BOOST_TEST(contains(only_problem(load({}, {"SETTLED_SERVER_TRUSTED_PROXIES=proxy.example"})),
+                      "Write an IP address"));
+
+  const auto own = self_signed({"pay.example"}, std::chrono::days(30));
+  write("own.pem", own.certificate + own.key);
+  const auto secure =
+      in_production({open, "SETTLED_SERVER_TLS_CERTIFICATE=own.pem", "SETTLED_SERVER_TLS_KEY=own.pem"});
+  BOOST_TEST((secure.warnings.empty() && secure.problems.empty()));
+}
+
+BOOST_AUTO_TEST_CASE(a_network_has_the_addresses_that_begin_with_its_bits) {
+  BOOST_TEST(is_in_network("10.1.255.3", "10.1.0.0/16"));
+  BOOST_TEST(is_in_network("::ffff:10.1.0.3", "10.1.0.0/16"));
+  BOOST_TEST(is_in_network("10.0.0.5", "10.0.0.5"));
+  BOOST_TEST(is_in_network("fd00::7", "fd00::/8"));
+  BOOST_TEST(!is_in_network("10.2.0.3", "10.1.0.0/16"));
+  BOOST_TEST(!is_in_network("10.0.0.4", "10.0.0.5"));
+  BOOST_TEST(!is_in_network("fd00::7", "0.0.0.0/0"));
+  for (const char* wrong : {"", "10", "10.0.0", "10.0.0.0/33", "10.0.0.0/", "10.0.0.0/8x", "::/129"})
+    BOOST_TEST(!is_network(wrong), wrong);
+}
+
+BOOST_AUTO_TEST_CASE(a_file_for_tls_that_cannot_be_used_is_named_with_its_remedy) {
+  write("one.pem", self_signed({"pay.example"}, std::chrono::days(30)).certificate);
+  write("other.key", self_signed({"pay.example"}, std::chrono::days(30)).key);
+  const auto with = [](const std::string& certificate, const std::string& key) {
+    return only_problem(
+        load({}, {"SETTLED_SERVER_TLS_CERTIFICATE=" + certificate, "SETTLED_SERVER_TLS_KEY=" + key}));
+  };
+  BOOST_TEST(
+      contains(with("one.pem", "other.key"), "the key other.key does not fit the certificate one.pem"));
+  BOOST_TEST(contains(with("one.pem", ""), "Set both"));
+  BOOST_TEST(contains(with("one.pem", "one.pem"), "one.pem has no private key"));
+  BOOST_TEST(contains(with("other.key", "other.key"), "other.key has no certificate"));
+  BOOST_TEST(contains(with("none.pem", "other.key"), "none.pem cannot be read"));
+  BOOST_TEST(
+      contains(only_problem(load({}, {"SETTLED_HUB_CA_FILE=other.key"})), "hub.ca_file: other.key has no"));
+}
+
+BOOST_AUTO_TEST_CASE(staging_has_the_rules_of_production) {
+  const auto loaded = load({"--environment", "staging", "--sandbox", "on"});
+  BOOST_TEST(loaded.problems.size() == 3U);
+  for (const auto& problem : loaded.problems)
+    BOOST_TEST(problem.starts_with("ENVIRONMENT=staging refuses: "), problem);
+}
+
+BOOST_AUTO_TEST_CASE(a_path_in_the_file_is_relative_to_the_file) {
+  fs::create_directory("etc");
+  write("etc/key", "beside\n");
+  write("etc/settled.toml", "[storage]\ndata_dir = \"data\"\n[security]\napi_key = \"file:key\"\n");
+  const auto loaded = load({}, {"SETTLED_CONFIG=etc/settled.toml"});
+  BOOST_TEST((loaded.warnings.empty() && loaded.problems.empty()));
+  BOOST_TEST(loaded.config.storage.data_dir == "etc/data");
+  BOOST_TEST(loaded.config.security.api_key.reveal() == "beside");
+  BOOST_TEST(load({"--config", "etc/settled.toml", "--data-dir", "here"}).config.storage.data_dir == "here");
+}
+
+BOOST_AUTO_TEST_CASE(the_data_folder_of_a_release_in_the_working_folder_is_not_left_for_an_empty_one) {
+  fs::create_directory("etc");
+  fs::create_directory("data");
+  write("etc/settled.toml", "[storage]\ndata_dir = \"data\"\n");
+  const auto loaded = load({"--config", "etc/settled.toml"});
+  BOOST_TEST(loaded.config.storage.data_dir == "data");
+  BOOST_TEST(contains(only_warning(loaded), "in the working folder, and not to etc/data"));
+}
+
+BOOST_AUTO_TEST_CASE(each_setting_of_the_commented_file_can_be_taken_as_it_stands) {
+  std::ifstream in(std::string(std::getenv("SETTLED_SOURCE")) + "/deploy/settled.toml");
+  std::string all;
+  for (std::string line; std::getline(in, line); all += '\n')
+    all += std::regex_replace(line, std::regex("^#([a-z])"), "$1");
+  write("settled.toml", all);
+  fs::create_directory("secrets");
+  for (const std::string name : {"api_key", "approver_key", "secret_key"}) write("secrets/" + name, name);
+  const auto loaded = load({});
+  BOOST_TEST(loaded.problems.empty(), setting::joined(loaded.problems, " "));
+  BOOST_TEST(source(loaded, "log.to").starts_with("settled.toml:"));
+}
+
 BOOST_AUTO_TEST_CASE(production_wants_an_sslmode_for_a_database_on_another_machine) {
   const std::string variable = "DATABASE_URL=";
   for (const char* url :
@@ -261,7 +350,8 @@ BOOST_AUTO_TEST_CASE(every_kind_of_bad_value_is_refused_by_name) {
       {"[server]\nhttp_host = 7\n", "server.http_host = 7 is not a text."},
       {"[log]\nformat = \"xml\"\n", "log.format = \"xml\" is not one of text | json."},
       {"[sandbox]\nenabled = \"on\"\n", "is neither true nor false (without quotes)."},
-      {"environment = \"prod\"\n", "environment = \"prod\" is not one of development | production."},
+      {"environment = \"prod\"\n",
+       "environment = \"prod\" is not one of development | staging | production."},
       {"[server]\nhttp_prot = 1\n",
        "server.http_prot is not a key. Did you mean \"http_port\"? Allowed: [server] "},
       {"[sever]\nhttp_port = 1\n", "sever is not a key. Did you mean \"server\"?"},
@@ -468,7 +558,7 @@ BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that
   BOOST_TEST(shown ==
              "name=b1 type=rest_bank url= key_id= secret= banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK "
              "send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 in_flight_max=256 "
-             "inquiries_per_s=0 proxy= ");
+             "inquiries_per_s=0 proxy= ca_file= ");
 }
 
 BOOST_AUTO_TEST_CASE(production_refuses_what_is_only_safe_in_development) {
@@ -585,10 +675,14 @@ BOOST_AUTO_TEST_CASE(every_flag_of_a_key_is_on_the_command_line_and_every_remedy
   // "start with --lift-quarantine 900": in the middle of a text, not an argument of a child.
   const fs::path root = std::getenv("SETTLED_SOURCE");
   const std::regex remedy("[ (`](--[a-z][a-z-]+)");
+  const auto of_init = [](const std::string& flag) {
+    return contains(load({"init", "--help"}).text, "\n  " + flag + ' ');
+  };
   std::size_t found = 0;
   const auto look = [&](const fs::path& file, const std::string& text) {
     for (std::sregex_iterator at(text.begin(), text.end(), remedy), end; at != end; ++at, ++found)
-      BOOST_TEST(taken((*at)[1].str(), "x"), file << " names " << (*at)[1].str());
+      BOOST_TEST((taken((*at)[1].str(), "x") || (file.filename() == "flags.cpp" && of_init((*at)[1].str()))),
+                 file << " names " << (*at)[1].str());
   };
   for (const char* folder : {"runtime", "storage", "config"})
     for (const auto& entry : fs::directory_iterator(root / folder)) {

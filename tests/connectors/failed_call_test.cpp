@@ -83,7 +83,7 @@ class NoTls {
 
 HttpResponse post_through(const std::string& proxy, const std::string& url) {
   const auto client =
-      through_proxy(std::make_shared<HttpClient>(HttpClientSettings{.http_to_loopback = true}), proxy);
+      client_with(std::make_shared<HttpClient>(HttpClientSettings{.http_to_loopback = true}), proxy, "");
   std::promise<HttpResponse> answer;
   client->perform({.method = "POST", .url = url, .headers = {}, .body = "{}"},
                   [&answer](HttpResponse response) { answer.set_value(std::move(response)); });

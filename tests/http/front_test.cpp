@@ -4,6 +4,7 @@
 #include "api/idempotency.hpp"
 #include "http/openapi/openapi.hpp"
 #include "http/query.hpp"
+#include "telemetry/version.hpp"
 #include "tests/http/house_impl.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -355,11 +356,14 @@ BOOST_AUTO_TEST_CASE(french_speakers_are_refused_in_french) {
 }
 
 BOOST_AUTO_TEST_CASE(health_tells_alive_ready_and_why_not) {
-  BOOST_TEST(http->Get("/health")->body == R"({"status":"ok"})");
+  const auto build = R"(,"version":")" + std::string(this_build.version) + R"(","commit":")" +
+                     std::string(this_build.commit) + R"(","schema":)" + std::to_string(this_build.schema) +
+                     '}';
+  BOOST_TEST(http->Get("/health")->body == R"({"status":"ok")" + build);
   BOOST_TEST(http->Get("/api/v1/health/live")->status == 200);
   BOOST_TEST(http->Get("/api/v1/health/ready")->body == R"({"status":"ready"})");
   books->ready = false;
-  BOOST_TEST(http->Get("/api/v1/health")->body == R"({"status":"degraded"})");
+  BOOST_TEST(http->Get("/api/v1/health")->body == R"({"status":"degraded")" + build);
   const auto not_ready = http->Get("/api/v1/health/ready");
   BOOST_TEST(not_ready->status == 503);
   BOOST_TEST(not_ready->body ==

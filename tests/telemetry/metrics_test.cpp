@@ -18,7 +18,7 @@ void check_line(const Metrics& metrics, const std::string& line) {
 
 BOOST_AUTO_TEST_CASE(every_event_appears_under_its_name) {
   Metrics m;
-  m.build("0.1.0", "abc");
+  m.build("0.1.0", "abc", 40);
   m.ready(true);
   m.settlement_ended("COMPLETED", "XOF", 50000, 0.5);
   m.settlement_ended("ROLLED_BACK", "XOF", 7, 0.1);
@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(every_event_appears_under_its_name) {
   m.hub_reachable(true);
   for (
       const char* line : {
-          R"(settled_build_info{revision="abc",version="0.1.0"} 1)",
+          R"(settled_build_info{commit="abc",schema="40",version="0.1.0"} 1)",
           "settled_ready 1",
           R"(settlement_total{status="COMPLETED"} 1)",
           R"(settlement_total{status="ROLLED_BACK"} 1)",

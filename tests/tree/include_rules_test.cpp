@@ -30,7 +30,7 @@ const std::map<std::string, Folders>& rules() {
       {"messages", {"domain", "text"}},
       {"telemetry", {"text"}},
       {"security", {"domain", "text", "telemetry"}},
-      {"config", {"domain", "text", "telemetry"}},
+      {"config", {"domain", "security", "text", "telemetry"}},
       {"postgres", {"text", "telemetry"}},
       {"ledger", {"domain", "messages", "security", "text", "telemetry"}},
       {"storage", {"ledger", "domain", "messages", "security", "text", "telemetry"}},

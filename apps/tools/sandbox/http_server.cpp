@@ -8,6 +8,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>
+#include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
@@ -33,6 +34,26 @@ namespace beast = boost::beast;
 namespace http = boost::beast::http;
 using asio::ip::tcp;
 using Parser = http::request_parser<http::string_body>;
+
+/// What Beast reads from and writes to: the stream itself, or TLS over it.
+struct MaybeTls {
+  using executor_type = beast::tcp_stream::executor_type;
+  using Tls = asio::ssl::stream<beast::tcp_stream&>;
+  beast::tcp_stream& plain;
+  std::unique_ptr<Tls> tls;
+
+  executor_type get_executor() { return plain.get_executor(); }
+  template <class Buffers, class Handler>
+  void async_read_some(const Buffers& room, Handler&& done) {
+    if (tls) return tls->async_read_some(room, std::forward<Handler>(done));
+    plain.async_read_some(room, std::forward<Handler>(done));
+  }
+  template <class Buffers, class Handler>
+  void async_write_some(const Buffers& bytes, Handler&& done) {
+    if (tls) return tls->async_write_some(bytes, std::forward<Handler>(done));
+    plain.async_write_some(bytes, std::forward<Handler>(done));
+  }
+};
 
 struct Route {
   std::string method, path;
@@ -122,7 +143,7 @@ struct HttpServer::Impl {
   std::set<beast::tcp_stream*> idle;
   std::set<asio::steady_timer*> pauses;
 
-  explicit Impl(HttpServerSettings s) : settings(s) {
+  explicit Impl(HttpServerSettings s) : settings(std::move(s)) {
     beast::error_code error;
     const tcp::endpoint here(asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(settings.port));
     acceptor.open(here.protocol());
@@ -173,10 +194,20 @@ struct HttpServer::Impl {
     beast::error_code error;
     socket.set_option(tcp::no_delay(true), error);
     beast::tcp_stream stream(std::move(socket));
+    MaybeTls wire{stream, nullptr};
+    if (settings.tls) {
+      wire.tls = std::make_unique<MaybeTls::Tls>(stream, SSL_new(settings.tls.get()));
+      idle.insert(&stream);
+      stream.expires_after(settings.io_max);
+      co_await wire.tls->async_handshake(MaybeTls::Tls::server,
+                                         asio::redirect_error(asio::use_awaitable, error));
+      idle.erase(&stream);
+      if (error) co_return;
+    }
     beast::flat_buffer buffer;
     bool last = false;
     while (!stopping && !last) {
-      std::optional<Answer> reply = co_await next_answer(stream, buffer, last);
+      std::optional<Answer> reply = co_await next_answer(wire, buffer, last);
       if (!reply) co_return;
       while (reply->wait) reply = co_await later(*reply);
       if (reply->drop) {
@@ -184,7 +215,7 @@ struct HttpServer::Impl {
         stream.socket().set_option(asio::socket_base::linger(true, 0), error);
         co_return;
       }
-      const bool sent = co_await send(stream, *reply, last || stopping);
+      const bool sent = co_await send(wire, *reply, last || stopping);
       if (!sent) co_return;
     }
     stream.socket().shutdown(tcp::socket::shutdown_send, error);
@@ -192,15 +223,14 @@ struct HttpServer::Impl {
 
   /// Reads a request and lets its handler answer it. No answer: the connection is over. `last`: close it
   /// after this answer.
-  asio::awaitable<std::optional<Answer>> next_answer(beast::tcp_stream& stream, beast::flat_buffer& buffer,
-                                                     bool& last) {
+  asio::awaitable<std::optional<Answer>> next_answer(MaybeTls& wire, beast::flat_buffer& buffer, bool& last) {
+    auto& stream = wire.plain;
     beast::error_code error;
     Parser parser;
     parser.body_limit(settings.body_max);
     idle.insert(&stream);
     stream.expires_after(settings.idle_max);
-    co_await http::async_read_header(stream, buffer, parser,
-                                     asio::redirect_error(asio::use_awaitable, error));
+    co_await http::async_read_header(wire, buffer, parser, asio::redirect_error(asio::use_awaitable, error));
     idle.erase(&stream);
     if (!error && strangely_framed(parser)) {
       last = true;
@@ -208,7 +238,7 @@ struct HttpServer::Impl {
     }
     if (!error) {
       stream.expires_after(settings.io_max);
-      co_await http::async_read(stream, buffer, parser, asio::redirect_error(asio::use_awaitable, error));
+      co_await http::async_read(wire, buffer, parser, asio::redirect_error(asio::use_awaitable, error));
     }
     stream.expires_never();
     if (error) {
@@ -233,15 +263,15 @@ struct HttpServer::Impl {
     co_return guarded(reply.then);
   }
 
-  asio::awaitable<bool> send(beast::tcp_stream& stream, Answer& reply, bool last) {
+  asio::awaitable<bool> send(MaybeTls& wire, Answer& reply, bool last) {
     beast::error_code error;
     http::response<http::string_body> response(static_cast<http::status>(reply.status), 11);
     response.set(http::field::content_type, reply.content_type);
     response.keep_alive(!last);
     response.body() = std::move(reply.body);
     response.prepare_payload();
-    stream.expires_after(settings.io_max);
-    co_await http::async_write(stream, response, asio::redirect_error(asio::use_awaitable, error));
+    wire.plain.expires_after(settings.io_max);
+    co_await http::async_write(wire, response, asio::redirect_error(asio::use_awaitable, error));
     co_return !error;
   }
 
@@ -254,7 +284,7 @@ struct HttpServer::Impl {
   }
 };
 
-HttpServer::HttpServer(HttpServerSettings settings) : impl_(std::make_unique<Impl>(settings)) {}
+HttpServer::HttpServer(HttpServerSettings settings) : impl_(std::make_unique<Impl>(std::move(settings))) {}
 
 HttpServer::~HttpServer() { stop(); }
 

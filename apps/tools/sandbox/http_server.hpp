@@ -10,6 +10,8 @@
 #include <string>
 #include <string_view>
 
+struct ssl_ctx_st;  // OpenSSL's SSL_CTX
+
 namespace settled::sandbox {
 
 struct Request {
@@ -41,6 +43,7 @@ struct HttpServerSettings {
   std::size_t body_max = 64 * 1024;
   std::chrono::seconds idle_max{300};  // wait for the head of the next request
   std::chrono::seconds io_max{30};     // for reading a body, and for sending an answer
+  std::shared_ptr<ssl_ctx_st> tls{};   // null: plain HTTP
 };
 
 class HttpServer {

@@ -3,7 +3,9 @@
 #include "apps/tools/sandbox/bank_routes.hpp"
 #include "apps/tools/sandbox/mojaloop_routes.hpp"
 #include "apps/tools/sandbox/operators.hpp"
+#include "security/tls.hpp"
 
+#include <fstream>
 #include <stdexcept>
 
 namespace settled::sandbox {
@@ -15,6 +17,21 @@ Settings checked(Settings settings) {
   std::filesystem::create_directories(settings.data_dir);
   return settings;
 }
+
+std::shared_ptr<ssl_ctx_st> tls_of(const Settings& settings) {
+  if (!settings.tls) return nullptr;
+  const TlsFiles files{.certificate = settings.data_dir / "certificate.pem",
+                       .key = settings.data_dir / "key.pem"};
+  if (!std::filesystem::exists(files.key) && !std::filesystem::exists(files.certificate)) {
+    const auto made = self_signed({"localhost", "127.0.0.1"}, std::chrono::days(3'650));
+    std::ofstream key(files.key);
+    std::filesystem::permissions(files.key, std::filesystem::perms::owner_read);
+    key << made.key;
+    std::ofstream(files.certificate) << made.certificate;
+  }
+  return server_identity(files).context;
+}
+
 std::int64_t unix_seconds_now() {
   using namespace std::chrono;
   return duration_cast<seconds>(system_clock::now().time_since_epoch()).count();
@@ -27,7 +44,7 @@ Server::Server(Settings settings)
              .name = settings_.name,
              .on_end = [this](const Payment& payment) { tell_end(payment); }}),
       hub_(settings_.data_dir),
-      http_({.port = settings_.port}) {
+      http_({.port = settings_.port, .tls = tls_of(settings_)}) {
   add_bank_routes(http_, bank_, faults_,
                   {settings_.key_id, settings_.key, settings_.response_delay, unix_seconds_now});
   const OperatorAccess access{settings_.key_id, settings_.key, settings_.response_delay,
@@ -51,5 +68,7 @@ void Server::tell_end(const Payment& payment) {
                             body = momo_json(payment)] { callbacks_.add(who, url, body); });
 }
 
-std::string Server::url() const { return "http://127.0.0.1:" + std::to_string(http_.port()); }
+std::string Server::url() const {
+  return (settings_.tls ? "https://127.0.0.1:" : "http://127.0.0.1:") + std::to_string(http_.port());
+}
 }  // namespace settled::sandbox

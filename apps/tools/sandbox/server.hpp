@@ -22,6 +22,8 @@ struct Settings {
   std::string key;                              // and the secret of each operator
   std::chrono::milliseconds response_delay{0};  // of all answers about payments, before they are executed
   std::chrono::seconds token_lasts{3'600};      // of the operators' access tokens
+  /// It speaks TLS, with certificate.pem and key.pem of its folder. If they are missing, it makes them.
+  bool tls = false;
 };
 
 class Server {

@@ -82,12 +82,15 @@ std::optional<Response> metrics(const Request&, const FrontStatus& status) {
 
 Resource health_resource() {
   return {.schemas = R"json({
-"Health": {"type": "object", "required": ["status"], "properties": {"status": {"enum": ["ok", "degraded"]}}},
+"Health": {"type": "object", "required": ["status", "version", "commit", "schema"], "properties": {"status": {"enum": ["ok", "degraded"]},
+  "version": {"type": "string", "examples": ["0.2.0"]}, "commit": {"type": "string"},
+  "schema": {"type": "integer", "description": "The number of the last migration of the database."}}},
 "Live": {"type": "object", "required": ["status"], "properties": {"status": {"const": "live"}}},
 "Ready": {"type": "object", "required": ["status"], "properties": {"status": {"enum": ["ready", "not_ready"]},
   "reasons": {"type": "array", "items": {"type": "string"}}, "recovering": {"type": "integer"}}},
 "HealthDetailed": {"type": "object", "required": ["status", "ready", "items"], "properties": {
   "status": {"enum": ["ok", "degraded"]}, "ready": {"type": "boolean"},
+  "version": {"type": "string"}, "commit": {"type": "string"}, "schema": {"type": "integer"},
   "items": {"type": "array", "items": {"type": "object", "properties": {"name": {"type": "string"}, "ok": {"type": "boolean"}, "detail": {"type": "string"}}}},
   "in_flight": {"type": "integer"}, "unknown": {"type": "integer"}, "recovering": {"type": "integer"}}}
 })json",

@@ -21,7 +21,7 @@ Response not_signed_in(const Request& request, Text why) {
 }
 
 void set_cookie(Response& response, const Request& request, const std::string& text, Micros lasts) {
-  // Our port has no TLS. Behind a proxy that has it, the browser names the scheme here.
+  // The browser names the scheme here, also if a proxy has the TLS.
   const auto* origin = request.header("origin");
   const bool https = origin && origin->starts_with("https://");
   response.headers.emplace_back(
@@ -46,6 +46,7 @@ Response shown(const Client& client, Micros ends_at, const FrontStatus& status) 
   }
   out += ']';
   append_json_bool(out, "production", !status.gate.development);
+  append_json_member(out, "environment", status.gate.environment);
   append_json_time(out, "ends_at", ends_at);
   out += '}';
   return response;
@@ -100,7 +101,8 @@ Resource session_resource() {
 "SignedIn": {"type": "object", "required": ["client", "person", "participant", "scopes", "production", "ends_at"], "properties": {
   "client": {"type": "string", "examples": ["awa"]}, "person": {"type": "boolean"},
   "participant": {"type": "string", "examples": ["house"]}, "scopes": {"type": "array", "items": {"type": "string"}},
-  "production": {"type": "boolean"},
+  "production": {"type": "boolean", "description": "The rules of production hold, as they do in staging too."},
+  "environment": {"enum": ["development", "staging", "production"]},
   "ends_at": {"$ref": "#/components/schemas/Time", "description": "Of a browser's session. Null if the request has a key."}}}
 })json",
           .routes = {

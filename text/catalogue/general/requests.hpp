@@ -168,6 +168,10 @@ inline constexpr auto request_phrases = std::to_array<Phrase>({
      "les morceaux (chunks) du corps sont mal formés"},
     {"http_lost", "the request was lost within the service", "la requête s'est perdue dans le service"},
     {"http_fault", "the service failed to answer the request", "le service n'a pas pu répondre à la requête"},
+    {"http_wants_tls", "this port speaks TLS: write https:// in place of http://",
+     "ce port parle TLS : écrivez https:// à la place de http://"},
+    {"http_not_a_proxy", "{peer} is not in server.trusted_proxies: send the request through the proxy",
+     "{peer} n'est pas dans server.trusted_proxies : passez par le proxy"},
     {"http_full", "all connections of this port are in use",
      "toutes les connexions de ce port sont occupées"},
 

@@ -1,0 +1,20 @@
+// Where an installation has its files. The programs find them from their own place, so that any prefix works.
+#pragma once
+#include <filesystem>
+
+namespace settled {
+
+/// Of the package's service.
+inline constexpr const char* system_config_file = "/etc/settled/settled.toml";
+inline constexpr const char* system_data_folder = "/var/lib/settled";
+inline constexpr const char* system_user = "settled";
+
+inline std::filesystem::path program_folder() {
+  return std::filesystem::read_symlink("/proc/self/exe").parent_path();
+}
+/// Has the examples, the commented settled.toml and, once installed, the pages.
+inline std::filesystem::path share_folder(const std::filesystem::path& programs = program_folder()) {
+  return programs.parent_path() / "share" / "settled";
+}
+
+}  // namespace settled

@@ -1,0 +1,51 @@
+// Certificates for TLS: read them, make one, and trust exactly one.
+#pragma once
+#include "security/tls_files.hpp"
+#include "text/time.hpp"
+
+#include <chrono>
+#include <memory>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+struct ssl_ctx_st;  // OpenSSL's SSL_CTX
+
+namespace settled {
+
+/// The text names the file, the cause and the remedy.
+struct WrongTlsFile : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+struct Certificate {
+  std::string subject;  // "CN=pay.example"
+  Micros begins_at = 0, ends_at = 0;
+  std::string pem;
+};
+/// People are told so long before a certificate ends. deploy/prometheus/alerts.yml has the same time.
+inline constexpr std::chrono::days certificate_notice{14};
+
+/// All of a PEM file, and at least one. Throws WrongTlsFile.
+std::vector<Certificate> certificates_in(const std::string& file);
+
+/// What a server needs for its handshakes. It does not change, so all threads may use it.
+struct ServerIdentity {
+  std::shared_ptr<ssl_ctx_st> context;
+  Certificate certificate;
+};
+/// For TLS 1.2 and later, with forward secrecy. Throws WrongTlsFile.
+ServerIdentity server_identity(const TlsFiles& files);
+
+struct SelfSigned {
+  std::string certificate, key;  // PEM
+};
+/// A server's certificate for these host names and IP addresses. It can sign no other one. A negative `lasts`
+/// makes one that has ended. Throws WrongTlsFile if a name is neither.
+SelfSigned self_signed(const std::vector<std::string>& names, std::chrono::days lasts);
+
+/// Makes a client accept the server with this certificate and no other, whatever its name and its dates.
+/// REQUIRES: `pem` lives as long as the context is used.
+void trust_only(ssl_ctx_st* client, const std::string& pem);
+
+}  // namespace settled

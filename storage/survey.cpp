@@ -1,0 +1,40 @@
+#include "storage/survey.hpp"
+
+#include "storage/migrate.hpp"
+#include "storage/pg/pg_connect.hpp"
+
+#include <pqxx/pqxx>
+
+#include <algorithm>
+#include <libpq-fe.h>
+
+namespace settled {
+
+DatabaseSurvey survey_database(const std::string& database_url) {
+  const auto db = pg_connect_plainly(database_url, PgServer::primary);
+  check_server_version(PQserverVersion(db->handle()));
+  pqxx::nontransaction session(*db);
+  check_server_encoding(session.exec1("show server_encoding")[0].c_str());
+  const auto any = [&](const std::string& query) { return !session.exec(query + " limit 1").empty(); };
+  const auto has = [&](const std::string& table) {
+    return any("select where to_regclass('" + table + "') is not null");
+  };
+  DatabaseSurvey found{
+      .server_major = PQserverVersion(db->handle()) / 10'000,
+      .has_tables = any("select from pg_tables where schemaname in (current_schema(), 'public')")};
+  if (has("schema_migrations") && has("accounts")) {
+    found.schema = session.exec1("select coalesce(max(number), 0) from schema_migrations")[0].as<int>();
+    found.in_use =
+        any("select from accounts") || (has("records") && any("select from records where kind = 'client'"));
+  }
+  for (const auto& row : session.exec(
+           "select name from pg_settings where name in ('fsync', 'full_page_writes') and setting = 'off'"))
+    found.unsafe.emplace_back(row[0].c_str());
+  const Micros asked = wall_time();
+  const auto theirs =
+      session.exec1("select (extract(epoch from clock_timestamp()) * 1e6)::bigint")[0].as<Micros>();
+  found.clock_lead = std::clamp(theirs, asked, std::max(asked, wall_time())) - theirs;
+  return found;
+}
+
+}  // namespace settled

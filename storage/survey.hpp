@@ -1,0 +1,24 @@
+// What a database is like, before anything is done with it. For init, doctor, backup and restore.
+#pragma once
+#include "text/time.hpp"
+
+#include <string>
+#include <vector>
+
+namespace settled {
+
+struct DatabaseSurvey {
+  int server_major = 0;
+  int schema = 0;           // the number of its last migration; 0: it has none
+  bool has_tables = false;  // of any program
+  bool in_use = false;      // it has an account or a client of ours
+  /// Settings that are off, and without which a power failure can lose an acknowledged order.
+  std::vector<std::string> unsafe;
+  Micros clock_lead = 0;  // of this machine against the server, at least
+};
+
+/// Changes nothing. Throws UnsuitableDatabase if the server is too old or the encoding is not UTF-8,
+/// WrongDatabaseUrl, and what libpqxx throws.
+DatabaseSurvey survey_database(const std::string& database_url);
+
+}  // namespace settled
