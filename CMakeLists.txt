@@ -75,5 +75,6 @@ settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_secu
 set_target_properties(settled_connectors settled_formats PROPERTIES UNITY_BUILD OFF)
 
 add_subdirectory(apps)
+include(cmake/install.cmake)
 enable_testing()
 add_subdirectory(tests)

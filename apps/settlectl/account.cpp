@@ -77,7 +77,12 @@ int account_fund(const Context& context, const AccountFundOptions& o) {
   ApiClient client(context);
   auto id = by_id ? o.words.front() : std::string{};
   if (!by_id) {
-    const auto found = find_accounts(client, o.kind, o.bank, currency);
+    auto found = find_accounts(client, o.kind, o.bank, currency);
+    if (found.empty() && o.open)
+      found.push_back(
+          parsed(client.post("/api/v1/accounts",
+                             dumped({{"kind", o.kind}, {"bank", o.bank}, {"currency", currency}})),
+                 client.url()));
     if (found.size() != 1)
       throw Stop(exit_data, say_ctl("ctl_accounts_match", found.size(), o.kind, o.bank, currency));
     id = text(found[0], "id");

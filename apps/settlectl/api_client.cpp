@@ -1,7 +1,9 @@
 #include "apps/settlectl/api_client.hpp"
 
 #include "apps/settlectl/terminal.hpp"
+#include "security/tls.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/install.hpp"
 
 #include <httplib.h>
 #include <nlohmann/json.hpp>
@@ -35,9 +37,21 @@ Answer answer_of(const httplib::Result& result) {
   return answer;
 }
 
-std::unique_ptr<httplib::Client> client_of(const std::string& url) {
-  auto client = std::make_unique<httplib::Client>(url);
-  if (!client->is_valid()) throw Stop(exit_config, say_ctl("ctl_bad_url", url));
+/// REQUIRES: `server` lives as long as the client.
+std::unique_ptr<httplib::Client> client_of(const Context& context, const Endpoint& server) {
+  const auto& key = context.client_key.empty() ? context.client_certificate : context.client_key;
+  auto client = std::make_unique<httplib::Client>(server.http, context.client_certificate, key);
+  if (!client->is_valid())
+    throw Stop(exit_config, key.empty()
+                                ? say_ctl("ctl_bad_url", server.http)
+                                : say_install("bad_client_certificate", context.client_certificate, key));
+  if (!context.ca_file.empty()) {
+    client->set_ca_cert_path(context.ca_file);
+  } else if (!server.certificate.empty() && client->ssl_context()) {
+    // The server of the data folder: its certificate need not name the address that we use.
+    client->enable_server_certificate_verification(false);
+    trust_only(client->ssl_context(), server.certificate);
+  }
   client->set_keep_alive(true);
   client->set_tcp_nodelay(true);
   client->set_connection_timeout(connect_seconds, 0);
@@ -48,6 +62,7 @@ std::unique_ptr<httplib::Client> client_of(const std::string& url) {
 }  // namespace
 
 struct ApiClient::Http {
+  Endpoint server;
   std::unique_ptr<httplib::Client> client;
   httplib::Headers headers;
 };
@@ -58,17 +73,25 @@ ApiClient::ApiClient(const Context& context) : context_(context), http_(std::mak
 ApiClient::~ApiClient() = default;
 
 void ApiClient::connect() {
-  const auto endpoint = find_server(context_);
+  const Endpoint& endpoint = http_->server = find_server(context_);
   url_ = endpoint.http;
-  http_->client = client_of(url_);
+  http_->client = client_of(context_, endpoint);
   http_->headers.clear();
   if (!endpoint.api_key.empty()) http_->headers.emplace("X-API-Key", endpoint.api_key);
   http_->headers.emplace("Accept-Language", std::string(to_string(own_lang())));
+  if (!url_.starts_with("https://")) return;
+  // Trying again would not help, so this must not look like a server that is away.
+  const auto error = http_->client->Get("/api/v1/health/live").error();
+  if (error == httplib::Error::SSLLoadingCerts)
+    throw Stop(exit_config, say_install("bad_ca_file", context_.ca_file));
+  if (error == httplib::Error::SSLServerVerification)
+    throw Stop(exit_config, say_install("not_trusted", url_));
 }
 
 void ApiClient::look_again() {
   try {
-    if (find_server(context_).http != url_) connect();
+    const auto now = find_server(context_);
+    if (now.http != url_ || now.certificate != http_->server.certificate) connect();
   } catch (const Stop&) {
     // The server is away. It may be restarting and have no endpoint.json yet, so the old address stays.
   }
@@ -108,7 +131,7 @@ Answer ApiClient::stream(const std::string& path, const std::string& last_event_
   auto headers = http_->headers;
   headers.emplace("Accept", "text/event-stream");
   if (!last_event_id.empty()) headers.emplace("Last-Event-ID", last_event_id);
-  auto client = client_of(url_);
+  auto client = client_of(context_, http_->server);
   client->set_read_timeout(stream_silence_seconds, 0);
   int status = 0;
   std::string refused;
@@ -130,8 +153,9 @@ Answer ApiClient::stream(const std::string& path, const std::string& last_event_
   return answer;
 }
 
-Answer get_url(const std::string& base, const std::string& path) {
-  return answer_of(client_of(base)->Get(path));
+Answer get_url(const Context& context, const std::string& base, const std::string& path) {
+  const Endpoint server{.http = base};
+  return answer_of(client_of(context, server)->Get(path));
 }
 
 Answer with_patience(const Context& context, ApiClient& client, const std::function<Answer()>& call) {
@@ -159,7 +183,9 @@ int exit_code_of(const Answer& answer) {
 }
 
 std::string sentences_of(const Answer& answer, const std::string& url) {
-  if (answer.status == 0) return in_own(say_ctl("ctl_no_answer", url, answer.error));
+  if (answer.status == 0)
+    return in_own(say_ctl("ctl_no_answer", url, answer.error)) +
+           (url.starts_with("https://") ? '\n' + in_own(say_install("perhaps_client_certificate")) : "");
   const auto problem = nlohmann::json::parse(answer.body, nullptr, false);
   const auto text = [](const nlohmann::json& of, const char* key) {
     if (!of.is_object()) return std::string{};

@@ -52,7 +52,7 @@ class ApiClient {
 };
 
 /// GET of an absolute URL, without an API key. For the sandbox.
-Answer get_url(const std::string& base, const std::string& path);
+Answer get_url(const Context& context, const std::string& base, const std::string& path);
 
 /// Repeats `call` with growing pauses while its answer is transient, for at most the context's time limit.
 Answer with_patience(const Context& context, ApiClient& client, const std::function<Answer()>& call);

@@ -3,6 +3,8 @@
 #include "apps/settlectl/context.hpp"
 
 #include <functional>
+#include <string>
+#include <vector>
 
 namespace CLI {
 class App;
@@ -14,6 +16,8 @@ namespace settled::ctl {
 struct Line {
   Context context;
   std::function<int()> run;
+  /// Runs another command with the same server and key, and returns its exit code.
+  std::function<int(const std::vector<std::string>& words)> run_another;
 };
 
 /// Adds a subcommand. The examples are shown below its help.
@@ -33,5 +37,11 @@ void add_payments(CLI::App& app, Line& line);   // pay, payment
 void add_desk(CLI::App& app, Line& line);       // find, report
 void add_hub(CLI::App& app, Line& line);        // hub
 void add_bulk(CLI::App& app, Line& line);       // bulk
+
+// The commands around an installation, in install/.
+void add_demo(CLI::App& app, Line& line);
+void add_doctor(CLI::App& app, Line& line);  // doctor, ready
+void add_backup(CLI::App& app, Line& line);  // backup, restore
+void add_load(CLI::App& app, Line& line);
 
 }  // namespace settled::ctl

@@ -38,6 +38,7 @@ int account_open(const Context& context, const AccountOpenOptions& options);
 struct AccountFundOptions {
   std::vector<std::string> words;  // [ID] AMOUNT CURRENCY
   std::string bank, kind, key, reference, value_date;
+  bool open = false;
 };
 int account_fund(const Context& context, const AccountFundOptions& options);
 struct AccountSetOptions {

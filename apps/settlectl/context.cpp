@@ -2,10 +2,14 @@
 
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/install.hpp"
 
 #include <nlohmann/json.hpp>
 
+#include <cerrno>
 #include <fstream>
+#include <iterator>
+#include <unistd.h>
 
 namespace settled::ctl {
 
@@ -21,14 +25,21 @@ std::optional<Endpoint> read_endpoint(const Context& context) {
     const auto at = file.find(key);
     return at != file.end() && at->is_string() ? at->get<std::string>() : std::string{};
   };
-  return Endpoint{text("http"), text("api_key"), text("approver_key"), text("sandbox"), text("database_url")};
+  std::ifstream certificate(text("certificate"));
+  return Endpoint{text("http"),
+                  text("api_key"),
+                  text("approver_key"),
+                  text("sandbox"),
+                  text("database_url"),
+                  {std::istreambuf_iterator<char>(certificate), {}},
+                  file.value("pid", nlohmann::json()).is_number_integer() ? file["pid"].get<int>() : 0};
 }
 
 Endpoint find_server(const Context& context) {
   auto endpoint = read_endpoint(context).value_or(Endpoint{});
   if (!context.url.empty()) {
     // The key in the data folder is only for that folder's server. Never send it to another address.
-    if (context.url != endpoint.http) endpoint.api_key = endpoint.approver_key = "";
+    if (context.url != endpoint.http) endpoint.api_key = endpoint.approver_key = endpoint.certificate = "";
     endpoint.http = context.url;
   }
   if (context.as_approver) {
@@ -37,8 +48,10 @@ Endpoint find_server(const Context& context) {
     endpoint.api_key = endpoint.approver_key;
   }
   if (!context.api_key.empty()) endpoint.api_key = context.api_key;
-  if (endpoint.http.empty()) throw Stop(exit_away, say_ctl("ctl_no_server", context.data_dir));
-  return endpoint;
+  if (!endpoint.http.empty()) return endpoint;
+  if (::access((context.data_dir + "/endpoint.json").c_str(), R_OK) != 0 && errno == EACCES)
+    throw Stop(exit_away, say_install("folder_closed", context.data_dir));
+  throw Stop(exit_away, say_ctl("ctl_no_server", context.data_dir));
 }
 
 }  // namespace settled::ctl

@@ -34,7 +34,10 @@ struct Stop : std::runtime_error {
 struct Context {
   std::string data_dir = "./settled-dev";
   std::string url, api_key;  // empty: from endpoint.json in data_dir
-  bool as_approver = false;  // use the second person's key from endpoint.json
+  std::string config_file;   // of the server, if it was named
+  bool data_dir_named = false;
+  std::string ca_file, client_certificate, client_key;  // for TLS
+  bool as_approver = false;                             // use the second person's key from endpoint.json
   bool json = false;
   int timeout_seconds = 300;
 };
@@ -42,6 +45,8 @@ struct Context {
 /// The contents of endpoint.json. Missing members are empty.
 struct Endpoint {
   std::string http, api_key, approver_key, sandbox, database_url;
+  std::string certificate;  // the one that its port shows, as PEM
+  int pid = 0;
 };
 /// Reads endpoint.json from the data folder. Returns nothing if there is none.
 std::optional<Endpoint> read_endpoint(const Context& context);

@@ -1,19 +1,23 @@
 // settlectl lets people and scripts use a running settled. This file reads its command line.
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
+#include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/settlements/order_fields.hpp"
-#include "storage/migrations.hpp"
+#include "telemetry/version.hpp"
 #include "text/catalogue/ctl.hpp"
 
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
 #include <numeric>
+#include <poll.h>
 #include <string_view>
+#include <unistd.h>
 #include <utility>
 
 namespace {
@@ -25,6 +29,7 @@ constexpr const char* about =
     "them in a running settled.\n"
     "Finds the server by SETTLED_URL and SETTLED_API_KEY, else by endpoint.json of the data folder.\n\n"
     "Examples:\n"
+    "  settlectl demo\n"
     "  settlectl settle examples/settlements-2026-11-20.csv --out result.csv\n"
     "  settlectl account fund 5000000 XOF --bank ABIDCIAB --kind vostro\n"
     "  settlectl verify --acknowledged result.csv\n"
@@ -163,6 +168,7 @@ void add_account(CLI::App& app, Line& line, MainFlags& options) {
       ->expected(2, 3);
   fund->add_option("--bank", f.bank, "Instead of the id");
   fund->add_option("--kind", f.kind, "Instead of the id");
+  fund->add_flag("--open", f.open, "With --bank and --kind: open the account if there is none");
   fund->add_option("--reference", f.reference,
                    "Of the payment, as in the bank's statement. It counts once. Required in production");
   fund->add_option("--value-date", f.value_date, "Such as 2026-12-17");
@@ -296,7 +302,7 @@ std::size_t distance(std::string_view a, std::string_view b) {
 }
 
 /// If a command is misspelled, suggests the nearest one.
-bool unknown_command(const CLI::App& app, int argc, char** argv) {
+bool unknown_command(const CLI::App& app, int argc, const char* const* argv) {
   int at = 1;
   for (; at < argc && argv[at][0] == '-'; ++at)
     if (const auto* option = app.get_option_no_throw(argv[at]); option && option->get_expected_max() > 0)
@@ -313,19 +319,35 @@ bool unknown_command(const CLI::App& app, int argc, char** argv) {
   return true;
 }
 
-int run(int argc, char** argv) {
+/// `inherited`: the server and the key of the command that runs this one.
+int run_line(int argc, const char* const* argv, const Context* inherited) {
   Line line;
+  line.run_another = [&line](const std::vector<std::string>& words) {
+    std::vector<const char*> all{"settlectl"};
+    for (const auto& word : words) all.push_back(word.c_str());
+    return run_line(static_cast<int>(all.size()), all.data(), &line.context);
+  };
   MainFlags options;
   CLI::App app(about, "settlectl");
   app.footer(exit_codes);
   app.require_subcommand(1);
   app.fallthrough();
-  app.set_version_flag("--version", std::string("settlectl " SETTLED_VERSION ", schema ") +
-                                        std::to_string(settled::embedded_migrations().back().number));
-  app.add_option("--data-dir", line.context.data_dir, "The server's data folder")
-      ->envname("SETTLED_DATA_DIR")
-      ->capture_default_str();
+  app.set_version_flag("--version", settled::version_line("settlectl"));
+  const auto* data_dir = app.add_option("--data-dir", line.context.data_dir, "The server's data folder")
+                             ->envname("SETTLED_DATA_DIR")
+                             ->capture_default_str();
   app.add_option("--url", line.context.url, "The server's address")->envname("SETTLED_URL");
+  app.add_option("--config", line.context.config_file,
+                 "The server's configuration, which names its data folder and its database (default: "
+                 "settled.toml, else /etc/settled/settled.toml)")
+      ->envname("SETTLED_CONFIG");
+  app.add_option("--ca-file", line.context.ca_file, "Who signs the server's certificate, or that certificate")
+      ->envname("SETTLED_CA_FILE");
+  app.add_option("--client-cert", line.context.client_certificate,
+                 "Your certificate, if the server asks for one")
+      ->envname("SETTLED_CLIENT_CERT");
+  app.add_option("--client-key", line.context.client_key, "Its key, if that is another file")
+      ->envname("SETTLED_CLIENT_KEY");
   app.add_flag("--json", line.context.json, "Answers as JSON, one object per line");
   app.add_option("--timeout", line.context.timeout_seconds,
                  "Give up when nothing has moved for so many seconds")
@@ -358,6 +380,10 @@ int run(int argc, char** argv) {
   add_desk(app, line);
   add_hub(app, line);
   add_bulk(app, line);
+  add_demo(app, line);
+  add_doctor(app, line);
+  add_backup(app, line);
+  add_load(app, line);
   if (unknown_command(app, argc, argv)) return exit_usage;
   try {
     app.parse(argc, argv);
@@ -366,13 +392,26 @@ int run(int argc, char** argv) {
   }
   if (line.context.as_approver) line.context.api_key.clear();
   if (!key.empty()) line.context.api_key = key_from(key);
+  line.context.data_dir_named = data_dir->count() > 0;
+  if (inherited)
+    line.context = *inherited;
+  else
+    find_data_folder(line.context);
   return line.run();
+}
+
+/// A server may close its connection at any time, which is an error of that request. Only a closed output
+/// ends us.
+void on_broken_pipe(int signal) {
+  pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};
+  if (::poll(&output, 1, 0) > 0) ::_exit(128 + signal);
 }
 }  // namespace
 
 int main(int argc, char** argv) {
+  std::signal(SIGPIPE, on_broken_pipe);
   try {
-    return run(argc, argv);
+    return run_line(argc, argv, nullptr);
   } catch (const Stop& e) {
     std::fprintf(stderr, "%s\n", e.what());
     return e.code;

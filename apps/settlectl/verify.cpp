@@ -3,6 +3,7 @@
 
 #include "apps/settlectl/api_client.hpp"
 #include "apps/settlectl/commands.hpp"
+#include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "config/config.hpp"
 #include "formats/csv.hpp"
@@ -28,14 +29,14 @@ using nlohmann::json;
 /// Reads a sandbox bank's log page by page. Each call continues after the last line of the call before.
 class SandboxLog {
  public:
-  explicit SandboxLog(std::string url) : url_(std::move(url)) {}
+  SandboxLog(const Context& context, std::string url) : context_(context), url_(std::move(url)) {}
 
   std::vector<BankEffect> read() {
     constexpr std::int64_t page = 5'000;
     std::vector<BankEffect> effects;
     for (;;) {
-      const auto answer =
-          get_url(url_, "/sandbox/log?after=" + std::to_string(last_) + "&limit=" + std::to_string(page));
+      const auto answer = get_url(
+          context_, url_, "/sandbox/log?after=" + std::to_string(last_) + "&limit=" + std::to_string(page));
       if (!answer.ok())
         throw Stop(exit_away, say_ctl("ctl_log_unreadable", url_,
                                       answer.status == 0 ? answer.error : std::to_string(answer.status)));
@@ -67,6 +68,7 @@ class SandboxLog {
       throw Stop(exit_data, say_ctl("ctl_log_bad_line", last_, text.substr(0, 120)));
     }
   }
+  const Context& context_;
   std::string url_;
   std::int64_t last_ = 0;
 };
@@ -101,8 +103,8 @@ std::vector<std::string> read_acknowledged(const std::string& path) {
 
 /// The logs that we can read. If several connectors use the same bank, its log is read once. `private_one`:
 /// this sandbox belongs to the running settled, which has a connector to each of its institutions.
-std::vector<VerifyInput::BankLog> bank_logs(const std::string& sandbox, bool private_one,
-                                            const std::vector<std::string>& more) {
+std::vector<VerifyInput::BankLog> bank_logs(const Context& context, const std::string& sandbox,
+                                            bool private_one, const std::vector<std::string>& more) {
   std::map<std::string, std::string> url_of;  // by connector
   if (!sandbox.empty() && sandbox != "none") url_of["sandbox"] = sandbox;
   if (private_one)
@@ -121,7 +123,7 @@ std::vector<VerifyInput::BankLog> bank_logs(const std::string& sandbox, bool pri
     auto& log = by_url[url];
     log.connectors.insert(connector);
     if (!log.new_effects)
-      log.new_effects = [reader = std::make_shared<SandboxLog>(url)] { return reader->read(); };
+      log.new_effects = [reader = std::make_shared<SandboxLog>(context, url)] { return reader->read(); };
   }
   std::vector<VerifyInput::BankLog> logs;
   logs.reserve(by_url.size());
@@ -258,13 +260,13 @@ json as_json(const Verdict& v) {
 int verify_books(const Context& context, const VerifyOptions& options) {
   const auto endpoint = read_endpoint(context).value_or(Endpoint{});
   VerifyInput input;
-  input.database_url = options.database_url.empty() ? endpoint.database_url : options.database_url;
+  input.database_url = options.database_url.empty() ? database_url_of(context) : options.database_url;
   if (input.database_url.empty()) throw Stop(exit_away, say_ctl("ctl_no_database", context.data_dir));
   // The sandbox of the data folder belongs only to the database of that folder.
   const bool private_one =
       options.sandbox.empty() && input.database_url == endpoint.database_url && !endpoint.sandbox.empty();
   input.bank_logs =
-      bank_logs(private_one ? endpoint.sandbox : options.sandbox, private_one, options.bank_logs);
+      bank_logs(context, private_one ? endpoint.sandbox : options.sandbox, private_one, options.bank_logs);
   if (!options.acknowledged.empty()) input.acknowledged = read_acknowledged(options.acknowledged);
 
   Verdict verdict;

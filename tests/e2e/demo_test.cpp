@@ -23,13 +23,12 @@ std::string named(const char* variable) {
   return value;
 }
 
-/// examples/demo.sh as a user would run it beside this settled.
+/// `settlectl demo` as a user would run it beside this settled.
 class Demo {
  public:
   explicit Demo(const Settled& settled) : log_(settled.folder() / "demo.log") {
-    pid_ = spawn_child({.command = {"/bin/bash", named("SETTLED_SOURCE") + "/examples/demo.sh"},
+    pid_ = spawn_child({.command = {named("SETTLED_BIN") + "/settlectl", "demo"},
                         .environment = {"PATH=/usr/bin:/bin", "NO_COLOR=1", "HOME=/tmp",
-                                        "SETTLECTL=" + named("SETTLED_BIN") + "/settlectl",
                                         "SETTLED_DATA_DIR=" + settled.folder().string()},
                         .log = log_,
                         .death_signal = SIGKILL});
@@ -93,6 +92,7 @@ BOOST_AUTO_TEST_CASE(the_demo_ends_green_although_bank_database_and_settled_are_
   BOOST_REQUIRE_MESSAGE(demo.ended(), "the demo stands still: " << demo.said());
   BOOST_TEST(demo.code() == 0, demo.said());
   BOOST_TEST((demo.said().find("The books are right.") != std::string::npos), demo.said());
+  BOOST_TEST(demo.said().ends_with("The console: " + settled.url() + "/console\n"), demo.said());
   settled.end_in_order();
 }
 

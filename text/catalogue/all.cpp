@@ -6,6 +6,7 @@
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/hub.hpp"
+#include "text/catalogue/install.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/rails.hpp"
 #include "text/catalogue/risk.hpp"
@@ -14,9 +15,9 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 10> all{
-      catalogue,     payment_catalogue, risk_catalogue,    bulk_catalogue, hub_catalogue,
-      ctl_catalogue, title_catalogue,   control_catalogue, rail_catalogue, file_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 11> all{
+      catalogue,       payment_catalogue, risk_catalogue, bulk_catalogue, hub_catalogue,    ctl_catalogue,
+      title_catalogue, control_catalogue, rail_catalogue, file_catalogue, install_catalogue};
   return all;
 }
 

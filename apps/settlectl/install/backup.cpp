@@ -1,0 +1,255 @@
+// settlectl backup, restore: pg_dump and pg_restore, with checks before and after them.
+#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/install/local_installation.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "postgres/private_postgres.hpp"
+#include "storage/check/verify.hpp"
+#include "storage/installation.hpp"
+#include "storage/migrate.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/survey.hpp"
+#include "telemetry/version.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/install.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <cerrno>
+#include <cstring>
+#include <fcntl.h>
+#include <fstream>
+#include <sstream>
+#include <unistd.h>
+
+namespace settled::ctl {
+namespace {
+namespace fs = std::filesystem;
+
+struct BackupFlags {
+  std::string file, database_url;
+};
+
+/// The database to work on. If it is a private one whose settled is stopped, it runs as long as this object
+/// lives.
+class LedgerDatabase {
+ public:
+  enum class IfNone : std::uint8_t { refuse, make };
+
+  LedgerDatabase(const Context& context, const std::string& named, IfNone if_none) {
+    try {
+      url_ = named.empty() ? database_url_of(context) : named;
+      if (url_.empty()) start_private(context, if_none);
+      survey_ = survey_database(url_);
+    } catch (const Stop&) {
+      throw;
+    } catch (const UnsuitableDatabase& wrong) {
+      throw Stop(exit_config, wrong.what());
+    } catch (const WrongDatabaseUrl& wrong) {
+      throw Stop(exit_config, wrong.what());
+    } catch (const std::exception& away) {
+      throw Stop(exit_away, say_install("database_away", away.what()));
+    }
+  }
+
+  const std::string& url() const { return url_; }
+  const DatabaseSurvey& survey() const { return survey_; }
+  /// Without a password, which other users could read in the command line. A long step is no broken
+  /// connection.
+  std::string dbname() const {
+    return "--dbname=" + connection_string(without_password(url_), PgServer::primary) + " tcp_user_timeout=0";
+  }
+
+  /// Runs one of PostgreSQL's programs, in the version that fits the server.
+  ChildRun run(const std::string& program, std::vector<std::string> words) const {
+    try {
+      words.insert(words.begin(), find_postgres_client(program, survey_.server_major));
+    } catch (const std::runtime_error& missing) {
+      throw Stop(exit_away, missing.what());
+    }
+    auto variables = libpq_variables();
+    if (const auto password = password_in(url_); !password.empty())
+      variables.insert(variables.begin(), "PGPASSWORD=" + password);
+    return run_to_end({.command = std::move(words), .environment = std::move(variables)});
+  }
+
+ private:
+  void start_private(const Context& context, IfNone if_none) {
+    // Its URL may be what could not be read.
+    if (const auto local = local_config(context); local && !local->problems.empty())
+      throw Stop(exit_config, say_install("config_first", local->problems.front()));
+    if (const auto why = why_not_our_folder(context.data_dir); !why.empty())
+      throw Stop(exit_not_allowed, why);
+    if (if_none == IfNone::refuse && !cluster_version(cluster_paths(context.data_dir)))
+      throw Stop(exit_away, say_ctl("ctl_no_database", context.data_dir));
+    private_ = std::make_unique<PrivatePostgres>(context.data_dir);
+    private_->start();
+    url_ = private_->database_url();
+  }
+
+  std::unique_ptr<PrivatePostgres> private_;
+  std::string url_;
+  DatabaseSurvey survey_;
+};
+
+/// Removed, unless it gets its final name.
+class PartFile {
+ public:
+  explicit PartFile(const fs::path& whole)
+      : whole_(whole), path_(whole.string() + ".part" + std::to_string(::getpid())) {}
+  ~PartFile() { ::unlink(path_.c_str()); }
+  PartFile(const PartFile&) = delete;
+  PartFile& operator=(const PartFile&) = delete;
+
+  const std::string& path() const { return path_; }
+  /// File and name are on the disk when this returns.
+  void finish() const {
+    // Some file systems, such as NFS, cannot rename without replacing. They can link.
+    const bool good =
+        synced(path_) &&
+        (::renameat2(AT_FDCWD, path_.c_str(), AT_FDCWD, whole_.c_str(), RENAME_NOREPLACE) == 0 ||
+         (errno != EEXIST && ::link(path_.c_str(), whole_.c_str()) == 0)) &&
+        synced(whole_.parent_path());
+    if (!good) fail(std::strerror(errno));
+  }
+  [[noreturn]] void fail(const std::string& why) const {
+    std::error_code unknown;
+    ::unlink(path_.c_str());
+    const auto room = fs::space(whole_.parent_path(), unknown).available / 1'000'000;
+    throw Stop(exit_cannot_write, say_install("backup_failed", why, whole_.parent_path().string(), room));
+  }
+
+ private:
+  static bool synced(const std::string& path) {
+    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const bool good = fd >= 0 && (::fsync(fd) == 0 || errno == EINVAL);
+    if (fd >= 0) ::close(fd);
+    return good;
+  }
+
+  const fs::path whole_;
+  const std::string path_;
+};
+
+std::string checksum_of(const std::string& file) {
+  const auto sum = run_to_end({.command = {"/usr/bin/sha256sum", "--zero", file}});
+  if (sum.code != 0) throw Stop(exit_data, sum.said);
+  return sum.said.substr(0, sum.said.find(' '));
+}
+
+/// Reads the backup to its end. Returns what is wrong with it, or nothing.
+std::string damage_in(const std::string& file, const LedgerDatabase& database) {
+  const auto read = database.run("pg_restore", {"--file=/dev/null", file});
+  return read.code == 0 ? "" : read.said;
+}
+
+/// The schema of the ledger in a backup; 0: it has none.
+int schema_in(const std::string& file, const LedgerDatabase& database) {
+  std::istringstream rows(
+      database.run("pg_restore", {"--data-only", "--table=schema_migrations", "--file=-", file}).said);
+  int highest = 0;
+  for (std::string row; std::getline(rows, row);)
+    highest =
+        std::max(highest, static_cast<int>(setting::whole_number(row.substr(0, row.find('\t'))).value_or(0)));
+  return highest;
+}
+
+int back_up(const Context& context, const BackupFlags& o) {
+  auto file = fs::absolute(o.file);
+  if (fs::is_directory(file)) {
+    auto time = rfc3339(wall_time()).substr(0, 19);
+    std::erase(time, ':');
+    file /= "settled-" + time + "Z.dump";
+  }
+  const fs::path sum_file = file.string() + ".sha256";
+  for (const auto& one : {file, sum_file})
+    if (fs::exists(one)) throw Stop(exit_cannot_write, say_install("backup_exists", one.string()));
+  if (::access(file.parent_path().c_str(), W_OK | X_OK) != 0)
+    throw Stop(exit_cannot_write,
+               say_install("backup_folder", file.parent_path().string(), std::strerror(errno)));
+  const LedgerDatabase database(context, o.database_url, LedgerDatabase::IfNone::refuse);
+  if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_there"));
+
+  const PartFile dump(file), sum(sum_file);
+  const auto dumped_all = database.run(
+      "pg_dump", {"--format=custom", "--no-password", "--file=" + dump.path(), database.dbname()});
+  if (dumped_all.code != 0) dump.fail(dumped_all.said);
+  if (const auto damage = damage_in(dump.path(), database); !damage.empty()) dump.fail(damage);
+  const auto checksum = checksum_of(dump.path());
+  if (std::ofstream out(sum.path()); !(out << checksum << "  " << file.filename().string() << std::endl))
+    dump.fail(std::strerror(errno));
+  dump.finish();
+  sum.finish();
+  const auto bytes = fs::file_size(file);
+  if (context.json)
+    print_json({json{{"file", file.string()},
+                     {"bytes", bytes},
+                     {"sha256", checksum},
+                     {"schema", database.survey().schema}}});
+  else
+    print(say_install("backup_done", file.string(), grouped(static_cast<long long>(bytes)),
+                      database.survey().schema),
+          Colour::green);
+  return exit_ok;
+}
+
+int restore(const Context& context, const BackupFlags& o) {
+  const auto file = fs::absolute(o.file).string();
+  if (!fs::is_regular_file(file) || ::access(file.c_str(), R_OK) != 0)
+    throw Stop(exit_data, say_ctl("ctl_unreadable", o.file));
+  if (std::string noted; std::ifstream(file + ".sha256") >> noted && noted != checksum_of(file))
+    throw Stop(exit_data, say_install("backup_damaged", o.file, say_install("other_checksum")));
+  const LedgerDatabase database(context, o.database_url, LedgerDatabase::IfNone::make);
+  if (database.survey().has_tables)
+    throw Stop(exit_cannot_write, say_install("restore_not_empty", context.data_dir));
+  if (const auto damage = damage_in(file, database); !damage.empty())
+    throw Stop(exit_data, say_install("backup_damaged", o.file, damage));
+  const int schema = schema_in(file, database);
+  if (schema == 0) throw Stop(exit_data, say_install("backup_of_another", o.file));
+  if (schema > this_build.schema)
+    throw Stop(exit_data, say_install("backup_too_new", o.file, schema, this_build.schema));
+
+  const auto restored = database.run("pg_restore", {"--single-transaction", "--no-owner", "--no-privileges",
+                                                    "--no-password", database.dbname(), file});
+  if (restored.code != 0) throw Stop(exit_cannot_write, say_install("restore_failed", restored.said));
+  migrate(database.url());
+  note_restore(database.url());
+  const Verdict books = verify({.database_url = database.url()});
+  const auto last = read_installation(database.url());
+  if (context.json) {
+    print_json({json{{"ok", books.ok()},
+                     {"wrong", books.wrong},
+                     {"accounts", books.accounts},
+                     {"recorded", books.recorded},
+                     {"events", books.events},
+                     {"last_event_at", rfc3339(last.last_event_at)}}});
+  } else {
+    print(say_install("restored", rfc3339(last.last_event_at), grouped(books.accounts),
+                      grouped(books.recorded)));
+    print_line(
+        books.ok() ? say_install("restored_next") : say_install("restored_wrong", grouped(books.wrong)), 0);
+  }
+  return books.ok() ? exit_ok : exit_failed;
+}
+}  // namespace
+
+void add_backup(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<BackupFlags>();
+  const auto add = [&](CLI::App* c, const char* file, int (*run)(const Context&, const BackupFlags&)) {
+    c->add_option("FILE", o->file, file)->required();
+    c->add_option("--database-url", o->database_url, "Default: that of the server, or of its configuration");
+    c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
+  };
+  add(command(app, "backup", "Write the whole ledger to a file, and read it back",
+              "  settlectl backup books.dump\n"
+              "  settlectl backup /var/backups/settled\n\n"
+              "Payments go on meanwhile. FILE.sha256 gets the checksum. No file is overwritten.\n"),
+      "The new file, or a folder for one that is named after the time", back_up);
+  add(command(app, "restore", "Fill an empty database from a backup, and check its books",
+              "  settlectl restore books.dump\n"
+              "  settlectl restore books.dump --database-url postgresql:///trial\n\n"
+              "All of it is restored, or nothing. A database that has tables is refused.\n"),
+      "Of settlectl backup, or of pg_dump -Fc", restore);
+}
+}  // namespace settled::ctl

@@ -1,0 +1,121 @@
+#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/install/checkup.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "domain/bank.hpp"
+#include "text/catalogue/install.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <set>
+
+namespace settled::ctl {
+namespace {
+/// Returns whether it is ready.
+bool examine_health(ApiClient& client, Checkup& found) {
+  const auto health = fetch(client, "/api/v1/health/detailed");
+  const bool ready = health.value("ready", false);
+  if (ready)
+    found.ok("server", say_install("server_ok", client.url(), text(health, "version")));
+  else
+    found.fail("server", say_install("server_not_ready", client.url()));
+  for (const json& item : health.at("items")) {
+    const auto name = text(item, "name");
+    if (item.value("ok", true) || name.starts_with("rail:")) continue;  // connectors have their own check
+    found.warn("server", verbatim(name + ": " + text(item, "detail")));
+  }
+  return ready;
+}
+
+/// Asks each bank now, because one that got no payment yet has never failed.
+void examine_connectors(ApiClient& client, const json& connectors, Checkup& found) {
+  constexpr std::string_view check = "connectors";
+  for (const json& listed : connectors) {
+    const auto name = text(listed, "name");
+    const auto asked = client.post("/api/v1/connectors/" + percent_encoded(name) + "/check", "{}");
+    const auto now = asked.ok() ? parsed(asked, client.url()) : listed;
+    const auto state = text(now, "state");
+    if (state == "held")
+      found.warn(check, say_install("connector_held", name));
+    else if (state != "working")
+      found.fail(check, say_install("connector_fails", name, text(now, "text"),
+                                    text(now.value("last_error", json()), "text")));
+    else if (text(now, "last_answer_at").empty())
+      found.warn(check, say_install("connector_untried", name));
+    else
+      found.ok(check, say_install("connector_ok", name));
+  }
+}
+
+bool has_money(const json& account) {
+  const auto available = text(account, "available");
+  return !available.starts_with('-') && available.find_first_of("123456789") != std::string::npos;
+}
+
+void examine_accounts(const json& connectors, const std::vector<json>& nostros,
+                      const std::vector<json>& payers, Checkup& found) {
+  constexpr std::string_view check = "accounts";
+  const auto before = found.results.size();
+  const bool has_default =
+      std::ranges::any_of(nostros, [](const json& one) { return one.value("default", false); });
+  for (const json& connector : connectors)
+    for (const auto& bank : connector.at("banks").get<std::vector<std::string>>()) {
+      const bool has_own =
+          std::ranges::any_of(nostros, [&](const json& one) { return one_bank(text(one, "bank"), bank); });
+      const bool is_operator = bank.find('-') != std::string::npos;  // only its own account pays there
+      if (!has_own && (is_operator || !has_default))
+        found.warn(check, say_install("no_nostro_at", bank, text(connector, "name")));
+    }
+  if (nostros.empty() && found.results.size() == before) found.warn(check, say_install("nostros_none"));
+  for (const json& one : nostros)
+    if (!has_money(one))
+      found.warn(check,
+                 say_install("nostro_empty", text(one, "bank"), text(one, "currency"), text(one, "id")));
+  if (payers.empty()) found.warn(check, say_install("no_payer"));
+  if (found.results.size() == before) found.ok(check, say_install("accounts_ok", nostros.size()));
+}
+
+void examine_windows(ApiClient& client, const std::vector<json>& nostros, Checkup& found) {
+  constexpr std::string_view check = "windows";
+  std::set<std::string> currencies;
+  for (const json& one : nostros)
+    if (text(one, "bank").find('-') == std::string::npos) currencies.insert(text(one, "currency"));
+  for (const auto& currency : currencies) {
+    const auto next = fetch(client, "/api/v1/windows/next?currency=" + currency);
+    const auto state = text(next, "state");
+    if (state == "open")
+      found.ok(check, say_install("window_open", currency, moment(next, "next_cut_off")));
+    else if (state == "none")
+      found.fail(check, say_install("window_none", currency));
+    else
+      found.warn(check,
+                 say_install("window_closed", currency, moment(next, "opens_at"), text(next, "reason")));
+  }
+}
+
+std::vector<json> open_accounts(ApiClient& client, const std::string& kind, std::size_t most) {
+  auto all = all_pages(client, "/api/v1/accounts?limit=200&kind=" + kind, most);
+  std::erase_if(all, [](const json& one) { return text(one, "status") == "closed"; });
+  return all;
+}
+}  // namespace
+
+void examine_server(const Context& context, Checkup& found) {
+  try {
+    ApiClient client(context);
+    const bool ready = examine_health(client, found);
+    const auto connectors = fetch(client, "/api/v1/connectors").at("data");
+    // The list has none of the type on_us, with which a server is ready.
+    if (connectors.empty() && !ready) found.fail("connectors", say_install("connectors_none"));
+    examine_connectors(client, connectors, found);
+    const auto nostros = open_accounts(client, "nostro", 10'000);
+    auto payers = open_accounts(client, "vostro", 200);
+    if (payers.empty()) payers = open_accounts(client, "wallet", 200);
+    examine_accounts(connectors, nostros, payers, found);
+    examine_windows(client, nostros, found);
+  } catch (const Stop& why) {
+    found.fail("server", say_install("server_unchecked", why.what()));
+  }
+}
+
+}  // namespace settled::ctl

@@ -1,0 +1,182 @@
+// settlectl demo: fills a development server with accounts and payments of each kind, and checks its books.
+// It may be run again, also after it was interrupted: all that moves money has a key.
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/install/practice.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "config/places.hpp"
+#include "formats/csv.hpp"
+#include "text/catalogue/install.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <cstdio>
+#include <fstream>
+#include <thread>
+
+namespace settled::ctl {
+namespace {
+using Words = std::vector<std::string>;
+
+/// The rows of a CSV file, without its titles.
+std::vector<Words> rows_of(const std::filesystem::path& file) {
+  std::ifstream in(file, std::ios::binary);
+  CsvReader csv(in, {}, ',');
+  std::vector<Words> rows;
+  for (csv.next(); auto row = csv.next();) rows.push_back(std::move(row->fields));
+  return rows;
+}
+
+void wait_for_a_server(const Context& context) {
+  using namespace std::chrono_literals;
+  if (!context.url.empty() || read_endpoint(context)) return;
+  print_err(say_install("demo_waits", context.data_dir));
+  const auto until =
+      std::chrono::steady_clock::now() + std::chrono::seconds(std::min(context.timeout_seconds, 60));
+  while (!read_endpoint(context) && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(100ms);
+}
+
+class Demo {
+ public:
+  explicit Demo(const Line& line) : line_(line), context_(line.context), client_(context_) {}
+
+  int run() {
+    if (const auto environment = environment_of(context_, client_); environment != "development")
+      throw Stop(exit_not_allowed, say_install("demo_refused", client_.url(), environment));
+    if (!std::filesystem::exists(examples_))
+      throw Stop(exit_away, say_install("no_examples", examples_.string()));
+    std::filesystem::create_directories(results_);
+    open_banks();
+    step(say_install("demo_csv"));
+    settle("settlements-2026-11-20.csv", "settlements.result.csv");
+    step(say_install("demo_pain"));
+    settle("pain001-2026-11-20.xml", "pain001.result.csv");
+    use_wallets();
+    pay_over_two_operators();
+    pay_salaries();
+    step(say_install("demo_balances"));
+    show({"account", "list"});
+    step(say_install("demo_timeline"));
+    if (!completed_.empty()) show({"timeline", completed_});
+    const int code = check_the_books();
+    print(say_install("demo_console", client_.url() + "/console"));
+    return code;
+  }
+
+ private:
+  void step(const Text& title) { std::printf("\n%d. %s\n", ++steps_, in_own(title).c_str()); }
+
+  /// Runs a command as a user would type it. Exit codes up to `tolerated` belong to the show.
+  int show(const Words& words, int tolerated = exit_ok) const {
+    std::string typed = "$ settlectl";
+    for (const auto& word : words)
+      typed += word.find(' ') == std::string::npos ? ' ' + word : " '" + word + '\'';
+    print(verbatim(typed), Colour::dim);
+    std::fflush(stdout);
+    const int code = line_.run_another(words);
+    if (code > tolerated) throw Stop(code, say_install("demo_stopped", steps_));
+    return code;
+  }
+
+  std::string open(const PracticeAccount& account) {
+    return open_and_fund(context_, client_, account,
+                         "demo-1-" + account.kind + '-' + account.holder + '-' + account.currency);
+  }
+
+  // The banks are invented. One of them is poor on purpose.
+  void open_banks() {
+    step(say_install("demo_banks"));
+    for (const PracticeAccount& account : std::vector<PracticeAccount>{
+             {"vostro", "ABIDCIAB", "XOF", "1000000000", "Banque Lagune, Abidjan"},
+             {"vostro", "DAKRSNDA", "XOF", "1000000000", "Crédit Teranga, Dakar"},
+             {"vostro", "COTOBJBJ", "XOF", "1000000000", "Banque du Littoral, Cotonou"},
+             {"vostro", "BAMKMLBA", "XOF", "1000000000", "Banque Djoliba, Bamako"},
+             {"vostro", "OUAGBFBF", "XOF", "1000000000", "Crédit Mossi, Ouagadougou"},
+             {"vostro", "LOMETGTG", "XOF", "2500000", "Caisse du Golfe, Lomé"},
+             {"vostro", "ACCRGHAC", "GHS", "5000000.00", "Black Star Bank, Accra"},
+             {"vostro", "KUMAGHKU", "GHS", "5000000.00", "Ashanti Trust, Kumasi"},
+             {"nostro", "DAKRSNDA", "XOF", "2000000000", "our francs in Dakar", true},
+             {"nostro", "ABIDCIAB", "XOF", "2000000000", "our francs in Abidjan"},
+             {"nostro", "KUMAGHKU", "GHS", "5000000.00", "our cedis in Kumasi", true},
+             {"nostro", "ACCRGHAC", "GHS", "5000000.00", "our cedis in Accra"}})
+      open(account);
+    show({"account", "list", "--kind", "vostro"});
+  }
+
+  void settle(const char* example, const char* result) {
+    show({"settle", examples_ / example, "--yes", "--out", results_ / result}, exit_pending);
+    constexpr std::size_t id = 2, status = 3;
+    for (const Words& row : rows_of(results_ / result)) {
+      if (row.size() <= status || row[id].empty()) continue;
+      acknowledged_ += row[id] + '\n';
+      if (completed_.empty() && row[status] == "COMPLETED") completed_ = row[id];
+    }
+  }
+
+  void use_wallets() {
+    step(say_install("demo_wallets"));
+    for (const char* number : {"+221785550202", "+2250755500303", "+22890550404"})
+      open({"wallet", number, "XOF"});
+    open_and_fund(context_, client_, {"wallet", "+221775550101", "XOF", "100000"}, "demo-1-wallet");
+    for (const Words& row : rows_of(examples_ / "transfers-2026-11-20.csv"))
+      show({"send", row.at(1), row.at(2), row.at(3), row.at(4), "--purpose", row.at(5), "--key", row.at(0)});
+  }
+
+  void pay_over_two_operators() {
+    step(say_install("demo_operators"));
+    open({"nostro", "MTN-GH", "GHS", "100000.00", "our cedis at MTN"});
+    open({"nostro", "TELECEL-GH", "GHS", "100000.00", "our cedis at Telecel"});
+    show({"pay", "send", "120", "GHS", "+233245550505", "+233205550606", "--wait", "--key",
+          "demo-1-operators"});
+  }
+
+  void pay_salaries() {
+    step(say_install("demo_payroll"));
+    open({"nostro", "MTN-CI", "XOF", "50000000", "our francs at MTN"});
+    const auto employer = open({"wallet", "+2250755500909", "XOF", "5000000", "Cacao du Bandama"});
+    constexpr const char* name = "payroll-2026-11.csv";
+    // A second upload would be a second file, whose approval is refused.
+    for (const json& job : all_pages(client_, "/api/v1/bulk?limit=200"))
+      if (const auto state = text(job, "state");
+          text(job, "file_name") == name && (state == "DONE" || state == "RUNNING")) {
+        show({"bulk", text(job, "id"), "--watch"});
+        return;
+      }
+    show({"bulk", examples_ / name, "--account", employer, "--approve"});
+  }
+
+  int check_the_books() {
+    step(say_install("demo_verify"));
+    // From another machine, the server checks them itself.
+    if (const auto local = read_endpoint(context_); !local || local->http != client_.url())
+      return show({"jobs", "run", "check_invariants"}, exit_failed);
+    const auto file = results_ / "acknowledged.txt";
+    std::ofstream(file) << acknowledged_;
+    return show({"verify", "--acknowledged", file}, exit_pending);
+  }
+
+  const Line& line_;
+  const Context& context_;
+  ApiClient client_;
+  const std::filesystem::path examples_ = share_folder() / "examples";
+  const std::filesystem::path results_ =
+      std::filesystem::path(read_endpoint(context_) ? context_.data_dir : ".") / "demo";
+  int steps_ = 0;
+  std::string acknowledged_ = "id\n", completed_;
+};
+}  // namespace
+
+void add_demo(CLI::App& app, Line& line) {
+  auto* c = command(app, "demo", "Fill a development server with accounts and payments, and check its books",
+                    "  settled           in one terminal\n"
+                    "  settlectl demo    in another one, in the same folder\n\n"
+                    "It pays nothing twice when it is run again. Staging and production are refused.\n");
+  c->callback([&line] {
+    line.run = [&line] {
+      wait_for_a_server(line.context);
+      return Demo(line).run();
+    };
+  });
+}
+}  // namespace settled::ctl

@@ -1,0 +1,64 @@
+#include "apps/settlectl/install/local_installation.hpp"
+
+#include "config/places.hpp"
+#include "connectors/registry.hpp"
+#include "postgres/postgres_cluster.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "text/catalogue/ctl.hpp"
+
+#include <cerrno>
+#include <csignal>
+#include <filesystem>
+#include <unistd.h>
+
+namespace settled::ctl {
+namespace {
+bool is_there(const std::string& path) {
+  std::error_code unknown;
+  return std::filesystem::exists(path, unknown);
+}
+
+LoadedConfig read_config(const Context& context) {
+  std::vector<const char*> words{"settled"};
+  if (!context.config_file.empty()) {
+    if (::access(context.config_file.c_str(), R_OK) != 0)
+      throw Stop(exit_config, say_ctl("ctl_unreadable", context.config_file));
+    words.insert(words.end(), {"--config", context.config_file.c_str()});
+    if (context.data_dir_named) words.insert(words.end(), {"--data-dir", context.data_dir.c_str()});
+  } else if (!is_there("settled.toml") && is_there(system_config_file)) {
+    words.insert(words.end(), {"--config", system_config_file});
+  }
+  return load_config(static_cast<int>(words.size()), words.data(), environ, connector_schemas());
+}
+}  // namespace
+
+std::optional<LoadedConfig> local_config(const Context& context) {
+  auto loaded = read_config(context);
+  const auto whole = [](const std::string& path) {
+    std::error_code unknown;
+    const auto resolved = std::filesystem::weakly_canonical(std::filesystem::absolute(path) / "", unknown);
+    return (unknown ? std::filesystem::absolute(path) : resolved) / "";
+  };
+  if (whole(loaded.config.storage.data_dir) != whole(context.data_dir)) return std::nullopt;
+  return loaded;
+}
+
+void find_data_folder(Context& context) {
+  if (context.data_dir_named || (context.config_file.empty() && is_there(context.data_dir))) return;
+  const auto named = read_config(context).config.storage.data_dir;
+  if (named != StorageConfig().data_dir) context.data_dir = named;
+}
+
+std::string database_url_of(const Context& context) {
+  const auto local = local_config(context);
+  auto configured = local ? local->config.database.url : "";
+  const auto endpoint = read_endpoint(context);
+  if (!endpoint) return configured;
+  const bool killed = endpoint->pid > 0 && ::kill(endpoint->pid, 0) != 0 && errno == ESRCH;
+  if (killed && (!configured.empty() || cluster_version(cluster_paths(context.data_dir)))) return configured;
+  // A flag may have given the server another database.
+  const bool same = !configured.empty() && without_password(configured) == endpoint->database_url;
+  return same ? configured : endpoint->database_url;
+}
+
+}  // namespace settled::ctl

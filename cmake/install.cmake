@@ -1,0 +1,31 @@
+# What `cmake --install` and the Debian package put where. The programs find share/settled from their own place
+# (config/places.hpp), so the build folder has it too.
+set(share share/settled)
+file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/${share})
+file(CREATE_LINK ${CMAKE_SOURCE_DIR}/examples ${CMAKE_BINARY_DIR}/${share}/examples SYMBOLIC)
+file(CREATE_LINK ${CMAKE_SOURCE_DIR}/deploy/settled.toml ${CMAKE_BINARY_DIR}/${share}/settled.toml SYMBOLIC)
+
+set(programs settled settlectl settled-sandbox)
+install(TARGETS ${programs} RUNTIME DESTINATION bin)
+install(DIRECTORY examples DESTINATION ${share} PATTERN demo.sh EXCLUDE)
+install(FILES deploy/settled.toml DESTINATION ${share})
+install(FILES deploy/prometheus/alerts.yml DESTINATION ${share}/prometheus)
+install(FILES deploy/grafana/settled.json DESTINATION ${share}/grafana)
+install(FILES README.md CHANGELOG.md DESTINATION share/doc/settled)
+install(DIRECTORY docs DESTINATION share/doc/settled)
+
+# The pages need npm, which building the programs does not.
+install(CODE "execute_process(COMMAND \"${CMAKE_SOURCE_DIR}/dev\" pages --if-old COMMAND_ERROR_IS_FATAL ANY)")
+install(DIRECTORY build/release/bin/pages DESTINATION ${share} PATTERN version EXCLUDE)
+
+# The unit names the prefix, which `cmake --install --prefix` may still change.
+install(CODE "
+  get_filename_component(prefix \"\${CMAKE_INSTALL_PREFIX}\" ABSOLUTE)
+  configure_file(\"${CMAKE_SOURCE_DIR}/deploy/systemd/settled.service.in\" \"${generated}/settled.service\" @ONLY)")
+install(FILES ${generated}/settled.service DESTINATION lib/systemd/system)
+foreach(program ${programs})
+  install(CODE "execute_process(COMMAND \"${CMAKE_SOURCE_DIR}/deploy/manual_page.sh\" \"$<TARGET_FILE:${program}>\"
+                                OUTPUT_FILE \"${generated}/${program}.1\" COMMAND_ERROR_IS_FATAL ANY)")
+  install(FILES ${generated}/${program}.1 DESTINATION share/man/man1)
+  install(FILES deploy/completion.bash DESTINATION share/bash-completion/completions RENAME ${program})
+endforeach()
