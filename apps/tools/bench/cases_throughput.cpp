@@ -1,7 +1,9 @@
-// http-single, http-batch, hot-account, sync-2ms: settlements per second.
+// http-single, http-batch, tls, hot-account, sync-2ms: settlements per second.
 #include "apps/tools/bench/cases.hpp"
+#include "security/tls.hpp"
 
 #include <algorithm>
+#include <fstream>
 
 namespace settled::bench {
 namespace {
@@ -87,6 +89,34 @@ std::vector<Result> http_batch(Lab& lab) {
   result.note = "1,000 orders a request, " + whole(best) +
                 " connections; COPY: " + whole(median(column(rounds, "reference_cpu_us"))) +
                 " us of PostgreSQL each";
+  return {result.settle()};
+}
+
+std::vector<Result> with_tls(Lab& lab) {
+  lab.by_turns = true;
+  Stand plain(lab, "tls-off");
+  const auto own = self_signed({"127.0.0.1"}, std::chrono::days(1));
+  const auto file = std::filesystem::absolute(lab.options.folder / "tls.pem").string();
+  std::ofstream(file) << own.certificate << own.key;
+  lab.port_settings = "[server]\ntls_certificate = '" + file + "'\ntls_key = '" + file + "'\n";
+  Stand secure(lab, "tls-on");
+  const int connections = plain.best_connections();
+  secure.best_connections();
+  auto plain_orders = plain.orders(), secure_orders = secure.orders();
+  const auto rounds = lab.rounds([&] {
+    Round round;
+    const auto without = plain.drive(plain.load(connections, lab.options.seconds), plain_orders);
+    round["reference"] = without.completed_per_s;
+    round["reference_cpu_us"] = without.cpu_us;
+    take(round, secure.drive(secure.load(connections, lab.options.seconds), secure_orders));
+    return round;
+  });
+  auto result = compared("tls", "settlements/s", rounds);
+  result.bar = 0.8;
+  result.broken = secure.faults();
+  if (result.broken.empty()) result.broken = plain.miscounted();
+  result.note = whole(connections) + " kept connections; reference: plain HTTP, " +
+                whole(median(column(rounds, "reference_cpu_us"))) + " us each";
   return {result.settle()};
 }
 

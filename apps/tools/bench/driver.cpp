@@ -1,5 +1,9 @@
 #include "apps/tools/bench/driver.hpp"
 
+#include "security/openssl_owner.hpp"
+
+#include <openssl/ssl.h>
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <cerrno>
@@ -7,6 +11,7 @@
 #include <chrono>
 #include <cstring>
 #include <deque>
+#include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <stdexcept>
@@ -38,6 +43,7 @@ constexpr std::int64_t patience_us = 30'000'000;
 
 struct Connection {
   int fd = -1;
+  OpensslOwner<SSL, SSL_free> tls;
   bool busy = false, broken = false;
   int status = 0;  // 0: the head of the answer has not come yet
   std::size_t body_left = 0;
@@ -54,6 +60,24 @@ std::uint64_t number_after(std::string_view text, std::string_view name) {
   if (at != std::string_view::npos)
     std::from_chars(text.data() + at + name.size(), text.data() + text.size(), value);
   return value;
+}
+
+/// As send and recv without waiting: -1 with errno EAGAIN if the connection is not ready.
+ssize_t tls_result(const Connection& c, int result) {
+  if (result > 0) return result;
+  const int error = SSL_get_error(c.tls.get(), result);
+  errno = error == SSL_ERROR_WANT_READ || error == SSL_ERROR_WANT_WRITE ? EAGAIN : EIO;
+  return -1;
+}
+
+ssize_t send_some(const Connection& c, std::string_view bytes) {
+  if (c.tls) return tls_result(c, SSL_write(c.tls.get(), bytes.data(), static_cast<int>(bytes.size())));
+  return ::send(c.fd, bytes.data(), bytes.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+}
+
+ssize_t receive_some(const Connection& c, std::vector<char>& room) {
+  if (c.tls) return tls_result(c, SSL_read(c.tls.get(), room.data(), static_cast<int>(room.size())));
+  return ::recv(c.fd, room.data(), room.size(), MSG_DONTWAIT);
 }
 
 class Driver {
@@ -120,6 +144,8 @@ class Driver {
       if (c.fd < 0) continue;
       if ((events[i].events & EPOLLOUT) != 0 && c.sent < c.out.size()) write(c);
       if (c.fd >= 0 && (events[i].events & ~static_cast<std::uint32_t>(EPOLLOUT)) != 0) read(c);
+      while (c.fd >= 0 && c.tls && SSL_has_pending(c.tls.get()) == 1 && SSL_want_nothing(c.tls.get()))
+        read(c);
     }
     while (!parked_.empty() && (parked_.front().first <= now_ || ending_)) {
       Connection& c = *parked_.front().second;
@@ -167,10 +193,21 @@ class Driver {
     }
     const int one = 1;
     ::setsockopt(c.fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof one);
+    if (load_.tls) shake_hands(c);
     epoll_event event{};
     event.events = EPOLLIN;
     event.data.ptr = &c;
     ::epoll_ctl(poll_, EPOLL_CTL_ADD, c.fd, &event);
+  }
+
+  /// The server is our own child, so its certificate is not checked.
+  void shake_hands(Connection& c) {
+    c.tls.reset(SSL_new(tls_.get()));
+    SSL_set_fd(c.tls.get(), c.fd);
+    SSL_set_read_ahead(c.tls.get(), 1);  // one system call for a record
+    if (SSL_connect(c.tls.get()) != 1)
+      throw std::runtime_error("no TLS on port " + std::to_string(load_.port));
+    ::fcntl(c.fd, F_SETFL, O_NONBLOCK);
   }
 
   void start(Connection& c, std::int64_t due) {
@@ -185,7 +222,7 @@ class Driver {
 
   void write(Connection& c) {
     while (c.sent < c.out.size()) {
-      const auto n = ::send(c.fd, c.out.data() + c.sent, c.out.size() - c.sent, MSG_NOSIGNAL | MSG_DONTWAIT);
+      const auto n = send_some(c, std::string_view(c.out).substr(c.sent));
       if (n < 0) {
         if (errno != EAGAIN) return lose(c);
         watch(c, EPOLLIN | EPOLLOUT);
@@ -205,7 +242,7 @@ class Driver {
   }
 
   void read(Connection& c) {
-    const auto n = ::recv(c.fd, in_.data(), in_.size(), MSG_DONTWAIT);
+    const auto n = receive_some(c, in_);
     if (n < 0 && errno == EAGAIN) return;
     if (n <= 0) return lose(c);
     std::string_view got(in_.data(), static_cast<std::size_t>(n));
@@ -301,6 +338,7 @@ class Driver {
   Orders& orders_;
   RequestText& text_;
   const int poll_;
+  const OpensslOwner<SSL_CTX, SSL_CTX_free> tls_{SSL_CTX_new(TLS_client_method())};
   std::vector<char> in_;
   std::vector<Connection> connections_;
   std::size_t opened_ = 0, busy_ = 0;

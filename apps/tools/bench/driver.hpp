@@ -12,6 +12,7 @@ namespace settled::bench {
 
 struct Load {
   int port = 0;
+  bool tls = false;
   int connections = 64;
   double seconds = 1;
   /// Open loop: this many requests per second at equal intervals, whether earlier ones are answered or not.

@@ -76,7 +76,7 @@ std::string Lab::rail() {
 }
 
 std::string Lab::more_settings() const {
-  return by_turns ? "[jobs]\ncheck_invariants_every_s = 86400\n" : "";
+  return by_turns ? "[jobs]\ncheck_invariants_every_s = 86400\n" + port_settings : port_settings;
 }
 
 std::string Lab::book_of_other_build() {
@@ -228,7 +228,7 @@ std::string Stand::open_account(const std::string& kind, const std::string& hold
 }
 
 Load Stand::load(int connections, double seconds) const {
-  return {.port = server_->port(), .connections = connections, .seconds = seconds};
+  return {.port = server_->port(), .tls = server_->has_tls(), .connections = connections, .seconds = seconds};
 }
 
 std::int64_t Stand::count(const std::string& condition) const {

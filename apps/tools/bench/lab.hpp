@@ -53,6 +53,8 @@ class Lab {
   /// Two sides are measured by turns in this case. Autovacuum and the check of the books are then off,
   /// because they would run during one side's turn and not during the other's.
   bool by_turns = false;
+  /// The section [server] for the stands that are made from now on.
+  std::string port_settings;
 
  private:
   void fill(const std::string& database, const std::filesystem::path& programs);

@@ -16,6 +16,7 @@ const std::vector<Case>& all_cases() {
   static const std::vector<Case> cases{
       {"http-single", "one order per POST against plain SQL", true, http_single},
       {"http-batch", "1,000 orders per POST against COPY of the same rows", true, http_batch},
+      {"tls", "http-single with TLS against the same without", false, with_tls},
       {"hot-account", "all orders on one account against all accounts", true, hot_account},
       {"sync-2ms", "the same on a disk that takes 2 ms", true, sync_2ms},
       {"two-phase", "a bank over HTTP that answers after 50 ms", false, two_phase},
@@ -86,6 +87,7 @@ int run(const Options& options) {
     const auto case_begun = std::chrono::steady_clock::now();
     lab.say(std::string(c->name) + ": " + c->what);
     lab.by_turns = !options.against.empty();
+    lab.port_settings.clear();
     try {
       for (auto& r : c->run(lab)) results.push_back(std::move(r));
     } catch (const std::exception& e) {

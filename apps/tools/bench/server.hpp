@@ -31,6 +31,7 @@ class Server {
   void end(int signal);
   pid_t pid() const { return process_.pid(); }
   int port() const { return port_; }
+  bool has_tls() const { return url_.starts_with("https://"); }
   const std::string& api_key() const { return api_key_; }
   std::unique_ptr<tools::Web> web() const;
   double cpu_s() const;

@@ -29,6 +29,7 @@ struct Web::Client {
 Web::Web(const std::string& url, std::string api_key, std::chrono::milliseconds patience)
     : url_(url), api_key_(std::move(api_key)), client_(std::make_unique<Client>(url)) {
   auto& http = client_->http;
+  http.enable_server_certificate_verification(false);  // the server is our own child
   http.set_keep_alive(true);
   http.set_tcp_nodelay(true);
   http.set_connection_timeout(std::chrono::seconds(5));
