@@ -1,0 +1,29 @@
+# docker build --build-arg SETTLED_COMMIT=$(git rev-parse --short HEAD) -t settled .
+FROM debian:bookworm-slim AS build
+WORKDIR /src
+COPY . .
+ARG SETTLED_COMMIT=unknown
+RUN apt-get update -q && ./dev package
+
+FROM debian:bookworm-slim
+COPY --from=build /src/build/package/ /tmp/package/
+# A fixed user id, for volumes. Debian's PostgreSQL shall make no cluster of its own.
+RUN groupadd --gid 10001 settled \
+    && useradd --uid 10001 --gid 10001 --home-dir /var/lib/settled --no-create-home --shell /usr/sbin/nologin settled \
+    && mkdir -p /etc/postgresql-common \
+    && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf \
+    && apt-get update -q \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends \
+         -o Dpkg::Options::=--force-confold /tmp/package/settled_*.deb \
+    && rm -rf /tmp/package /var/lib/apt/lists/* /etc/ssl/private/ssl-cert-snakeoil.key
+ENV SETTLED_STORAGE_DATA_DIR=/var/lib/settled \
+    SETTLED_SERVER_HTTP_HOST=0.0.0.0 \
+    SETTLED_LOG_FORMAT=json \
+    SETTLED_LOG_TO=stdout \
+    LANG=C.UTF-8
+USER 10001:10001
+WORKDIR /var/lib/settled
+VOLUME /var/lib/settled
+EXPOSE 8086
+HEALTHCHECK --interval=10s --timeout=8s --start-period=60s CMD ["settlectl", "ready"]
+CMD ["settled"]
