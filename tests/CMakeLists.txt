@@ -117,6 +117,16 @@ add_custom_target(alerts_tests)
 add_test(NAME alerts COMMAND ${CMAKE_SOURCE_DIR}/deploy/prometheus/alerts_tests)
 set_tests_properties(alerts PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit})
 
+# What an operator does with an installation, in shell. The name of the program is that of the target which builds what
+# it needs (./dev).
+add_custom_target(install_tests DEPENDS settled settled-sandbox settlectl)
+file(GLOB install_suites CONFIGURE_DEPENDS install/*_test.sh)
+foreach(suite ${install_suites})
+  string(REGEX REPLACE ".*/(.*)_test.sh" "\\1" name ${suite})
+  add_test(NAME install_${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/install_tests ${name})
+  set_tests_properties(install_${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
+endforeach()
+
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox)

@@ -1,8 +1,8 @@
 // Runs every command of docs/runbook.md, in the situation of its section. The French page has the same
 // commands.
 //
-// Of a block "```sh", each line is a command. "```sh no-test" is left out. "```csv first.csv" is written to
-// that file.
+// Of a block "```sh", each line is a command. "```sh no-test" is left out, and a block with another name is
+// run by tests/install/backup_test.sh. "```csv first.csv" is written to that file.
 #include "tests/e2e/load.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(each_command_does_what_the_runbook_needs) {
       duty.write(block);
     } else if (block.name == "no-test") {
       ++left_out;
-    } else {
+    } else if (block.name.empty()) {
       for (const auto& command : block.lines) {
         duty.run(command);
         ++run;

@@ -1,0 +1,105 @@
+# shellcheck shell=bash disable=SC2154,SC2016
+obligations() { settlectl settlement list --json | sed 's/.*"obligation_id":"\([^"]*\)".*/\1/' | sort | xargs; }
+
+test_a_backup_comes_back_whole_and_a_new_data_folder_starts_in_quarantine() {
+  start_development
+  open_accounts
+  pay BEFORE
+  mkdir backups
+  ends_with 0 settlectl backup backups
+  local dump=(backups/settled-*.dump)
+  (cd backups && sha256sum --quiet -c ./*.sha256)
+  [[ $(stat -c %a "${dump[0]}") == 600 ]]
+  pay AFTER
+  ends_with 73 settlectl restore "${dump[0]}"
+  said "has tables, and was not touched"
+  [[ $(obligations) == "AFTER BEFORE" ]]
+  stop_settled
+
+  export SETTLED_DATA_DIR=new
+  ends_with 0 settlectl restore "${dump[0]}"
+  said "Settlements: 1."
+  start_settled new --data-dir new --http-port 0
+  [[ $(obligations) == BEFORE ]]
+  ends_with 1 settlectl ready
+  said "quarantine" "does not know how far"
+  stop_settled
+  start_settled new --data-dir new --http-port 0 --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
+  eventually settlectl ready
+  pay LATER
+  stop_settled
+}
+
+test_a_backup_that_is_cut_or_finds_no_room_harms_nothing() {
+  start_development
+  open_accounts
+  stop_settled
+  ends_with 0 settlectl backup good.dump
+  ends_with 73 settlectl backup good.dump
+  sha256sum --quiet -c good.dump.sha256
+
+  head -c "$(($(stat -c %s good.dump) - 200))" good.dump >cut.dump
+  ends_with 65 settlectl --data-dir new restore cut.dump
+  said "is cut, damaged or no backup" "Nothing was restored"
+  cp good.dump.sha256 cut.dump.sha256
+  ends_with 65 settlectl --data-dir new restore cut.dump
+  said "checksum"
+  ends_with 65 settlectl --data-dir new restore settled.log
+  ends_with 0 settlectl --data-dir new restore good.dump
+
+  # A limit on the size of files stands in for a full disk, which only root could make.
+  start_development
+  mkdir small
+  ends_with 73 prlimit --fsize=20000 settlectl backup small/books.dump
+  said "no part of it was kept" "MB free"
+  [[ -z $(ls -A small) ]]
+  stop_settled
+}
+
+test_a_backup_of_a_later_version_is_refused_before_anything_is_written() {
+  start_postgres
+  local books empty
+  books=$(new_database books) empty=$(new_database empty)
+  start_development --database-url "$books"
+  stop_settled
+  sql "insert into schema_migrations(number, name) values (9999, 'of a later version')" "$books"
+  ends_with 0 settlectl backup later.dump --database-url "$books"
+  ends_with 65 settlectl restore later.dump --database-url "$empty"
+  said "schema 9999" "Install a newer settled"
+  [[ $(sql "select count(*) from pg_tables where schemaname = 'public'" "$empty") == 0 ]]
+}
+
+run_runbook() { # the name of a block
+  blocks_of runbook.md "\`\`\`sh $1" | sed "s|/var/backups/pg|$PWD/pg|g; s|TIME|${2:-}|" >steps
+  [[ -s steps ]]
+  as_postgres env PGDATA="$PWD/pg/data" PGHOST="$PWD/pg" PGPORT="$pg_port" PGUSER=admin PGDATABASE=postgres HOME="$PWD/pg" \
+    bash -e steps >>postgres.log 2>&1
+}
+is_promoted() { [[ $(sql "select pg_is_in_recovery()") == f ]]; }
+
+test_the_runbook_restores_the_ledger_to_a_point_in_time() {
+  start_postgres
+  export DATABASE_URL
+  DATABASE_URL=$(new_database books)
+  run_runbook archive
+  start_development
+  open_accounts
+  pay KEPT
+  local moment
+  moment=$(sql "select now()")
+  pay LOST
+  stop_settled
+
+  run_runbook point-in-time "$moment"
+  eventually is_promoted
+  start_development
+  [[ $(obligations) == KEPT ]]
+  ends_with 1 settlectl verify
+  said "quarantine" "executed unrecorded"
+
+  # The lost order is sent again with its old key, and the bank does not pay it again.
+  pay LOST
+  [[ $(grep -c '"effect":true' settled-dev/sandbox/bank.jsonl) == 2 ]]
+  ends_with 2 settlectl verify
+  stop_settled
+}

@@ -1,0 +1,122 @@
+# shellcheck shell=bash
+# What the tests in this folder share. All servers are children of the test, on 127.0.0.1.
+children=() server=''
+
+clean_up() {
+  local code=$? child
+  ((code == 0)) || tail -n 15 said ./*.log >&2 2>/dev/null || true
+  for child in "${children[@]}"; do kill "$child" 2>/dev/null || true; done
+  wait
+  [[ ! -e pg/data/postmaster.pid ]] || as_postgres pg_ctl -D pg/data -m immediate stop >/dev/null
+  rm -rf "$HOME"
+}
+
+# Runs the command, which must end with this code. What it prints goes to the file `said`.
+ends_with() {
+  local code=0
+  "${@:2}" >said 2>&1 || code=$?
+  ((code == $1)) || {
+    echo "${*:2}: ended with $code, not with $1" >&2
+    return 1
+  }
+}
+
+said() { # each of these texts
+  local text
+  for text in "$@"; do
+    grep -qF -- "$text" said || {
+      echo "not said: $text" >&2
+      return 1
+    }
+  done
+}
+
+eventually() { # command
+  local until=$((SECONDS + 120))
+  until "$@" >/dev/null 2>&1; do
+    ((SECONDS < until)) || return 1
+    sleep 0.1
+  done
+}
+
+member() { python3 -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
+
+# Outside the range from which the kernel takes ports for connections.
+free_port() {
+  python3 -c 'import random, socket
+while True:
+    port = random.randrange(20000, 32000)
+    try: socket.socket().bind(("0.0.0.0", port))
+    except OSError: continue
+    print(port); break'
+}
+
+start_settled() { # its data folder, then its arguments
+  rm -f "$1/endpoint.json"
+  settled "${@:2}" >>settled.log 2>&1 &
+  server=$!
+  children+=("$server")
+  eventually has_started "$1"
+  url=$(member 'it["http"]' <"$1/endpoint.json")
+  export url
+}
+has_started() { [[ -e $1/endpoint.json ]] || ! kill -0 "$server"; }
+start_development() { start_settled settled-dev --http-port 0 "$@"; }
+
+stop_settled() {
+  kill "$server"
+  wait "$server"
+}
+
+# Sets bank_url. Its certificate is bank/certificate.pem.
+start_bank() { # the name of our key, the file with the secret
+  settled-sandbox --tls --data-dir bank --name dakar --key-id "$1" --key "@$2" --port "${bank_port:-0}" >>bank.log 2>&1 &
+  children+=("$!")
+  eventually test -e bank/sandbox.json
+  bank_url=$(member 'it["url"]' <bank/sandbox.json)
+  export bank_url
+}
+
+as_postgres() {
+  if ((EUID == 0)); then setpriv --reuid postgres --regid postgres --clear-groups "$@"; else "$@"; fi
+}
+
+# As a provider offers it: over TCP, with TLS and passwords. Its admin is reached at $admin_url.
+start_postgres() {
+  mkdir pg
+  echo admin-password >pg/password
+  make_certificate pg/server
+  ((EUID != 0)) || chown -R postgres: pg
+  pg_port=$(free_port)
+  as_postgres initdb -D pg/data -U admin --pwfile pg/password --auth-host scram-sha-256 --auth-local trust -E UTF8 \
+    --locale C --no-sync >>postgres.log
+  printf '%s\n' "port = $pg_port" "listen_addresses = '127.0.0.1'" "unix_socket_directories = '$PWD/pg'" "ssl = on" \
+    "ssl_cert_file = '$PWD/pg/server.pem'" "ssl_key_file = '$PWD/pg/server.key'" >>pg/data/postgresql.conf
+  as_postgres pg_ctl -D "$PWD/pg/data" start >>postgres.log
+  admin_url=postgresql://admin:admin-password@127.0.0.1:$pg_port/postgres
+  sql "create role settled login password 'open-sesame'"
+}
+sql() { psql -qAt -v ON_ERROR_STOP=1 "${2:-$admin_url}" -c "$1"; }
+
+new_database() { # name; prints its URL
+  sql "create database $1 owner settled"
+  echo "postgresql://settled:open-sesame@127.0.0.1:$pg_port/$1"
+}
+
+make_certificate() { # NAME.pem and NAME.key, days, then more options for openssl
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days "${2:-90}" -subj "/CN=${1##*/}" \
+    -addext subjectAltName=IP:127.0.0.1 -keyout "$1.key" -out "$1.pem" "${@:3}" 2>/dev/null
+}
+
+open_accounts() {
+  settlectl account fund 100000 XOF --bank DAKRSNDA --kind nostro --open --reference IN-1 >said
+  settlectl account fund 100000 XOF --bank ABIDCIAB --kind vostro --open --reference IN-2 >said
+}
+
+pay() { # obligation
+  printf 'obligation_id,from_bank,to_bank,amount,currency\n%s,ABIDCIAB,DAKRSNDA,100,XOF\n' "$1" >order.csv
+  ends_with 0 settlectl settle order.csv --yes
+}
+
+# The lines of a page's blocks that begin with this line, such as ```sh.
+blocks_of() { awk -v begin="$2" '/^ *```/ { sub(/^ */, ""); inside = $0 == begin; next } inside' "$SETTLED_SOURCE/docs/$1"; }
