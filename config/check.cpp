@@ -167,9 +167,12 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
     check_authorities(who + "ca_file", c.ca_file, out);
     for (const auto& bank : c.banks)
       if (bank != "*" && !bank_or_operator_from(bank))
-        out.push_back(who + "banks has \"" + bank +
-                      "\", which is not a BIC. Write 8 or 11 capital letters and digits, an operator such as "
-                      "\"MTN-GH\", or \"*\".");
+        out.push_back(
+            (who + "banks has \"")
+                .append(bank)
+                .append(
+                    "\", which is not a BIC. Write 8 or 11 capital letters and digits, an operator such as "
+                    "\"MTN-GH\", or \"*\"."));
     if (const auto* type = find_type(types, c.type); type && type->problems)
       for (auto& problem : type->problems(c.own, "connector \"" + c.name + "\"", config.environment))
         out.push_back(std::move(problem));

@@ -209,6 +209,7 @@ std::string describe_end(int wait_status) {
 std::optional<std::filesystem::path> first_barred(const std::vector<std::filesystem::path>& folders,
                                                   const UnixUser& user) {
   std::vector<const char*> names;
+  names.reserve(folders.size());
   for (const auto& folder : folders) names.push_back(folder.c_str());
   pid_t child = ::fork();
   if (child < 0) fail("cannot fork", errno);

@@ -90,7 +90,7 @@ fs::path find_postgres_client(const std::string& program, int server_major) {
   for (std::string folder; std::getline(folders, folder, ':');) {
     std::error_code missing;
     // Debian's pg_wrapper only leads to those above.
-    const auto found = fs::canonical(fs::path(folder) / program, missing);
+    auto found = fs::canonical(fs::path(folder) / program, missing);
     if (!missing && found.filename() == program) return found;
   }
   const auto major = std::to_string(server_major);
