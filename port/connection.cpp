@@ -341,7 +341,7 @@ PortTask<bool> Connection::serve_one() {
     if (outcome == Body::gone) co_return false;
     if (outcome == Body::unreadable) screened = refused(400, say("http_chunks"), &request);
     if (outcome == Body::too_large && !screened) screened = too_large();
-    if (outcome != Body::read) {
+    if (screened && outcome != Body::read) {
       co_await write_last(std::move(*screened), with_body);
       co_return false;
     }

@@ -100,9 +100,12 @@ std::vector<Result> with_tls(Lab& lab) {
   std::ofstream(file) << own.certificate << own.key;
   lab.port_settings = "[server]\ntls_certificate = '" + file + "'\ntls_key = '" + file + "'\n";
   Stand secure(lab, "tls-on");
-  const int connections = plain.best_connections();
-  secure.best_connections();
+  // The client shakes hands one by one. With 1,000 connections the first would wait too long for their
+  // request.
+  constexpr int connections = 256;
   auto plain_orders = plain.orders(), secure_orders = secure.orders();
+  plain.drive(plain.load(connections, 1), plain_orders);  // warm up
+  secure.drive(secure.load(connections, 1), secure_orders);
   const auto rounds = lab.rounds([&] {
     Round round;
     const auto without = plain.drive(plain.load(connections, lab.options.seconds), plain_orders);
