@@ -341,7 +341,8 @@ PortTask<bool> Connection::serve_one() {
     if (outcome == Body::gone) co_return false;
     if (outcome == Body::unreadable) screened = refused(400, say("http_chunks"), &request);
     if (outcome == Body::too_large && !screened) screened = too_large();
-    if (screened && outcome != Body::read) {
+    if (outcome != Body::read) {
+      // NOLINTNEXTLINE(bugprone-unchecked-optional-access): the lines above have set it
       co_await write_last(std::move(*screened), with_body);
       co_return false;
     }

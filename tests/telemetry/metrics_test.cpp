@@ -94,6 +94,7 @@ BOOST_AUTO_TEST_CASE(every_event_appears_under_its_name) {
 BOOST_AUTO_TEST_CASE(threads_that_count_the_same_thing_lose_nothing) {
   Metrics m;
   std::vector<std::thread> threads;
+  threads.reserve(4);
   for (int t = 0; t < 4; ++t)
     threads.emplace_back([&m] {
       for (int i = 0; i < 1000; ++i) m.atomic_operation(i % 2 ? "odd" : "even");
