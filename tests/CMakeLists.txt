@@ -103,6 +103,9 @@ settled_tests(e2e LABELS e2e
               LINK settled_harness settled_storage settled_http settled_json_schema
               PROGRAMS settled settled-sandbox settlectl)
 target_sources(e2e_tests PRIVATE e2e/process_fixture.cpp e2e/documented_answers.cpp e2e/load.cpp)
+# It starts the program anew for each failpoint.
+math(EXPR sweep_time_limit "3 * ${time_limit}")
+set_tests_properties(e2e_failpoint_sweep PROPERTIES TIMEOUT ${sweep_time_limit})
 
 set(bench ${CMAKE_SOURCE_DIR}/apps/tools/bench)
 settled_tests(bench LINK settled_domain nlohmann_json::nlohmann_json)
