@@ -71,9 +71,6 @@ settled_library(runtime LINK settled_actors settled_storage settled_http settled
 settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 
-# A connector or a format is written without a look at the others, so it may use the same names.
-set_target_properties(settled_connectors settled_formats PROPERTIES UNITY_BUILD OFF)
-
 add_subdirectory(apps)
 include(cmake/install.cmake)
 enable_testing()

@@ -46,6 +46,15 @@ set_target_properties(settled-slow-sync PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CM
 target_link_libraries(settled-slow-sync PRIVATE ${CMAKE_DL_LIBS})
 add_dependencies(settled-bench settled settled-sandbox settled-slow-sync)
 
+# In a build for the tests, the drill is one of them. The benchmark is only compiled, so that it follows the code.
+if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
+  target_link_libraries(settled-drill PRIVATE settled_test_options)
+  target_link_libraries(settled-bench PRIVATE settled_test_options)
+  if(NOT SETTLED_SANITIZE STREQUAL "address")
+    set_target_properties(settled-bench PROPERTIES EXCLUDE_FROM_ALL ON)
+  endif()
+endif()
+
 # settled with its defects built in (tests/mutants): the folders that have hooks are compiled once more, and
 # the linker takes these objects and not those of the libraries. Built on request only.
 option(SETTLED_MUTANTS "offer the target settled-mutant" OFF)

@@ -43,3 +43,11 @@ elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_compile_options(settled_options INTERFACE -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
   target_link_options(settled_options INTERFACE -Wl,-z,relro,-z,now)
 endif()
+
+# The tests themselves are not optimised and have no sanitizer, so they compile four times as fast; the code that
+# they test has both. Linked last, so that these options win. (TSan must see both sides of a lock.)
+add_library(settled_test_options INTERFACE)
+target_compile_options(settled_test_options INTERFACE -O0 -U_FORTIFY_SOURCE)
+if(SETTLED_SANITIZE STREQUAL "address")
+  target_compile_options(settled_test_options INTERFACE -fno-sanitize=all -g0)
+endif()

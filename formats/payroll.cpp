@@ -17,7 +17,7 @@ namespace {
 using Holds = TableColumn::Holds;
 
 enum Place : std::uint8_t { payee, amount, id_type, currency, reference, purpose, name };
-constexpr auto columns = std::to_array<TableColumn>({
+constexpr auto payroll_columns = std::to_array<TableColumn>({
     {.field = "msisdn", .holds = Holds::payee, .required = true},
     {.field = "amount", .holds = Holds::amount, .required = true},
     {.field = "id_type", .decides = true},
@@ -43,7 +43,7 @@ constexpr std::string_view of_name =
     "agent "
     "worker client customer full first last middle other given family complet famille account holder "
     "titulaire";
-constexpr auto titles = std::to_array<Title>({
+constexpr auto payroll_titles = std::to_array<Title>({
     {"id_type", "type", "id identifier identifiant", of_payee},
     {"id_type", "idtype partyidtype"},
     {"msisdn", "msisdn phone telephone tel mobile momo cell cellphone cellulaire portable gsm", "",
@@ -83,7 +83,7 @@ std::string shortened(const std::string& whole) {
 }
 }  // namespace
 
-TableForm payroll_form() { return {columns, titles}; }
+TableForm payroll_form() { return {payroll_columns, payroll_titles}; }
 
 PayrollFile::PayrollFile(const FileBytes& content, std::string_view today, const FileChoices& choices)
     : today_(today) {

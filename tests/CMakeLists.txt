@@ -1,14 +1,6 @@
 # One program for each folder of tests, one CTest entry for each file: tests/http/json_in_test.cpp is the suite
 # json_in_test of the program http_tests, and `./dev test -R http_json_in` builds and runs it.
 
-# The tests themselves are not optimised and have no sanitizer, so they compile four times as fast; the code that
-# they test has both. Linked last, so that these options win. (TSan must see both sides of a lock.)
-add_library(settled_test_options INTERFACE)
-target_compile_options(settled_test_options INTERFACE -O0 -U_FORTIFY_SOURCE)
-if(SETTLED_SANITIZE STREQUAL "address")
-  target_compile_options(settled_test_options INTERFACE -fno-sanitize=all -g0)
-endif()
-
 set(time_limit 300)
 if(SETTLED_SANITIZE STREQUAL "thread")
   set(time_limit 1500)  # ten times slower

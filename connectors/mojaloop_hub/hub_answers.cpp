@@ -8,12 +8,11 @@
 
 namespace settled {
 namespace {
-using Kind = JsonValue::Kind;
 
 /// A number or a text as written; empty if it is absent or something else.
 std::string_view word(const JsonValue& object, std::string_view name) {
   const JsonValue* found = object.member(name);
-  if (!found || (found->kind != Kind::number && found->kind != Kind::text)) return {};
+  if (!found || (found->kind != JsonKind::number && found->kind != JsonKind::text)) return {};
   return found->text;
 }
 
@@ -29,7 +28,7 @@ std::int64_t number(const JsonValue& object, std::string_view name) {
 const std::vector<JsonValue>& items(const JsonValue& object, std::string_view name) {
   static const std::vector<JsonValue> none;
   const JsonValue* found = object.member(name);
-  return found && found->kind == Kind::array ? found->below : none;
+  return found && found->kind == JsonKind::array ? found->below : none;
 }
 
 bool is_currency_code(std::string_view text) {
@@ -84,7 +83,7 @@ std::optional<HubSettlement> hub_settlement_from(std::string_view json) {
 
 std::optional<std::vector<std::int64_t>> hub_ids_from(std::string_view json) {
   const auto in = json_value_from(json);
-  if (!in || in->kind != Kind::array) return std::nullopt;
+  if (!in || in->kind != JsonKind::array) return std::nullopt;
   std::vector<std::int64_t> ids;
   for (const JsonValue& one : in->below)
     if (const auto id = number(one, "id"); id > 0) ids.push_back(id);
@@ -93,7 +92,7 @@ std::optional<std::vector<std::int64_t>> hub_ids_from(std::string_view json) {
 
 std::optional<HubNames> hub_names_from(std::string_view json) {
   const auto in = json_value_from(json);
-  if (!in || in->kind != Kind::array) return std::nullopt;
+  if (!in || in->kind != JsonKind::array) return std::nullopt;
   HubNames names;
   for (const JsonValue& participant : in->below)
     for (const JsonValue& account : items(participant, "accounts"))
