@@ -83,8 +83,8 @@ int main(int argc, char** argv) {
   std::signal(SIGPIPE, SIG_IGN);
 
   std::error_code unknown;
-  const bool first_start = !std::filesystem::exists(
-      std::filesystem::path(loaded.config.storage.data_dir) / "settled.lock", unknown);
+  const bool first_start =
+      !std::filesystem::exists(settled::lock_file_in(loaded.config.storage.data_dir), unknown);
   settled::System system(loaded.config, settled::program_folder());
   try {
     const std::jthread watch(end_a_start_that_hangs);

@@ -3,6 +3,7 @@
 #include "config/collector.hpp"
 #include "config/dot_env.hpp"
 #include "config/flags.hpp"
+#include "config/places.hpp"
 #include "config/schema.hpp"
 #include "config/warnings.hpp"
 #include "text/closest_name.hpp"
@@ -267,13 +268,13 @@ class Loader {
     if (wrong) problem(where + name + " = " + (key.secret ? "***" : raw.written) + " " + *wrong);
   }
 
-  /// A path in the file is relative to the file. Released versions counted from the working folder. So a file
-  /// that is only there is still taken, and a folder there always: another data folder would be another
+  /// A path in the file is relative to the file. Released versions counted from the working folder. So what
+  /// is only there is still taken, and always a data folder that was used: another one would be another
   /// ledger.
   std::string located(const std::string& path, const std::string& setting) {
     const auto beside = std::filesystem::path(out_.file).parent_path() / path;
     std::error_code none;
-    const bool as_released = std::filesystem::is_directory(path, none) ||
+    const bool as_released = std::filesystem::exists(lock_file_in(path), none) ||
                              (std::filesystem::exists(path, none) && !std::filesystem::exists(beside, none));
     if (!as_released || std::filesystem::equivalent(path, beside, none)) return beside;
     path_warnings_.push_back(setting + " leads to " + std::filesystem::absolute(path).string() +

@@ -1,5 +1,7 @@
 #include "runtime/data_folder.hpp"
 
+#include "config/places.hpp"
+
 #include <cerrno>
 #include <chrono>
 #include <cstring>
@@ -45,7 +47,7 @@ DataFolder::DataFolder(const std::filesystem::path& folder) {
     errno = error.value();
     throw CannotWrite(folder);
   }
-  const auto file = folder / "settled.lock";
+  const auto file = lock_file_in(folder);
   lock_ = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (lock_ < 0) throw CannotWrite(file);
   const auto until = std::chrono::steady_clock::now() + patience;

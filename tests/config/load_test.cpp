@@ -246,6 +246,15 @@ BOOST_AUTO_TEST_CASE(the_data_folder_of_a_release_in_the_working_folder_is_not_l
   BOOST_TEST(contains(only_warning(loaded), "in the working folder, and not to etc/data"));
 }
 
+BOOST_AUTO_TEST_CASE(a_folder_of_the_same_name_in_the_working_folder_counts_only_if_a_server_has_used_it) {
+  fs::create_directories("etc/data");
+  fs::create_directory("data");
+  write("etc/settled.toml", "[storage]\ndata_dir = \"data\"\n");
+  BOOST_TEST(load({"--config", "etc/settled.toml"}).config.storage.data_dir == "etc/data");
+  write("data/settled.lock", "");
+  BOOST_TEST(load({"--config", "etc/settled.toml"}).config.storage.data_dir == "data");
+}
+
 BOOST_AUTO_TEST_CASE(each_setting_of_the_commented_file_can_be_taken_as_it_stands) {
   std::ifstream in(std::string(std::getenv("SETTLED_SOURCE")) + "/deploy/settled.toml");
   std::string all;
