@@ -30,7 +30,7 @@ std::string sandbox_key(const fs::path& folder) {
   std::ofstream out(file);
   fs::permissions(file, fs::perms::owner_read | fs::perms::owner_write);
   out << key << '\n';
-  if (!out.flush()) throw StartFailure(exit_cannot_create, "cannot write " + file.string());
+  if (!out.flush()) throw StartFailure(EX_CANTCREAT, "cannot write " + file.string());
   return key;
 }
 
@@ -116,8 +116,7 @@ void System::start() {
   it.start_traces();
   const fs::path data_dir = it.config.storage.data_dir;
   try {
-    if (const auto why = why_not_our_folder(data_dir); !why.empty())
-      throw StartFailure(exit_cannot_create, why);
+    if (const auto why = why_not_our_folder(data_dir); !why.empty()) throw StartFailure(EX_CANTCREAT, why);
     it.data_folder = std::make_unique<DataFolder>(data_dir);
     remove_endpoint(data_dir);  // left by a killed process; a running one would hold the folder's lock
     it.take_certificate();
@@ -147,9 +146,9 @@ void System::start() {
   } catch (const StartFailure&) {
     throw;
   } catch (const CannotWrite& e) {
-    throw StartFailure(exit_cannot_create, e.what());
+    throw StartFailure(EX_CANTCREAT, e.what());
   } catch (const std::exception& e) {
-    throw StartFailure(exit_unavailable, e.what());
+    throw StartFailure(EX_UNAVAILABLE, e.what());
   }
 }
 

@@ -31,7 +31,7 @@ void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const st
       .receive([&](const RecordsFound& found) { revoked = found.refusals.empty(); },
                [](const caf::error&) {});
   if (!revoked)
-    throw StartFailure(exit_unavailable,
+    throw StartFailure(EX_UNAVAILABLE,
                        "the key " + key + " was revoked after this backup, and cannot be revoked again.");
 }
 }  // namespace
@@ -157,7 +157,7 @@ void System::Impl::wait_for_the_books() {
   std::string why;
   self->request(ledger, 60s, ReadInFlight{})
       .receive([](const InFlight&) {}, [&](const caf::error& e) { why = actors->render(e); });
-  if (!why.empty()) throw StartFailure(exit_unavailable, "the books cannot be opened: " + why + '.');
+  if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the books cannot be opened: " + why + '.');
   note_quarantine(database_url, books.why_quarantined());
   for (const auto& key : books.records_seen().keys_that_came_back(records.get()))
     revoke_again(*actors, ledger, key);

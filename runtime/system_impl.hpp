@@ -35,14 +35,13 @@
 #include <chrono>
 #include <memory>
 #include <string>
+#include <sysexits.h>
 #include <system_error>
 #include <thread>
 #include <unistd.h>
 #include <vector>
 
 namespace settled {
-
-constexpr int exit_unavailable = 69, exit_software = 70, exit_cannot_create = 73;
 
 struct ActorConfig : caf::actor_system_config {
   ActorConfig() {
@@ -66,7 +65,7 @@ struct System::Impl {
   LastProof proof{clock, steady};       // that we own the ledger
   Words ledger_trouble;
   BooksGuard books{{.on_sends_stopped = [this](bool stopped) { metrics.sends_stopped(stopped); },
-                    .on_lost = [this] { end_process(exit_unavailable); }}};
+                    .on_lost = [this] { end_process(EX_UNAVAILABLE); }}};
   ConnectorHolds holds;
   RailBoard board{[this](const std::string& connector) { return !holds.why_held(connector).empty(); }};
   const std::string owner = "node-" + std::to_string(::getpid()) + '-' + random_hex(4);  // of the lease

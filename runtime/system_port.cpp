@@ -47,7 +47,7 @@ void System::Impl::open_port() {
                   hub, start_bulk(), start_supervisor()});
     own_url.set(http_url());
   } catch (const std::system_error& e) {
-    throw StartFailure(exit_unavailable, why_no_port(config.server, e.code()));
+    throw StartFailure(EX_UNAVAILABLE, why_no_port(config.server, e.code()));
   }
 }
 
@@ -57,7 +57,7 @@ void System::Impl::make_front() {
     try {
       return development_api_key(config.storage.data_dir, name).reveal();
     } catch (const std::runtime_error& e) {
-      throw StartFailure(exit_cannot_create, e.what());
+      throw StartFailure(EX_CANTCREAT, e.what());
     }
   };
   api_key = config.security.api_key.empty() ? kept_in_folder("api_key") : config.security.api_key.reveal();

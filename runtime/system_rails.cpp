@@ -74,7 +74,7 @@ void System::Impl::hold_rails_after_restore() {
         .value = "{}",
         .reason = "restored backup: compare the open payments with the scheme's report first"};
     self->request(ledger, 60s, hold).receive([](const RecordsFound&) {}, [](const caf::error&) {});
-    if (!holds.of(name).held()) throw StartFailure(exit_unavailable, name + " cannot be held.");
+    if (!holds.of(name).held()) throw StartFailure(EX_UNAVAILABLE, name + " cannot be held.");
   }
 }
 

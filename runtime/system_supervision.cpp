@@ -44,7 +44,7 @@ void System::Impl::actor_failed(ActorKind kind, const std::string& name, const s
                                 bool given_up) {
   metrics.restarted(name);
   tree.failed(name, why, given_up);
-  if (given_up && config.supervision.of(kind).then == GiveUp::exit) end_process(exit_software);
+  if (given_up && config.supervision.of(kind).then == GiveUp::exit) end_process(EX_SOFTWARE);
 }
 
 SupervisorActor System::Impl::start_supervisor() {

@@ -7,12 +7,12 @@ namespace settled {
 
 struct Build {
   std::string_view version;  // "0.2.0"
-  std::string_view commit;   // "ded9361", with "-dirty" if files were changed since; or "unknown"
+  std::string_view commit;   // its short id, with "-dirty" if files were changed since; or "unknown"
   int schema = 0;            // of the database, after this program's migrations
 };
 extern const Build this_build;
 
-/// What --version prints: "settled 0.2.0, schema 41, commit ded9361".
+/// What --version prints.
 inline std::string version_line(std::string_view program) {
   return std::string(program) + ' ' + std::string(this_build.version) + ", schema " +
          std::to_string(this_build.schema) + ", commit " + std::string(this_build.commit);
