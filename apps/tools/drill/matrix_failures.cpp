@@ -180,7 +180,6 @@ std::string poison_order(const RowSettings& settings) {
                R"("currency":"XOF","method":"MOCK"})";
   Order& poison = drill.history().add(order);
   double before = 0, after = 0;
-  std::string breaks;
   drill.under_load(1, [&] {
     std::this_thread::sleep_for(2s);  // warm-up
     const double quiet = now_s();
@@ -200,11 +199,16 @@ std::string poison_order(const RowSettings& settings) {
         20s, "the order is parked and in the list of doubts");
     std::this_thread::sleep_for(5s);
     after = p99_ms(drill.site(), poisoned, now_s());
-    must(web->post("/api/v1/jobs/escalate_unknowns/run", "{}").status == 200, "the job cannot be run");
-    breaks = web->get("/api/v1/breaks?state=open").body;
     must(web->get("/api/v1/health/detailed").body.find("1 settlements need a person") != std::string::npos,
          "health does not say that an order is parked");
   });
+  // On a busy machine, a neighbour may be on its way for longer than the limit of 1 s, and get a break, too.
+  const auto* on_their_way =
+      "select count(*) from settlements where status in ('FUNDS_LOCKED', 'EXECUTING', 'CONFIRMING')";
+  seconds_until([&] { return number(drill.site(), on_their_way) == 1; }, 60s, "its neighbours have ended");
+  const auto web = drill.site().web();
+  must(web->post("/api/v1/jobs/escalate_unknowns/run", "{}").status == 200, "the job cannot be run");
+  const auto breaks = web->get("/api/v1/breaks?state=open").body;
   const auto open = json::parse(breaks, nullptr, false);
   must(open.is_object() && open["data"].size() == 1 && open["data"][0]["settlement"] == poison.id,
        "one break, of that order, must be open: " + breaks.substr(0, 300));
