@@ -13,10 +13,13 @@ set(test_environment
 add_library(settled_test_main OBJECT main.cpp)
 target_link_libraries(settled_test_main PRIVATE settled_options Boost::unit_test_framework settled_test_options)
 
-# settled_tests(FOLDER [LINK target...] [PROGRAMS target...]): every *_test.cpp of tests/FOLDER.
-# PROGRAMS are what the tests start.
+# settled_tests(FOLDER [ONE_THREAD] [LINK target...] [PROGRAMS target...]): every *_test.cpp of tests/FOLDER.
+# PROGRAMS are what the tests start. Tests that start no thread have no races, so TSan leaves them out.
 function(settled_tests folder)
-  cmake_parse_arguments(arg "" "" "LINK;PROGRAMS;LABELS" ${ARGN})
+  cmake_parse_arguments(arg "ONE_THREAD" "" "LINK;PROGRAMS;LABELS" ${ARGN})
+  if(arg_ONE_THREAD AND SETTLED_SANITIZE STREQUAL "thread")
+    return()
+  endif()
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
   add_executable(${folder}_tests ${sources})
   target_link_libraries(${folder}_tests PRIVATE settled_test_main ${arg_LINK} Boost::unit_test_framework
@@ -33,12 +36,12 @@ function(settled_tests folder)
   endforeach()
 endfunction()
 
-settled_tests(text LINK settled_text)
-settled_tests(domain LINK settled_runtime)
-settled_tests(formats LINK settled_formats nlohmann_json::nlohmann_json)
+settled_tests(text ONE_THREAD LINK settled_text)
+settled_tests(domain ONE_THREAD LINK settled_runtime)
+settled_tests(formats ONE_THREAD LINK settled_formats nlohmann_json::nlohmann_json)
 settled_tests(security LINK settled_security)
 settled_tests(telemetry LINK settled_telemetry)
-settled_tests(config LINK settled_config settled_connectors)
+settled_tests(config ONE_THREAD LINK settled_config settled_connectors)
 settled_tests(postgres LINK settled_postgres PkgConfig::PQXX)
 settled_tests(connectors LINK settled_connectors settled_sandbox PROGRAMS settled-sandbox)
 settled_tests(sandbox LINK settled_sandbox PkgConfig::HTTPLIB PROGRAMS settled-sandbox)
@@ -46,7 +49,7 @@ settled_tests(port LINK settled_http)
 add_library(settled_json_schema STATIC json_schema.cpp)
 target_link_libraries(settled_json_schema PUBLIC settled_text nlohmann_json::nlohmann_json PRIVATE settled_test_options)
 settled_tests(http LINK settled_http settled_json_schema PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
-settled_tests(tree LINK settled_domain settled_http)
+settled_tests(tree ONE_THREAD LINK settled_domain settled_http)
 # A TypeScript client of the API's document. Needs npm; the first run fetches three packages.
 add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/http_tests $<TARGET_FILE:http_tests>
                                  ${CMAKE_BINARY_DIR}/api_client)
