@@ -204,7 +204,8 @@ std::string poison_order(const RowSettings& settings) {
   });
   // On a busy machine, a neighbour may be on its way for longer than the limit of 1 s, and get a break, too.
   const auto* on_their_way =
-      "select count(*) from settlements where status in ('FUNDS_LOCKED', 'EXECUTING', 'CONFIRMING')";
+      "select count(*) from settlement_transactions where status in ('FUNDS_LOCKED', 'EXECUTING', "
+      "'CONFIRMING')";
   seconds_until([&] { return number(drill.site(), on_their_way) == 1; }, 60s, "its neighbours have ended");
   const auto web = drill.site().web();
   must(web->post("/api/v1/jobs/escalate_unknowns/run", "{}").status == 200, "the job cannot be run");
