@@ -29,7 +29,7 @@ Result<FileKind> kind_of_file(const FileBytes& content) {
     if (start.starts_with(mark))
       return file_refusal(say_file("other_format", name), say_file("save_as_xlsx"));
   const auto text = text_pieces(content)();
-  const auto first = text.find_first_not_of(" \t\r\n");
+  const auto first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
   return first != text.npos && text[first] == '<' ? FileKind::xml : FileKind::text;
 }
 }  // namespace settled

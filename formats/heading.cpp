@@ -71,10 +71,23 @@ Titles stacked(const Titles& above, const Titles& below, const TableForm& form) 
   return titles;
 }
 
+/// The sheet's column for this field, or for the first one that stands for it.
+std::optional<std::size_t> place_of(const TableColumn& column, const Heading& heading,
+                                    const TableForm& form) {
+  const auto places = [&](std::string_view field) -> const auto& {
+    return heading.places[form.place(field)];
+  };
+  if (!places(column.field).empty()) return places(column.field).front();
+  const auto& [first, second] = column.or_else;
+  if (first.empty() || places(first).empty() || (!second.empty() && places(second).empty()))
+    return std::nullopt;
+  return places(first).front();
+}
+
 /// True for a row below the titles that goes on with them: "Brut" and "Net" below "Salaire", or "(FCFA)".
 bool continues(const Heading& heading, const Titles& row, const TableForm& form) {
   const auto at = [&](TableColumn::Holds holds) {
-    const auto place = heading.places[form.place(holds)].front();
+    const auto place = place_of(form.columns[form.place(holds)], heading, form).value_or(row.size());
     return place < row.size() ? row[place] : "";
   };
   const auto amount = at(TableColumn::Holds::amount);
@@ -140,8 +153,9 @@ Refusal why_incomplete(const Search& found, const TableForm& form) {
   if (found.refusal) return *found.refusal;
   if (heading.last_row == 0)
     return file_refusal(say_file("file_empty"), say_file("title_row", list_of(required)));
-  const auto missing = std::ranges::find_if(
-      required, [&](const std::string& field) { return heading.places[form.place(field)].empty(); });
+  const auto missing = std::ranges::find_if(required, [&](const std::string& field) {
+    return !place_of(form.columns[form.place(field)], heading, form);
+  });
   const bool numbers =
       std::ranges::any_of(heading.titles, [](const auto& title) { return !!written_amount(title); });
   if (missing == required.end() || (heading.fields_found() == 0 && numbers))
@@ -209,19 +223,17 @@ Heading heading_of(Titles titles, const TableForm& form, const FileChoices& choi
   for (std::size_t i = 0; i < form.columns.size(); ++i)
     if (!choices.columns.contains(std::string(form.columns[i].field)))
       heading.places[i] = known_places(read, form.columns[i]);
-  if (const auto& amount = heading.places[form.place(TableColumn::Holds::amount)]; !amount.empty())
-    heading.unit = read[amount.front()].unit;
+  if (const auto amount = place_of(form.columns[form.place(TableColumn::Holds::amount)], heading, form))
+    heading.unit = read[*amount].unit;
   return heading;
 }
 
 bool is_complete(const Heading& heading, const TableForm& form) {
-  for (std::size_t i = 0; i < form.columns.size(); ++i) {
-    const auto& places = heading.places[i];
+  return std::ranges::all_of(form.columns, [&](const TableColumn& column) {
+    const auto place = place_of(column, heading, form);
     // A column that is chosen by its letter would make a payment the title row.
-    if (form.columns[i].required && (places.empty() || written_amount(heading.titles[places.front()])))
-      return false;
-  }
-  return true;
+    return !column.required || (place && !written_amount(heading.titles[*place]));
+  });
 }
 
 Result<FoundTable> find_table(const FileBytes& content, const TableForm& form, const FileChoices& choices) {

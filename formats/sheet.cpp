@@ -5,6 +5,10 @@
 #include "formats/pieces.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
+
+#include <algorithm>
 
 namespace settled {
 namespace {
@@ -54,6 +58,24 @@ std::vector<Sheet> text_sheets(const FileBytes& content) {
     sheets.push_back(
         {"", delimiter, [=] { return std::make_unique<TextRows>(content, delimiter, named != 0); }});
   return sheets;
+}
+
+std::string_view plain_cell(std::string_view cell) {
+  cell = without_outer_blanks(cell);
+  if (cell.size() >= 3 && cell.starts_with("=\"") && cell.ends_with('"'))
+    return cell.substr(2, cell.size() - 3);
+  const bool guarded =
+      cell.size() > 1 && cell[0] == '\'' &&
+      (std::string_view("=+-@").find(cell[1]) != cell.npos || (cell[1] >= '0' && cell[1] <= '9'));
+  return cell.substr(guarded ? 1 : 0);
+}
+
+bool is_total_label(std::string_view cell) {
+  const auto words = cell.size() > 100 ? std::vector<std::string>() : folded_words(cell);
+  if (words.size() == 1 && (words[0] == "sum" || words[0] == "somme")) return true;
+  return std::ranges::any_of(words, [](const std::string& word) {
+    return word == "total" || word == "totals" || word == "totaux" || word == "subtotal";
+  });
 }
 
 std::string column_letters(std::size_t column) {

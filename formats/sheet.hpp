@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace settled {
@@ -54,6 +55,11 @@ struct Sheet {
 
 /// A text file as a sheet, once for each delimiter that it may have. A first line "sep=;" names the one.
 std::vector<Sheet> text_sheets(const FileBytes& content);
+
+/// Without what keeps a spreadsheet from taking a text for a number or a formula: '+221… and ="0505…".
+std::string_view plain_cell(std::string_view cell);
+/// True for "Total", "Sous-total" and "Somme".
+bool is_total_label(std::string_view cell);
 
 /// "A" for 0, "AA" for 26.
 std::string column_letters(std::size_t column);

@@ -17,25 +17,6 @@ using Holds = TableColumn::Holds;
 constexpr std::size_t rows_left_out_max = 50;
 constexpr std::size_t currencies_max = 20;
 
-/// Without what keeps a spreadsheet from taking a text for a number or a formula: '+221… and ="0505…".
-std::string_view plain_cell(std::string_view cell) {
-  cell = without_outer_blanks(cell);
-  if (cell.size() >= 3 && cell.starts_with("=\"") && cell.ends_with('"'))
-    return cell.substr(2, cell.size() - 3);
-  const bool guarded =
-      cell.size() > 1 && cell[0] == '\'' &&
-      (std::string_view("=+-@").find(cell[1]) != cell.npos || (cell[1] >= '0' && cell[1] <= '9'));
-  return cell.substr(guarded ? 1 : 0);
-}
-
-bool is_total_label(std::string_view cell) {
-  const auto words = cell.size() > 100 ? std::vector<std::string>() : folded_words(cell);
-  if (words.size() == 1 && (words[0] == "sum" || words[0] == "somme")) return true;
-  return std::ranges::any_of(words, [](const std::string& word) {
-    return word == "total" || word == "totals" || word == "totaux" || word == "subtotal";
-  });
-}
-
 /// True for "Le Directeur" and "Fait à Abidjan le 20/12/2026", and not for "G-401" or "+225 05 05".
 bool is_prose(std::string_view cell) {
   const auto letters =

@@ -1,6 +1,7 @@
 // Which field a column's title means. Capitals, accents, signs, the order of words and small words such as
 // "de" make no difference. Nor do a currency, a month and a year: "Salaire net de décembre (FCFA)".
 #pragma once
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -34,6 +35,8 @@ struct TableColumn {
   bool required = false;
   /// The payment depends on it, so two columns for it refuse the file. Otherwise the first one is read.
   bool decides = required;
+  /// Fields that together can stand for a required one: debit and credit for an amount.
+  std::array<std::string_view, 2> or_else = {};
 };
 
 /// One kind of table, such as a payroll. REQUIRES: one column has the amount, and one the payee.

@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include <algorithm>
+#include <array>
 #include <libxml/SAX2.h>
 #include <libxml/parser.h>
 #include <mutex>
@@ -82,6 +83,7 @@ struct XmlStream::Parser {
   std::size_t kept = 0;                     // bytes of the tree
   std::vector<std::size_t> kept_before;     // the same before each open element
   std::size_t at = 0, last_element_at = 0;  // in the text
+  std::array<int, depth_max> lines{};       // of the open elements
   bool ended = false;
   std::optional<Refusal> refusal;
 
@@ -107,6 +109,7 @@ struct XmlStream::Parser {
     Parser& p = of(self);
     if (p.kept_before.size() == depth_max) p.refuse(say("xml_too_deep", depth_max));
     if (p.refusal) return;
+    p.lines.at(p.kept_before.size()) = xmlSAX2GetLineNumber(p.context.get());
     p.kept_before.push_back(p.kept);
     p.count_node(std::string_view(chars(name)).size());
     p.open = p.open.append_child(chars(name));
@@ -187,6 +190,10 @@ bool XmlStream::read_on() {
   if (p.at - p.last_element_at > kept_bytes_max || xmlDictSize(p.context->dict) > names_max) p.refuse_size();
   if (p.ended && !p.kept_before.empty()) p.refuse(say("xml_open_element"));
   return !p.refusal;
+}
+
+std::size_t XmlStream::line_at(std::size_t depth) const {
+  return static_cast<std::size_t>(parser_->lines.at(depth - 1));
 }
 
 void XmlStream::refuse(Refusal why) {

@@ -29,6 +29,8 @@ class XmlStream {
 
   /// Parses the next piece. Returns false if the file has ended, or is refused.
   bool read_on();
+  /// During `OnElement`: the line in which that element, or the one around it at this depth, begins.
+  std::size_t line_at(std::size_t depth) const;
   /// Ends the reading. The first refusal stays.
   void refuse(Refusal why);
   /// The stream itself refuses broken XML, any DOCTYPE, too deep nesting and a tree that grows too large.
