@@ -11,6 +11,8 @@
 #include "formats/order_sheet.hpp"
 #include "formats/pain001.hpp"
 #include "formats/payroll.hpp"
+#include "formats/statements/statement_file.hpp"
+#include "formats/statements/statement_json.hpp"
 #include "formats/zip_file.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/json/json_in.hpp"
@@ -21,6 +23,7 @@
 #include "port/head.hpp"
 #include "port/trace.hpp"
 #include "text/encoding/base64.hpp"
+#include "text/json/json_value.hpp"
 
 #include <array>
 #include <sstream>
@@ -130,9 +133,25 @@ void settings(const std::string& bytes) {
   ignore(list.load(bytes), list.screen(bytes.substr(0, 100)));
 }
 
+void statements(const std::string& bytes) {
+  BankAmount booked;
+  const auto entry = [&booked](const BankEntry& one) {
+    if (one.status == EntryStatus::booked) booked += one.amount;
+    std::string json;
+    append_entry_json(json, one);
+    ensure(json_value_from(json).has_value(), "an entry is JSON");
+  };
+  const auto statement = [&booked](const BankStatement& one) {
+    ensure(std::exchange(booked, {}) == one.credits - one.debits, "a statement has the sum of its entries");
+    std::string json = "{";
+    append_statement_members(json, one, Lang::fr);
+  };
+  ignore(read_statements(FileBytes(bytes), {}, {entry, statement}));
+}
+
 /// pain.001 is a payroll, too. tests/fuzz/seeds.py has the same order.
-constexpr std::array parsers{payroll, orders,           workbook_parts, values,  request_bodies,
-                             records, answers_of_rails, request,        settings};
+constexpr std::array parsers{payroll, orders,           workbook_parts, values,   request_bodies,
+                             records, answers_of_rails, request,        settings, statements};
 }  // namespace
 }  // namespace settled
 

@@ -54,6 +54,18 @@ REQUEST = ("POST /a%20b?account=1&limit=%35 HTTP/1.1\r\nHost: a\r\nPrefer: wait=
            "Content-Type: multipart/form-data; boundary=B\r\nContent-Length: 80\r\n\r\n"
            '--B\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\nx\r\n--B--\r\n')
 SETTINGS = ['export A = "a\nb" # c\r\nB=\'x\'\nC=1 #d\n', "# list\nN'Guessan SARL; fraud; court\n"]
+MT940 = """{1:F01X}{2:O940X}{4:\r
+:20:A\n:25:1\n:28C:97/1\n:60F:C260406GHS10,\n:61:2604070407RDS1,5NTRFA//B\n/CHGS/GHS1,\n:86:166?20EREF+a?21SVWZ+b\n:20:33?32N
+:61:260407D1.000,00NOV EREF\n:86:/CNTP/a/b/c//REMI/STRD/CUR/1/BENM//NAME/x\n:62M:D260407GHS988,5\n-}
+:20:B\n:25:1\n:34F:XOF0\n:61:260407EC1,S103\n:NS:01a\n:90C:1XOF1,\n-"""
+CAMT = """<Document><BkToCstmrStmt><GrpHdr><MsgPgntn><PgNb>1</PgNb></MsgPgntn></GrpHdr><Stmt><Id>1</Id>
+<Acct><Id><IBAN>A</IBAN></Id><Ccy>XOF</Ccy></Acct><Bal><Tp><Cd>ITBD</Cd></Tp><Amt Ccy="XOF">1</Amt><Dt>2026-04-07</Dt></Bal>
+<TxsSummry><TtlDbtNtries><NbOfNtries>1</NbOfNtries><Sum>5</Sum></TtlDbtNtries></TxsSummry>
+<Ntry><Amt Ccy="XOF">5</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts>BOOK</Sts><NtryDtls><Btch><MsgId>M</MsgId></Btch><TxDtls/>
+<TxDtls><Amt Ccy="XOF">5</Amt><Chrgs><Amt Ccy="XOF">1</Amt></Chrgs><RtrInf/><RmtInf><Ustrd>a</Ustrd><Strd/></RmtInf></TxDtls>
+</NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>"""
+SHEETS = ["""Compte : 12;Solde initial;1 000\nDate;Libellé;Débit;Crédit;Solde\n14/04/2026;a;(150,50);;849,50\n;b;;;
+;Solde au 30/04/2026;;849,50;\n""", "Date,Amount (FCFA),Type,Fee,Status,Account\n1/14/2027,5 DR,D,1,Failed,1\n2027-01-05,5,C,,,2"]
 
 
 def zipped(parts):
@@ -65,7 +77,8 @@ def zipped(parts):
 
 
 BY_PARSER = [[PAYROLL, PAYROLL.encode("utf-16"), PAIN.encode("latin-1"), zipped(WORKBOOK)], [ORDERS],
-             ["\0".join(WORKBOOK.values())], VALUES, BODIES, RECORDS, ANSWERS, [REQUEST], SETTINGS]
+             ["\0".join(WORKBOOK.values())], VALUES, BODIES, RECORDS, ANSWERS, [REQUEST], SETTINGS,
+             [MT940, CAMT] + SHEETS]
 
 for parser, examples in enumerate(BY_PARSER):
     for number, example in enumerate(examples):

@@ -10,14 +10,16 @@
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/rails.hpp"
 #include "text/catalogue/risk.hpp"
+#include "text/catalogue/statements.hpp"
 #include "text/catalogue/titles.hpp"
 
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 11> all{
-      catalogue,       payment_catalogue, risk_catalogue, bulk_catalogue, hub_catalogue,    ctl_catalogue,
-      title_catalogue, control_catalogue, rail_catalogue, file_catalogue, install_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 12> all{
+      catalogue,      payment_catalogue, risk_catalogue,    bulk_catalogue,
+      hub_catalogue,  ctl_catalogue,     title_catalogue,   control_catalogue,
+      rail_catalogue, file_catalogue,    install_catalogue, statement_catalogue};
   return all;
 }
 

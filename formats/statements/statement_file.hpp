@@ -1,0 +1,47 @@
+// Reads a file of bank statements in any of its formats, with little memory. docs/statements.md has the rules
+// for users.
+#pragma once
+#include "domain/bulk/file_bytes.hpp"
+#include "domain/bulk/file_choices.hpp"
+#include "domain/refusal.hpp"
+#include "domain/statements/bank_statement.hpp"
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace settled {
+
+struct StatementLimits {
+  std::size_t file_bytes_max = std::size_t{2} << 30U;  // 2,000,000 entries of a camt.053 have about 1.5 GB
+  std::size_t entries_max = 2'000'000;                 // of a file, with their parts
+  std::size_t parts_max = 250'000;                     // of one entry: the largest file that we pay
+};
+
+/// What a sheet leaves open. Other formats need none of it.
+struct StatementChoices {
+  FileChoices table = {};
+  std::string account = {}, currency = {};
+};
+
+/// Gets the entries of a statement in the order of the file, and then the statement. It gets that also if the
+/// file is refused in the middle of it.
+struct StatementSink {
+  std::function<void(BankEntry&&)> entry;
+  std::function<void(BankStatement&&)> statement;
+};
+
+struct StatementFile {
+  /// Why the file cannot be used. The sink may have got a part of it.
+  std::optional<Refusal> refusal = {};
+  /// Of a sheet: for each field, the title of the column from which it was read.
+  std::map<std::string, std::string> columns = {};
+};
+
+/// Recognises the format by the content. Throws if the disk fails, and what the sink throws.
+StatementFile read_statements(const FileBytes& content, const StatementChoices& choices,
+                              const StatementSink& sink, const StatementLimits& limits = {});
+
+}  // namespace settled
