@@ -2,7 +2,6 @@
 
 #include "apps/settlectl/context.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "port/limits.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/closest_name.hpp"
@@ -19,7 +18,6 @@
 namespace settled::ctl {
 namespace {
 using OpenFile = std::shared_ptr<std::FILE>;
-constexpr std::size_t input_bytes_max = HttpLimits{}.file_body_bytes;
 
 OpenFile owned(std::FILE* file, const std::string& path) {
   if (!file) throw Stop(exit_data, say_ctl("ctl_orders_unreadable", path));
@@ -27,12 +25,12 @@ OpenFile owned(std::FILE* file, const std::string& path) {
 }
 
 /// Copies a pipe, and returns how many bytes it had. It stops above the limit.
-std::size_t copy_pipe(std::FILE* from, std::FILE* to, const std::string& path) {
+std::size_t copy_pipe(std::FILE* from, std::FILE* to, const std::string& path, std::size_t bytes_max) {
   std::string piece(FileBytes::piece, '\0');
   std::size_t size = 0;
   while (const auto count = std::fread(piece.data(), 1, piece.size(), from)) {
-    if ((size += count) > input_bytes_max)
-      throw Stop(exit_data, say_file("pipe_too_large", path, input_bytes_max >> 20U));
+    if ((size += count) > bytes_max)
+      throw Stop(exit_data, say_file("pipe_too_large", path, bytes_max >> 20U));
     if (std::fwrite(piece.data(), 1, count, to) != count) break;
   }
   if (std::ferror(from) != 0 || std::ferror(to) != 0 || std::fflush(to) != 0)
@@ -41,18 +39,18 @@ std::size_t copy_pipe(std::FILE* from, std::FILE* to, const std::string& path) {
 }
 }  // namespace
 
-FileBytes open_input(const std::string& path) {
+FileBytes open_input(const std::string& path, std::size_t bytes_max) {
   auto file = owned(std::fopen(path.c_str(), "rbe"), path);
   struct stat facts {};
   if (fstat(fileno(file.get()), &facts) != 0) throw Stop(exit_data, say_ctl("ctl_orders_unreadable", path));
   if (S_ISDIR(facts.st_mode)) throw Stop(exit_data, say_ctl("ctl_is_folder", path));
   auto size = static_cast<std::size_t>(facts.st_size);
-  if (size > input_bytes_max)
+  if (size > bytes_max)
     throw Stop(exit_data,
-               say_file("file_too_large", path, size, (size + (1U << 19U)) >> 20U, input_bytes_max >> 20U));
+               say_file("file_too_large", path, size, (size + (1U << 19U)) >> 20U, bytes_max >> 20U));
   if (!S_ISREG(facts.st_mode)) {
     const auto pipe = std::exchange(file, owned(std::tmpfile(), path));
-    size = copy_pipe(pipe.get(), file.get(), path);
+    size = copy_pipe(pipe.get(), file.get(), path, bytes_max);
   }
   return {size, [file, path](std::size_t at, std::size_t count) {
             std::string bytes(count, '\0');

@@ -3,6 +3,7 @@
 #include "domain/bulk/file_bytes.hpp"
 #include "domain/bulk/file_choices.hpp"
 #include "formats/titles.hpp"
+#include "port/limits.hpp"
 
 #include <string>
 #include <vector>
@@ -14,8 +15,8 @@ class App;
 namespace settled::ctl {
 
 /// The file is read in pieces, and a pipe is copied to a temporary file. Throws Stop if it cannot be read, or
-/// is larger than the server takes.
-FileBytes open_input(const std::string& path);
+/// is too large. The usual limit is the server's.
+FileBytes open_input(const std::string& path, std::size_t bytes_max = HttpLimits{}.file_body_bytes);
 
 struct ReadingFlags {
   std::string sheet, decimal, dates;

@@ -378,6 +378,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_checks(app, line);
   add_actors(app, line);
   add_desk(app, line);
+  add_statements(app, line);
   add_hub(app, line);
   add_bulk(app, line);
   add_demo(app, line);

@@ -40,6 +40,7 @@ eventually() { # command
 }
 
 member() { python3 -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
+holds() { [[ $(member "$1" <report.json) == True ]]; }
 
 # Outside the range from which the kernel takes ports for connections.
 free_port() {

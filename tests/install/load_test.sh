@@ -1,5 +1,4 @@
 # shellcheck shell=bash disable=SC2154
-holds() { [[ $(member "$1" <report.json) == True ]]; }
 recorded() { settlectl verify --json | member 'it["recorded"]'; }
 
 test_each_kind_of_a_mix_is_sent_and_found_in_the_books() {
