@@ -371,7 +371,8 @@ void send(SettlementSelf self) {
   const auto* intake = caf::actor_cast<caf::abstract_actor*>(state.intake);
   if (intake->getf(caf::abstract_actor::is_terminated_flag))
     return self->quit(caf::exit_reason::user_shutdown);
-  if (slept) {  // another process may have asked, got 'not found' and sent it
+  if (slept) {         // another process may have asked, got 'not found' and sent it
+    --state.absences;  // we do not send, so the bank has lost nothing if it does not find the payment
     state.asked = false;
     return inquire(self);
   }

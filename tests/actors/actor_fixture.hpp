@@ -25,6 +25,7 @@ struct ActorFixture {
   bool in_quarantine = false;
   std::function<Text(const SettlementOrder&)> compliance = [](const SettlementOrder&) { return Text(); };
   Micros proven = 0;
+  std::chrono::seconds commit_takes{0};  // so old is the proof of each commit
 
   ActorFixture() {
     rail->clock = world.steady();
@@ -37,7 +38,7 @@ struct ActorFixture {
                   now.fault = [this](const LedgerBatch& b) { return store.fault(b); };
                   now.on_durable = [this] { store.on_durable(); };
                   now.steady = world.steady();
-                  now.on_proved = [this](Micros since) { proven = since; };
+                  now.on_proved = [this](Micros since) { proven = since - micros(commit_takes); };
                   return make_memory_ledger_store(now);
                 },
             .book = {.clock = world.wall(),

@@ -403,6 +403,20 @@ BOOST_AUTO_TEST_CASE(who_slept_sends_once_the_bank_never_had_it_and_the_next_int
   BOOST_TEST(recorded(s.id).attempts == 2);
 }
 
+BOOST_AUTO_TEST_CASE(commits_that_are_too_slow_for_a_send_do_not_count_as_payments_that_the_bank_has_lost) {
+  commit_takes = 6s;
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  const auto s = row();
+  start(s);
+  world.advance(3min);
+  BOOST_TEST(rail->sends.size() == 0U);
+  BOOST_TEST(recorded(s.id).attempts > settings.absences_max);
+  commit_takes = 0s;
+  world.advance(1min);
+  BOOST_TEST(rail->sends.size() == 1U);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
+}
+
 BOOST_AUTO_TEST_CASE(an_intent_that_this_request_did_not_write_is_asked_for_and_not_sent) {
   const auto s = row();
   rail->on_send = [] { return reply(Outcome::not_sent); };
