@@ -405,7 +405,7 @@ BOOST_AUTO_TEST_CASE(who_slept_sends_once_the_bank_never_had_it_and_the_next_int
 
 BOOST_AUTO_TEST_CASE(commits_that_are_too_slow_for_a_send_do_not_count_as_payments_that_the_bank_has_lost) {
   commit_takes = 6s;
-  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found, 6s); };  // a commit here moves no clock
   const auto s = row();
   start(s);
   world.advance(3min);
