@@ -148,7 +148,10 @@ class SheetReader {
     const auto day = cells_.day(cells_.cell(row, cells_.day_column()));
     if (read_balance_row(row, day)) return;
     if (day.empty() && is_no_entry(row)) return;
-    if (!is_whole(row) || !cells_.has_money(row)) return;
+    if (!is_whole(row)) return;
+    if (!cells_.has_money(row))
+      return builder_.warning({row.number, cells_.title(cells_.money_column())},
+                              say_statement("row_without_amount"));
     const auto change = cells_.change(row);
     if (!change) return builder_.error({row.number, change.refusal().field}, change.refusal().detail);
     end_entry();

@@ -22,7 +22,7 @@ StatementFile read_statements(const FileBytes& content, const StatementChoices& 
     read_camt(content, builder);
   else if (*kind == FileKind::text && has_mt_fields(text_pieces(content)()))
     read_mt(content, builder);
-  else
+  else if (content.size() > 0)
     file.columns = read_statement_sheet(content, choices, builder);
   builder.end();
   if (builder.statements() == 0)

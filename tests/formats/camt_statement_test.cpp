@@ -150,7 +150,7 @@ BOOST_AUTO_TEST_CASE(a_dtd_and_other_documents_are_refused_with_what_to_ask_for)
       statements_in(with_replaced(day, "<Document", "<!DOCTYPE a [<!ENTITY b \"c\">]><Document"));
   BOOST_TEST(mentions(with_dtd.why_refused(), "DOCTYPE"));
   BOOST_TEST(with_dtd.statements.empty());
-  for (const char* other : {"<Document><CstmrCdtTrfInitn/></Document>", "%PDF-1.7"})
+  for (const char* other : {"<Document><CstmrCdtTrfInitn/></Document>", "%PDF-1.7", ""})
     BOOST_TEST(mentions(statements_in(other).why_refused(), "Ask the bank for one of these formats"));
 }
 

@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(a_line_end_at_the_end_of_a_piece_counts_once) {
   for (std::size_t before = 0; before < 4; ++before) {
     auto heading = std::string(FileBytes::piece / 2, ' ') + "\r\n{1:X}";
     heading.resize(FileBytes::piece - before, ' ');
-    const auto read = only_statement_in(heading + with_replaced('\n' + day, "\n", "\r\n"));
+    const auto read = only_statement_in(heading.append("\r\n").append(with_replaced(day, "\n", "\r\n")));
     BOOST_TEST(read.entries.at(0).line == 7U);
   }
 }

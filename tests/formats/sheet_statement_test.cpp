@@ -94,6 +94,7 @@ BOOST_AUTO_TEST_CASE(a_row_that_may_be_an_entry_is_never_left_out_in_silence) {
       {"2026-04-07,b", "error 3  The titles have 3 columns, and the row has 2."},
       {"2026-04-07,b,12O\n", "error 3 Amount \"12O\" is no amount."},
       {"2026-04-07,b,1.2E+07\n", "error 3 Amount \"1.2E+07\" is no amount."},
+      {"2026-04-07,b,\n", "warning 3 Amount The row has a date but no amount"},
       {"7 April,b,5\n", "error 3 Date The row has an amount, but \"7 April\" is no date."},
       {"46119,,5\n", "error 3 Date The row has an amount, but \"46119\" is no date."}};
   for (const auto& [row, finding] : rows) {

@@ -116,6 +116,8 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
      "ou C, ou des montants signés."},
     {"row_without_day", "The row has an amount, but \"{value}\" is no date. Write it as YYYY-MM-DD.",
      "La ligne a un montant, mais « {value} » n'est pas une date. Écrivez-la AAAA-MM-JJ."},
+    {"row_without_amount", "The row has a date but no amount, and is left out.",
+     "La ligne a une date mais pas de montant, et est ignorée."},
     {"row_balance_differs",
      "The balance is {stated}, but the rows above lead to {reached}. A row is missing or wrong.",
      "Le solde est de {stated}, mais les lignes précédentes mènent à {reached}. Une ligne manque ou est "
