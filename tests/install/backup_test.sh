@@ -50,7 +50,8 @@ test_a_backup_that_is_cut_or_finds_no_room_harms_nothing() {
   # A limit on the size of files stands in for a full disk, which only root could make.
   start_development
   mkdir small
-  ends_with 73 prlimit --fsize=20000 settlectl backup small/books.dump
+  # A program that counts its lines would write those counts beyond the limit.
+  GCOV_PREFIX=/dev/null GCOV_ERROR_FILE=/dev/null ends_with 73 prlimit --fsize=20000 settlectl backup small/books.dump
   said "no part of it was kept" "MB free"
   [[ -z $(ls -A small) ]]
   stop_settled

@@ -7,6 +7,7 @@ start_with_tls() {
 }
 ask() { curl -sS --max-time 60 --cacert "$1" -H "X-API-Key: $key" "$url$2" "${@:3}"; }
 health_says() { ask "$1" /api/v1/health/detailed | grep -qF "$2"; }
+job_has_all_rows() { ask port.pem "/api/v1/bulk/$1" | grep -F '"rows":70000'; }
 
 test_orders_files_and_events_pass_through_tls() {
   start_with_tls
@@ -18,8 +19,9 @@ test_orders_files_and_events_pass_through_tls() {
   # Many records of TLS, in both directions.
   seq -f '+2217755%05g,100' 70000 | sed '1i msisdn,amount' >large.csv
   settlectl account open --kind wallet --msisdn +221785550202 --currency XOF >said
-  ask port.pem '/api/v1/bulk?sender_msisdn=%2B221785550202' --data-binary @large.csv -H 'Expect: 100-continue' >said
-  said '"rows":70000'
+  ask port.pem '/api/v1/bulk?sender_msisdn=%2B221785550202' --data-binary @large.csv -H 'Expect: 100-continue' \
+    -H 'Prefer: respond-async' >said
+  eventually job_has_all_rows "$(member 'it["id"]' <said)"
   ask port.pem /openapi.json | member 'it["openapi"]' >said
   ask port.pem /metrics >said
   read -r _ version _ schema _ commit < <(settled --version | tr -d ,)
