@@ -4,6 +4,8 @@
 set(time_limit 300)
 if(SETTLED_SANITIZE STREQUAL "thread")
   set(time_limit 1500)  # ten times slower
+elseif(SETTLED_COVERAGE)
+  set(time_limit 900)  # not optimised, and threads contend for the counters
 endif()
 # TSan takes each hand-over of a message for a race (tsan.supp). Its list of their addresses would grow with each
 # message, and be searched for the next one.
