@@ -421,17 +421,27 @@ BOOST_AUTO_TEST_CASE(a_pain001_of_100000_rows_is_checked_with_less_than_50_mb) {
   Running::it->end(SIGTERM);
   Running::it->start();
   const auto before_kb = Running::it->resident_kb();
-  const auto command = "--json bulk '" + file.string() + "' --account " + Running::account;
-  const auto checked = run_settlectl(*Running::it, command);
-  BOOST_REQUIRE_MESSAGE(checked.code == 0, checked.out);
-  BOOST_TEST(json::parse(checked.out)["payments"] == rows);
-  BOOST_TEST(json::parse(checked.out)["digest"] == hex_of(sha256(text)));
+  // The coverage build takes longer for it than a request may wait.
+  const auto job = http().send("POST", "/api/v1/bulk?account=" + Running::account,
+                               {{"X-API-Key", Running::it->api_key()}, {"Prefer", "respond-async"}}, text);
+  BOOST_REQUIRE_MESSAGE(job.status == 202, job.body);
+  BOOST_REQUIRE(eventually([&] { return http().get(path_of(job)).text("state") == "CHECKED"; },
+                           std::chrono::minutes(5)));
+  BOOST_TEST(http().get(path_of(job)).json()["payments"] == rows);
+  BOOST_TEST(http().get(path_of(job)).text("digest") == hex_of(sha256(text)));
   const auto status = about_server("status");
   const auto grown_kb = std::stol(status.substr(status.find("VmHWM:") + 6)) - before_kb;
   BOOST_TEST_MESSAGE(text.size() << " bytes, the peak is " << grown_kb << " kB higher");
   if (!sanitized) BOOST_TEST(grown_kb < 50'000'000 / 1024);
+
+  const auto command = "--json bulk '" + file.string() + "' --account " + Running::account;
   const auto stranger = run_settlectl(*Running::it, command, "SETTLED_API_KEY=wrong");
   BOOST_TEST(stranger.out.find("401") != std::string::npos, stranger.out);
+  const auto smaller = pain001(5'000);
+  std::ofstream(file) << smaller;
+  const auto checked = run_settlectl(*Running::it, command);
+  BOOST_REQUIRE_MESSAGE(checked.code == 0, checked.out);
+  BOOST_TEST(json::parse(checked.out)["digest"] == hex_of(sha256(smaller)));
 }
 
 BOOST_AUTO_TEST_CASE(each_large_upload_frees_its_place_for_the_next) {
