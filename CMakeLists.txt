@@ -68,7 +68,7 @@ settled_library(api LINK settled_messages settled_security settled_telemetry)
 settled_library(http LINK settled_api settled_port settled_formats settled_messages settled_security settled_telemetry
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 settled_library(runtime LINK settled_actors settled_storage settled_http settled_config)
-settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl
+settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 
 add_subdirectory(apps)

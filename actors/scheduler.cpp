@@ -78,6 +78,18 @@ void retry(SchedulerSelf self) {
           [=](const caf::error& why) { ended(self, "retry", false, self->system().render(why)); });
 }
 
+void reconcile(SchedulerSelf self) {
+  const auto& settings = self->state.settings;
+  self->request(settings.reconciler, settings.keeper_max, Reconcile{.fetch = true})
+      .then(
+          [=](const ReportsFound& found) {
+            ended(self, "reconcile", found.trouble.empty(),
+                  std::to_string(found.reports.size()) + " accounts compared" +
+                      (found.trouble.empty() ? "" : "; " + found.trouble));
+          },
+          [=](const caf::error& why) { ended(self, "reconcile", false, self->system().render(why)); });
+}
+
 /// True if three more checks should have run since the last one.
 bool stale(const SchedulerState& state) {
   const auto took =
@@ -209,6 +221,9 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
                KeepDays{at.report_zones, at.clock() - micros(at.report_after)},
                [](const Count& kept) { return std::to_string(kept.value) + " reports kept"; });
   });
+  if (s.reconciler)
+    add(self, "reconcile", "fetch the banks' statements, and compare the books with them", s.reconcile_every,
+        [=] { reconcile(self); });
   add(self, check_invariants, "check that the books are right; stop sending when they are not", s.check_every,
       [=] { check(self); });
   plan(self);

@@ -4,7 +4,8 @@
 // Jobs         retry (starts parked settlements again; asks banks again about orders that ended unpaid),
 //              cleanup (archives ended holds), escalate_unknowns (opens breaks for payments that are in doubt
 //              too long), lock_expiry (ends overdue holds whose settlement has no actor), daily_report (keeps
-//              the report of each day that has ended), check_invariants (checks the ledger).
+//              the report of each day that has ended), reconcile (compares the books
+//              with the statements), check_invariants (checks the ledger).
 // Remembers    nothing that the database does not have. A job that was due while no process ran is run at
 //              once.
 // Stops sends  when the ledger is wrong: each check reports to `on_invariants`, before any client hears of
@@ -17,6 +18,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/statements.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>
@@ -48,6 +50,7 @@ struct SchedulerSettings {
   std::vector<std::string> report_zones{"UTC"};
   std::chrono::seconds report_after{1'800};
   std::chrono::seconds report_every{600};
+  std::chrono::seconds reconcile_every{21'600};
   /// If the intake or the ledger writer does not answer within this time, the run has failed and the job is
   /// due again. This happens when that actor was restarted and lost the question. Both normally answer much
   /// faster. A late answer is ignored.
@@ -57,8 +60,9 @@ struct SchedulerSettings {
   IntakeActor intake;
   LedgerActor ledger;
   KeeperActor keeper;
-  Clock clock;   // for what is recorded
-  Clock steady;  // for waiting: never set back or forward
+  ReconcilerActor reconciler = {};  // null: there is no such job
+  Clock clock;                      // for what is recorded
+  Clock steady;                     // for waiting: never set back or forward
   /// After this many checks in a row that could not run, sends stop.
   int failed_checks_max = 3;
   /// Called with the reason when the ledger could not be checked for too long. The next `on_invariants` ends

@@ -19,6 +19,7 @@
 #include "api/search_queue.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
+#include "messages/statements.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/stateful_actor.hpp>
@@ -42,6 +43,8 @@ struct FrontActors {
   HubDeskActor hub = {};  // null: no hub is configured
   BulkDeskActor bulk = {};
   SupervisorActor supervisor = {};
+  ReconcilerActor reconciler = {};
+  StatementReaderActor statements = {};
 };
 
 struct FrontLimits {
@@ -51,6 +54,8 @@ struct FrontLimits {
   /// A job that somebody runs by hand is answered when it has run; a check of all the books takes a
   /// while. Shorter than clients usually wait.
   std::chrono::milliseconds job_max{50'000};
+  /// A statement is answered when it is imported and matched, and it may have millions of lines.
+  std::chrono::milliseconds statement_max{900'000};
   /// Health must answer while everything else hangs.
   std::chrono::milliseconds health_max{1'000};
   /// Requests under way. Beyond: 503 at once.

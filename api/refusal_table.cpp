@@ -93,6 +93,7 @@ constexpr std::array problem_rows{
     Row{Errc::booked_elsewhere,
         422,
         {"Two people booked the money elsewhere", "Deux personnes ont comptabilisé les fonds ailleurs"}},
+    Row{Errc::peer_unavailable, 502, {"Another system has failed", "Un autre système a échoué"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -100,7 +101,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::booked_elsewhere) + 1,
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::peer_unavailable) + 1,
               "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }

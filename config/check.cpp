@@ -80,11 +80,19 @@ std::vector<std::string> problems_of_hub(const HubConfig& hub, Environment envir
       out.push_back(refused_in(environment,
                                std::string(name) + " reaches the hub by plain HTTP. Set it to https://…."));
   }
-  if (hub.policy.quorum == HubQuorum::notice_and_evidence)
-    out.emplace_back(
-        "hub.quorum = \"notice_and_evidence\" cannot be chosen yet: settled reads no bank statement, so no "
-        "notice would ever count. Write \"all\", \"net_debtors\" or \"amount\".");
   return out;
+}
+
+void check_statements(const StatementsConfig& store, Environment environment, std::vector<std::string>& out) {
+  const std::string& url = store.s3_url;
+  if (url.empty()) return;
+  if ((!url.starts_with("https://") && !url.starts_with("http://")) || url.find_first_of("@?# ") != url.npos)
+    out.emplace_back("statements.s3_url is not the address of a bucket. Write https://s3.example/BUCKET.");
+  else if (url.starts_with("http://") && has_production_rules(environment))
+    out.push_back(refused_in(environment, "statements.s3_url uses plain HTTP. Set it to https://…."));
+  if (store.s3_access_key.empty() || store.s3_secret_key.empty())
+    out.emplace_back(
+        "statements.s3_url needs a key. Set statements.s3_access_key and statements.s3_secret_key.");
 }
 
 bool is_address(const std::string& host) {
@@ -177,6 +185,8 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
       for (auto& problem : type->problems(c.own, "connector \"" + c.name + "\"", config.environment))
         out.push_back(std::move(problem));
   }
+  check_statements(config.statements, config.environment, out);
+  check_authorities("statements.s3_ca_file", config.statements.s3_ca_file, out);
   check_authorities("hub.ca_file", config.hub.ca_file, out);
   for (auto& wrong : problems_of_hub(config.hub, config.environment)) out.push_back(std::move(wrong));
   if (auto wrong = failpoint_problem(config.failpoint); !wrong.empty()) out.push_back(std::move(wrong));

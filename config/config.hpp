@@ -154,6 +154,21 @@ struct JobsConfig {
   /// So long after midnight, the report of the day that has ended is kept. By then, most payments of the last
   /// minutes have their outcome.
   std::chrono::seconds report_after{1'800};
+  /// Each import compares its accounts, too.
+  std::chrono::seconds reconcile_every{21'600};
+};
+
+/// [statements]: where the files of the banks' statements are kept.
+struct StatementsConfig {
+  /// A bucket with object lock, perhaps with a folder: https://s3.example/bucket/folder. Empty: the database.
+  std::string s3_url;
+  std::string s3_region = "us-east-1";
+  std::string s3_access_key;
+  Secret s3_secret_key;
+  /// Who signs its certificate. Empty: those that the machine trusts.
+  std::string s3_ca_file;
+  /// Nobody can delete a file for so long: seven years.
+  int s3_retain_days = 2'557;
 };
 
 /// [breaker]
@@ -244,6 +259,7 @@ struct Config {
   BreakerConfig breaker;
   std::vector<ConnectorConfig> connectors;
   HubConfig hub;
+  StatementsConfig statements;
   SecurityConfig security;
   TelemetryConfig telemetry;
   SupervisionConfig supervision;

@@ -25,6 +25,8 @@ struct CallRecord {
   std::string span_id = {};  // what the bank got as the parent of its own work, 16 hex digits; may be empty
 };
 
+class StatementSource;  // connectors/statement_source.hpp
+
 class Connector {
  public:
   /// Called exactly once per call, from any thread.
@@ -42,6 +44,9 @@ class Connector {
   /// also asks to find out whether the bank is there. Outcomes: accepted, completed, rejected, not_found,
   /// unknown (also when the bank cannot be reached: an inquiry has no effect that could be "not sent").
   virtual void inquire(const SettlementPtr& settlement, Done done) = 0;
+
+  /// Null: its bank gives no statements this way. It lives as long as the connector.
+  virtual StatementSource* statements() { return nullptr; }
 };
 
 }  // namespace settled

@@ -63,9 +63,15 @@ struct Account {
   std::int64_t floor = 0;  // lowest allowed balance − held: 0, or minus the overdraft limit
   /// The ledger writes an event when the balance crosses one of these.
   std::int64_t low_threshold = no_threshold, high_threshold = no_threshold;
-  std::int64_t version = 0;  // number of entries; the next entry has version + 1
-  std::string owner = {};    // of a wallet: the participant whose clients use it; empty: the house
+  std::int64_t version = 0;      // number of entries; the next entry has version + 1
+  std::string owner = {};        // of a wallet: the participant whose clients use it; empty: the house
+  std::string external_id = {};  // of an account of ours at a bank: its number there
 };
+/// An account of ours at a bank or a wallet operator, which sends statements of it.
+constexpr bool has_statements(AccountKind kind) {
+  return kind == AccountKind::nostro || kind == AccountKind::treasury;
+}
+inline constexpr std::size_t external_id_max = 64;
 
 /// What the account can still pay: balance − held − floor. The ledger never lets it fall below zero.
 std::int64_t available(std::int64_t balance, std::int64_t held, std::int64_t floor);

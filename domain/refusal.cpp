@@ -71,6 +71,7 @@ constexpr std::array names{
     ErrcName{Errc::hub_mismatch, "hub_mismatch", false},
     ErrcName{Errc::operator_funds, "operator_funds", false},
     ErrcName{Errc::booked_elsewhere, "booked_elsewhere", false},
+    ErrcName{Errc::peer_unavailable, "peer_unavailable", true},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

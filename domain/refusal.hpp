@@ -71,10 +71,11 @@ enum class Errc : std::uint8_t {
   not_held = 53,               // nobody holds this connector
   risk_refused = 54,           // a rule against fraud refused the payment
   no_operator = 55,            // no operator can take this payment, and each one is named with its reason
-  file_refused = 56,           // a file of payments has errors, and they are listed
+  file_refused = 56,           // a file has errors, and they are listed
   hub_mismatch = 57,           // what a participant says of a settlement is not what the hub says
   operator_funds = 58,         // our own account at the operator cannot pay it, or not for this participant
   booked_elsewhere = 59,       // two people have taken its money out of transit
+  peer_unavailable = 60,       // a bank or a store that the request needs has not answered as it should
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

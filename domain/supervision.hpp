@@ -30,9 +30,10 @@ enum class ActorKind : std::uint8_t {
   bulk_recorder,
   hub_desk,
   hub_settlement,
-  hub_books
+  hub_books,
+  reconciler
 };
-inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::hub_books) + 1;
+inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::reconciler) + 1;
 std::string_view to_string(ActorKind kind);
 
 /// What happens to an actor that has failed too often.

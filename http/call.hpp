@@ -73,6 +73,15 @@ std::string currency_filter(Call& call, const Query& query);
 std::int64_t time_filter(Call& call, const Query& query, std::string_view name, bool to = false);
 Refusal not_allowed(std::string_view name, const std::string& value, Text allowed);
 
+template <class Id>
+Uuid id_in_query(Call& call, const Query& query, std::string_view name, Text form) {
+  const auto& text = query[name];
+  if (text.empty()) return {};
+  const auto id = Id::from(text);
+  if (!id) call.errors.push_back(not_allowed(name, text, std::move(form)));
+  return id ? id->uuid : Uuid{};
+}
+
 /// The value of a parsed body, or nothing with its errors noted.
 template <class T>
 std::optional<T> body_of(Call& call, Parsed<T> parsed) {

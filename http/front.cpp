@@ -64,7 +64,9 @@ std::vector<std::pair<std::string_view, std::size_t>> large_bodies(const HttpLim
   std::vector<std::pair<std::string_view, std::size_t>> paths;
   for (const Route& route : routes())
     if (route.large_body || route.file_body)
-      paths.emplace_back(route.pattern, route.file_body ? limits.file_body_bytes : limits.batch_body_bytes);
+      paths.emplace_back(route.pattern, route.statement_body ? limits.statement_body_bytes
+                                        : route.file_body    ? limits.file_body_bytes
+                                                             : limits.batch_body_bytes);
   return paths;
 }
 

@@ -81,6 +81,7 @@ struct Route {
   bool keeps_receipt = false;     // a repeated request is answered from memory (http/replays.hpp)
   bool large_body = false;        // up to HttpLimits::batch_body_bytes
   bool file_body = false;         // a file of any type, alone or in a form; up to HttpLimits::file_body_bytes
+  bool statement_body = false;    // with file_body: up to HttpLimits::statement_body_bytes
   bool about_health = false;      // answered while the service is full or stops
   bool by_person = false;         // one of the two people who decide: a system cannot be one
   bool open_on_loopback = false;  // see GateRules::metrics_open_on_loopback

@@ -16,6 +16,7 @@
 #include "ledger/operations/order_opener.hpp"
 #include "ledger/operations/order_queue.hpp"
 #include "ledger/operations/rule_desk.hpp"
+#include "ledger/operations/statement_desk.hpp"
 #include "ledger/operations/two_people.hpp"
 
 namespace settled {
@@ -54,6 +55,7 @@ class LedgerBook {
   BreakDesk break_desk{settings_, core_,      records_,  open_,  breaks_,
                        transit_,  incidents_, screener_, funds_, steps};
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, break_desk};
+  StatementDesk statements{settings_, core_, records_, breaks_, funds_, steps, break_desk};
   NettingDesk netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
   AccountDesk accounts{settings_, core_, records_, open_, sums_};
   RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways};

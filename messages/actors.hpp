@@ -3,6 +3,7 @@
 #include "messages/accounts.hpp"
 #include "messages/bank_watch.hpp"
 #include "messages/daily.hpp"
+#include "messages/differences.hpp"
 #include "messages/hub.hpp"
 #include "messages/operating.hpp"
 #include "messages/payments.hpp"
@@ -25,7 +26,8 @@ using IntakeActor = caf::typed_actor<
     caf::replies_to<DecideRecord>::with<RecordsFound>, caf::replies_to<ReadWindow>::with<WindowFound>,
     caf::replies_to<RetryParked>::with<Count>, caf::replies_to<WatchEnded>::with<Count>,
     caf::replies_to<LookAfterLocks>::with<Count>, caf::replies_to<ReadRecovery>::with<RecoveryReport>,
-    caf::replies_to<BookNetting>::with<NettingBooked>, caf::replies_to<ReadHealth>::with<HealthReport>>;
+    caf::replies_to<BookNetting>::with<NettingBooked>, caf::replies_to<ReadHealth>::with<HealthReport>,
+    caf::replies_to<ProveByStatement>::with<ActionAnswered>>;
 
 /// actors/settlement: one per settlement in flight. It sends the payment and asks the bank until the end.
 using SettlementActor =
@@ -50,7 +52,9 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<DecideRecord>::with<RecordsFound>, caf::replies_to<ReportConnector>::with<IncidentFound>,
     caf::replies_to<ChangeIncident>::with<IncidentFound>, caf::replies_to<NoteEvent>::with<EventNoted>,
     caf::replies_to<PlanWays>::with<WaysFound>, caf::replies_to<TryOrders>::with<OrdersTried>,
-    caf::replies_to<RecordNotice>::with<RecordsFound>, caf::replies_to<ReadInFlight>::with<InFlight>>;
+    caf::replies_to<RecordNotice>::with<RecordsFound>, caf::replies_to<ReadInFlight>::with<InFlight>,
+    caf::replies_to<ProveByStatement>::with<ActionAnswered>, caf::replies_to<FundByStatement>::with<Count>,
+    caf::replies_to<ReportDifferences>::with<Count>>;
 
 /// actors/rails/connector: exchanges messages with one bank.
 using ConnectorActor = caf::typed_actor<caf::replies_to<SendPayment>::with<RailAnswer>,

@@ -117,14 +117,15 @@ struct EscalateUnknowns {
   /// Collections that we gave up, and about which their operators have said nothing for too long.
   std::vector<SettlementPtr> without_verdict = {};
 };
-/// Closes a break, and posts its difference. In production a break about money needs a second person.
-/// Answered with ActionAnswered, without an action. Refusals: already_resolved, forbidden, invalid_value,
-/// illegal_transition, insufficient_funds.
+/// Closes a break, and posts its difference. A break that a statement has opened needs a second person, and
+/// in production each one about money does. Answered with ActionAnswered. It has an action if the booking is
+/// a compensation. Refusals: already_resolved, forbidden, invalid_value, illegal_transition,
+/// insufficient_funds.
 struct CloseBreak {
   Caller caller;
   BreakId id;
   std::string reason;
-  std::string book_to = {};  // "suspense", "nothing" or an account's id; empty: suspense
+  std::string book_to = {};  // "suspense", "nothing" or an account's id; empty: as proposed
 };
 /// Adds an operator's note to an open break: an event of its settlement. Answered with ActionAnswered without
 /// an action; refusal: already_resolved.
@@ -146,6 +147,7 @@ struct ChangeAccount {
   bool set_floor = false, set_low = false, set_high = false;
   std::int64_t floor = 0, low = no_threshold, high = no_threshold;
   std::optional<int> tier;  // of a wallet
+  std::optional<std::string> external_id = {};
 };
 
 /// Selects waiting orders (PENDING) for a netting. Both banks of an order must be active and have an open

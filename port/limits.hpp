@@ -17,6 +17,8 @@ struct HttpLimits {
   std::size_t batch_body_bytes = 4 << 20;
   /// A file of payments. 100,000 rows have about 8 MB as CSV, and 30 to 100 MB as pain.001.
   std::size_t file_body_bytes = 128 << 20;
+  /// The statement of a bank. 2,000,000 entries of a camt.053 have about 1.5 GB.
+  std::size_t statement_body_bytes = std::size_t{2} << 30U;
   /// Files above `body_bytes` are kept on the disk, so many at a time. One more gets a 503.
   std::size_t upload_files = 4;
   /// A file that would leave less room on the disk gets a 503, because the database may use the same disk.

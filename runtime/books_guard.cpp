@@ -54,12 +54,14 @@ Quarantine BooksGuard::quarantine_of(std::int64_t last_event, Micros last_event_
   }
   return {
       .number = last_event,
-      .why = "quarantine " + number + ": " + found +
-             ". It looks like a restored backup. Lost is all that was recorded " + period +
-             ": orders, fundings, accounts, decisions, settings, and new or revoked keys. Banks are asked "
-             "about everything in flight; nothing is sent. Compare with the banks' statements "
-             "(docs/runbook.md), then start with --lift-quarantine " +
-             number + ".",
+      .why =
+          "quarantine " + number + ": " + found +
+          ". It looks like a restored backup. Lost is all that was recorded " + period +
+          ": orders, fundings, accounts, decisions, settings, and new or revoked keys. Banks are asked "
+          "about everything in flight; nothing is sent. Import the banks' statements: each payment that the "
+          "books have lost becomes a break unknown_to_us (docs/runbook.md). Then start with "
+          "--lift-quarantine " +
+          number + ".",
       .number_was_set = lift_quarantine_ == last_event};
 }
 

@@ -65,6 +65,7 @@ SchedulerSettings scheduler_settings(const Config& config) {
           .transaction_timeout = config.settlement.transaction_timeout,
           .watch_ended = jobs.watch_ended,
           .report_zones = names_in(jobs.report_zone),
-          .report_after = jobs.report_after};
+          .report_after = jobs.report_after,
+          .reconcile_every = jobs.reconcile_every};
 }
 }  // namespace settled

@@ -130,6 +130,7 @@ void System::start() {
     it.start_rails();
     it.hold_rails_after_restore();
     it.start_intake();
+    it.start_statements();
     it.start_scheduler();
     it.start_figures();
     it.wait_for_the_rules();
@@ -173,6 +174,8 @@ void System::stop() {
   it.intake_actor = nullptr;
   it.scheduler_actor = nullptr;
   it.hub = nullptr;
+  it.reconciler_actor = nullptr;
+  it.statement_reader = nullptr;
   it.slots.clear();
   it.tree.clear();
   it.front.reset();

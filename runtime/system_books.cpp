@@ -128,6 +128,7 @@ void System::Impl::start_scheduler() {
   settings.intake = intake_actor;
   settings.ledger = ledger;
   settings.keeper = keeper;
+  settings.reconciler = reconciler_actor;
   settings.clock = clock;
   settings.steady = steady;
   settings.on_unchecked = [this](const std::string& why) { books.unchecked(why); };

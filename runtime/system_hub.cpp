@@ -6,6 +6,8 @@
 #include "storage/hub/pg_hub.hpp"
 #include "telemetry/log.hpp"
 
+#include <caf/send.hpp>
+
 namespace settled {
 namespace {
 /// What a participant has declared, in a form that never changes.
@@ -47,8 +49,13 @@ HubDeskActor System::Impl::start_hub() {
           .receipt =
               [key](const HubNotice& notice) { return hmac_sha256_hex(key.reveal(), declared(notice)); },
           .on_event =
-              [this](std::string_view kind, std::int64_t settlement, const std::string& payload) {
+              [this, statements = reconciler_actor](std::string_view kind, std::int64_t settlement,
+                                                    const std::string& payload) {
                 metrics.hub_event(kind);
+                // Its line may be there already.
+                if (kind == "hub.notice_accepted" &&
+                    config.hub.policy.quorum == HubQuorum::notice_and_evidence)
+                  caf::anon_send(statements, Reconcile{});
                 const bool needs_people =
                     kind == "hub.reminder" || kind == "hub.late" || kind == "hub.notice_refused";
                 if (needs_people)

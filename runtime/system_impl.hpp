@@ -92,6 +92,8 @@ struct System::Impl {
   IntakeActor intake_actor;
   SchedulerActor scheduler_actor;
   HubDeskActor hub;  // null: no hub is configured
+  ReconcilerActor reconciler_actor;
+  StatementReaderActor statement_reader;
   caf::actor bulk_slot;
   std::string api_key, approver_key;
 
@@ -102,6 +104,7 @@ struct System::Impl {
     std::size_t payments_max = 0;  // payments that the bank takes at once
     std::chrono::milliseconds send_lasts_max{0}, answer_max{0};
     WatchedRailActor watched = {};  // the breaker
+    std::shared_ptr<Connector> connector = {};
   };
   std::vector<Rail> rails;
 
@@ -155,6 +158,9 @@ struct System::Impl {
   BulkFacts bulk_facts(Currency currency);
   /// About.
   std::int64_t payments_per_second(const WalletRail& rail) const;
+
+  // The statements of banks.
+  void start_statements();
 
   // The port.
   void take_certificate();

@@ -157,7 +157,7 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                .any_party = services.any_party});
   rails.push_back({rule_of(c), caf::actor_cast<RailActor>(breaker_actor), rail->capability(), c.in_flight_max,
                    c.send_timeout, rail_answer_max(config, c) + 3s,
-                   caf::actor_cast<WatchedRailActor>(breaker_actor)});
+                   caf::actor_cast<WatchedRailActor>(breaker_actor), rail});
 }
 
 BankWatchActor System::Impl::start_bank_watch() {

@@ -11,7 +11,7 @@
 
 namespace settled {
 namespace {
-constexpr std::array<FailpointPlace, 19> places{{
+constexpr std::array<FailpointPlace, 22> places{{
     {"migration_step_k", "migration k has run and is not committed"},
     {"takeover_between_take_and_recover", "the books are taken over, no settlement has its actor again"},
     {"after_parse", "an order is read and nobody was asked to write it down"},
@@ -31,6 +31,10 @@ constexpr std::array<FailpointPlace, 19> places{{
     {"after_commit2_before_event_read", "commit 2 is durable, nobody was told of its events"},
     {"before_publish", "an event is read for a stream and not written to it"},
     {"after_publish_before_cursor", "an event is written to a stream whose cursor still stands before it"},
+    {"in_statement_import", "all lines of a file are written, COMMIT is not sent"},
+    {"in_statement_matching", "the matches of an account are written, COMMIT is not sent"},
+    {"after_statement_matching",
+     "the matches are durable, the ledger knows nothing of what follows from them"},
 }};
 
 enum class Action : std::uint8_t { kill, raise, stop, delay, sqlstate };

@@ -207,6 +207,12 @@ struct Metrics::Impl {
   prometheus::Histogram& waiting_requests =
       histograms("settled_writer_queue_requests", "Requests that wait for the next group commit, at each one")
           .Add({}, batch_buckets());
+  Gauges<1> unmatched_lines{
+      gauges("molam_bank_statement_lines_unmatched", "Lines of statements that no entry of ours matches"),
+      {"bank_profile"}};
+  Gauges<1> unmatched_share{
+      gauges("settled_statement_unmatched_ratio", "Those lines as a share of the lines of the last 31 days"),
+      {"bank_profile"}};
   Gauges<1> open_breaks{gauges("settled_open_breaks", "Breaks that wait for people"), {"kind"}};
   Gauges<1> invariants{gauges("settled_invariant_violations", "What the last check of the books found"),
                        {"name"}};
@@ -296,7 +302,13 @@ void Metrics::payment_ended(std::string_view operator_code, std::string_view typ
   impl_->payments({operator_code, type, state}).Increment();
 }
 void Metrics::atomic_operation(std::string_view state) { impl_->operations({state}).Increment(); }
-void Metrics::reconciliation_discrepancy() { impl_->discrepancies.Increment(); }
+void Metrics::reconciliation_discrepancy(std::size_t count) {
+  impl_->discrepancies.Increment(static_cast<double>(count));
+}
+void Metrics::unmatched_lines(std::string_view bank, std::size_t count, double share) {
+  impl_->unmatched_lines({bank}).Set(static_cast<double>(count));
+  impl_->unmatched_share({bank}).Set(share);
+}
 
 void Metrics::nostro_balance(std::string_view bank, std::string_view currency, double major) {
   impl_->nostro.set(bank, currency, major);

@@ -34,7 +34,9 @@ class Metrics {
   /// One of a payment over an operator of wallets. `type`: its kind, such as payout; `state`: CONFIRMED …
   void payment_ended(std::string_view operator_code, std::string_view type, std::string_view state);
   void atomic_operation(std::string_view state);
-  void reconciliation_discrepancy();
+  void reconciliation_discrepancy(std::size_t count = 1);
+  /// Of our accounts at one bank: the lines that are not matched, and their share of all recent lines.
+  void unmatched_lines(std::string_view bank, std::size_t count, double share);
   /// In major units, for display only.
   void nostro_balance(std::string_view bank, std::string_view currency, double major);
   void vostro_balance(std::string_view bank, std::string_view currency, double major);

@@ -97,7 +97,7 @@ endif()
 
 # The whole program with its children, driven over its port.
 settled_tests(e2e LABELS e2e
-              LINK settled_harness settled_storage settled_http settled_json_schema
+              LINK settled_harness settled_storage settled_http settled_json_schema settled_sandbox
               PROGRAMS settled settled-sandbox settlectl)
 target_sources(e2e_tests PRIVATE e2e/process_fixture.cpp e2e/documented_answers.cpp e2e/load.cpp)
 # It starts the program anew for each failpoint.
@@ -124,7 +124,8 @@ file(GLOB install_suites CONFIGURE_DEPENDS install/*_test.sh)
 foreach(suite ${install_suites})
   string(REGEX REPLACE ".*/(.*)_test.sh" "\\1" name ${suite})
   add_test(NAME install_${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/install_tests ${name})
-  set_tests_properties(install_${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
+  set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} LABELS "e2e"
+                       ENVIRONMENT "${test_environment}")
 endforeach()
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).

@@ -368,10 +368,32 @@ void remind(HubSettlementState& s) {
   }
 }
 
+/// The reconciler notes in the books which notices a statement shows.
+void read_evidence(HubSelf self) {
+  const auto& s = self->state;
+  const auto waits = [](const HubNotice& one) {
+    return one.verdict == HubVerdict::accepted && !one.evidence;
+  };
+  if (s.context->policy.quorum != HubQuorum::notice_and_evidence ||
+      std::ranges::none_of(s.one.notices, waits))
+    return;
+  self->request(s.context->books, caf::infinite, ReadHubCase{s.one.id})
+      .then(
+          [=](const HubCasesFound& found) {
+            for (const HubCase& kept : found.cases)
+              for (const HubNotice& shown : kept.notices)
+                for (HubNotice& notice : self->state.one.notices)
+                  if (notice.id == shown.id) notice.evidence = shown.evidence;
+            go_on(self);
+          },
+          [](const caf::error&) {});  // again with the next tick
+}
+
 void tick(HubSelf self) {
   auto& s = self->state;
   if (s.loaded && !over(s)) {
     remind(s);
+    read_evidence(self);
     s.must_read = s.must_read || !newer_than(s, s.context->fresh);
   }
   go_on(self);

@@ -171,6 +171,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const LoadRules&) { load_rules(self); },
       [=](const ApproveAction& request) { return approve(self, request); },
       [=](const CancelSettlement& request) { return cancel(self, request); },
+      [=](const ProveByStatement& request) { return prove(self, request); },
       [=](const ChangeRules& request) { return change_rules(self, request); },
       [=](const DecideRecord& request) { return decide_rule(self, request); },
       [=](const ReadWindow& question) { return read_window(self->state, question); },

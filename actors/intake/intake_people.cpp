@@ -5,7 +5,7 @@
 
 namespace settled {
 namespace {
-/// People have moved the settlement in the ledger. `waited`: it held nothing before.
+/// People or a statement have moved the settlement in the ledger. `waited`: it held nothing before.
 void moved_by_people(IntakeSelf self, const SettlementPtr& row, bool waited) {
   auto& state = self->state;
   const Settlement& s = row;
@@ -49,6 +49,12 @@ caf::result<ActionAnswered> approve(IntakeSelf self, const ApproveAction& reques
 caf::result<ActionAnswered> cancel(IntakeSelf self, const CancelSettlement& request) {
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
     moved_by_people(self, answer.settlement, answer.settlement->status == Status::FAILED);
+  });
+}
+
+caf::result<ActionAnswered> prove(IntakeSelf self, const ProveByStatement& request) {
+  return ask_ledger(self, request, [=](const ActionAnswered& answer) {
+    for (const auto& part : answer.parts) moved_by_people(self, part.settlement, false);
   });
 }
 

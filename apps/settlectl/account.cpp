@@ -58,6 +58,7 @@ int account_open(const Context& context, const AccountOpenOptions& o) {
   if (!o.owner.empty()) body["owner"] = o.owner;
   if (!o.name.empty()) body["name"] = o.name;
   if (!o.floor.empty()) body["floor"] = o.floor;
+  if (!o.external_id.empty()) body["external_id"] = o.external_id;
   if (o.is_default) body["default"] = true;
   // Sent only once, even if the connection breaks: an account has no idempotency key, so a second request
   // could open a second account.
@@ -112,15 +113,16 @@ int account_fund(const Context& context, const AccountFundOptions& o) {
 
 int account_set(const Context& context, const AccountSetOptions& o) {
   json body = json::object();
-  const auto threshold = [&](const char* name, const std::string& value) {
+  const auto set_or_remove = [&](const char* name, const std::string& value) {
     if (value.empty()) return;
     body[name] = value == "none" ? json() : json(value);
   };
   if (o.close) body["status"] = "closed";
   if (o.open) body["status"] = "open";
   if (!o.floor.empty()) body["floor"] = o.floor;
-  threshold("low_threshold", o.low);
-  threshold("high_threshold", o.high);
+  set_or_remove("low_threshold", o.low);
+  set_or_remove("high_threshold", o.high);
+  set_or_remove("external_id", o.external_id);
   if (body.empty()) throw Stop(exit_usage, say_ctl("ctl_nothing_to_change"));
   ApiClient client(context);
   const auto account =

@@ -40,12 +40,6 @@ int list_unknowns(const Context& context, const std::string& settlement) {
   return exit_ok;
 }
 
-void print_action(const json& action) {
-  print(say_ctl("ctl_action_head", text(action, "id"), text(action, "state"), text(action, "requested_by"),
-                moment(action, "requested_at")));
-  print(say_ctl("ctl_with_digest", text(action, "shown"), text(action, "digest")));
-}
-
 int propose(const Context& context, const std::string& path, const json& body) {
   ApiClient client(context);
   const auto action = parsed(client.post(path, dumped(body)), client.url());
@@ -54,8 +48,6 @@ int propose(const Context& context, const std::string& path, const json& body) {
     return exit_ok;
   }
   print_action(action);
-  std::puts("");
-  print(say_ctl("ctl_action_waits", text(action, "id")));
   return exit_ok;
 }
 

@@ -1,6 +1,7 @@
 #include "apps/settlectl/api_client.hpp"
 
 #include "apps/settlectl/terminal.hpp"
+#include "port/limits.hpp"
 #include "security/tls.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/install.hpp"
@@ -76,6 +77,7 @@ void ApiClient::connect() {
   const Endpoint& endpoint = http_->server = find_server(context_);
   url_ = endpoint.http;
   http_->client = client_of(context_, endpoint);
+  if (waits_long_) wait_long();
   http_->headers.clear();
   if (!endpoint.api_key.empty()) http_->headers.emplace("X-API-Key", endpoint.api_key);
   http_->headers.emplace("Accept-Language", std::string(to_string(own_lang())));
@@ -86,6 +88,11 @@ void ApiClient::connect() {
     throw Stop(exit_config, say_install("bad_ca_file", context_.ca_file));
   if (error == httplib::Error::SSLServerVerification)
     throw Stop(exit_config, say_install("not_trusted", url_));
+}
+
+void ApiClient::wait_long() {
+  waits_long_ = true;
+  http_->client->set_read_timeout(std::max(answer_seconds, context_.timeout_seconds), 0);
 }
 
 void ApiClient::look_again() {
@@ -153,9 +160,10 @@ Answer ApiClient::stream(const std::string& path, const std::string& last_event_
   return answer;
 }
 
-Answer get_url(const Context& context, const std::string& base, const std::string& path) {
-  const Endpoint server{.http = base};
-  return answer_of(client_of(context, server)->Get(path));
+Answer call_url(const Context& context, const std::string& base, const std::string& path,
+                const std::string& body) {
+  const auto client = client_of(context, {.http = base});
+  return answer_of(body.empty() ? client->Get(path) : client->Post(path, body, "application/json"));
 }
 
 Answer with_patience(const Context& context, ApiClient& client, const std::function<Answer()>& call) {
@@ -173,11 +181,21 @@ Answer with_patience(const Context& context, ApiClient& client, const std::funct
   }
 }
 
+Answer send_file(const Context& context, ApiClient& client, const std::string& path,
+                 const std::string& filters, const FileBytes& content) {
+  // The server closes the connection when it refuses a very large body, and its answer is lost. So the key is
+  // checked first.
+  if (content.size() > HttpLimits{}.discard_declared_bytes)
+    if (auto answer = client.post(path, ""); exit_code_of(answer) == exit_not_allowed) return answer;
+  const auto target = filters.empty() ? path : path + '?' + filters.substr(1);
+  return with_patience(context, client, [&] { return client.upload(target, content); });
+}
+
 int exit_code_of(const Answer& answer) {
   if (answer.ok()) return exit_ok;
   if (answer.status == 0) return exit_away;
   if (answer.status == 401 || answer.status == 403) return exit_not_allowed;
-  if (answer.status == 429 || answer.status == 503) return exit_try_again;
+  if (answer.status == 429 || answer.status == 502 || answer.status == 503) return exit_try_again;
   if (answer.status >= 500) return exit_our_fault;
   return exit_data;
 }

@@ -18,8 +18,11 @@ struct Answer {
   bool replayed = false;
   int retry_after_seconds = 0;
   bool ok() const { return status >= 200 && status < 300; }
-  /// True if the same request may succeed later.
-  bool transient() const { return status == 0 || status == 429 || status >= 500; }
+  /// True if the same request may succeed soon. When a bank or a bucket has failed, the user must hear of it.
+  bool transient() const {
+    return status == 0 || status == 429 ||
+           (status >= 500 && body.find("\"peer_unavailable\"") == std::string::npos);
+  }
 };
 
 class ApiClient {
@@ -39,6 +42,8 @@ class ApiClient {
   /// Streams the answer to a GET. `on_bytes` returns false to end it.
   Answer stream(const std::string& path, const std::string& last_event_id,
                 const std::function<bool(std::string_view)>& on_bytes);
+  /// For a request that the server answers only when it has done much work.
+  void wait_long();
   /// Call after a broken connection: a restarted server may have another port.
   void look_again();
   const std::string& url() const { return url_; }
@@ -48,15 +53,20 @@ class ApiClient {
   void connect();
   Context context_;
   std::string url_;
+  bool waits_long_ = false;
   std::unique_ptr<Http> http_;
 };
 
-/// GET of an absolute URL, without an API key. For the sandbox.
-Answer get_url(const Context& context, const std::string& base, const std::string& path);
+/// GET of an absolute URL, or POST if there is a body; without an API key. For the sandbox.
+Answer call_url(const Context& context, const std::string& base, const std::string& path,
+                const std::string& body = {});
 
 /// Repeats `call` with growing pauses while its answer is transient, for at most the context's time limit.
 Answer with_patience(const Context& context, ApiClient& client, const std::function<Answer()>& call);
 
+/// Sends a file, with patience. REQUIRES: the same file may come twice.
+Answer send_file(const Context& context, ApiClient& client, const std::string& path,
+                 const std::string& filters, const FileBytes& content);
 /// Throws Stop if the answer is not a success. Its text is that of the problem.
 void require(const Answer& answer, const std::string& url);
 /// The exit code for an answer.

@@ -78,6 +78,14 @@ void print_proposal(const json& story) {
                 name));
 }
 
+void print_action(const json& action) {
+  print(say_ctl("ctl_action_head", text(action, "id"), text(action, "state"), text(action, "requested_by"),
+                moment(action, "requested_at")));
+  print(say_ctl("ctl_with_digest", text(action, "shown"), text(action, "digest")));
+  print(verbatim(""));
+  print(say_ctl("ctl_action_waits", text(action, "id")));
+}
+
 bool confirmed(const Text& question, const Text& instead) {
   if (!is_terminal(0)) throw Stop(exit_usage, say_ctl("ctl_no_terminal", instead));
   std::fprintf(stderr, "%s %s ", in_own(question).c_str(), say_ctl("ctl_type_yes").in(own_lang()).c_str());

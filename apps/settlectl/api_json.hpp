@@ -39,6 +39,8 @@ void print_json(const std::vector<json>& items);
 /// Prints the change of a record that waits for a second person, and the command that approves it.
 void print_proposal(const json& story);
 
+/// The same for a decision about a payment.
+void print_action(const json& action);
 /// Asks a question on stderr. Only the answers "yes" and "oui" count as yes. Throws Stop if there is no
 /// terminal to ask on; `instead` then says what to do.
 bool confirmed(const Text& question, const Text& instead);

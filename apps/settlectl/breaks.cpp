@@ -18,7 +18,8 @@ struct BreakFlags {
 };
 
 std::string detail_of_break(const json& b) {
-  const auto detail = text(b, "detail"), reason = text(b, "close_reason");
+  const auto detail = text(b, "detail"), reason = text(b, "close_reason"), booking = text(b, "booking");
+  if (reason.empty() && !booking.empty()) return in_own(say_ctl("ctl_proposed_booking", detail, booking));
   return reason.empty() ? detail : in_own(say_ctl("ctl_closed_by", detail, text(b, "closed_by"), reason));
 }
 
@@ -54,6 +55,8 @@ int close_break(const Context& context, const BreakFlags& o) {
     std::puts(dumped(closed).c_str());
   else if (closed.contains("proposal"))
     print_proposal(closed);
+  else if (closed.contains("digest"))
+    print_action(closed);
   else
     print(say_ctl("ctl_break_closed", text(closed, "id")));
   return exit_ok;
@@ -114,14 +117,16 @@ void add_breaks(CLI::App& app, Line& line) {
       command(*breaks, "list", "The list (as without a word)", "  settlectl breaks list --state closed\n");
   narrow(list);
   list->callback([&line, o] { line.run = [&line, o] { return list_breaks(line.context, *o); }; });
-  auto* close = command(*breaks, "close", "Close one, and book its difference",
-                        "  settlectl breaks close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
-                        "In production a second person approves the end of a break about money.\n"
-                        "Exit codes: 0 closed or asked for, 65 refused.\n");
+  auto* close = command(
+      *breaks, "close", "Close one, and book its difference",
+      "  settlectl breaks close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
+      "A second person approves the booking of a statement's break, and in production the end of any\n"
+      "break about money.\n"
+      "Exit codes: 0 closed or asked for, 65 refused.\n");
   close->add_option("ID", o->id, "brk_…")->required();
   close->add_option("--reason", o->reason, "For the record; 1 to 500 characters")->required();
   close->add_option("--book-to", o->book_to,
-                    "suspense (default), nothing, or an account for money in transit");
+                    "suspense, nothing, or an account (default: the proposed booking, or suspense)");
   close->callback([&line, o] { line.run = [&line, o] { return close_break(line.context, *o); }; });
   auto* note = command(*breaks, "note", "Add a note to an open one, for colleagues",
                        "  settlectl breaks note brk_01j9… --text 'called the bank, case 7719'\n\n"

@@ -55,15 +55,8 @@ json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
                filter("policy", o.policy) + filter("country", o.country) + filter("replaces", o.replaces) +
                filter("sheet", choices.sheet) + filter("decimal", o.reading.decimal);
   for (const auto& [field, title] : choices.columns) query += filter((field + "_column").c_str(), title);
-  // The server closes the connection when it refuses a very large body, and its answer is lost. So the key is
-  // checked first.
-  if (content.size() > HttpLimits{}.discard_declared_bytes)
-    if (const auto answer = client.post(path, ""); exit_code_of(answer) == exit_not_allowed)
-      require(answer, client.url());
   // Sent again, the file is checked again. Only an approval pays.
-  return parsed(
-      with_patience(context, client, [&] { return client.upload(path + '?' + query.substr(1), content); }),
-      client.url());
+  return parsed(send_file(context, client, path, query, content), client.url());
 }
 
 Text payments_in(const json& job) {

@@ -28,16 +28,17 @@ void add_actions(CLI::App& app, Line& line);  // unknowns, actions, held, decide
 void add_breaks(CLI::App& app, Line& line);   // breaks, locks
 void add_outages(CLI::App& app, Line& line);  // bank, incidents, resolve
 void add_actors(CLI::App& app, Line& line);
-void add_checks(CLI::App& app, Line& line);      // invariants, jobs, recovery
-void add_rules(CLI::App& app, Line& line);       // windows, calendars, banks
-void add_records(CLI::App& app, Line& line);     // participant, client, key, record
-void add_netting(CLI::App& app, Line& line);     // net
-void add_transfers(CLI::App& app, Line& line);   // send, refund, transfers
-void add_payments(CLI::App& app, Line& line);    // pay, payment
-void add_desk(CLI::App& app, Line& line);        // find, report
-void add_hub(CLI::App& app, Line& line);         // hub
-void add_bulk(CLI::App& app, Line& line);        // bulk
-void add_statements(CLI::App& app, Line& line);  // statement
+void add_checks(CLI::App& app, Line& line);          // invariants, jobs, recovery
+void add_rules(CLI::App& app, Line& line);           // windows, calendars, banks
+void add_records(CLI::App& app, Line& line);         // participant, client, key, record
+void add_netting(CLI::App& app, Line& line);         // net
+void add_transfers(CLI::App& app, Line& line);       // send, refund, transfers
+void add_payments(CLI::App& app, Line& line);        // pay, payment
+void add_desk(CLI::App& app, Line& line);            // find, report
+void add_hub(CLI::App& app, Line& line);             // hub
+void add_bulk(CLI::App& app, Line& line);            // bulk
+void add_statements(CLI::App& app, Line& line);      // statement
+void add_reconciliation(CLI::App& app, Line& line);  // reconcile, proof, match
 
 // The commands around an installation, in install/.
 void add_demo(CLI::App& app, Line& line);

@@ -31,7 +31,7 @@ struct WatchOptions {
 int watch(const Context& context, const WatchOptions& options);
 
 struct AccountOpenOptions {
-  std::string kind, bank, msisdn, owner, currency, name, floor;
+  std::string kind, bank, msisdn, owner, currency, name, floor, external_id;
   bool is_default = false, if_missing = false;
 };
 int account_open(const Context& context, const AccountOpenOptions& options);
@@ -42,7 +42,8 @@ struct AccountFundOptions {
 };
 int account_fund(const Context& context, const AccountFundOptions& options);
 struct AccountSetOptions {
-  std::string id, floor, low, high;  // thresholds: an amount, or "none"
+  std::string id, floor;
+  std::string low, high, external_id;  // "none" removes one
   bool close = false, open = false;
 };
 int account_set(const Context& context, const AccountSetOptions& options);

@@ -154,6 +154,8 @@ void add_account(CLI::App& app, Line& line, MainFlags& options) {
   open->add_option("--currency", o.currency, "Such as XOF")->required();
   open->add_option("--name", o.name, "For people");
   open->add_option("--floor", o.floor, "Where available ends: 0, or minus a credit line");
+  open->add_option("--external-id", o.external_id,
+                   "Of a nostro: its number at the bank, as statements give it");
   open->add_flag("--default", o.is_default, "The currency's nostro where we hold none at the payee's bank");
   open->add_flag("--if-missing", o.if_missing, "Do nothing where such an account is there");
   open->callback([&] { line.run = [&] { return account_open(line.context, o); }; });
@@ -185,6 +187,7 @@ void add_account(CLI::App& app, Line& line, MainFlags& options) {
   set->add_option("--floor", s.floor, "Where available ends: 0, or minus a credit line");
   set->add_option("--low", s.low, "A balance that comes below it is told as an event; none: no threshold");
   set->add_option("--high", s.high, "The same above it");
+  set->add_option("--external-id", s.external_id, "Of a nostro: its number at the bank; none: no number");
   auto* close = set->add_flag("--close", s.close, "No orders any more");
   set->add_flag("--open", s.open, "Orders again")->excludes(close);
   set->callback([&] { line.run = [&] { return account_set(line.context, s); }; });
@@ -379,6 +382,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_actors(app, line);
   add_desk(app, line);
   add_statements(app, line);
+  add_reconciliation(app, line);
   add_hub(app, line);
   add_bulk(app, line);
   add_demo(app, line);

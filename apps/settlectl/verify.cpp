@@ -35,7 +35,7 @@ class SandboxLog {
     constexpr std::int64_t page = 5'000;
     std::vector<BankEffect> effects;
     for (;;) {
-      const auto answer = get_url(
+      const auto answer = call_url(
           context_, url_, "/sandbox/log?after=" + std::to_string(last_) + "&limit=" + std::to_string(page));
       if (!answer.ok())
         throw Stop(exit_away, say_ctl("ctl_log_unreadable", url_,

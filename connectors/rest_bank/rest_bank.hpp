@@ -15,6 +15,7 @@
 #include "config/secret.hpp"
 #include "connectors/connector_type.hpp"
 #include "connectors/http_client.hpp"
+#include "connectors/statement_source.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -42,7 +43,7 @@ struct RestBankSettings {
   std::vector<std::string> problems() const;
 };
 
-class RestBank final : public Connector {
+class RestBank final : public Connector, private StatementSource {
  public:
   /// Throws std::invalid_argument where settings have problems.
   RestBank(RestBankSettings settings, std::shared_ptr<HttpClient> client);
@@ -51,6 +52,7 @@ class RestBank final : public Connector {
   Capability capability() const override { return settings_->capability; }
   void send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) override;
   void inquire(const SettlementPtr& settlement, Done done) override;
+  StatementSource* statements() override { return this; }
 
   /// The exact bytes of the body of a send, for the ledger's digest: a function of the order alone.
   static std::string encode_order(const Settlement& settlement);
@@ -59,6 +61,12 @@ class RestBank final : public Connector {
   static RailAnswer read_inquiry(const HttpResponse& response, const Settlement& settlement);
 
  private:
+  // rest_bank_statements.cpp
+  Result<std::string> statement_of(const Account& account, const std::string& day) override;
+  Result<std::string> read_for_us(const std::string& file) override;
+  /// Waits for the body of a good answer.
+  Result<std::string> ask_for_statement(HttpRequest request) const;
+
   struct Asked;  // what the completion needs to know about a call
   void call(Asked asked, HttpRequest request, Done done,
             std::function<RailAnswer(const HttpResponse&)> read) const;

@@ -81,7 +81,7 @@ struct HubNotice {
   Micros at = 0;
   HubVerdict verdict = HubVerdict::unverified;
   Text why = {};  // it was refused
-  /// A bank's statement has a line with this reference. Nothing sets it yet: no statement is read.
+  /// A statement that is evidence has a line with its reference and its amount.
   bool evidence = false;
 };
 /// True if the second one repeats the first. REQUIRES: participant and reference are the same.
@@ -105,7 +105,7 @@ enum class HubQuorum : std::uint8_t {
   all,                  // of all that owe or get money
   net_debtors,          // of all that owe money
   amount,               // of so many that they have HubPolicy::percent of the money, in each currency
-  notice_and_evidence,  // all, and a bank's statement shows each payment. Cannot be chosen yet
+  notice_and_evidence,  // all, and a bank's statement shows each payment
 };
 std::string_view to_string(HubQuorum quorum);
 

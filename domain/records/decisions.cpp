@@ -6,7 +6,7 @@
 namespace settled {
 
 const RecordType account_terms_type{.name = "account_terms",
-                                    .purpose = "a credit line or a tier of an account",
+                                    .purpose = "a credit line, a tier or the bank's number of an account",
                                     .check = [](const RecordCheck&) {},
                                     .two_people = true,
                                     .at_once = true,
@@ -20,6 +20,8 @@ std::string value_of(const AccountTerms& terms, const AccountTerms& today, const
     value.text("floor", format_amount(*terms.floor, currency))
         .text("floor_before", format_amount(today.floor.value_or(0), currency));
   if (terms.tier) value.number("tier", *terms.tier).number("tier_before", today.tier.value_or(0));
+  if (terms.external_id)
+    value.text("external_id", *terms.external_id).text("external_id_before", today.external_id.value_or(""));
   return value.done();
 }
 
@@ -30,6 +32,7 @@ AccountTerms account_terms_from(const Record& record, Currency currency) {
   if (const auto floor = text_of(value, "floor"); !floor.empty())
     terms.floor = -*parse_amount(floor.substr(floor.starts_with('-') ? 1 : 0), currency);
   if (const auto tier = text_of(value, "tier"); !tier.empty()) terms.tier = std::stoi(tier);
+  if (const JsonValue* number = value.member("external_id")) terms.external_id = number->text;
   return terms;
 }
 
@@ -43,12 +46,10 @@ const RecordType break_closing_type{
 
 std::string break_closing_value(std::string_view kind, SettlementId settlement, const std::string& book_to,
                                 const std::string& booking) {
-  return JsonObject{}
-      .text("kind", kind)
-      .text("settlement", settlement.text())
-      .text("book_to", book_to)
-      .text("booking", booking)
-      .done();
+  JsonObject value;
+  value.text("kind", kind);
+  if (settlement) value.text("settlement", settlement.text());
+  return value.text("book_to", book_to).text("booking", booking).done();
 }
 
 std::string book_to_of(const Record& closing) {

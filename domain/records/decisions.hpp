@@ -10,11 +10,12 @@
 
 namespace settled {
 
-/// A credit line or a tier. The record has the name of its account.
+/// A credit line, a tier, or another number at the bank. The record has the name of its account.
 struct AccountTerms {
   std::optional<std::int64_t> floor;
   std::optional<int> tier;
-  bool empty() const { return !floor && !tier; }
+  std::optional<std::string> external_id = {};
+  bool empty() const { return !floor && !tier && !external_id; }
 };
 extern const RecordType account_terms_type;
 /// `holder` and the terms of today are for the second person to read.

@@ -4,6 +4,7 @@
 #include "domain/access/mandate.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/rails/connector_hold.hpp"
+#include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/rules/risk.hpp"
@@ -19,11 +20,28 @@
 namespace settled {
 
 std::span<const RecordType> record_types() {
-  static const std::array all{participant_type,   client_type,        key_type,         fee_schedule_type,
-                              wallet_limits_type, operator_type,      routing_type,     connector_hold_type,
-                              funding_type,       risk_rule_type,     bulk_limits_type, window_type,
-                              calendar_type,      bank_type,          mandate_type,     notice_type,
-                              account_terms_type, break_closing_type, number_plan_type};
+  static const std::array all{participant_type,
+                              client_type,
+                              key_type,
+                              fee_schedule_type,
+                              wallet_limits_type,
+                              operator_type,
+                              routing_type,
+                              connector_hold_type,
+                              funding_type,
+                              risk_rule_type,
+                              bulk_limits_type,
+                              window_type,
+                              calendar_type,
+                              bank_type,
+                              mandate_type,
+                              notice_type,
+                              account_terms_type,
+                              break_closing_type,
+                              number_plan_type,
+                              reconciliation_rule_type,
+                              statement_mapping_type,
+                              statement_acceptance_type};
   return all;
 }
 

@@ -9,8 +9,8 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 8> format_names{"mt940",    "mt942",    "mt950", "camt.052",
-                                                       "camt.053", "camt.054", "csv",   "xlsx"};
+constexpr std::array<std::string_view, 9> format_names{"mt940",    "mt942", "mt950", "camt.052", "camt.053",
+                                                       "camt.054", "csv",   "xlsx",  "json"};
 constexpr std::array<std::string_view, 3> entry_statuses{"booked", "pending", "information"};
 
 /// 0: it is no number, or the bank does not count.
@@ -43,6 +43,13 @@ std::string_view to_string(StatementFormat format) {
   return format_names.at(static_cast<std::size_t>(format));
 }
 std::string_view to_string(EntryStatus status) { return entry_statuses.at(static_cast<std::size_t>(status)); }
+
+std::optional<StatementFormat> statement_format_from(std::string_view text) {
+  return named<StatementFormat>(format_names, text);
+}
+std::optional<EntryStatus> entry_status_from(std::string_view text) {
+  return named<EntryStatus>(entry_statuses, text);
+}
 
 bool is_final(StatementFormat format) {
   return format != StatementFormat::mt942 && format != StatementFormat::camt052 &&

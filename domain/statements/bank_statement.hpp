@@ -13,15 +13,17 @@
 
 namespace settled {
 
-enum class StatementFormat : std::uint8_t { mt940, mt942, mt950, camt052, camt053, camt054, csv, xlsx };
+enum class StatementFormat : std::uint8_t { mt940, mt942, mt950, camt052, camt053, camt054, csv, xlsx, json };
 /// "mt940", "camt.053".
 std::string_view to_string(StatementFormat format);
+std::optional<StatementFormat> statement_format_from(std::string_view text);
 /// False for reports during the day and for advices, whose entries a statement repeats.
 bool is_final(StatementFormat format);
 
 /// Only a booked entry changes the balance.
 enum class EntryStatus : std::uint8_t { booked, pending, information };
 std::string_view to_string(EntryStatus status);
+std::optional<EntryStatus> entry_status_from(std::string_view text);
 
 struct Counterparty {
   std::string name, account, bank;

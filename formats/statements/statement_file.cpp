@@ -2,6 +2,7 @@
 
 #include "formats/file_kind.hpp"
 #include "formats/statements/camt_reader.hpp"
+#include "formats/statements/json_reader.hpp"
 #include "formats/statements/mt_fields.hpp"
 #include "formats/statements/mt_reader.hpp"
 #include "formats/statements/sheet_reader.hpp"
@@ -20,6 +21,8 @@ StatementFile read_statements(const FileBytes& content, const StatementChoices& 
   StatementFile file;
   if (*kind == FileKind::xml)
     read_camt(content, builder);
+  else if (*kind == FileKind::text && begins_as_json(content.read(0)))
+    read_json_statement(content, builder);
   else if (*kind == FileKind::text && has_mt_fields(text_pieces(content)()))
     read_mt(content, builder);
   else if (content.size() > 0)

@@ -112,6 +112,17 @@ constexpr AccountField table[] = {
      .schema = R"({"type": "string", "maxLength": 140})",
      .read = [](In in, Name name) { in.account.name = in.fields.line(name, false, 0, 140).value_or(""); },
      .write = [](Out out, Name name, const Account& a) { append_json_member(out, name, a.name); }},
+    {.name = "external_id",
+     .schema =
+         R"({"type": "string", "maxLength": 64, "description": "Of a nostro or a treasury account: its number at the bank, by which statements find it."})",
+     .read =
+         [](In in, Name name) {
+           in.account.external_id = in.fields.line(name, false, 1, external_id_max).value_or("");
+         },
+     .write =
+         [](Out out, Name name, const Account& a) {
+           if (!a.external_id.empty()) append_json_member(out, name, a.external_id);
+         }},
     {.name = "status",
      .schema = R"({"enum": ["open", "closed"]})",
      .required = true,

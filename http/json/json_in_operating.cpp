@@ -203,8 +203,8 @@ Parsed<Digest> parse_approval(std::string& body) {
 }
 
 Parsed<AccountChangeIn> parse_account_change(std::string& body) {
-  static const std::vector<std::string_view> known{"status", "tier", "floor", "low_threshold",
-                                                   "high_threshold"};
+  static const std::vector<std::string_view> known{"status",        "tier",           "floor",
+                                                   "low_threshold", "high_threshold", "external_id"};
   return parse_object<AccountChangeIn>(
       body, known, [](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
         AccountChangeIn in;
@@ -219,9 +219,12 @@ Parsed<AccountChangeIn> parse_account_change(std::string& body) {
         };
         threshold("low_threshold", in.low_given, in.low);
         threshold("high_threshold", in.high_given, in.high);
-        if (errors.empty() && in.status.empty() && !in.tier && !in.floor && !in.low_given && !in.high_given)
+        if (fields.names("external_id"))
+          in.external_id = fields.line("external_id", false, 1, external_id_max).value_or("");
+        if (errors.empty() && in.status.empty() && !in.external_id && !in.tier && !in.floor &&
+            !in.low_given && !in.high_given)
           errors.push_back({Errc::missing_field, "", say("nothing_to_change"),
-                            verbatim("status, tier, floor, low_threshold, high_threshold")});
+                            verbatim("status, tier, floor, low_threshold, high_threshold, external_id")});
         return in;
       });
 }

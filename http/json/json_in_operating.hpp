@@ -29,7 +29,8 @@ struct AccountChangeIn {
   std::optional<std::string> floor;
   std::optional<int> tier;
   bool low_given = false, high_given = false;
-  std::optional<std::string> low, high;  // given and nothing: no threshold
+  std::optional<std::string> low, high;    // given and nothing: no threshold
+  std::optional<std::string> external_id;  // empty: none
 };
 Parsed<AccountChangeIn> parse_account_change(std::string& body);
 

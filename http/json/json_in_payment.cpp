@@ -72,12 +72,7 @@ std::string_view payee_field(JsonFields& fields) {
 AccountId read_account(JsonFields& fields, bool required) {
   if (const auto user = fields.find("user_id", false); user && !fields.find("account", false))
     if (const auto id = AccountId::from(fields.node(*user).text)) return *id;
-  const auto text = fields.text("account", required);
-  if (!text) return {};
-  if (const auto id = AccountId::from(*text)) return *id;
-  fields.refuse("account", {Errc::invalid_value, "", say("not_an_id", excerpt(*text), "acc_"),
-                            say_payment("an_account_id")});
-  return {};
+  return read_account_id(fields, "account", required);
 }
 
 /// The client's own data. The device has a field of its own, because the rules against fraud read it.

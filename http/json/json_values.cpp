@@ -4,6 +4,7 @@
 #include "domain/written/written_amount.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/payments.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <charconv>
@@ -75,6 +76,15 @@ std::optional<Money> read_amount(JsonFields& fields, std::optional<Currency> in)
   if (!money && (in || money.refusal().code == Errc::invalid_value))
     fields.refuse("amount", std::move(money.refusal()));
   return std::nullopt;
+}
+
+AccountId read_account_id(JsonFields& fields, std::string_view name, bool required) {
+  const auto text = fields.text(name, required);
+  const auto id = text ? AccountId::from(*text) : std::nullopt;
+  if (text && !id)
+    fields.refuse(name, {Errc::invalid_value, "", say("not_an_id", excerpt(*text), "acc_"),
+                         say_payment("an_account_id")});
+  return id.value_or(AccountId{});
 }
 
 std::optional<Date> read_date(JsonFields& fields, std::string_view name, bool required) {

@@ -1,6 +1,7 @@
 // The values that bodies are made of, read from a field each: what is wrong is noted with the field's name.
 #pragma once
 #include "domain/calendars/calendar.hpp"
+#include "domain/ids.hpp"
 #include "domain/money.hpp"
 #include "domain/phone.hpp"
 #include "domain/written/number_plan.hpp"
@@ -43,6 +44,9 @@ PhoneNumber read_wallet_number(JsonFields& fields, std::string_view name, bool r
                                const NumberPlans& plans);
 /// More than zero. Without its currency only the form is checked.
 std::optional<Money> read_amount(JsonFields& fields, std::optional<Currency> in);
+/// None if it is absent or wrong.
+AccountId read_account_id(JsonFields& fields, std::string_view name, bool required);
+
 /// YYYY-MM-DD of a day that exists.
 std::optional<Date> read_date(JsonFields& fields, std::string_view name, bool required);
 /// A whole number written as a JSON number.

@@ -43,10 +43,7 @@ Json states(const std::vector<std::string>& names) {
 
 Json parameters() {
   const Json text = {{"type", "string"}};
-  const auto column = [&](const char* name) {
-    return parameter("query", name, text, "The title or the letter of this column. none: leave it out.");
-  };
-  return {
+  Json all = {
       {"id", parameter("path", "id", text, "The id as it was given.", true)},
       {"name", parameter("path", "name", text, "The name, percent-encoded.", true)},
       {"settlementId", parameter("path", "settlementId", {{"type", "integer"}}, "The hub's number.", true)},
@@ -132,20 +129,13 @@ Json parameters() {
        parameter("query", "country", text, "The country code of numbers that have none, such as 221.")},
       {"paying_number",
        parameter("query", "sender_msisdn", text, "In place of account: the number of the wallet that pays.")},
-      {"sheet", parameter("query", "sheet", text, "The sheet of a workbook, if several have payments.")},
+      {"sheet", parameter("query", "sheet", text, "The sheet of a workbook, if several can be meant.")},
       {"decimal", parameter("query", "decimal", {{"enum", {"point", "comma"}}},
                             "The sign before the decimals, for amounts such as 1,500.")},
       {"respond_async", parameter("header", "Prefer", text,
                                   "respond-async: answer when the file is stored, and check it afterwards.")},
       {"template_format", parameter("query", "format", {{"enum", {"csv", "xlsx"}}}, "Without it: csv.")},
       {"lang", parameter("query", "lang", {{"enum", {"en", "fr"}}}, "In place of Accept-Language.")},
-      {"msisdn_column", column("msisdn_column")},
-      {"amount_column", column("amount_column")},
-      {"id_type_column", column("id_type_column")},
-      {"currency_column", column("currency_column")},
-      {"reference_column", column("reference_column")},
-      {"purpose_column", column("purpose_column")},
-      {"name_column", column("name_column")},
       {"file_name", parameter("query", "file_name", text, "What people call the file.")},
       {"replaces",
        parameter("query", "replaces", text, "The draft that this file corrects, blk_…. It is stopped.")},
@@ -159,7 +149,26 @@ Json parameters() {
       {"method", parameter("query", "method", ref("Method"), "The order's method.")},
       {"date",
        parameter("query", "date", {{"type", "string"}, {"format", "date"}}, "The holiday's day.", true)},
+      {"statement_account",
+       parameter("query", "account", text, "Ours at the bank, acc_…, for a file that names none.")},
+      {"mapping",
+       parameter("query", "mapping", text, "A statement_mapping. Left out: that of the account's bank.")},
+      {"read_by_bank", parameter("query", "read_by_bank", {{"type", "boolean"}},
+                                 "The account's bank reads the file for us.")},
+      {"dates", parameter("query", "dates", {{"enum", {"day_first", "month_first"}}},
+                          "For dates such as 03/04/2026.")},
+      {"offset", parameter("query", "offset", {{"type", "integer"}, {"minimum", 0}},
+                           "At most 32 MiB from this byte on.")},
+      {"proof_date", parameter("query", "date", {{"type", "string"}, {"format", "date"}},
+                               "Left out: the last day that a statement has.")},
+      {"match_state", states({"suggested", "matched", "undone"})},
   };
+  for (const Route& route : routes())
+    for (const auto name : route.parameters)
+      if (name.ends_with("_column"))
+        all[std::string(name)] =
+            parameter("query", name, text, "The title or the letter of this column. none: leave it out.");
+  return all;
 }
 
 bool is_page(std::string_view answer) { return answer.starts_with('['); }
@@ -172,6 +181,7 @@ Json file_content(std::string_view form) {
   return {{"multipart/form-data", {{"schema", ref(form)}}},
           {"text/csv", alone},
           {"application/xml", alone},
+          {"application/octet-stream", alone},
           {workbook_type, alone}};
 }
 
@@ -274,6 +284,8 @@ std::vector<std::string> words_of(std::string_view pattern) {
       words.emplace_back(segment);
     else if (segment == "{id}" && words.back() == "bulk")  // it has no plural
       words.emplace_back("job");
+    else if (segment == "{id}" && words.back() == "matches")
+      words.back() = "match";
     else if (segment != "{kind}" && !words.empty() && words.back().ends_with('s'))
       words.back().pop_back();
   }

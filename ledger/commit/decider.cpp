@@ -371,7 +371,8 @@ BreakHistory Decider::breaks_of(const Settlement& s) {
 
 std::optional<PastSettlement> Decider::past_of(BreakId id) {
   const auto open = book_.breaks().find(id);
-  if (!open || !Breaks::about_money(open->kind)) return PastSettlement{};
+  if (!open || !Breaks::about_money(open->kind))
+    return PastSettlement{.funded_before = std::bind_front(&Decider::funded_before, this)};
   const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
   // A settlement that this batch has opened cannot end in it, too.
   const auto is_leg = [&](const OpenedRow& row) { return row.settlement->id == leg; };
@@ -382,9 +383,43 @@ std::optional<PastSettlement> Decider::past_of(BreakId id) {
 }
 
 std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
+  // Otherwise the payer could get the money twice: by this booking, and by a compensation.
+  if (const auto open = book_.breaks().find(request.id);
+      open && ends_by_compensation(open->kind, open->subject) &&
+      (request.book_to.empty() || request.book_to == open->subject.difference.book_to.text()))
+    return request.caller.person ? propose({request.caller, ActionKind::compensate,
+                                            open->subject.settlement(), "", request.reason, ""})
+                                 : ActionAnswered{.refusal = not_a_person(request.caller)};
   const auto past = past_of(request.id);
   if (!past) return std::nullopt;
   return book_.break_desk.close_break(request, batch_.rows, *past);
+}
+
+std::optional<ActionAnswered> Decider::prove(const ProveByStatement& request) {
+  std::vector<SettlementId> ids;
+  for (const PaidAtBank& paid : request.payments) ids.push_back(paid.settlement);
+  const auto rows = recorded(ids);
+  if (!rows) return std::nullopt;
+  return with_successors(batch_.rows, [&] {
+    ActionAnswered answer;
+    for (std::size_t i = 0; i < rows->size(); ++i) {
+      const SettlementPtr& s = (*rows)[i];
+      if (auto ended =
+              book_.statements.prove(request.account, request.payments[i], s, breaks_of(s), batch_.rows);
+          ended->id)
+        answer.parts.push_back({std::move(ended), {}});
+    }
+    return answer;
+  });
+}
+
+std::optional<Count> Decider::fund_by_statement(const FundByStatement& request) {
+  Count funded;
+  for (const IncomingMoney& credit : request.credits)
+    if (!funded_before(credit.beneficiary, credit.reference) &&
+        book_.statements.fund(request.account, credit, batch_.rows))
+      ++funded.value;
+  return funded;
 }
 
 std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& asked) {

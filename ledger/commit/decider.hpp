@@ -42,6 +42,8 @@ class Decider {
   std::optional<ActionAnswered> approve(const ApproveAction& request);
   std::optional<ActionAnswered> close_break(const CloseBreak& request);
   std::optional<Count> escalate_unknowns(const EscalateUnknowns& request);
+  std::optional<ActionAnswered> prove(const ProveByStatement& request);
+  std::optional<Count> fund_by_statement(const FundByStatement& request);
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
   std::optional<RecordsFound> decide_record(const DecideRecord& request);

@@ -42,6 +42,7 @@ AccountChanged AccountDesk::open_account(AccountId id, const OpenAccount& reques
   if (!a.owner.empty() && !records_.records().in_force(participant_type.name, a.owner, settings_.clock()))
     return {
         .refusal = {Errc::invalid_value, "/owner", say("no_participant", a.owner), say("participant_form")}};
+  if (auto refusal = wrong_external_id(a)) return {.refusal = std::move(*refusal)};
   a.id = id;
   a.status = AccountStatus::open;
   a.balance = a.held = a.version = 0;

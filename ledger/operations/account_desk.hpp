@@ -39,6 +39,8 @@ class AccountDesk {
   /// Refuses nothing. REQUIRES: `cannot_fund` has no objection.
   JournalId post_funding(const FundAccount& request, LedgerBatch& batch);
 
+  /// Refuses an external id on an account that has no statements, and one that another account has.
+  std::optional<Refusal> wrong_external_id(const Account& account) const;
   /// The account after the change, or why it cannot be made.
   Result<Account> changed(const ChangeAccount& request) const;
   void record_change(const Account& after, const std::string& by, LedgerBatch& batch);

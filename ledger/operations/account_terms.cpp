@@ -1,10 +1,13 @@
-// Changes of an account. A credit line makes money available without an entry, and a tier changes limits. So
-// in production each waits for a second person; all else holds at once.
+// Changes of an account. A credit line makes money available without an entry, and a tier changes limits.
+// With another external id, the bank's statements would count for another account. So in production each
+// waits for a second person; all else holds at once.
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/statements/account_number.hpp"
 #include "ledger/operations/account_desk.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/reconciliation.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -15,12 +18,27 @@ JsonObject& add_terms(JsonObject& json, const Account& a) {
   json.text("status", to_string(a.status));
   if (a.floor != no_floor) json.text("floor", format_amount(a.floor, a.currency));
   if (a.kind == AccountKind::wallet) json.number("tier", a.tier);
+  if (!a.external_id.empty()) json.text("external_id", a.external_id);
   if (a.low_threshold != no_threshold) json.text("low_threshold", format_amount(a.low_threshold, a.currency));
   if (a.high_threshold != no_threshold)
     json.text("high_threshold", format_amount(a.high_threshold, a.currency));
   return json;
 }
 }  // namespace
+
+std::optional<Refusal> AccountDesk::wrong_external_id(const Account& a) const {
+  if (a.external_id.empty()) return std::nullopt;
+  if (!has_statements(a.kind))
+    return Refusal{Errc::invalid_value, "/external_id", say_reconciliation("external_id_of_ours"),
+                   say_reconciliation("nostro_or_treasury")};
+  for (const auto& [other, number] : core_.accounts().external_ids())
+    if (other != a.id && core_.accounts().at(other).currency == a.currency &&
+        same_account_number(number, a.external_id))
+      return Refusal{Errc::account_exists, "/external_id",
+                     say_reconciliation("external_id_taken", other.text()),
+                     say_reconciliation("number_at_the_bank")};
+  return std::nullopt;
+}
 
 Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
   const AccountRow* row = core_.accounts().find(request.id);
@@ -65,6 +83,10 @@ Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
                     say("at_most", show(a.balance - a.held)));
     a.floor = request.floor;
   }
+  if (request.external_id) {
+    a.external_id = *request.external_id;
+    if (auto refusal = wrong_external_id(a)) return std::move(*refusal);
+  }
   if (request.set_low) a.low_threshold = request.low;
   if (request.set_high) a.high_threshold = request.high;
   if (a.low_threshold != no_threshold && a.high_threshold != no_threshold &&
@@ -80,6 +102,8 @@ AccountTerms AccountDesk::hold_back(Account& after, const Account& before) const
   if (after.floor < before.floor && after.floor != no_floor)
     terms.floor = std::exchange(after.floor, before.floor);
   if (after.tier != before.tier) terms.tier = std::exchange(after.tier, before.tier);
+  if (after.external_id != before.external_id && !before.external_id.empty())
+    terms.external_id = std::exchange(after.external_id, before.external_id);
   return terms;
 }
 
@@ -98,7 +122,7 @@ AccountChanged AccountDesk::propose_terms(const Caller& caller, const Account& a
   const ChangeRecord change{.caller = caller,
                             .kind = std::string(account_terms_type.name),
                             .name = a.id.text(),
-                            .value = value_of(terms, {a.floor, a.tier}, holder, a.currency),
+                            .value = value_of(terms, {a.floor, a.tier, a.external_id}, holder, a.currency),
                             .reason = {}};
   records_.propose(change, settings_.clock(), core_, batch);
   const Records& records = records_.records();
@@ -115,7 +139,7 @@ AccountChanged AccountDesk::change_account(const ChangeAccount& request, LedgerB
 
   // From here on it cannot fail.
   if (terms.empty() || !request.status.empty() || request.set_low || request.set_high ||
-      (request.set_floor && !terms.floor))
+      (request.set_floor && !terms.floor) || (request.external_id && !terms.external_id))
     record_change(*after, request.caller.client, batch);
   return terms.empty() ? AccountChanged{.account = *after}
                        : propose_terms(request.caller, *after, terms, batch);
@@ -125,8 +149,11 @@ RecordsFound AccountDesk::approve_terms(const DecideRecord& request, const Recor
                                         LedgerBatch& batch) {
   const AccountId id = AccountId::from(proposal.name).value();
   const auto terms = account_terms_from(proposal, core_.accounts().at(id).currency);
-  auto after = changed(
-      {.id = id, .set_floor = terms.floor.has_value(), .floor = terms.floor.value_or(0), .tier = terms.tier});
+  auto after = changed({.id = id,
+                        .set_floor = terms.floor.has_value(),
+                        .floor = terms.floor.value_or(0),
+                        .tier = terms.tier,
+                        .external_id = terms.external_id});
   if (!after) return {.records = {}, .refusals = {std::move(after.refusal())}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
   if (decided.refusals.empty()) record_change(*after, request.caller.client, batch);

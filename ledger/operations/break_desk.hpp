@@ -6,7 +6,9 @@
 //   stuck_in_transit  collected, and arrives nowhere      close, and say where the money goes
 //   no_verdict        given up here, no answer there      book the payment, or close
 //
-// The others move no money when they are closed: a doubt ends by its decision, and its break comes back.
+// A break that a statement has opened is closed with its proposed booking, or with one that people choose
+// (ledger/operations/statement_desk.hpp). The others move no money when they are closed: a doubt ends by its
+// decision, and its break comes back.
 #pragma once
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/screener.hpp"
@@ -26,6 +28,8 @@ namespace settled {
 struct PastSettlement {
   SettlementPtr settlement;
   BreakHistory breaks;
+  /// Refuses a funding whose reference the account has already.
+  std::function<std::optional<Refusal>(AccountId, const std::string& reference)> funded_before = {};
 };
 
 class BreakDesk {
@@ -74,19 +78,31 @@ class BreakDesk {
                            LedgerBatch& batch);
   /// The postings that are not on one of our accounts at a bank.
   Postings without_outside(const Postings& all) const;
+  /// "500 XOF: debit nostro DAKRSNDA acc_…, credit suspense". `other` takes the other side; none: suspense.
+  std::string in_words(const Posting& posting, AccountId other) const;
+  /// Why screening or the tier of its wallet keeps this account from getting or giving the posting's other
+  /// side.
+  std::optional<Refusal> barred(const Posting& posting, AccountId other, const std::string& payer = {}) const;
+  /// Money has come in on our account at a bank, and belongs to a participant's.
+  void post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
+                    const std::string& reference, const std::string& value_date, LedgerBatch& batch);
 
  private:
   struct Difference {
     Posting posting = {};   // without an account: nothing is posted
     AccountId other = {};   // takes the other side; none: the suspense account
     SettlementId leg = {};  // the open settlement of money in transit, which ends
+    bool is_funding = false;
   };
   Result<Difference> difference_of(const OpenBreak& open, const std::string& book_to,
                                    const PastSettlement& past) const;
   Result<Difference> difference_in_transit(SettlementId first, const std::string& book_to) const;
+  Result<Difference> difference_of_statement(const OpenBreak& open, const std::string& book_to,
+                                             const PastSettlement& past) const;
   /// What the settlement posts on our account at its bank.
   std::optional<Posting> outside_posting(const Settlement& s) const;
-  std::string in_words(const Difference& difference) const;
+  std::string closing_value(const OpenBreak& open, const std::string& book_to,
+                            const Difference& difference) const;
   void close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
                   const std::string& reason, LedgerBatch& batch);
   void adjust(const Difference& difference, const std::string& key, LedgerBatch& batch);

@@ -153,6 +153,8 @@ ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const 
                   .done());
   steps_.end_break(Breaks::late_refusal, row->id.uuid, approver, "the money was given back to the payer",
                    batch);
+  for (const Uuid& line : breaks_.subjects_with(difference::returned, row->id))
+    steps_.end_break(difference::returned, line, approver, "the money was given back to the payer", batch);
   steps_.open_successor(row, batch);
   return {.action = std::move(a), .settlement = row};
 }

@@ -69,6 +69,10 @@ void AccountTable::set_limits(AccountRow& row, const Account& account) {
     thresholds_[row.id] = {account.low_threshold, account.high_threshold};
   else
     thresholds_.erase(row.id);
+  if (!account.external_id.empty())
+    external_ids_[row.id] = account.external_id;
+  else if (has_statements(row.kind))
+    external_ids_.erase(row.id);
 }
 
 const AccountRow* AccountTable::find(const AccountId& id) const {
@@ -121,6 +125,8 @@ Account AccountTable::whole(const AccountRow& row) const {
     name += account.bank.size() + 1;
   }
   account.name = name;
+  if (const auto number = external_ids_.find(row.id); number != external_ids_.end())
+    account.external_id = number->second;
   if (!row.watched) return account;
   const auto& thresholds = thresholds_.at(row.id);
   account.low_threshold = thresholds.low;

@@ -49,7 +49,7 @@ class AccountTable {
   void reserve(std::size_t accounts, std::size_t wallets);
   /// Pointers to rows stay valid.
   void add(const Account& account);
-  /// Takes over status, floor and thresholds.
+  /// Takes over status, floor, thresholds and external id.
   void change(const Account& account);
 
   const AccountRow* find(const AccountId& id) const;
@@ -66,6 +66,7 @@ class AccountTable {
   std::string_view owner(const AccountRow* row) const;
   bool has_wallets(const std::string& owner) const { return owners_.contains(owner); }
   bool has_owners() const { return !owners_.empty(); }
+  const std::unordered_map<AccountId, std::string>& external_ids() const { return external_ids_; }
   /// With its name and its thresholds.
   Account whole(const AccountRow& row) const;
 
@@ -137,8 +138,9 @@ class AccountTable {
   // Names never change and are hardly ever read. So one text has all of them, each with a zero at its end.
   // The name of a wallet follows its owner and the bank that runs it.
   std::string names_;
-  std::vector<std::uint32_t> name_at_;                    // where each row's name begins
-  std::unordered_map<AccountId, Thresholds> thresholds_;  // of watched accounts
+  std::vector<std::uint32_t> name_at_;                       // where each row's name begins
+  std::unordered_map<AccountId, Thresholds> thresholds_;     // of watched accounts
+  std::unordered_map<AccountId, std::string> external_ids_;  // of those that have one
   std::unordered_set<std::string> owners_;
 };
 

@@ -6,7 +6,7 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 2> subject_kinds{"settlement", "hub_notice"};
+constexpr std::array<std::string_view, 3> subject_kinds{"settlement", "hub_notice", "statement"};
 }  // namespace
 
 BreakSubject subject_of(const Settlement& s) {

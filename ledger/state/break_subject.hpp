@@ -1,4 +1,4 @@
-// What a break is about: a settlement, or something outside that has none.
+// What a break is about: a settlement, a notice to the hub, or a difference that a statement shows.
 #pragma once
 #include "domain/settlements/settlement.hpp"
 
@@ -10,7 +10,7 @@
 namespace settled {
 
 struct BreakSubject {
-  enum class Kind : std::uint8_t { settlement, hub_notice };
+  enum class Kind : std::uint8_t { settlement, hub_notice, statement };
   Kind kind = Kind::settlement;
   Uuid id = {};  // the events of the break belong to it
 
@@ -18,8 +18,18 @@ struct BreakSubject {
   std::string bank = {}, reference = {}, connector = {};
   Money amount = {};
 
-  /// None: it is about something else.
-  SettlementId settlement() const { return kind == Kind::settlement ? SettlementId{id} : SettlementId{}; }
+  /// Of a difference: where it is, and the booking that is proposed.
+  struct Difference {
+    AccountId account = {};  // ours at the bank
+    std::string item = {};   // an ItemName
+    std::int64_t posting = 0;
+    AccountId book_to = {};     // none: suspense
+    std::string booking = {};   // in words
+    SettlementId payment = {};  // that has the same reference
+  } difference = {};
+
+  /// None: it is about no settlement.
+  SettlementId settlement() const { return kind == Kind::settlement ? SettlementId{id} : difference.payment; }
 };
 
 BreakSubject subject_of(const Settlement& s);

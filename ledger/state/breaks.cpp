@@ -12,7 +12,21 @@ Refusal Breaks::not_open(BreakId id) {
 }
 
 Breaks::Open::const_iterator Breaks::place_of(BreakId id) const {
-  return std::find_if(open_.begin(), open_.end(), [&](const auto& one) { return one.second.id == id; });
+  const auto key = keys_.find(id);
+  return key == keys_.end() ? open_.end() : open_.find(key->second);
+}
+
+bool Breaks::keep(const OpenBreak& one) {
+  const auto [at, added] = open_.emplace(std::pair{one.kind, one.subject.id}, one);
+  if (added) keys_.emplace(one.id, at->first);
+  return added;
+}
+
+std::vector<Uuid> Breaks::subjects_with(const char* kind, SettlementId settlement) const {
+  std::vector<Uuid> subjects;
+  for (auto at = open_.lower_bound({kind, Uuid{}}); at != open_.end() && at->first.first == kind; ++at)
+    if (at->second.subject.settlement() == settlement) subjects.push_back(at->first.second);
+  return subjects;
 }
 
 const BreakId* Breaks::find(const char* kind, const Uuid& subject) const {
@@ -39,7 +53,7 @@ bool Breaks::has_conflict(const std::string& participant, const std::string& ref
 
 void Breaks::open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,
                   LedgerCore& core, LedgerBatch& batch) {
-  if (!open_.emplace(std::pair{kind, subject.id}, OpenBreak{id, kind, subject}).second) return;
+  if (!keep({id, kind, subject})) return;
   core.event(batch, at, "break.opened", subject.id,
              JsonObject{}.text("break", id.text()).text("kind", kind).text("detail", detail).done());
   batch.breaks.emplace_back(OpenBreakRow{id, std::move(kind), std::move(subject), std::move(detail), at});
@@ -53,6 +67,7 @@ void Breaks::close(BreakId id, const std::string& by, const std::string& reason,
              JsonObject{}.text("break", id.text()).text("by", by).text("reason", reason).done());
   batch.breaks.emplace_back(ClosedBreakRow{id, by, reason, at});
   open_.erase(place);
+  keys_.erase(id);
 }
 
 void Breaks::note(BreakId id, const std::string& by, const std::string& text, Micros at, LedgerCore& core,

@@ -1,6 +1,7 @@
 // Open breaks: disagreements between our ledger and a bank, and payments that are in doubt for too long. A
 // subject has at most one open break of each kind.
 #pragma once
+#include "domain/reconciliation/differences.hpp"
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/state/ledger_core.hpp"
 
@@ -26,9 +27,21 @@ class Breaks {
   /// Two amounts under one reference at the hub. A notice has no id: that of the break stands for it.
   static constexpr const char* notice_conflict = "notice_conflict";
 
-  static constexpr std::array<std::string_view, 8> kinds{unknown_outcome, late_success,   late_refusal,
-                                                         failure_ahead,   contradiction,  stuck_in_transit,
-                                                         no_verdict,      notice_conflict};
+  static constexpr std::array<std::string_view, 15> kinds{unknown_outcome,
+                                                          late_success,
+                                                          late_refusal,
+                                                          failure_ahead,
+                                                          contradiction,
+                                                          stuck_in_transit,
+                                                          no_verdict,
+                                                          notice_conflict,
+                                                          difference::unknown_to_us,
+                                                          difference::not_at_bank,
+                                                          difference::amount_differs,
+                                                          difference::paid_twice,
+                                                          difference::returned,
+                                                          difference::bank_charge,
+                                                          difference::opening_differs};
   /// True if closing it decides who has the money, or who bears a loss.
   static bool about_money(std::string_view kind) {
     return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict;
@@ -38,7 +51,7 @@ class Breaks {
   static Refusal not_open(BreakId id);
 
   explicit Breaks(const std::vector<OpenBreak>& known) {
-    for (const OpenBreak& b : known) open_.emplace(std::pair{b.kind, b.subject.id}, b);
+    for (const OpenBreak& b : known) keep(b);
   }
 
   std::size_t size() const { return open_.size(); }
@@ -48,7 +61,9 @@ class Breaks {
   bool has_conflict(const std::string& participant, const std::string& reference) const;
   const BreakId* find(const char* kind, const Uuid& subject) const;
   const BreakId* find(const char* kind, SettlementId settlement) const { return find(kind, settlement.uuid); }
-  bool contains(const BreakId& id) const { return place_of(id) != open_.end(); }
+  bool contains(const BreakId& id) const { return keys_.contains(id); }
+  /// The subjects of the open breaks of this kind that name the settlement.
+  std::vector<Uuid> subjects_with(const char* kind, SettlementId settlement) const;
 
   /// Does nothing if the subject has an open break of this kind.
   void open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,
@@ -64,7 +79,11 @@ class Breaks {
   using Open = std::map<std::pair<std::string, Uuid>, OpenBreak>;
   Open::const_iterator place_of(BreakId id) const;
 
+  /// False if the subject has an open break of this kind.
+  bool keep(const OpenBreak& one);
+
   Open open_;
+  std::map<BreakId, Open::key_type> keys_;
 };
 
 }  // namespace settled

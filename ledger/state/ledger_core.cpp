@@ -102,6 +102,7 @@ void LedgerCore::open_account(const Account& a, Micros at, LedgerBatch& batch) {
   if (a.floor != no_floor) json.text("floor", format_amount(a.floor, a.currency));
   if (a.kind == AccountKind::wallet) json.text("msisdn", a.phone.masked()).number("tier", a.tier);
   if (!a.owner.empty()) json.text("owner", a.owner);
+  if (!a.external_id.empty()) json.text("external_id", a.external_id);
   event(batch, at, "account.opened", a.id.uuid, json.done());
 }
 

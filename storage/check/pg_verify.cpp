@@ -252,6 +252,39 @@ constexpr SqlCheck audits[] = {
       where not later.allow_repeat and earlier.opened < later.opened
         and (later.opened between earlier.ended_unpaid and earlier.completed) is not true
       order by later.id, earlier.opened)"},
+    // A line that has ended a doubt, or has funded an account by rule, is on a statement that is evidence.
+    {"statement evidence", R"(
+      with used as (
+        select 'jrn:' || id as subject, split_part(idem_key, ' ', 2)::bigint as line from journal_entries
+        where caller = 'settled' and idem_key like 'line % by rule'
+        union all
+        select 'set:' || subject, substring(payload from '"line":([0-9]{1,18})')::bigint from events
+        where kind not like 'settlement%' and kind = 'statement.shows_payment')
+      select subject, 'a statement that was fetched, or that two people accepted', 'line ' || line || ' is on none'
+      from used where not exists (
+        select from bank_statement_lines l
+        join bank_statements s on s.id = l.statement_id join bank_statements_raw f on f.id = s.file_id
+        where l.id = any(array(select r.line from bank_statement_repeats r where r.first = used.line) || used.line)
+          and (f.fetched_from <> '' and s.errors = 0 or exists (
+            select from records where kind = 'statement_acceptance' and name = type_id('bst', f.id) and state = 'in_force'))))"},
+    // Each line and entry that was compared is in one match, or is open.
+    {"statement items", R"(
+      with wanted as (
+        select s.account_id, true as is_line, l.id from bank_statements s
+        join bank_statement_lines l on l.statement_id = s.id
+        where s.stage = 'compared' and l.minor is not null
+          and not exists (select from bank_statement_repeats r where r.line = l.id)
+        union all
+        select account_id, false, generate_series(first_version + 1, last_version) from reconciled_accounts
+      ), found as (
+        select account_id, is_line, id from reconciliation_open_items
+        union all select account_id, true, unnest(lines) from reconciliation_matches where state = 'matched'
+        union all select account_id, false, unnest(entries) from reconciliation_matches where state = 'matched')
+      select 'acc:' || account_id || case when is_line then ' line ' else ' entry ' end || id,
+             'matched or open ' || count(*) filter (where is_wanted) || ' times',
+             count(*) filter (where not is_wanted) || ' times'
+      from (select *, true as is_wanted from wanted union all select *, false from found) items
+      group by account_id, is_line, id having count(*) <> 2 or count(*) filter (where is_wanted) <> 1)"},
 };
 }  // namespace
 

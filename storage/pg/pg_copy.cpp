@@ -16,6 +16,13 @@ using Answer = std::unique_ptr<PGresult, decltype(&PQclear)>;
   throw pqxx::sql_error(PQresultErrorMessage(answer), query, state);
 }
 
+void expect_end(pg_conn* db, const std::string& copy) {
+  const Answer ended(PQgetResult(db), PQclear);
+  while (const Answer rest{PQgetResult(db), PQclear}) {
+  }
+  if (PQresultStatus(ended.get()) != PGRES_COMMAND_OK) fail(db, ended.get(), copy);
+}
+
 /// The character that a backslash and this letter stand for. All others stand for themselves.
 char unescaped(char letter) {
   constexpr std::string_view letters = "bfnrtv", characters = "\b\f\n\r\t\v";
@@ -60,9 +67,43 @@ void copy_out(pg_conn* db, const std::string& query, const std::function<void(st
     split_copy_line({line, static_cast<std::size_t>(size) - 1}, values);
     f(values);
   }
-  const Answer ended(PQgetResult(db), PQclear);
-  while (const Answer rest{PQgetResult(db), PQclear}) {
-  }
-  if (PQresultStatus(ended.get()) != PGRES_COMMAND_OK) fail(db, ended.get(), copy);
+  expect_end(db, copy);
+}
+
+CopyIn& CopyIn::text(std::string_view value) {
+  for (const char c : value)
+    if (c == '\\' || c == '\t' || c == '\n' || c == '\r')
+      rows_.append(1, '\\').append(1, c == '\t' ? 't' : c == '\n' ? 'n' : c == '\r' ? 'r' : c);
+    else
+      rows_ += c;
+  rows_ += '\t';
+  return *this;
+}
+
+CopyIn& CopyIn::null() {
+  rows_ += "\\N\t";
+  return *this;
+}
+
+CopyIn& CopyIn::number(std::optional<std::int64_t> value) {
+  return value ? text(std::to_string(*value)) : null();
+}
+
+void CopyIn::end_row() {
+  constexpr std::size_t bytes_max = 1U << 20U;
+  rows_.back() = '\n';
+  if (rows_.size() >= bytes_max) flush();
+}
+
+void CopyIn::flush() {
+  if (rows_.empty()) return;
+  if (const Answer begun(PQexec(db_, statement_.c_str()), PQclear);
+      PQresultStatus(begun.get()) != PGRES_COPY_IN)
+    fail(db_, begun.get(), statement_);
+  if (PQputCopyData(db_, rows_.data(), static_cast<int>(rows_.size())) != 1 ||
+      PQputCopyEnd(db_, nullptr) != 1)
+    fail(db_, nullptr, statement_);
+  rows_.clear();
+  expect_end(db_, statement_);
 }
 }  // namespace settled

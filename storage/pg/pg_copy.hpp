@@ -1,6 +1,5 @@
-// Reads all rows of a query with COPY. The server sends one row after the other, and each is used and
-// forgotten. This takes a fraction of the time and the memory of libpqxx's results, which matters for
-// millions of accounts.
+// Reads and writes rows with COPY. One row comes after the other, and each is used and forgotten. This takes
+// a fraction of the time and the memory of libpqxx's results, which matters for millions of accounts.
 #pragma once
 #include "storage/pg/pg_columns.hpp"
 
@@ -34,5 +33,25 @@ void copy_rows(pg_conn* db, std::span<const PgColumn<Row>> columns, const std::s
     f(std::as_const(row));
   });
 }
+
+/// Writes rows, a megabyte at a time. The session is free between two of these. REQUIRES: as copy_out.
+class CopyIn {
+ public:
+  /// `into` is the table with its columns: "hub_steps(settlement, number)".
+  CopyIn(pg_conn* db, const std::string& into) : db_(db), statement_("copy " + into + " from stdin") {}
+
+  CopyIn& text(std::string_view value);
+  CopyIn& text_or_null(std::string_view value) { return value.empty() ? null() : text(value); }
+  CopyIn& number(std::optional<std::int64_t> value);
+  void end_row();
+  /// Writes the rows that are left. Without this call they are lost.
+  void flush();
+
+ private:
+  CopyIn& null();
+
+  pg_conn* db_;
+  std::string statement_, rows_;
+};
 
 }  // namespace settled

@@ -190,6 +190,7 @@ const std::array accounts{
     column::currency<A, &A::currency>("currency"),
     column::of<A, &A::name>("name"),
     column::of<A, &A::owner>("owner"),
+    column::of<A, &A::external_id>("external_id", Once::always),
     column::of<A, &A::tier>("tier", Once::always),
     column::of<A, &A::status>("status", Once::always),
     column::of<A, &A::is_default>("is_default"),

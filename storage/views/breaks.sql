@@ -2,6 +2,8 @@
 create view lists.breaks as
 select id, kind, state, subject_kind as subject, settlement_id as settlement,
        reference, connector, bank, amount, currency, detail,
+       account_id as our_account, nullif(item, '') as item, nullif(booking, '') as booking, book_to as book_to_account,
+       extract(epoch from coalesce(closed_at, now()) - opened_at)::bigint as age_s,
        opened_at, closed_at, closed_by, close_reason,
        last_note.said ->> 'by' as owner,
        last_note.said ->> 'text' as note

@@ -19,6 +19,8 @@ T known(std::optional<T> value, const char* what) {
   return *value;
 }
 
+Uuid id_or_none(const pqxx::field& field) { return uuid_from(field.c_str()).value_or(Uuid{}); }
+
 OperatorAction action_from(const pqxx::row& row) {
   OperatorAction a;
   a.id = {known(uuid_from(row[0].c_str()), "a recorded id is a uuid")};
@@ -165,15 +167,21 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
                 (extract(epoch from requested_at) * 1000000)::bigint, settlements
          from operator_actions where state = 'pending')"))
     snapshot.pending_actions.push_back(action_from(row));
-  for (const auto& row :
-       tx.exec("select id, kind, subject_kind, subject_id, bank, reference from breaks where state = 'open'"))
+  for (const auto& row : tx.exec(
+           "select id, kind, subject_kind, subject_id, bank, reference, account_id, item, posting, book_to, "
+           "settlement_id from breaks where state = 'open'"))
     snapshot.open_breaks.push_back(
         {{known(uuid_from(row[0].c_str()), "a recorded id is a uuid")},
          row[1].c_str(),
          {.kind = known(subject_kind_from(row[2].c_str()), "a recorded subject is one that we know"),
           .id = known(uuid_from(row[3].c_str()), "a recorded id is a uuid"),
           .bank = row[4].c_str(),
-          .reference = row[5].c_str()}});
+          .reference = row[5].c_str(),
+          .difference = {.account = {id_or_none(row[6])},
+                         .item = row[7].c_str(),
+                         .posting = row[8].as<std::int64_t>(),
+                         .book_to = {id_or_none(row[9])},
+                         .payment = {id_or_none(row[10])}}}});
   for (const auto& row : tx.exec(R"(
          select s.id
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id

@@ -58,15 +58,16 @@ void insert_compensation(pqxx::transaction_base& tx, const CompensationRow& c) {
 
 void write_break(pqxx::transaction_base& tx, const OpenBreakRow& b) {
   const BreakSubject& about = b.subject;
+  const auto& proposed = about.difference;
   tx.exec_params(
-      "insert into breaks(id, kind, subject_kind, subject_id, settlement_id, reference, connector, bank, "
-      "currency, amount, detail, "
-      "state, opened_at) values ($1, $2, $3, $4, case $3 when 'settlement' then $4::uuid end, $5, $6, $7, "
-      "$8, $9, $10, 'open', " +
-          time_param(11) + ")",
+      "insert into breaks(id, kind, subject_kind, subject_id, reference, connector, bank, currency, amount, "
+      "detail, state, opened_at, settlement_id, account_id, item, posting, book_to, booking) "
+      "values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, 'open', " +
+          time_param(11) + ", $12, $13, $14, $15, $16, $17)",
       to_string(b.id.uuid), b.kind, std::string(to_string(about.kind)), to_string(about.id), about.reference,
       about.connector, about.bank, std::string(about.amount.currency.code()), about.amount.minor, b.detail,
-      b.at);
+      b.at, or_null(about.settlement().uuid), or_null(proposed.account.uuid), proposed.item, proposed.posting,
+      or_null(proposed.book_to.uuid), proposed.booking);
 }
 void write_break(pqxx::transaction_base& tx, const ClosedBreakRow& b) {
   const auto closed = tx.exec_params(

@@ -122,6 +122,7 @@ IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, BooksPtr books
       [](const RetryParked&) { return Count{}; },
       [](const WatchEnded&) { return Count{}; },
       [](const LookAfterLocks&) { return Count{}; },
+      [](const ProveByStatement&) { return ActionAnswered{}; },
       [](const ReadRecovery&) { return RecoveryReport{}; },
       [](const BookNetting&) { return NettingBooked{}; },
       [](const ReadHealth&) { return HealthReport{}; },

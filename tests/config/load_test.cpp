@@ -646,8 +646,12 @@ BOOST_AUTO_TEST_CASE(a_hub_has_an_address_and_a_quorum_that_can_be_reached) {
   BOOST_TEST((loaded.config.hub.policy.quorum == HubQuorum::net_debtors));
   BOOST_TEST(
       contains(only_problem(load({}, {"HUB_BASE_URL=localhost:3000"})), "hub.base_url does not begin with"));
-  BOOST_TEST(
-      contains(only_problem(load({}, {"SETTLED_HUB_QUORUM=notice_and_evidence"})), "cannot be chosen yet"));
+  BOOST_TEST(load({}, {"SETTLED_HUB_QUORUM=notice_and_evidence"}).problems.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_bucket_for_statements_needs_a_key) {
+  BOOST_TEST(contains(only_problem(load({}, {"SETTLED_STATEMENTS_S3_URL=https://s3.example/audit"})),
+                      "needs a key"));
 }
 
 BOOST_AUTO_TEST_CASE(the_command_line_says_what_to_do) {

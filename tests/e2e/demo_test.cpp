@@ -3,6 +3,7 @@
 #include "tests/e2e/process_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <csignal>
@@ -92,6 +93,8 @@ BOOST_AUTO_TEST_CASE(the_demo_ends_green_although_bank_database_and_settled_are_
   BOOST_REQUIRE_MESSAGE(demo.ended(), "the demo stands still: " << demo.said());
   BOOST_TEST(demo.code() == 0, demo.said());
   BOOST_TEST((demo.said().find("The books are right.") != std::string::npos), demo.said());
+  BOOST_TEST((demo.said().find("bank_charge") != std::string::npos), demo.said());
+  BOOST_TEST(settled.http().get("/api/v1/breaks").json().at("data").size() == 1);
   BOOST_TEST(demo.said().ends_with("The console: " + settled.url() + "/console\n"), demo.said());
   settled.end_in_order();
 }

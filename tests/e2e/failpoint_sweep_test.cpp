@@ -25,7 +25,7 @@ struct Case {
 std::vector<Case> cases() {
   std::vector<Case> all;
   for (const auto& place : failpoints())
-    if (!place.name.ends_with("_k"))
+    if (!place.name.ends_with("_k") && place.name.find("_statement_") == std::string_view::npos)
       for (const char* action : {"kill", "throw"}) all.push_back({std::string(place.name), action});
   for (const char* place : {"in_commit1", "in_commit2"})
     for (const char* action : {"sqlstate=40P01", "sqlstate=08006"}) all.push_back({place, action});

@@ -287,6 +287,7 @@ inline IntakeActor::behavior_type fake_intake(IntakeActor::stateful_pointer<Fake
           },
           [](const RetryParked&) { return Count{}; },
           [](const LookAfterLocks&) { return Count{}; },
+          [](const ProveByStatement&) { return ActionAnswered{}; },
           [=](const WatchEnded& q) -> Count {
             const std::lock_guard lock(books->mutex);
             for (const Settlement& one : q.settlements) books->watched.push_back(one.id);
@@ -364,6 +365,9 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
         return {};
       },
       [](const EscalateUnknowns&) { return Count{}; },
+      [](const ProveByStatement&) { return ActionAnswered{}; },
+      [](const FundByStatement&) { return Count{}; },
+      [](const ReportDifferences&) { return Count{}; },
       [=](const BookNetting& q) -> NettingBooked {
         const std::lock_guard lock(books->mutex);
         return books->book(q);

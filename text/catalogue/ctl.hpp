@@ -149,6 +149,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
 
     // Breaks and holds.
     {"ctl_no_breaks", "No breaks.", "Aucun désaccord."},
+    {"ctl_proposed_booking", "{detail} Proposed: {booking}", "{detail} Proposition : {booking}"},
     {"ctl_closed_by", "{detail} — closed by {person}: {reason}", "{detail} — clos par {person} : {reason}"},
     {"ctl_break_closed", "{id} is closed. The books were not changed.",
      "{id} est clos. Les comptes n'ont pas été modifiés."},

@@ -62,6 +62,10 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"demo_timeline", "The way of one settlement", "Le parcours d'un règlement"},
     {"demo_verify", "Are the books right, and did the banks do exactly what they say?",
      "Les comptes sont-ils justes, et les banques ont-elles fait exactement ce qu'ils disent ?"},
+    {"demo_reconcile", "The statement of our account in Accra: it has a charge that our books do not have",
+     "Le relevé de notre compte à Accra : il porte des frais que nos livres n'ont pas"},
+    {"demo_no_sandbox", "Left out: this step needs the sandbox of a server on this machine.",
+     "Étape omise : elle demande le bac à sable d'un serveur sur cette machine."},
     {"demo_console", "The console: {url}", "La console : {url}"},
 
     // settlectl backup and restore.

@@ -95,6 +95,10 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
      "1500.00, and CRDT or DBIT.",
      "Le montant « {amount} » de sens « {direction} » est ignoré. Attendu : un montant tel que 1500.00, et "
      "CRDT ou DBIT."},
+    {"json_without_amount", "An amount such as \"1250.50\" is needed, and debit_credit is D, C, RD or RC.",
+     "Il faut un montant tel que « 1250.50 », et debit_credit vaut D, C, RD ou RC."},
+    {"json_status", "The status \"{status}\" is not booked, pending or information.",
+     "Le statut « {status} » n'est ni booked, ni pending, ni information."},
     {"entry_decimals", "The amount {amount} has more decimals than {currency}. Ask the bank.",
      "Le montant {amount} a plus de décimales que {currency}. Interrogez la banque."},
     {"entry_no_day", "\"{value}\" is no day of the calendar, so this date stays empty.",

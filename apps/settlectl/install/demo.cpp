@@ -6,11 +6,13 @@
 #include "config/places.hpp"
 #include "formats/csv.hpp"
 #include "text/catalogue/install.hpp"
+#include "text/time.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include <cstdio>
+#include <ctime>
 #include <fstream>
 #include <thread>
 
@@ -60,6 +62,7 @@ class Demo {
     step(say_install("demo_timeline"));
     if (!completed_.empty()) show({"timeline", completed_});
     const int code = check_the_books();
+    reconcile_one_nostro();
     print(say_install("demo_console", client_.url() + "/console"));
     return code;
   }
@@ -154,6 +157,33 @@ class Demo {
     const auto file = results_ / "acknowledged.txt";
     std::ofstream(file) << acknowledged_;
     return show({"verify", "--acknowledged", file}, exit_pending);
+  }
+
+  /// The sandbox's bank learns of our deposit, and takes a charge that our books do not have.
+  void reconcile_one_nostro() {
+    step(say_install("demo_reconcile"));
+    const auto local = read_endpoint(context_);
+    if (!local || local->http != client_.url() || local->sandbox.empty())
+      return print(say_install("demo_no_sandbox"));
+    const auto nostro = open({"nostro", "ACCRGHAC", "GHS"});
+    if (fetch(client_, "/api/v1/reconciliations?account=" + nostro).at("data").empty()) {
+      constexpr const char* number = "SBX-ACCRGHAC-GHS";
+      const json deposit{
+          {"id", "demo-1-deposit"}, {"account", number}, {"amount", "5000000.00"}, {"text", "Deposit"}};
+      const json charge{{"id", "demo-1-charge"},
+                        {"account", number},
+                        {"amount", "-35.00"},
+                        {"kind", "charge"},
+                        {"text", "Account maintenance"}};
+      for (const json& line : {deposit, charge})
+        require(call_url(context_, local->sandbox, "/sandbox/statement-lines", dumped(line)), local->sandbox);
+      require(client_.send("PATCH", "/api/v1/accounts/" + nostro, dumped({{"external_id", number}})),
+              client_.url());
+      const auto now = rfc3339(Micros{std::time(nullptr)} * 1'000'000);
+      show({"statement", "fetch", nostro, "--date", now.substr(0, now.find('T'))});
+    }
+    show({"proof", nostro}, exit_failed);
+    show({"breaks"});
   }
 
   const Line& line_;

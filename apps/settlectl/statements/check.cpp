@@ -1,6 +1,7 @@
 // settlectl statement check: reads a bank's file without a server, and says what is wrong with it.
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/input_file.hpp"
+#include "apps/settlectl/statements/statement_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/money.hpp"
 #include "formats/statements/sheet_form.hpp"
@@ -175,11 +176,9 @@ int check_statement_file(const Context& context, const StatementCheckFlags& o) {
 }
 }  // namespace
 
-void add_statements(CLI::App& app, Line& line) {
-  auto* statement = app.add_subcommand("statement", "Statements of banks and wallet operators");
-  statement->require_subcommand(1)->fallthrough();
+void add_statement_check(CLI::App& statement, Line& line) {
   const auto o = std::make_shared<StatementCheckFlags>();
-  auto* check = command(*statement, "check", "Read a statement file and check its sums; needs no server",
+  auto* check = command(statement, "check", "Read a statement file and check its sums; needs no server",
                         "  settlectl statement check statement.sta\n"
                         "  settlectl statement check camt053.xml --json\n"
                         "  settlectl statement check releve.xlsx --currency XOF --column text=Objet\n\n"

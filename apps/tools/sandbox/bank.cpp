@@ -6,8 +6,10 @@
 #include <nlohmann/json.hpp>
 #include <simdjson.h>
 
+#include <algorithm>
 #include <array>
 #include <stdexcept>
+#include <tuple>
 
 namespace settled::sandbox {
 namespace {
@@ -96,7 +98,7 @@ void Bank::write(const Line& line) {
   const Payment* p = line.payment;
   JsonObject out;
   out.number("n", static_cast<std::int64_t>(log_.next_number()))
-      .text("ts", rfc3339(now_us()))
+      .text("ts", rfc3339(p && line.effect ? p->executed_at : now_us()))
       .text("bank", settings_.name)
       .text("op", line.op)
       .text("e2e", line.reference)
@@ -141,6 +143,7 @@ void Bank::restore(std::string_view line) {
   if (in["due_ms"].get(p.due_ms)) p.due_ms = 0;
   if (in["hidden"].get(p.hidden)) p.hidden = false;
   if (effect) move(p.creditor_bank, p.amount);
+  if (effect) p.executed_at = time_from(text("ts")).value_or(0);
   remember(std::move(p));
 }
 
@@ -218,6 +221,7 @@ Verdict Bank::submit(const Order& order, const Treatment& treatment) {
       decide(asked, treatment);
       line.changes = true;
       line.effect = asked.standing == Standing::COMPLETED;
+      if (line.effect) asked.executed_at = now_us();
       verdict = {Verdict::Kind::first, asked};
     }
     if (line.answer.empty())
@@ -285,6 +289,17 @@ std::int64_t Bank::given_to(const std::string& bank, Currency currency) const {
   return at == theirs_.end() ? 0 : at->second;
 }
 
+std::vector<Payment> Bank::executed(const std::function<bool(const Payment&)>& wanted) const {
+  std::vector<Payment> found;
+  const std::lock_guard lock(mutex_);
+  for (const auto& [id, payment] : payments_)
+    if (payment.standing == Standing::COMPLETED && wanted(payment)) found.push_back(payment);
+  std::sort(found.begin(), found.end(), [](const Payment& a, const Payment& b) {
+    return std::tie(a.executed_at, a.id) < std::tie(b.executed_at, b.id);
+  });
+  return found;
+}
+
 std::string Bank::accounts_json() {
   auto ours = nlohmann::ordered_json::array(), banks = nlohmann::ordered_json::array();
   const std::lock_guard lock(mutex_);
@@ -325,6 +340,7 @@ void Bank::execute_due() {
     const bool pays = payment.code.empty();
     payment.standing = pays ? Standing::COMPLETED : Standing::REJECTED;
     payment.due_ms = 0;
+    if (pays) payment.executed_at = now_us();
     payment.hidden = false;
     write(
         {"EXECUTE", payment.reference, &payment, true, true, pays, std::string(to_string(payment.standing))});

@@ -4,6 +4,7 @@
 #pragma once
 #include "apps/tools/sandbox/bank_log.hpp"
 #include "domain/money.hpp"
+#include "text/time.hpp"
 
 #include <chrono>
 #include <condition_variable>
@@ -18,6 +19,7 @@
 #include <thread>
 #include <unordered_map>
 #include <utility>
+#include <vector>
 
 namespace settled::sandbox {
 
@@ -71,6 +73,7 @@ struct Payment {
   std::int64_t due_ms = 0;   // PENDING, LATE: when it is executed, Unix time
   std::string wallet{}, callback{};
   bool hidden = false;  // an inquiry does not find it while it is PENDING
+  Micros executed_at = 0;
 };
 /// The bank's answer about a payment, as JSON.
 std::string to_json(const Payment& payment);
@@ -109,6 +112,8 @@ class Bank {
   std::string creditor_of(const std::string& reference_or_id) const;
   /// What the other bank has got from us, less what it has paid us.
   std::int64_t given_to(const std::string& bank, Currency currency) const;
+  /// The executed payments that `wanted` selects, in their order.
+  std::vector<Payment> executed(const std::function<bool(const Payment&)>& wanted) const;
   /// {"ours":[…],"banks":[…]}
   std::string accounts_json();
   BankLog& log() { return log_; }

@@ -6,22 +6,14 @@
 #include "domain/settlements/settlement.hpp"
 #include "domain/written/written_amount.hpp"
 #include "security/hmac.hpp"
+#include "text/whole_number.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <memory>
 #include <optional>
 
 namespace settled::sandbox {
 namespace {
-template <class Number>
-std::optional<Number> whole_number_in(std::string_view text) {
-  Number value{};
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
 /// ISO 20022's rule for references: at most 35 characters of a small alphabet.
 bool well_formed_reference(std::string_view text) {
   constexpr std::string_view marks = "-_./:+";
@@ -83,10 +75,6 @@ Result<Order> order_from(std::string_view body) {
   return order;
 }
 
-Answer bad_request(const Refusal& refusal) {
-  return problem(400, to_string(refusal.code), refusal.detail.in(Lang::en), refusal.field);
-}
-
 class BankDesk {
  public:
   BankDesk(HttpServer& server, Bank& bank, FaultBook& faults, BankAccess access)
@@ -94,7 +82,8 @@ class BankDesk {
 
   Answer send(const Request& request) {
     const auto key = request.header("idempotency-key");
-    if (const auto why = unsigned_because(request, key); !why.empty())
+    // The signature is checked before the order is read. So 401 means that nothing was executed.
+    if (const auto why = unsigned_because(access_, request, key); !why.empty())
       return noted("SEND", key, false, problem(401, why));
     const auto order = order_from(request.body);
     if (!order) return noted("SEND", key, true, bad_request(order.refusal()));
@@ -106,7 +95,7 @@ class BankDesk {
 
   Answer inquire(const Request& request, bool by_id) {
     const auto asked = by_id ? request.id : value_of(request.query, "reference");
-    if (const auto why = unsigned_because(request, request.header("x-nonce")); !why.empty())
+    if (const auto why = unsigned_because(access_, request, request.header("x-nonce")); !why.empty())
       return noted("INQUIRY", by_id ? "" : asked, false, problem(401, why));
     if (asked.empty() || asked.size() > 64)
       return noted("INQUIRY", "", true, problem(400, "missing_field", "say ?reference=", "/reference"));
@@ -127,21 +116,6 @@ class BankDesk {
     return answer;
   }
 
-  // The signature is checked before the order is read. So 401 means that nothing was executed.
-  std::string_view unsigned_because(const Request& request, std::string_view nonce_wanted) const {
-    const auto key_id = request.header("x-key-id"), nonce = request.header("x-nonce"),
-               signature = request.header("x-signature");
-    const auto time = whole_number_in<std::int64_t>(request.header("x-timestamp"));
-    if (key_id.empty() || nonce.empty() || signature.empty() || !time) return "signature_missing";
-    if (key_id != access_.key_id) return "key_unknown";
-    if (nonce != nonce_wanted || nonce.size() > 128) return "nonce_wrong";
-    const auto now = access_.unix_seconds();
-    if (*time > now + signature_window_seconds || *time < now - signature_window_seconds)
-      return "time_outside";
-    const auto right = sign_request(request.method, request.target, *time, nonce, request.body, access_.key);
-    return equal_in_constant_time(signature, right) ? "" : "signature_wrong";
-  }
-
   static Answer show_verdict(const Verdict& verdict) {
     if (verdict.kind == Verdict::Kind::reference_reused)
       return problem(409, "reference_reused", "this reference stands for another order", "/reference");
@@ -153,6 +127,24 @@ class BankDesk {
   BankAccess access_;
 };
 }  // namespace
+
+Answer bad_request(const Refusal& refusal) {
+  return problem(400, to_string(refusal.code), refusal.detail.in(Lang::en), refusal.field);
+}
+
+std::string_view unsigned_because(const BankAccess& access, const Request& request,
+                                  std::string_view nonce_wanted) {
+  const auto key_id = request.header("x-key-id"), nonce = request.header("x-nonce"),
+             signature = request.header("x-signature");
+  const auto time = whole_number_in<std::int64_t>(request.header("x-timestamp"));
+  if (key_id.empty() || nonce.empty() || signature.empty() || !time) return "signature_missing";
+  if (key_id != access.key_id) return "key_unknown";
+  if (nonce != nonce_wanted || nonce.size() > 128) return "nonce_wrong";
+  const auto now = access.unix_seconds();
+  if (*time > now + signature_window_seconds || *time < now - signature_window_seconds) return "time_outside";
+  const auto right = sign_request(request.method, request.target, *time, nonce, request.body, access.key);
+  return equal_in_constant_time(signature, right) ? "" : "signature_wrong";
+}
 
 void add_bank_routes(HttpServer& server, Bank& bank, FaultBook& faults, BankAccess access) {
   const auto desk = std::make_shared<BankDesk>(server, bank, faults, std::move(access));

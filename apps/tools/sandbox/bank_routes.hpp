@@ -17,6 +17,11 @@ struct BankAccess {
   std::function<std::int64_t()> unix_seconds;
 };
 
+/// The code with which a request is refused; empty: its signature is right.
+std::string_view unsigned_because(const BankAccess& access, const Request& request,
+                                  std::string_view nonce_wanted);
+Answer bad_request(const Refusal& refusal);
+
 /// Adds POST /payments, GET /payments/{id}, GET /payments?reference=, GET /sandbox/accounts and GET
 /// /sandbox/log. REQUIRES: `server`, `bank` and `faults` live as long as the server runs.
 void add_bank_routes(HttpServer& server, Bank& bank, FaultBook& faults, BankAccess access);

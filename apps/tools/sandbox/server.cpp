@@ -3,6 +3,7 @@
 #include "apps/tools/sandbox/bank_routes.hpp"
 #include "apps/tools/sandbox/mojaloop_routes.hpp"
 #include "apps/tools/sandbox/operators.hpp"
+#include "apps/tools/sandbox/statements/statement_routes.hpp"
 #include "security/tls.hpp"
 
 #include <fstream>
@@ -45,8 +46,9 @@ Server::Server(Settings settings)
              .on_end = [this](const Payment& payment) { tell_end(payment); }}),
       hub_(settings_.data_dir),
       http_({.port = settings_.port, .tls = tls_of(settings_)}) {
-  add_bank_routes(http_, bank_, faults_,
-                  {settings_.key_id, settings_.key, settings_.response_delay, unix_seconds_now});
+  const BankAccess of_bank{settings_.key_id, settings_.key, settings_.response_delay, unix_seconds_now};
+  add_bank_routes(http_, bank_, faults_, of_bank);
+  add_statement_routes(http_, bank_, statements_, of_bank);
   const OperatorAccess access{settings_.key_id, settings_.key, settings_.response_delay,
                               settings_.token_lasts};
   add_mtn_routes(http_, bank_, faults_, access);

@@ -6,6 +6,7 @@
 #include "apps/tools/sandbox/fault_script.hpp"
 #include "apps/tools/sandbox/http_server.hpp"
 #include "apps/tools/sandbox/hub_routes.hpp"
+#include "apps/tools/sandbox/statements/statement_book.hpp"
 
 #include <chrono>
 #include <filesystem>
@@ -46,6 +47,7 @@ class Server {
   FaultBook faults_;
   Callbacks callbacks_{faults_};
   Bank bank_;
+  StatementBook statements_{settings_.data_dir, bank_};
   HubSite hub_;
   HttpServer http_;  // last: it stops before the members that its routes use
 };

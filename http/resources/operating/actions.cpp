@@ -1,4 +1,6 @@
 // Decisions of two people: one asks for it, a second one approves exactly what was shown.
+#include "http/resources/operating/actions.hpp"
+
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -71,8 +73,7 @@ Task propose(Call& call) {
                                            std::move(in->reason), std::move(in->bank_reference)},
                              [](Ticket& ticket, const ActionAnswered& answered) {
                                if (refused(ticket, answered.refusal)) return;
-                               answer_json(ticket, 201,
-                                           [&](std::string& out) { append_action(out, answered.action); });
+                               answer_action(ticket, 201, answered.action);
                              });
 }
 
@@ -121,14 +122,15 @@ Task propose_list(Call& call) {
                                                 {"operation", "outcome", "settlements", "reason"}, read));
   if (!request) return {};
   request->caller = call.acting();
-  return ask<ActionAnswered>(
-      &FrontActors::ledger, std::move(*request), [](Ticket& ticket, const ActionAnswered& answered) {
-        if (answered.parts.empty() && refused(ticket, answered.refusal)) return;
-        std::vector<Refusal> errors;
-        for (const auto& part : answered.parts) errors.push_back(part.refusal);
-        if (!errors.empty()) return ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
-        answer_json(ticket, 201, [&](std::string& out) { append_action(out, answered.action); });
-      });
+  return ask<ActionAnswered>(&FrontActors::ledger, std::move(*request),
+                             [](Ticket& ticket, const ActionAnswered& answered) {
+                               if (answered.parts.empty() && refused(ticket, answered.refusal)) return;
+                               std::vector<Refusal> errors;
+                               for (const auto& part : answered.parts) errors.push_back(part.refusal);
+                               if (!errors.empty())
+                                 return ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
+                               answer_action(ticket, 201, answered.action);
+                             });
 }
 
 Task ask_approval(Call& call, ApproveAction approval) {
@@ -179,8 +181,7 @@ Task reject_action(Call& call) {
   return ask<ActionAnswered>(&FrontActors::ledger, RejectAction{call.acting(), *id, std::move(*reason)},
                              [](Ticket& ticket, const ActionAnswered& answered) {
                                if (refused(ticket, answered.refusal)) return;
-                               answer_json(ticket, 200,
-                                           [&](std::string& out) { append_action(out, answered.action); });
+                               answer_action(ticket, 200, answered.action);
                              });
 }
 
@@ -194,6 +195,10 @@ const std::vector<Errc> approval_refusals{Errc::not_found,        Errc::same_per
                                           Errc::already_resolved, Errc::digest_mismatch,
                                           Errc::account_closed,   Errc::insufficient_funds};
 }  // namespace
+
+void answer_action(Ticket& ticket, int status, const OperatorAction& action) {
+  answer_json(ticket, status, [&](std::string& out) { append_action(out, action); });
+}
 
 Resource action_resource() {
   return {

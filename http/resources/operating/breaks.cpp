@@ -4,6 +4,7 @@
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
+#include "http/resources/operating/actions.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
@@ -26,6 +27,7 @@ Task close(Call& call) {
   return ask<ActionAnswered>(&FrontActors::ledger, std::move(*request),
                              [id = *id, now = call.now](Ticket& ticket, const ActionAnswered& answered) {
                                if (refused(ticket, answered.refusal)) return;
+                               if (answered.action.id) return answer_action(ticket, 202, answered.action);
                                if (answered.proposal.proposed(break_closing_type.name, id.text()))
                                  return answer_changed_record(ticket, answered.proposal,
                                                               break_closing_type.name, id.text(), now);
@@ -61,16 +63,19 @@ Task note_break(Call& call) {
 Resource break_resource() {
   return {.schemas = R"json({
 "Break": {"type": "object", "required": ["id", "kind", "state", "settlement", "detail", "opened_at"], "properties": {
-  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "contradiction", "stuck_in_transit", "no_verdict", "notice_conflict"]}, "state": {"enum": ["open", "closed"]},
-  "subject": {"enum": ["settlement", "hub_notice"], "description": "What the break is about."},
+  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "contradiction", "stuck_in_transit", "no_verdict", "notice_conflict", "unknown_to_us", "not_at_bank", "amount_differs", "paid_twice", "returned", "bank_charge", "opening_differs"]}, "state": {"enum": ["open", "closed"]},
+  "subject": {"enum": ["settlement", "hub_notice", "statement"], "description": "What the break is about."},
   "settlement": {"type": ["string", "null"]}, "detail": {"type": "string"}, "opened_at": {"$ref": "#/components/schemas/Time"},
   "reference": {"type": "string", "description": "Ours towards the bank."}, "connector": {"type": "string"}, "bank": {"type": "string"},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "our_account": {"type": ["string", "null"], "description": "Of a statement's break: ours at the bank."}, "item": {"type": ["string", "null"], "examples": ["line 17"]},
+  "booking": {"type": ["string", "null"], "description": "What closing it would post."}, "book_to_account": {"type": ["string", "null"], "description": "The account that this booking proposes; null: suspense."},
+  "age_s": {"type": "integer", "description": "Seconds from its opening until now, or until it was closed."},
   "owner": {"type": ["string", "null"], "description": "Who looks after it: the author of the last note."}, "note": {"type": ["string", "null"]},
   "closed_at": {"$ref": "#/components/schemas/Time"}, "closed_by": {"type": ["string", "null"]}, "close_reason": {"type": ["string", "null"]}}},
 "BreakClosing": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {
   "reason": {"$ref": "#/components/schemas/ReasonText"},
-  "book_to": {"type": "string", "examples": ["suspense"], "description": "Where the difference goes: suspense (the default); nothing, if the bank has corrected its answer; or, for money in transit, the id of an account."}}},
+  "book_to": {"type": "string", "examples": ["suspense"], "description": "Where the difference goes: suspense; nothing, if the bank has corrected its answer; or, for money in transit and for the break of a statement, the id of an account. Left out: the proposed booking, or else suspense."}}},
 "ClosedBreak": {"type": "object", "required": ["id", "state"], "properties": {"id": {"type": "string"}, "state": {"const": "closed"}}},
 "Note": {"type": "object", "additionalProperties": false, "required": ["text"], "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 500}}},
 "BreakNote": {"type": "object", "required": ["break", "by", "text"], "properties": {"break": {"type": "string"}, "by": {"type": "string"}, "text": {"type": "string"}}}
@@ -100,8 +105,11 @@ Resource break_resource() {
                .body = "BreakClosing",
                .answer = "ClosedBreak",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition,
-                            Errc::insufficient_funds, Errc::blocked_party, Errc::bank_suspended},
-               .other_answers = {waits_for_second_person()},
+                            Errc::insufficient_funds, Errc::blocked_party, Errc::bank_suspended,
+                            Errc::account_closed, Errc::reference_exists},
+               .other_answers =
+                   {{202, "A second person approves the booking, or the compensation of a returned payment",
+                     "RecordStory|Action"}},
                .read = close},
               {.method = "POST",
                .pattern = "/api/v1/breaks/{id}/notes",

@@ -7,8 +7,7 @@
 
 namespace settled {
 
-/// One table: first the payments, then the accounts, each with its own first row. In French with semicolons
-/// and decimal commas, as spreadsheets there expect.
+/// First the payments, then the accounts.
 std::string daily_csv(const ReadDay& day, const DayReport& report, Lang lang);
 /// `now`: when it was made, unless it was kept.
 std::string daily_html(const ReadDay& day, const DayReport& report, Lang lang, Micros now);

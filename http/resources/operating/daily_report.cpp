@@ -2,6 +2,7 @@
 // JSON, as a file for spreadsheets, or as a page to print.
 #include "http/call.hpp"
 #include "http/desk.hpp"
+#include "http/report_page.hpp"
 #include "http/resources/operating/daily_page.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
@@ -9,12 +10,9 @@
 
 namespace settled {
 namespace {
-enum class Format : std::uint8_t { json, csv, html };
-
 struct Asked {
   ReadDay day;
-  Format format = Format::json;
-  std::optional<Lang> lang;  // none: as the Accept-Language header
+  ReportForm form = {};
   Micros now = 0;
 };
 
@@ -67,33 +65,12 @@ void answer(Ticket& ticket, const Asked& asked, const DayReport& report) {
              say_payment("a_day_until_today")});
     return;
   }
-  if (asked.format == Format::json)
+  const auto [format, lang] = asked.form;
+  if (format == ReportForm::Format::json)
     return answer_json(ticket, 200, [&](std::string& out) { append_report(out, asked.day, report); });
-  const Lang lang = asked.lang.value_or(ticket.lang);
-  Response response;
-  response.headers.emplace_back("Content-Language", to_string(lang));
-  if (asked.format == Format::csv) {
-    response.content_type = "text/csv; charset=utf-8";
-    response.headers.emplace_back("Content-Disposition",
-                                  "attachment; filename=\"payments-" + asked.day.date + ".csv\"");
-    response.body = daily_csv(asked.day, report, lang);
-  } else {
-    response.content_type = "text/html; charset=utf-8";
-    // The page has its own style, and nothing else.
-    response.headers.emplace_back("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
-    response.body = daily_html(asked.day, report, lang, asked.now);
-  }
-  ticket.answer(std::move(response));
-}
-
-Format read_format(Call& call, const std::string& text) {
-  if (text == "json") return Format::json;
-  if (text == "csv") return Format::csv;
-  if (text == "html") return Format::html;
-  if (!text.empty()) call.errors.push_back(not_allowed("format", text, verbatim("json, csv, html")));
-  const auto* accept = call.request.header("accept");
-  const auto wants = [&](const char* type) { return accept && accept->find(type) != accept->npos; };
-  return wants("text/csv") ? Format::csv : wants("text/html") ? Format::html : Format::json;
+  answer_report(ticket, asked.form, "payments-" + asked.day.date,
+                format == ReportForm::Format::csv ? daily_csv(asked.day, report, lang)
+                                                  : daily_html(asked.day, report, lang, asked.now));
 }
 
 Task report(Call& call) {
@@ -104,11 +81,7 @@ Task report(Call& call) {
     call.errors.push_back(
         {Errc::invalid_value, "path:date", say("not_a_day", excerpt(asked.day.date)), say("day_form")});
   if (asked.day.zone.empty()) asked.day.zone = "UTC";
-  asked.format = read_format(call, (*query)["format"]);
-  const auto& lang = (*query)["lang"];
-  for (const Lang one : {Lang::en, Lang::fr})
-    if (lang == to_string(one)) asked.lang = one;
-  if (!lang.empty() && !asked.lang) call.errors.push_back(not_allowed("lang", lang, verbatim("en, fr")));
+  asked.form = report_form_of(call, *query);
   return search<DayReport>(
       asked.day, [asked](Ticket& ticket, const DayReport& found) { answer(ticket, asked, found); },
       say_payment("a_kept_day"));

@@ -23,15 +23,6 @@ std::string state_of(Call& call, const Query& query, const std::vector<std::stri
   return asked;
 }
 
-template <class Id>
-Uuid id_in_query(Call& call, const Query& query, std::string_view name, Text form) {
-  const auto& text = query[name];
-  if (text.empty()) return {};
-  const auto id = Id::from(text);
-  if (!id) call.errors.push_back(not_allowed(name, text, std::move(form)));
-  return id ? id->uuid : Uuid{};
-}
-
 /// The filters that this list has. `paged`: also a limit and a cursor.
 std::optional<ListRecords> read_filters(Call& call, const WorkList& list, bool paged) {
   std::vector<std::string_view> known;

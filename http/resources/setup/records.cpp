@@ -3,11 +3,13 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
+#include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
@@ -213,6 +215,17 @@ Task approve_notice(const Call& call, const DecideRecord& decision) {
   };
 }
 
+/// An accepted file can end doubts, and the booking of a break is matched with its line.
+Task approve_and_compare(const Call& call, const DecideRecord& decision) {
+  return [=, now = call.now](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, decision, ticket, [=](Ticket& t, const RecordsFound& found) {
+      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+      compare_again(desk);
+      answer_changed_record(t, found.records, decision.kind, decision.name, now);
+    });
+  };
+}
+
 Task decide(Call& call, bool approve) {
   const RecordType* type = type_in_path(call, true);
   DecideRecord decision{
@@ -225,6 +238,8 @@ Task decide(Call& call, bool approve) {
   decision.kind = type->name;
   if (approve && type->name == key_type.name) return approve_key(call, std::move(decision));
   if (approve && type->name == notice_type.name) return approve_notice(call, decision);
+  if (approve && (type->name == statement_acceptance_type.name || type->name == break_closing_type.name))
+    return approve_and_compare(call, decision);
   // The intake judges each order by the rules, so it must learn of their changes.
   if (is_rule(type->name)) return ask_change(call, &FrontActors::intake, std::move(decision));
   return ask_change(call, &FrontActors::ledger, std::move(decision));

@@ -1,0 +1,257 @@
+#include "actors/statements/reconciler.hpp"
+
+#include "actors/statements/statement_import.hpp"
+#include "telemetry/failpoint.hpp"
+#include "text/catalogue/reconciliation.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
+
+#include <caf/scoped_actor.hpp>
+#include <caf/send.hpp>
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// The work for one request.
+class Reconciliation {
+ public:
+  Reconciliation(caf::actor_system& system, const ReconcilerSettings& settings)
+      : settings_(settings), asker_(system), store_(settings.open_store()) {}
+
+  StatementImported answer(const ImportStatement& request) {
+    return compared(import_statement(settings_, *store_, request), request.caller);
+  }
+
+  StatementImported answer(const FetchStatement& request) {
+    return compared(fetch_statement(settings_, *store_, request), request.caller);
+  }
+
+  StatementImported answer(const WithdrawStatement& request) {
+    if (auto refusal = store_->withdraw(request.id)) return {.refusal = std::move(*refusal)};
+    StatementImported done{.file = store_->file(request.id).value()};
+    note("statement.withdrawn", JsonObject{}.text("statement", request.id.text()), request.caller);
+    done.reports = compare(accounts_of(done.file)).reports;
+    return done;
+  }
+
+  ReportsFound answer(const Reconcile& request) {
+    if (request.fetch) fetch_by_rules();
+    if (!request.account) return compare({});
+    const auto ours = store_->our_accounts();
+    if (std::ranges::count(ours, request.account, &Account::id) > 0) return compare({request.account});
+    return {.refusal = {Errc::not_found, "/account",
+                        say_reconciliation("not_our_account", request.account.text()),
+                        say_reconciliation("nostro_or_treasury")}};
+  }
+
+  MatchesFound answer(const MatchByHand& request) {
+    return decided(store_->match_by_hand(request.match, request.caller.client), "statement.matched",
+                   request.caller);
+  }
+
+  MatchesFound answer(const UndoMatch& request) {
+    return decided(store_->undo(request.id, request.caller.client), "statement.unmatched", request.caller);
+  }
+
+ private:
+  /// So many go into one commit of the ledger, which payments wait for.
+  static constexpr std::size_t portion = 100;
+
+  template <class Answer, class Whom, class Question>
+  Answer ask(const Whom& whom, Question question) {
+    if (!settings_.keep_going()) throw std::runtime_error("settled stops");
+    Answer answer;
+    std::string failure;
+    asker_->request(whom, settings_.ledger_max, std::move(question))
+        .receive([&](Answer& given) { answer = std::move(given); },
+                 [&](const caf::error& why) { failure = "the ledger: " + asker_->system().render(why); });
+    if (!failure.empty()) throw std::runtime_error(failure);
+    return answer;
+  }
+
+  template <class Item>
+  static void in_portions(const std::vector<Item>& all, const auto& send) {
+    for (std::size_t at = 0; at < all.size(); at += portion) {
+      const auto part = std::span(all).subspan(at, std::min(portion, all.size() - at));
+      send(std::vector<Item>(part.begin(), part.end()));
+    }
+  }
+
+  /// REQUIRES: what it tells is durable.
+  void note(std::string kind, JsonObject payload, const Caller& caller) {
+    ask<EventNoted>(settings_.ledger,
+                    NoteEvent{.kind = std::move(kind), .payload = payload.done(), .caller = caller});
+  }
+
+  /// None stands for all.
+  static std::set<AccountId> accounts_of(const ImportedFile& file) {
+    std::set<AccountId> accounts;
+    if (std::cmp_equal(file.statements.size(), file.statement_count))
+      for (const ImportedStatement& one : file.statements) accounts.insert(one.account);
+    return accounts;
+  }
+
+  void note_import(const StatementImported& done, const Caller& caller) {
+    if (done.duplicate) return;
+    note("statement.imported",
+         JsonObject{}
+             .text("statement", done.file.id.text())
+             .text("sha256", hex_of(done.file.hash))
+             .text("standing", to_string(done.file.standing))
+             .number("lines", done.file.lines),
+         caller);
+  }
+
+  /// Also after a duplicate: the first request may have been cut off.
+  StatementImported compared(StatementImported done, const Caller& caller) {
+    if (done.refusal.code != Errc::ok) return done;
+    note_import(done, caller);
+    done.reports = compare(accounts_of(done.file)).reports;
+    return done;
+  }
+
+  MatchesFound decided(Result<MatchView> match, const char* event, const Caller& caller) {
+    if (!match) return {.refusal = std::move(match.refusal())};
+    note(event, JsonObject{}.number("match", match->id).text("account", match->account.text()), caller);
+    compare({match->account});
+    return {.matches = {std::move(*match)}};
+  }
+
+  void add_trouble(const Account& account, const std::string& what) {
+    const auto sentence = account.id.text() + ": " + what;
+    settings_.on_trouble(sentence);
+    trouble_.append(trouble_.empty() ? "" : "; ").append(sentence);
+  }
+
+  /// Each day that has ended since the last statement, or yesterday.
+  void fetch_by_rules() {
+    constexpr DayNumber days_max = 31;
+    const Records records = settings_.records();
+    const Micros now = settings_.clock();
+    const auto today = static_cast<DayNumber>(now / micros(std::chrono::days(1)));
+    for (const Account& account : store_->our_accounts()) {
+      if (!reconciliation_rule(records, account.id, now).fetch) continue;
+      const auto first = std::max(store_->last_fetched(account.id).value_or(today - 2) + 1, today - days_max);
+      for (DayNumber day = first; day < today && settings_.keep_going(); ++day) {
+        const auto fetched = fetch_statement(settings_, *store_, {{}, account.id, day_text(day)});
+        if (fetched.refusal.code == Errc::ok) {
+          note_import(fetched, {});
+        } else if (fetched.refusal.code != Errc::not_found) {  // a bank has no statement of a holiday
+          add_trouble(account, fetched.refusal.detail.in(Lang::en));
+          break;
+        }
+      }
+    }
+  }
+
+  /// `wanted`: none stands for all. Then one that fails does not keep the others from being compared.
+  ReportsFound compare(const std::set<AccountId>& wanted) {
+    store_->take_evidence();
+    const auto with_statements = store_->accounts_with_statements();
+    ReportsFound found;
+    for (const Account& account : with_statements.empty() ? std::vector<Account>() : store_->our_accounts()) {
+      if (std::ranges::count(with_statements, account.id) == 0 ||
+          (!wanted.empty() && !wanted.contains(account.id)))
+        continue;
+      try {
+        if (auto report = compare_account(account)) found.reports.push_back(std::move(*report));
+      } catch (const std::exception& e) {
+        if (!wanted.empty() || !settings_.keep_going()) throw;
+        add_trouble(account, e.what());
+      }
+    }
+    found.trouble = trouble_;
+    return found;
+  }
+
+  std::optional<ReconciliationReport> compare_account(const Account& account) {
+    const auto rule = reconciliation_rule(settings_.records(), account.id, settings_.clock());
+    const auto match = [&] {
+      const auto left = store_->match(account, rule);
+      failpoint("after_statement_matching");
+      return consequences_of(left.value_or(Leftovers{}), account.currency);
+    };
+    Consequences next = match();
+    // What the ledger has posted is matched in the next round. A payment that it leaves out would come again.
+    constexpr int rounds_max = 50;
+    for (int round = 1; round < rounds_max && move_money(account.id, rule, next); ++round) next = match();
+    const auto opened = update_breaks(account.id, next.breaks);
+    auto report = store_->report(account.id, std::ranges::count(next.breaks, true, &StatementBreak::lost));
+    settings_.on_compared(account, report ? &*report : nullptr, opened);
+    return report;
+  }
+
+  /// True if something may have changed.
+  bool move_money(AccountId account, const ReconciliationRule& rule, Consequences& next) {
+    std::erase_if(next.paid,
+                  [this](const PaidAtBank& paid) { return !asked_.insert(paid.settlement).second; });
+    in_portions(next.paid, [&](std::vector<PaidAtBank> some) {
+      ask<ActionAnswered>(settings_.intake, ProveByStatement{account, std::move(some)});
+    });
+    std::int64_t funded = 0;
+    if (!rule.fund_max.empty())
+      in_portions(next.incoming, [&](std::vector<IncomingMoney> some) {
+        funded += ask<Count>(settings_.ledger, FundByStatement{account, std::move(some)}).value;
+      });
+    return funded > 0 || !next.paid.empty();
+  }
+
+  /// Returns how many it has opened. A break that people have closed stays closed.
+  std::size_t update_breaks(AccountId account, const std::vector<StatementBreak>& found) {
+    std::map<std::pair<ItemName, std::string_view>, const StatementBreak*> missing;
+    for (const StatementBreak& one : found) missing.emplace(std::pair(one.item, one.kind), &one);
+    const auto known = store_->breaks_of(account);
+    std::vector<BreakId> gone;
+    std::size_t open = 0;
+    for (const bool is_open : {true, false})
+      for (const KnownBreak& old : known) {
+        if (old.open != is_open) continue;
+        const auto same = missing.find({old.item, old.kind});
+        const bool stands = same != missing.end() && same->second->posting == old.posting &&
+                            (!is_open || same->second->book_to == old.book_to);
+        if (stands) missing.erase(same);
+        if (is_open && stands) ++open;
+        if (is_open && !stands) gone.push_back(old.id);
+      }
+    std::vector<StatementBreak> fresh;
+    for (const auto& [item, one] : missing)
+      if (open + fresh.size() < settings_.open_breaks_max) fresh.push_back(*one);
+    in_portions(gone, [&](std::vector<BreakId> some) {
+      ask<Count>(settings_.ledger, ReportDifferences{.account = account, .gone = std::move(some)});
+    });
+    in_portions(fresh, [&](std::vector<StatementBreak> some) {
+      ask<Count>(settings_.ledger, ReportDifferences{.account = account, .found = std::move(some)});
+    });
+    return fresh.size();
+  }
+
+  const ReconcilerSettings& settings_;
+  caf::scoped_actor asker_;
+  const std::unique_ptr<StatementStore> store_;
+  std::set<SettlementId> asked_;  // the ledger was told that the bank has paid them
+  std::string trouble_;
+};
+
+template <class Request>
+auto reconciles(ReconcilerActor::pointer self, const ReconcilerSettings& settings) {
+  using Answer = decltype(std::declval<Reconciliation>().answer(std::declval<const Request&>()));
+  return [self, settings](const Request& request) -> caf::result<Answer> {
+    try {
+      if (!settings.keep_going()) return caf::make_error(caf::sec::request_receiver_down);
+      return Reconciliation(self->system(), settings).answer(request);
+    } catch (const std::exception& e) {
+      if (settings.keep_going()) settings.on_trouble(e.what());
+      return caf::make_error(caf::sec::runtime_error, e.what());
+    }
+  };
+}
+}  // namespace
+
+ReconcilerActor::behavior_type reconciler(ReconcilerActor::pointer self, const ReconcilerSettings& settings) {
+  caf::anon_send(ReconcilerActor{self}, Reconcile{});
+  return {reconciles<ImportStatement>(self, settings),   reconciles<FetchStatement>(self, settings),
+          reconciles<WithdrawStatement>(self, settings), reconciles<Reconcile>(self, settings),
+          reconciles<MatchByHand>(self, settings),       reconciles<UndoMatch>(self, settings)};
+}
+}  // namespace settled

@@ -1,0 +1,181 @@
+#include "actors/statements/statement_import.hpp"
+
+#include "domain/bank.hpp"
+#include "domain/statements/account_number.hpp"
+#include "formats/statements/statement_file.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/reconciliation.hpp"
+#include "text/encoding/utf8.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// Ends the reading of a file.
+struct FileRefused : std::exception {
+  explicit FileRefused(Refusal refusal) : why(std::move(refusal)) {}
+  Refusal why;
+};
+
+class Import {
+ public:
+  Import(const ReconcilerSettings& settings, StatementStore& store)
+      : settings_(settings), store_(store), ours_(store.our_accounts()) {}
+
+  /// Null for none.
+  const Account* account(AccountId id) const {
+    if (!id) return nullptr;
+    const auto at =
+        std::find_if(ours_.begin(), ours_.end(), [id](const Account& one) { return one.id == id; });
+    if (at == ours_.end())
+      throw FileRefused({Errc::unknown_account, "account", say_reconciliation("not_our_account", id.text()),
+                         say_reconciliation("nostro_or_treasury")});
+    return &*at;
+  }
+
+  NamedSource source_of(const Account* account) const {
+    if (!account)
+      throw FileRefused(
+          {Errc::missing_field, "account", say("field_missing"), say_reconciliation("name_the_account")});
+    auto found = settings_.source_for(account->bank);
+    if (!found.source)
+      throw FileRefused({Errc::no_rail, "account",
+                         say_reconciliation("no_statement_source", account->id.text()),
+                         say_reconciliation("again_or_file")});
+    return found;
+  }
+
+  static FileBytes answer_of_bank(Result<std::string> answer) {
+    if (!answer) throw FileRefused(std::move(answer.refusal()));
+    return FileBytes(std::move(*answer));
+  }
+
+  /// `readable` is the content, or what the bank has made of it.
+  StatementImported run(const ImportStatement& request, const std::string& fetched_from,
+                        const std::function<FileBytes()>& readable) {
+    ImportedFile file{
+        .id = {settings_.ids()},
+        .name = request.file_name,
+        .hash = settings_.digest(request.content),
+        .size = static_cast<std::int64_t>(request.content.size()),
+        .fetched_from = fetched_from,
+        .imported_by = request.caller.client.empty() ? std::string(runtime_client) : request.caller.client,
+        .imported_at = settings_.clock()};
+    if (auto known = store_.file_with(file.hash, !fetched_from.empty()))
+      return {.file = std::move(*known), .duplicate = true};
+    const FileBytes content = readable();
+    auto writer = store_.begin_file(file.id);
+    read(content, request, *writer, file);
+    if (file.errors > 0)
+      file.standing = FileStanding::faulty;
+    else if (!fetched_from.empty())
+      file.standing = FileStanding::evidence;
+    keep_object(file, request.content);
+    writer->commit(file, request.content);
+    writer.reset();
+    return {.file = store_.file(file.id).value()};
+  }
+
+ private:
+  StatementChoices choices_for(const ImportStatement& request, const Account* named) const {
+    const Records records = settings_.records();
+    const auto mapping = [&](std::string_view name) {
+      return statement_mapping(records, name, settings_.clock());
+    };
+    auto found = !request.mapping.empty() ? mapping(request.mapping)
+                 : named                  ? mapping(named->bank)
+                                          : std::nullopt;
+    if (!found && !request.mapping.empty())
+      throw FileRefused({Errc::not_found, "mapping",
+                         say("no_such_record", statement_mapping_type.name, excerpt(request.mapping)),
+                         say("name_of_record", statement_mapping_type.name)});
+    if (!found && named) found = mapping(other_spelling(named->bank));
+    StatementChoices choices{found.value_or(FileChoices{})};
+    const FileChoices& said = request.choices;
+    for (const auto& [field, title] : said.columns) choices.table.columns[field] = title;
+    if (!said.sheet.empty()) choices.table.sheet = said.sheet;
+    if (said.decimal != DecimalSign::unknown) choices.table.decimal = said.decimal;
+    if (said.dates != DateOrder::unknown) choices.table.dates = said.dates;
+    if (named) choices.currency = named->currency.code();
+    return choices;
+  }
+
+  void read(const FileBytes& content, const ImportStatement& request, StatementWriter& writer,
+            ImportedFile& file) {
+    const Account* named = account(request.account);
+    const auto take_entry = [&](const BankEntry& entry) {
+      if (!settings_.keep_going()) throw std::runtime_error("settled stops");
+      writer.add(entry);
+    };
+    std::optional<Refusal> no_account;
+    const auto take_statement = [&](const BankStatement& statement) {
+      // The reader's own refusal says more about a file that is cut.
+      if (no_account) throw FileRefused(*no_account);
+      auto found = account_of(statement, ours_, named);
+      if (!found) {
+        no_account = std::move(found.refusal());
+        return;
+      }
+      file.errors += static_cast<std::int64_t>(statement.errors);
+      writer.add(statement, **found);
+    };
+    auto result = read_statements(content, choices_for(request, named), {take_entry, take_statement});
+    if (result.refusal) throw FileRefused(std::move(*result.refusal));
+    if (no_account) throw FileRefused(std::move(*no_account));
+    file.columns = std::move(result.columns);
+  }
+
+  /// Last, because an object cannot be taken back.
+  void keep_object(ImportedFile& file, const FileBytes& content) const {
+    if (!settings_.objects) return;
+    try {
+      auto object = settings_.objects->put(file.hash, content);
+      file.object = std::move(object.address);
+      file.object_version = std::move(object.version);
+    } catch (const std::runtime_error& e) {
+      throw FileRefused({Errc::peer_unavailable, "", say_reconciliation("object_not_kept", e.what()),
+                         say_reconciliation("look_at_s3")});
+    }
+  }
+
+  const ReconcilerSettings& settings_;
+  StatementStore& store_;
+  const std::vector<Account> ours_;
+};
+}  // namespace
+
+StatementImported import_statement(const ReconcilerSettings& settings, StatementStore& store,
+                                   const ImportStatement& request) try {
+  Import import(settings, store);
+  return import.run(request, "", [&] {
+    if (!request.read_by_bank) return request.content;
+    constexpr std::size_t bytes_max = 16U << 20U;
+    const auto bank = import.source_of(import.account(request.account));
+    if (request.content.size() > bytes_max)
+      throw FileRefused(
+          {Errc::body_too_large, "file", say_reconciliation("too_large_for_bank", bytes_max >> 20U)});
+    return Import::answer_of_bank(bank.source->read_for_us(request.content.read(0, bytes_max)));
+  });
+} catch (FileRefused& refused) {
+  return {.refusal = std::move(refused.why)};
+}
+
+StatementImported fetch_statement(const ReconcilerSettings& settings, StatementStore& store,
+                                  const FetchStatement& request) try {
+  Import import(settings, store);
+  const Account* account = import.account(request.account);
+  const auto bank = import.source_of(account);
+  if (account->external_id.empty())
+    throw FileRefused({Errc::missing_field, "account",
+                       say_reconciliation("no_external_id", account->id.text()),
+                       say_reconciliation("set_external_id")});
+  const ImportStatement fetched{
+      .caller = request.caller,
+      .content = Import::answer_of_bank(bank.source->statement_of(*account, request.day)),
+      .file_name = account->external_id + ' ' + request.day,
+      .account = account->id};
+  return import.run(fetched, bank.connector, [&] { return fetched.content; });
+} catch (FileRefused& refused) {
+  return {.refusal = std::move(refused.why)};
+}
+}  // namespace settled

@@ -1,0 +1,228 @@
+// settlectl statement: brings the files of banks to the server, and shows what it has.
+#include "apps/settlectl/input_file.hpp"
+#include "apps/settlectl/statements/statement_commands.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "formats/statements/sheet_form.hpp"
+#include "formats/statements/statement_file.hpp"
+#include "text/catalogue/proof.hpp"
+#include "text/catalogue/statements.hpp"
+#include "text/catalogue/titles.hpp"
+#include "text/time.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <cstdio>
+#include <ctime>
+#include <filesystem>
+
+namespace settled::ctl {
+namespace {
+constexpr const char* files_path = "/api/v1/bank-statements";
+
+struct FileFlags {
+  std::string file, id, account, mapping, save_mapping, date, reason;
+  ReadingFlags reading;
+  bool read_by_bank = false;
+};
+
+std::string path_of_file(const FileFlags& o) { return std::string(files_path) + '/' + percent_encoded(o.id); }
+
+void print_statements_of(const json& file) {
+  Table table({say_proof("col_our_account"), "format", say_proof("col_number"), say_proof("item_date"),
+               right(say_proof("col_opening")), right(say_proof("col_lines")),
+               right(say_proof("col_closing")), heading("col_currency")});
+  for (const json& one : file.at("statements"))
+    table.add({text(one, "our_account"), text(one, "format"), text(one, "number"), text(one, "closing_date"),
+               grouped(text(one, "opening")), grouped(text(one, "entry_count")),
+               grouped(text(one, "closing")), text(one, "currency")});
+  table.print();
+  for (const json& one : file.at("statements"))
+    for (const json& problem : one.at("problems")) {
+      const auto tag = text(problem, "tag"), message = text(problem, "message");
+      const auto place = text(problem, "line") + (tag.empty() ? "" : " (" + tag + ')');
+      print_line(text(problem, "severity") == "error" ? say_statement("error_in_line", place, message)
+                                                      : say_statement("warning_in_line", place, message));
+    }
+}
+
+Text standing_in_words(const json& file) {
+  const auto id = text(file, "id"), standing = text(file, "standing");
+  if (standing == "evidence") return say_proof("file_is_evidence");
+  if (standing == "withdrawn") return say_proof("file_is_withdrawn");
+  return standing == "faulty" ? say_proof("file_is_faulty", id) : say_proof("file_is_unconfirmed", id);
+}
+
+int show_file(const Context& context, const json& file) {
+  const int code = text(file, "standing") == "faulty" ? exit_failed : exit_ok;
+  if (context.json) {
+    std::puts(dumped(file).c_str());
+    return code;
+  }
+  if (file.value("duplicate", false)) print(say_proof("file_known", moment(file, "imported_at")));
+  print(say_proof("file_counts", text(file, "id"), text(file, "file_name"),
+                  grouped(text(file, "statement_count")), grouped(text(file, "lines")),
+                  grouped(text(file, "repeated"))));
+  print_statements_of(file);
+  print(standing_in_words(file));
+  print_reports(file.value("reports", json::array()));
+  return code;
+}
+
+/// Keeps the columns as they were read, so that the next file of this bank needs no flags.
+void save_mapping(const Context& context, ApiClient& client, const FileFlags& o, const json& file) {
+  if (file.at("columns").empty()) throw Stop(exit_usage, say_proof("no_columns_to_save"));
+  json value{{"columns", file.at("columns")}};
+  for (const auto& [name, said] :
+       {std::pair("sheet", o.reading.sheet), std::pair("decimal", o.reading.decimal),
+        std::pair("dates", o.reading.dates)})
+    if (!said.empty()) value[name] = said;
+  const auto story =
+      parsed(client.send("PUT", "/api/v1/records/statement_mapping/" + percent_encoded(o.save_mapping),
+                         dumped({{"value", value}})),
+             client.url());
+  if (context.json) return;
+  if (story.at("proposal").is_null())
+    print(say_proof("mapping_saved", o.save_mapping));
+  else
+    print_proposal(story);
+}
+
+int import_file(const Context& context, const FileFlags& o) {
+  const auto content = open_input(o.file, StatementLimits().file_bytes_max);
+  const auto choices = choices_of(o.reading, statement_form());
+  auto query = filter("file_name", std::filesystem::path(o.file).filename().string()) +
+               filter("account", o.account) + filter("mapping", o.mapping) + filter("sheet", choices.sheet) +
+               filter("decimal", o.reading.decimal) + filter("dates", o.reading.dates) +
+               filter("read_by_bank", o.read_by_bank ? "true" : "");
+  for (const auto& [field, title] : choices.columns) query += filter(field + "_column", title);
+  ApiClient client(context);
+  client.wait_long();
+  const auto file = parsed(send_file(context, client, files_path, query, content), client.url());
+  const int code = show_file(context, file);
+  if (!o.save_mapping.empty()) save_mapping(context, client, o, file);
+  return code;
+}
+
+int fetch_file(const Context& context, const FileFlags& o) {
+  constexpr Micros day = 86'400'000'000;
+  const auto yesterday =
+      rfc3339(Micros{std::time(nullptr)} * 1'000'000 - day).substr(0, std::size("2026-11-20") - 1);
+  ApiClient client(context);
+  client.wait_long();
+  const json body{{"account", o.account}, {"date", o.date.empty() ? yesterday : o.date}};
+  return show_file(context,
+                   parsed(client.post(std::string(files_path) + "/fetch", dumped(body)), client.url()));
+}
+
+int list_files(const Context& context, const FileFlags& o) {
+  constexpr std::size_t files_max = 200;
+  ApiClient client(context);
+  const auto files =
+      all_pages(client, std::string(files_path) + "?limit=50" + filter("account", o.account), files_max);
+  if (context.json) {
+    print_json(files);
+    return exit_ok;
+  }
+  Table table({say_proof("col_file"), heading("col_name"), heading("col_state"),
+               right(say_proof("col_lines")), right(say_proof("col_errors")), heading("col_at"),
+               heading("col_by")});
+  for (const json& file : files)
+    table.add({text(file, "id"), text(file, "file_name"), text(file, "standing"),
+               grouped(text(file, "lines")), text(file, "errors"), moment(file, "imported_at"),
+               text(file, "imported_by")});
+  if (files.empty())
+    print(say_proof("no_files"));
+  else
+    table.print();
+  return exit_ok;
+}
+
+int show_one_file(const Context& context, const FileFlags& o) {
+  ApiClient client(context);
+  return show_file(context, fetch(client, path_of_file(o)));
+}
+
+int accept_file(const Context& context, const FileFlags& o) {
+  ApiClient client(context);
+  const auto story =
+      parsed(client.post(path_of_file(o) + "/accept", dumped({{"reason", o.reason}})), client.url());
+  if (context.json)
+    std::puts(dumped(story).c_str());
+  else
+    print_proposal(story);
+  return exit_ok;
+}
+
+int withdraw_file(const Context& context, const FileFlags& o) {
+  ApiClient client(context);
+  client.wait_long();
+  return show_file(context, parsed(client.post(path_of_file(o) + "/withdraw", "{}"), client.url()));
+}
+
+int write_bytes(const Context& context, const FileFlags& o) {
+  ApiClient client(context);
+  const std::size_t size = fetch(client, path_of_file(o)).at("size");
+  for (std::size_t at = 0; at < size;) {
+    const auto piece = client.get(path_of_file(o) + "/file?offset=" + std::to_string(at));
+    require(piece, client.url());
+    if (piece.body.empty() ||
+        std::fwrite(piece.body.data(), 1, piece.body.size(), stdout) != piece.body.size())
+      throw Stop(exit_cannot_write, say_proof("file_not_written"));
+    at += piece.body.size();
+  }
+  return exit_ok;
+}
+}  // namespace
+
+void add_statements(CLI::App& app, Line& line) {
+  auto* statement = app.add_subcommand("statement", "Statements of banks and wallet operators");
+  statement->require_subcommand(1)->fallthrough();
+  add_statement_check(*statement, line);
+  const auto o = std::make_shared<FileFlags>();
+  const auto add = [&](const char* name, const char* what, const char* examples,
+                       int (*run)(const Context&, const FileFlags&)) {
+    auto* c = command(*statement, name, what, examples);
+    c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
+    return c;
+  };
+  const auto with_id = [&o](CLI::App* c) {
+    c->add_option("ID", o->id, "bst_…")->required();
+    return c;
+  };
+
+  auto* import =
+      add("import", "Import a file, and compare its accounts with the books",
+          "  settlectl statement import statement.sta\n"
+          "  settlectl statement import wave.xlsx --account acc_01j9… --save-mapping WAVE-SN\n\n"
+          "The same file may be sent again. Exit codes: 0 imported; 1 kept, but it has errors; 65 refused.\n",
+          import_file);
+  import->add_option("FILE", o->file, "MT940, MT942, MT950, camt.052, .053, .054, CSV or .xlsx")->required();
+  import->add_option("--account", o->account, "Ours at the bank, acc_…, for a file that names none");
+  import->add_option("--mapping", o->mapping,
+                     "How a sheet is read (default: the mapping of the account's bank)");
+  import->add_option("--save-mapping", o->save_mapping,
+                     "Keep the columns under this name: the bank's BIC or code");
+  import->add_flag("--read-by-bank", o->read_by_bank, "The bank of --account reads the file for us");
+  add_reading_flags(*import, o->reading, true);
+
+  auto* from_bank = add("fetch", "Ask the bank for the statement of a day; it counts as evidence",
+                        "  settlectl statement fetch acc_01j9… --date 2026-11-20\n", fetch_file);
+  from_bank->add_option("ACCOUNT", o->account, "Ours at the bank")->required();
+  from_bank->add_option("--date", o->date, "Default: yesterday");
+  add("list", "The last 200 files", "  settlectl statement list --account acc_01j9…\n", list_files)
+      ->add_option("--account", o->account, "Only with statements of this account");
+  with_id(add("show", "A file with its statements and their problems",
+              "  settlectl statement show bst_01j9…\n", show_one_file));
+  with_id(add("accept", "Say that a file is the bank's word; a second person approves",
+              "  settlectl statement accept bst_01j9… --reason 'the same as in the portal of the bank'\n",
+              accept_file))
+      ->add_option("--reason", o->reason, "For the record; 1 to 500 characters")
+      ->required();
+  with_id(add("withdraw", "Take back a file that is no evidence",
+              "  settlectl statement withdraw bst_01j9…\n", withdraw_file));
+  with_id(add("file", "Write the bytes as they were imported",
+              "  settlectl statement file bst_01j9… > statement.sta\n", write_bytes));
+}
+
+}  // namespace settled::ctl

@@ -1,0 +1,57 @@
+// The two calls about statements (docs/rest-bank.md).
+#include "connectors/rest_bank/bank_answer.hpp"
+#include "connectors/rest_bank/rest_bank.hpp"
+#include "security/hmac.hpp"
+#include "text/catalogue/reconciliation.hpp"
+#include "text/encoding/hex.hpp"
+
+#include <future>
+
+namespace settled {
+namespace {
+constexpr std::chrono::seconds statement_wait_max{30};
+constexpr std::size_t statement_bytes_max = 128U << 20U;
+
+std::string transactions_path(const std::string& id) {
+  return "/statements/" + percent_encoded(id) + "/transactions";
+}
+
+Refusal bank_has_failed(const std::string& connector, const std::string& how) {
+  return {Errc::peer_unavailable, "", say_reconciliation("bank_gave_no_statement", connector, how),
+          say_reconciliation("again_or_file")};
+}
+}  // namespace
+
+Result<std::string> RestBank::ask_for_statement(HttpRequest request) const {
+  request.answer_bytes_max = statement_bytes_max;
+  const auto answered = std::make_shared<std::promise<HttpResponse>>();
+  client_->perform(std::move(request),
+                   [answered](HttpResponse response) { answered->set_value(std::move(response)); });
+  HttpResponse response = answered->get_future().get();
+  if (response.kind != HttpResponse::Kind::answered) return bank_has_failed(settings_->name, response.code);
+  if (response.status == 200 || response.status == 201) return std::move(response.body);
+  const auto said = BankAnswer::read(response.body).value_or(BankAnswer{});
+  if (response.status == 404 && said.code == "not_found")
+    return Refusal{Errc::not_found, "/date", say_reconciliation("bank_has_no_statement", settings_->name),
+                   say_reconciliation("day_and_number")};
+  return bank_has_failed(settings_->name, "HTTP " + std::to_string(response.status) +
+                                              (said.detail.empty() ? "" : ": " + said.detail));
+}
+
+Result<std::string> RestBank::statement_of(const Account& account, const std::string& day) {
+  const auto path = transactions_path(day) + "?account=" + percent_encoded(account.external_id) +
+                    "&currency=" + std::string(account.currency.code());
+  return ask_for_statement(signed_request("GET", path, "", random_hex(16), statement_wait_max));
+}
+
+Result<std::string> RestBank::read_for_us(const std::string& file) {
+  auto upload = signed_request("POST", "/statements/upload", file, random_hex(16), statement_wait_max);
+  upload.headers.emplace_back("Content-Type: application/octet-stream");
+  const auto stored = ask_for_statement(std::move(upload));
+  if (!stored) return stored.refusal();
+  const auto id = BankAnswer::read(*stored).value_or(BankAnswer{}).id;
+  if (id.empty()) return bank_has_failed(settings_->name, "unreadable_answer");
+  return ask_for_statement(
+      signed_request("GET", transactions_path(id), "", random_hex(16), statement_wait_max));
+}
+}  // namespace settled

@@ -1,0 +1,149 @@
+#include "connectors/s3/s3_store.hpp"
+
+#include "security/hmac.hpp"
+#include "text/encoding/base64.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/encoding/utf8.hpp"
+
+#include <curl/curl.h>
+
+#include <stdexcept>
+
+namespace settled {
+namespace {
+/// One signed request.
+class S3Call {
+ public:
+  /// `body_hash` is needed: curl does not sign a body that it reads piece by piece.
+  S3Call(const S3Settings& settings, const std::string& url, const std::string& body_hash) {
+    constexpr long connect_s = 5, stalled_s = 30;
+    if (!curl_) throw std::runtime_error("curl cannot be started");
+    set(CURLOPT_URL, url.c_str());
+    set(CURLOPT_PROTOCOLS_STR, "http,https");
+    set(CURLOPT_PROXY, "");
+    set(CURLOPT_NOSIGNAL, 1L);
+    set(CURLOPT_CONNECTTIMEOUT, connect_s);
+    set(CURLOPT_LOW_SPEED_LIMIT, 1L);
+    set(CURLOPT_LOW_SPEED_TIME, stalled_s);
+    set(CURLOPT_AWS_SIGV4, ("aws:amz:" + settings.region + ":s3").c_str());
+    set(CURLOPT_USERNAME, settings.access_key.c_str());
+    set(CURLOPT_PASSWORD, settings.secret_key.reveal().c_str());
+    if (!settings.ca_file.empty()) {
+      set(CURLOPT_CAINFO, settings.ca_file.c_str());
+      set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+    }
+    add_header("x-amz-content-sha256: " + body_hash);
+  }
+
+  void add_header(const std::string& line) {
+    headers_.reset(curl_slist_append(headers_.release(), line.c_str()));
+  }
+
+  void put(const FileBytes& content) {
+    content_ = content;
+    set(CURLOPT_UPLOAD, 1L);
+    set(CURLOPT_INFILESIZE_LARGE, static_cast<curl_off_t>(content.size()));
+    set(CURLOPT_READFUNCTION, &S3Call::give);
+    set(CURLOPT_READDATA, this);
+  }
+
+  /// Returns the body of a good answer, of at most so many bytes.
+  std::string perform(std::size_t bytes_max) {
+    constexpr std::size_t error_bytes_max = 4'096;
+    bytes_max_ = std::max(bytes_max, error_bytes_max);
+    set(CURLOPT_HTTPHEADER, headers_.get());
+    set(CURLOPT_WRITEFUNCTION, &S3Call::take);
+    set(CURLOPT_WRITEDATA, this);
+    if (const auto failed = curl_easy_perform(curl_.get()))
+      throw std::runtime_error(curl_easy_strerror(failed));
+    long status = 0;
+    curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status);
+    if (status / 100 != 2)
+      throw std::runtime_error("HTTP " + std::to_string(status) + ' ' + element("Code") + ": " +
+                               element("Message"));
+    return std::move(answer_);
+  }
+
+  std::string header(const char* name) const {
+    curl_header* found = nullptr;
+    return curl_easy_header(curl_.get(), name, 0, CURLH_HEADER, -1, &found) == CURLHE_OK ? found->value : "";
+  }
+
+ private:
+  void set(CURLoption option, auto value) { curl_easy_setopt(curl_.get(), option, value); }
+
+  /// Of the XML of an error.
+  std::string element(const std::string& name) const {
+    constexpr std::size_t size_max = 200;
+    const auto tag = answer_.find('<' + name + '>');
+    if (tag == std::string::npos) return {};
+    const auto first = tag + name.size() + 2;
+    auto text = answer_.substr(first, std::min(size_max, answer_.find('<', first) - first));
+    return valid_utf8(text) && !has_control(text) ? text : excerpt(text);
+  }
+
+  static std::size_t give(char* to, std::size_t size, std::size_t count, void* self) {
+    auto& call = *static_cast<S3Call*>(self);
+    try {
+      const auto piece = call.content_.read(call.sent_, size * count);
+      call.sent_ += piece.size();
+      return piece.copy(to, piece.size());
+    } catch (const std::exception&) {
+      return CURL_READFUNC_ABORT;
+    }
+  }
+
+  static std::size_t take(const char* bytes, std::size_t size, std::size_t count, void* self) {
+    auto& call = *static_cast<S3Call*>(self);
+    if (call.answer_.size() + size * count > call.bytes_max_) return 0;
+    call.answer_.append(bytes, size * count);
+    return size * count;
+  }
+
+  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_{curl_easy_init(), curl_easy_cleanup};
+  std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers_{nullptr, curl_slist_free_all};
+  FileBytes content_;
+  std::size_t sent_ = 0, bytes_max_ = 0;
+  std::string answer_;
+};
+
+class S3Store final : public ObjectStore {
+ public:
+  explicit S3Store(S3Settings settings) : settings_(std::move(settings)) {
+    while (settings_.url.ends_with('/')) settings_.url.pop_back();
+  }
+
+  Object put(const Digest& hash, const FileBytes& content) override {
+    const auto name = hex_of(hash), address = settings_.url + '/' + name;
+    S3Call call(settings_, address, name);
+    call.add_header("x-amz-checksum-sha256: " + base64_text(std::string(hash.begin(), hash.end())));
+    call.add_header("x-amz-object-lock-mode: COMPLIANCE");
+    call.add_header("x-amz-object-lock-retain-until-date: " +
+                    rfc3339(wall_time() + micros(settings_.retain)).substr(0, 19) + 'Z');
+    call.put(content);
+    call.perform(0);
+    auto version = call.header("x-amz-version-id");
+    if (version.empty() || version == "null") throw std::runtime_error("the bucket has no object lock");
+    return {address, std::move(version)};
+  }
+
+  std::string read(const Object& object, std::size_t at, std::size_t count) override {
+    // The address of the bucket may have changed since.
+    const auto name = object.address.substr(object.address.rfind('/'));
+    S3Call call(settings_, settings_.url + name + "?versionId=" + percent_encoded(object.version),
+                sha256_hex(""));
+    call.add_header("Range: bytes=" + std::to_string(at) + '-' + std::to_string(at + count - 1));
+    auto bytes = call.perform(count);
+    if (bytes.size() != count) throw std::runtime_error("the object has another size");
+    return bytes;
+  }
+
+ private:
+  S3Settings settings_;
+};
+}  // namespace
+
+std::shared_ptr<ObjectStore> make_s3_store(S3Settings settings) {
+  return std::make_shared<S3Store>(std::move(settings));
+}
+}  // namespace settled

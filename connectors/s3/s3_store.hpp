@@ -1,0 +1,22 @@
+// Keeps files in a bucket of S3 with object lock. The lock protects a version and not a name: another file
+// can be put under the name. So a file is always read by its version.
+#pragma once
+#include "config/secret.hpp"
+#include "domain/reconciliation/statement_store.hpp"
+
+#include <chrono>
+
+namespace settled {
+
+struct S3Settings {
+  std::string url;  // of the bucket, or of a folder in it
+  std::string region, access_key;
+  Secret secret_key;
+  std::string ca_file = {};
+  std::chrono::days retain{2'557};
+};
+
+/// Any thread may use it.
+std::shared_ptr<ObjectStore> make_s3_store(S3Settings settings);
+
+}  // namespace settled

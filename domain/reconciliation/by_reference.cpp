@@ -1,0 +1,152 @@
+// Matches what shares a reference, and finds what shares one but has another amount.
+#include "domain/reconciliation/matcher.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace settled {
+namespace {
+class ReferencePass {
+ public:
+  explicit ReferencePass(Matcher& matcher) : m_(matcher) {}
+
+  void run() {
+    match_bookings();
+    for (std::uint32_t line = 0; line < m_.lines.size(); ++line)
+      if (m_.lines.alone(line)) match_line(line);
+    match_several_lines();
+    match_opposites(m_.lines, m_.in.lines.keys, true);
+    find_other_amounts();
+    match_opposites(m_.entries, m_.in.entries.keys, false);
+  }
+
+ private:
+  using List = Matcher::List;
+  using Key = OpenItems::Key;
+
+  void match_bookings() {
+    for (const auto& [booking, item] : m_.in.bookings) {
+      if (item.of == ItemName::Of::opening) continue;
+      const bool of_line = item.of == ItemName::Of::line;
+      const Matcher::Side& side = of_line ? m_.lines : m_.entries;
+      const auto place = side.place_of(item.id);
+      if (!place || !side.alone(*place) || !m_.entries.alone(booking)) continue;
+      const auto amount = m_.entries[booking].amount;
+      if (of_line && side[*place].amount == amount)
+        m_.match(MatchReason::booked, only(*place), only(booking));
+      else if (of_line)
+        bookings_.emplace(*place, booking);
+      else if (side[*place].amount == -amount)
+        m_.match(MatchReason::booked, {}, List{*place, booking});
+    }
+  }
+
+  /// The entries that are alone, go the same way, and share a reference with the line. In their order.
+  const List& entries_of(std::uint32_t line) {
+    // A word that thousands of lines and entries share would cost their product.
+    constexpr std::ptrdiff_t few = 8;
+    found_.clear();
+    const auto &own = m_.in.lines.keys, &all = m_.in.entries.keys;
+    for (auto key = own.begin() + m_.lines[line].first_key; key != own.end() && key->item == line; ++key) {
+      const auto [first, end] = std::equal_range(all.begin(), all.end(), *key,
+                                                 [](const Key& a, const Key& b) { return a.hash < b.hash; });
+      if (end - first > few && (steps_left_ -= end - first) < 0) continue;
+      for (auto at = first; at != end; ++at)
+        if (m_.entries.alone(at->item) && (m_.entries[at->item].amount < 0) == (m_.lines[line].amount < 0))
+          found_.push_back(at->item);
+    }
+    std::sort(found_.begin(), found_.end());
+    found_.erase(std::unique(found_.begin(), found_.end()), found_.end());
+    return found_;
+  }
+
+  void match_line(std::uint32_t line) {
+    const List& named = entries_of(line);
+    if (named.empty()) return;
+    const auto amount = m_.lines[line].amount;
+    if (m_.entries.sum(named) == amount) return match_or_part(only(line), named);
+    // A line with several references of ours is all of these payments, or it has another amount.
+    if (m_.lines[line].ours) return;
+    List equal;
+    std::copy_if(named.begin(), named.end(), std::back_inserter(equal),
+                 [&](std::uint32_t entry) { return m_.entries[entry].amount == amount; });
+    if (equal.size() == 1) match_or_part(only(line), equal);
+  }
+
+  void match_or_part(Matcher::Places lines, Matcher::Places entries) {
+    if (!m_.match(MatchReason::reference, lines, entries)) m_.lines.mark(lines, ItemStanding::parted);
+  }
+
+  /// For each entry, the lines that are alone and name only this one.
+  std::map<std::uint32_t, List> lines_by_entry() {
+    std::map<std::uint32_t, List> all;
+    for (std::uint32_t line = 0; line < m_.lines.size(); ++line)
+      if (m_.lines.alone(line) && entries_of(line).size() == 1) all[found_.front()].push_back(line);
+    return all;
+  }
+
+  void match_several_lines() {
+    for (const auto& [entry, lines] : lines_by_entry())
+      if (m_.lines.sum(lines) == m_.entries[entry].amount) match_or_part(lines, only(entry));
+  }
+
+  /// What one client has sent does not make the bank's word vanish.
+  static bool cancel_one_another(const OpenItem& a, const OpenItem& b) {
+    return (a.ours || a.reversal || b.reversal) && a.evidence == b.evidence;
+  }
+
+  /// Two items of one side with one reference, of which the second takes the first back.
+  void match_opposites(const Matcher::Side& side, const std::vector<Key>& keys, bool are_lines) {
+    std::map<std::pair<std::uint64_t, std::int64_t>, std::uint32_t> waiting;  // by reference and amount
+    for (const Key& key : keys) {
+      const OpenItem& item = side[key.item];
+      // Until their time is over, the bank may still show both entries.
+      if (!side.alone(key.item) || (!are_lines && !m_.in.overdue(item))) continue;
+      const auto other = waiting.find({key.hash, -item.amount});
+      if (other == waiting.end() || !side.alone(other->second)) {
+        if (waiting.size() < opposites_max) waiting.insert_or_assign({key.hash, item.amount}, key.item);
+        continue;
+      }
+      const List both{std::min(other->second, key.item), std::max(other->second, key.item)};
+      if (!are_lines)
+        m_.match(MatchReason::given_back, {}, both);
+      else if (cancel_one_another(item, side[other->second]))
+        m_.match(MatchReason::reversed, both, {});
+    }
+  }
+
+  void find_other_amounts() {
+    const auto siblings = lines_by_entry();
+    for (std::uint32_t line = 0; line < m_.lines.size(); ++line) {
+      if (!m_.lines.alone(line) || m_.lines[line].charge || entries_of(line).empty()) continue;
+      List entries = found_, lines{line};
+      if (const auto same = siblings.find(entries.front()); entries.size() == 1 && same != siblings.end())
+        std::copy_if(same->second.begin(), same->second.end(), std::back_inserter(lines), [&](auto other) {
+          return other > line && m_.lines.alone(other) && !m_.lines[other].charge;
+        });
+      for (auto [at, end] = bookings_.equal_range(line); at != end; ++at) entries.push_back(at->second);
+      std::sort(entries.begin(), entries.end());
+      entries.erase(std::unique(entries.begin(), entries.end()), entries.end());
+      if (m_.lines.sum(lines) == m_.entries.sum(entries)) {
+        if (!m_.match(bookings_.contains(line) ? MatchReason::booked : MatchReason::reference, lines,
+                      entries))
+          m_.lines.mark(lines, ItemStanding::parted);
+        continue;
+      }
+      m_.out.differences.add(MatchReason::reference, lines, entries);
+      m_.lines.mark(lines, ItemStanding::differs);
+      m_.entries.mark(entries, ItemStanding::differs);
+    }
+  }
+
+  static constexpr std::size_t opposites_max = 200'000;
+
+  Matcher& m_;
+  std::multimap<std::uint32_t, std::uint32_t> bookings_;  // of a part of a line's amount, by line
+  List found_;
+  std::ptrdiff_t steps_left_ = 100'000'000;
+};
+}  // namespace
+
+void match_by_reference(Matcher& m) { ReferencePass(m).run(); }
+}  // namespace settled

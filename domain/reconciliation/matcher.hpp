@@ -1,0 +1,48 @@
+// The state that the passes of matching share. For the files of this folder only.
+#pragma once
+#include "domain/reconciliation/matching.hpp"
+
+namespace settled {
+
+struct Matcher {
+  using Places = ItemGroups::Places;
+  using List = std::vector<std::uint32_t>;
+  __extension__ using Sum = __int128;
+
+  /// Lines or entries.
+  struct Side {
+    const std::vector<OpenItem>& items;
+    std::vector<ItemStanding>& standings;
+
+    const OpenItem& operator[](std::uint32_t place) const { return items[place]; }
+    std::uint32_t size() const { return static_cast<std::uint32_t>(items.size()); }
+    bool alone(std::uint32_t place) const { return standings[place] == ItemStanding::alone; }
+    void mark(Places places, ItemStanding standing) const;
+    Sum sum(Places places) const;
+    std::optional<std::uint32_t> place_of(std::int64_t id) const;
+  };
+
+  explicit Matcher(const MatchInput& input);
+
+  /// False if a person has parted them.
+  bool allowed(Places of_lines, Places of_entries) const;
+  /// Each does nothing, and returns false, unless they are allowed.
+  bool match(MatchReason reason, Places of_lines, Places of_entries);
+  bool suggest(MatchReason reason, Places of_lines, Places of_entries);
+
+  const MatchInput& in;
+  Matching out;
+  const Side lines{in.lines.items, out.lines}, entries{in.entries.items, out.entries};
+};
+
+inline Matcher::Places only(const std::uint32_t& place) { return {&place, 1}; }
+
+// The passes, in their order.
+void match_by_reference(Matcher& m);
+void match_by_amount(Matcher& m);
+void match_by_total(Matcher& m);
+
+/// A line that can be matched without a reference.
+inline bool is_plain(const OpenItem& line) { return !line.ours && !line.reversal && !line.charge; }
+
+}  // namespace settled

@@ -1,0 +1,102 @@
+// Matching: which lines of the bank and which entries of ours are the same money. A pure function. A wrong
+// match is worse than none, so what has two readings is only a suggestion. docs/reconciliation.md has the
+// rules for users.
+#pragma once
+#include "domain/reconciliation/open_items.hpp"
+
+#include <array>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace settled {
+
+/// Stored with each match: never rename one.
+enum class MatchReason : std::uint8_t {
+  reference,
+  amount_and_party,
+  amount,
+  file_total,
+  party_total,
+  day_total,
+  some_total,  // only of a suggestion
+  reversed,    // lines that cancel one another
+  given_back,  // entries that cancel one another
+  booked,      // with the booking that ended a break, or with a funding by rule
+  opening,     // entries that the first statement's opening balance includes
+  hub,         // the payments of one settlement of the hub, which are not in our books
+  by_hand,
+};
+std::string_view to_string(MatchReason reason);
+std::optional<MatchReason> match_reason_from(std::string_view text);
+
+/// A line or an entry of one account, or the difference with which its first statement opens.
+struct ItemName {
+  enum class Of : std::uint8_t { line, entry, opening };
+  Of of = Of::line;
+  std::int64_t id = 0;
+
+  /// "line 17".
+  std::string text() const;
+  /// Reads the beginning of a text.
+  static std::optional<ItemName> from(std::string_view text);
+  friend auto operator<=>(const ItemName&, const ItemName&) = default;
+};
+
+struct MatchInput {
+  OpenItems lines, entries;  // each in the order of the ids
+  /// Entries that were posted to settle an item: the place of each, and the item.
+  std::vector<std::pair<std::uint32_t, ItemName>> bookings = {};
+  /// The first line and the first entry of what a person has undone or rejected.
+  std::set<std::pair<std::int64_t, std::int64_t>> barred = {};
+  DayNumber tolerance_days = 3, due_days = 2;
+  /// The first day of the first statement, and the last day of the last final one.
+  DayNumber first_day = 0, last_day = 0;
+  /// The first opening balance, less what our books had before these entries. Nothing: there is none.
+  std::optional<std::int64_t> opening_gap = {};
+
+  /// The bank should have booked it by now.
+  bool overdue(const OpenItem& entry) const { return entry.day + due_days <= last_day; }
+};
+
+/// Lines and entries that belong together, by their places in the input.
+class ItemGroups {
+ public:
+  using Places = std::span<const std::uint32_t>;
+  struct Group {
+    MatchReason reason;
+    Places lines, entries;
+  };
+  void add(MatchReason reason, Places lines, Places entries);
+  std::size_t size() const { return heads_.size(); }
+  Group operator[](std::size_t n) const;
+
+ private:
+  struct Head {
+    MatchReason reason;
+    std::uint32_t first, lines, entries;
+  };
+  std::vector<Head> heads_;
+  std::vector<std::uint32_t> places_;
+};
+
+enum class ItemStanding : std::uint8_t {
+  alone,      // nothing on the other side fits
+  parted,     // its reference fits, but a person has undone that match
+  suggested,  // a person decides
+  differs,    // its reference fits, and its amount does not
+  matched,
+};
+
+struct Matching {
+  static constexpr std::size_t suggestions_max = 2'000;
+
+  ItemGroups matches, suggestions, differences;
+  std::vector<ItemStanding> lines, entries;  // one for each item
+  std::int64_t opening_difference = 0;       // what is left of the opening gap
+};
+
+/// Sorts the keys of the entries.
+Matching match_items(MatchInput& input);
+
+}  // namespace settled

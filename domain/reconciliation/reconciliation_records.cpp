@@ -1,0 +1,98 @@
+#include "domain/reconciliation/reconciliation_records.hpp"
+
+#include "domain/records/record_fields.hpp"
+#include "domain/statements/bank_amount.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/reconciliation.hpp"
+#include "text/encoding/utf8.hpp"
+
+namespace settled {
+namespace {
+ReconciliationRule rule_from(const JsonValue& value, std::vector<Refusal>& problems) {
+  constexpr int days_max = 31;
+  RecordFields fields(value, "", {"tolerance_days", "due_days", "fetch", "fund_max"}, problems);
+  ReconciliationRule rule;
+  rule.tolerance_days = fields.whole("tolerance_days", false, 0, days_max).value_or(rule.tolerance_days);
+  rule.due_days = fields.whole("due_days", false, 0, days_max).value_or(rule.due_days);
+  rule.fetch = fields.flag("fetch");
+  rule.fund_max = fields.text("fund_max", false, 20);
+  if (!rule.fund_max.empty() && !BankAmount::from(rule.fund_max))
+    fields.refuse_word("fund_max", rule.fund_max, say_reconciliation("an_amount_of_the_account"));
+  return rule;
+}
+
+void check_rule(const RecordCheck& check) {
+  if (!AccountId::from(check.name))
+    check.problems.push_back(
+        {Errc::invalid_value, "path:name", say("not_an_id", excerpt(check.name), "acc_"), say("account_id")});
+  rule_from(check.value, check.problems);
+}
+
+FileChoices mapping_from(const JsonValue& value, std::vector<Refusal>& problems) {
+  RecordFields fields(value, "", {"columns", "sheet", "decimal", "dates"}, problems);
+  FileChoices choices{
+      .sheet = fields.text("sheet", false),
+      .decimal =
+          fields.choice("decimal", false, decimal_sign_from, "point, comma").value_or(DecimalSign::unknown),
+      .dates = fields.choice("dates", false, date_order_from, "day_first, month_first")
+                   .value_or(DateOrder::unknown)};
+  const JsonValue* columns = fields.find("columns", false, JsonValue::Kind::object);
+  if (!columns) return choices;
+  RecordFields titles(*columns, "/columns", {statement_fields().begin(), statement_fields().end()}, problems);
+  for (const std::string_view field : statement_fields())
+    if (auto title = titles.text(field, false); !title.empty())
+      choices.columns.emplace(field, std::move(title));
+  return choices;
+}
+
+/// The value of a record that holds, read by `from`.
+template <class Value>
+std::optional<Value> recorded(const Record* record, Value (*from)(const JsonValue&, std::vector<Refusal>&)) {
+  if (!record) return std::nullopt;
+  std::vector<Refusal> problems;
+  auto value = from(json_value_from(record->value).value_or(JsonValue{}), problems);
+  ensure(problems.empty(), "a recorded value was checked");
+  return value;
+}
+}  // namespace
+
+const RecordType reconciliation_rule_type{.name = "reconciliation_rule",
+                                          .purpose = "how an account of ours is compared with its statements",
+                                          .check = check_rule,
+                                          .two_people = true};
+
+ReconciliationRule reconciliation_rule(const Records& records, AccountId account, Micros now) {
+  return recorded(records.in_force(reconciliation_rule_type.name, account.text(), now), rule_from)
+      .value_or(ReconciliationRule{});
+}
+
+bool funds_by_itself(const ReconciliationRule& rule, Money credit) {
+  const auto most = BankAmount::from(rule.fund_max);
+  return most && credit.minor > 0 && BankAmount::from(format_amount(credit.minor, credit.currency)) <= most;
+}
+
+// Debit and credit can change places by it, also in a statement that counts as evidence.
+const RecordType statement_mapping_type{
+    .name = "statement_mapping",
+    .purpose = "which column of a bank's sheet is which field",
+    .check = [](const RecordCheck& check) { mapping_from(check.value, check.problems); },
+    .widens = [](const Record&, const Records&) { return true; }};
+
+std::span<const std::string_view> statement_fields() {
+  static constexpr auto all = std::to_array<std::string_view>(
+      {"date", "value_date", "amount", "debit", "credit", "direction", "fee", "balance", "currency",
+       "account", "reference", "bank_reference", "counterparty", "counterparty_account", "text", "status"});
+  return all;
+}
+
+std::optional<FileChoices> statement_mapping(const Records& records, std::string_view name, Micros now) {
+  return recorded(records.in_force(statement_mapping_type.name, name, now), mapping_from);
+}
+
+const RecordType statement_acceptance_type{.name = "statement_acceptance",
+                                           .purpose = "a file of statements that counts as the bank's word",
+                                           .check = [](const RecordCheck&) {},
+                                           .two_people = true,
+                                           .at_once = true,
+                                           .changed_at = "POST /api/v1/bank-statements/{id}/accept"};
+}  // namespace settled

@@ -1,0 +1,31 @@
+// What people set for reconciliation, as records.
+#pragma once
+#include "domain/bulk/file_choices.hpp"
+#include "domain/ids.hpp"
+#include "domain/money.hpp"
+#include "domain/records/record.hpp"
+
+namespace settled {
+
+/// The rule of one account of ours at a bank. The record has the name of the account.
+struct ReconciliationRule {
+  int tolerance_days = 3;  // between a line and an entry that share no reference
+  int due_days = 2;        // an entry must be on a statement so many days after its own
+  bool fetch = false;      // the bank is asked for the statement of each day
+  /// A credit up to this amount funds the account that it names, without an approval. Empty: none does.
+  std::string fund_max = {};
+};
+extern const RecordType reconciliation_rule_type;
+ReconciliationRule reconciliation_rule(const Records& records, AccountId account, Micros now);
+bool funds_by_itself(const ReconciliationRule& rule, Money credit);
+
+/// How the sheets of one bank or wallet operator are read. The record has the name of its BIC or code.
+extern const RecordType statement_mapping_type;
+/// The fields that a mapping can give a column.
+std::span<const std::string_view> statement_fields();
+std::optional<FileChoices> statement_mapping(const Records& records, std::string_view name, Micros now);
+
+/// Two people say that a file is the bank's word. The record has the name of the file's id.
+extern const RecordType statement_acceptance_type;
+
+}  // namespace settled

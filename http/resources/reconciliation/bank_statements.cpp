@@ -1,0 +1,345 @@
+// Files with the statements of banks and operators: importing them, reading them, and deciding what they
+// prove.
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/reconciliation/reconciliation_json.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/setup/records.hpp"
+#include "http/upload.hpp"
+#include "text/catalogue/proof.hpp"
+#include "text/catalogue/reconciliation.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/whole_number.hpp"
+
+namespace settled {
+namespace {
+const std::vector<std::string_view>& import_settings() {
+  static const auto columns = [] {
+    std::vector<std::string> names;
+    for (const auto field : statement_fields()) names.push_back(column_setting(field));
+    return names;
+  }();
+  static const auto all = [] {
+    std::vector<std::string_view> names{"account", "mapping", "read_by_bank", "file_name",
+                                        "sheet",   "decimal", "dates"};
+    names.insert(names.end(), columns.begin(), columns.end());
+    return names;
+  }();
+  return all;
+}
+
+void set_for_import(ImportStatement& wish, std::string_view name, const std::string& value, Call& call) {
+  if (name == "account") {
+    wish.account = AccountId::from(value).value_or(AccountId{});
+    if (!wish.account) refuse_setting(call, name, value, say("account_id"));
+  } else if (name == "mapping") {
+    wish.mapping = value;
+  } else if (name == "read_by_bank") {
+    wish.read_by_bank = value == "true";
+    if (value != "true" && value != "false") refuse_setting(call, name, value, verbatim("true, false"));
+  } else if (name == "file_name") {
+    wish.file_name = shown_file_name(value);
+  } else {
+    set_file_choice(wish.choices, name, value, call);
+  }
+}
+
+/// Asks the reconciler, and answers with the file and the state of its accounts.
+template <class Question>
+Task change_statements(Question question, int status) {
+  return ask<StatementImported>(
+      &FrontActors::reconciler, std::move(question),
+      [status](Ticket& ticket, const StatementImported& done) {
+        if (refused(ticket, done.refusal)) return;
+        auto response = json_response(done.duplicate ? 200 : status);
+        if (done.duplicate) mark_replayed(response);
+        if (response.status == 201)
+          response.headers.emplace_back("Location", "/api/v1/bank-statements/" + done.file.id.text());
+        begin_file_json(response.body, done.file, ticket.lang);
+        append_json_bool(response.body, "duplicate", done.duplicate);
+        append_reports_json(response.body, done.reports);
+        response.body += '}';
+        ticket.answer(std::move(response));
+      },
+      &FrontLimits::statement_max);
+}
+
+Task import_file(Call& call) {
+  const auto upload = upload_of(call, import_settings());
+  if (!upload) return {};
+  ImportStatement wish{.caller = call.acting(), .content = upload->content};
+  for (const auto& [name, value] : upload->said) set_for_import(wish, name, value, call);
+  if (wish.content.size() == 0 && call.errors.empty())
+    call.errors.push_back(
+        {Errc::missing_field, "file", say_proof("no_file_sent"), say_proof("a_file_of_the_bank")});
+  return call.errors.empty() ? change_statements(std::move(wish), 201) : Task{};
+}
+
+Task fetch_file(Call& call) {
+  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
+    const auto account = read_account_id(fields, "account", true);
+    const auto day = read_date(fields, "date", true);
+    return FetchStatement{call.acting(), account, day ? to_string(*day) : ""};
+  };
+  auto wish = body_of(call, parse_object<FetchStatement>(call.request.body, {"account", "date"}, read));
+  return wish ? change_statements(std::move(*wish), 201) : Task{};
+}
+
+Task withdraw_file(Call& call) {
+  const auto id = id_in_path<StatementFileId>(call);
+  return id ? change_statements(WithdrawStatement{call.acting(), *id}, 200) : Task{};
+}
+
+/// What the second person reads, and compares with the bank's own copy.
+std::string facts_to_accept(const ImportedFile& file) {
+  constexpr std::size_t statements_max = 10;
+  JsonObject facts;
+  facts.text("file_name", file.name)
+      .text("sha256", hex_of(file.hash))
+      .text("imported_by", file.imported_by)
+      .number("statements", file.statement_count)
+      .number("lines", file.lines)
+      .number("errors", file.errors)
+      .number("warnings", file.warnings);
+  // Whoever sends a sheet can choose them.
+  for (const auto& [field, title] : file.columns) facts.text(column_setting(field), title);
+  for (std::size_t n = 0; n < std::min(file.statements.size(), statements_max); ++n) {
+    const BankStatement& statement = file.statements[n].statement;
+    const auto money = [&](BankAmount amount) { return amount_with_currency(amount, statement.currency); };
+    auto words = file.statements[n].account.text();
+    words.append(": credits ")
+        .append(money(statement.credits))
+        .append(", debits ")
+        .append(money(statement.debits));
+    if (const auto& closing = statement.closing)
+      words.append(", closes with ").append(money(closing->amount)).append(" on ").append(closing->date);
+    facts.text("statement_" + std::to_string(n + 1), words);
+  }
+  return facts.done();
+}
+
+Task accept_file(Call& call) {
+  const auto id = id_in_path<StatementFileId>(call);
+  const auto reason = body_of(call, parse_reason(call.request.body));
+  if (!id || !reason) return {};
+  const ChangeRecord wish{.caller = call.acting(),
+                          .kind = std::string(statement_acceptance_type.name),
+                          .name = id->text(),
+                          .reason = *reason};
+  const auto show = [wish, now = call.now](Ticket& ticket, const RecordsFound& found) {
+    if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
+    answer_changed_record(ticket, found.records, wish.kind, wish.name, now);
+  };
+  return [=](Desk desk, const TicketPtr& ticket) {
+    desk.ask<StatementFilesFound>(
+        &FrontActors::statements, ReadStatementFile{*id}, ticket,
+        [=](Ticket& t, const StatementFilesFound& found) {
+          if (refused(t, found.refusal)) return;
+          const ImportedFile& file = found.files.at(0);
+          if (file.standing == FileStanding::evidence || file.standing == FileStanding::withdrawn)
+            return t.decline(
+                {Errc::illegal_transition, "path:id",
+                 say_reconciliation("file_needs_no_acceptance", wish.name, to_string(file.standing)),
+                 say_reconciliation("a_file_to_accept")});
+          auto change = wish;
+          change.value = facts_to_accept(file);
+          desk.ask<RecordsFound>(&FrontActors::ledger, std::move(change), ticket, show);
+        });
+  };
+}
+
+Task list_statement_files(Call& call) {
+  const auto query = query_of(call, {"account", "limit", "cursor"});
+  if (!query) return {};
+  const ListStatementFiles question{{id_in_query<AccountId>(call, *query, "account", say("account_id"))},
+                                    cursor_of(call, *query),
+                                    limit_of(call, *query)};
+  return ask_for_much<StatementFilesFound>(
+      &FrontActors::statements, question, [](Ticket& ticket, const StatementFilesFound& found) {
+        answer_page(ticket, found.files, found.next ? base32(found.next) : "",
+                    [&](std::string& out, const ImportedFile& file) {
+                      begin_file_json(out, file, ticket.lang);
+                      out += '}';
+                    });
+      });
+}
+
+Task show_statement_file(Call& call) {
+  query_of(call);
+  const auto id = id_in_path<StatementFileId>(call);
+  if (!id) return {};
+  return ask_for_much<StatementFilesFound>(&FrontActors::statements, ReadStatementFile{*id},
+                                           [](Ticket& ticket, const StatementFilesFound& found) {
+                                             if (refused(ticket, found.refusal)) return;
+                                             answer_json(ticket, 200, [&](std::string& out) {
+                                               begin_file_json(out, found.files.at(0), ticket.lang);
+                                               out += '}';
+                                             });
+                                           });
+}
+
+Task list_lines(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  const auto id = id_in_path<StatementFileId>(call);
+  if (!query || !id) return {};
+  return ask<StatementLinesFound>(
+      &FrontActors::statements,
+      ReadStatementLines{*id, number_cursor_of(call, *query), limit_of(call, *query)},
+      [](Ticket& ticket, const StatementLinesFound& found) {
+        if (refused(ticket, found.refusal)) return;
+        answer_page(ticket, found.lines, found.next ? std::to_string(found.next) : "", append_line_json);
+      });
+}
+
+Task send_bytes(Call& call) {
+  const auto query = query_of(call, {"offset"});
+  const auto id = id_in_path<StatementFileId>(call);
+  if (!query || !id) return {};
+  ReadStatementBytes question{*id, std::nullopt};
+  if (const auto& offset = (*query)["offset"]; !offset.empty()) {
+    question.offset = whole_number_in<std::size_t>(offset);
+    if (!question.offset) call.errors.push_back(not_allowed("offset", offset, say_proof("bytes_from_zero")));
+  }
+  return ask<StatementBytesFound>(
+      &FrontActors::statements, question,
+      [name = id->text()](Ticket& ticket, StatementBytesFound& found) {
+        if (refused(ticket, found.refusal)) return;
+        Response response;
+        // Whatever it holds, a browser must not show it.
+        response.content_type = "application/octet-stream";
+        response.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + name + '"');
+        response.body = std::move(found.bytes);
+        ticket.answer(std::move(response));
+      },
+      &FrontLimits::job_max);
+}
+
+std::vector<std::string_view> import_parameters() {
+  auto names = import_settings();
+  names.front() = "statement_account";
+  return names;
+}
+
+constexpr std::string_view statement_file_schemas = R"json({
+"StatementUpload": {"type": "object", "required": ["file"], "description": "Each parameter may be a field of the form.", "additionalProperties": {"type": "string"}, "properties": {
+  "file": {"type": "string", "format": "binary", "description": "MT940, MT942, MT950, camt.052, camt.053, camt.054, .xlsx or CSV."}}},
+"StatementFetch": {"type": "object", "additionalProperties": false, "required": ["account", "date"], "properties": {
+  "account": {"type": "string", "description": "Ours at the bank, acc_…."}, "date": {"type": "string", "format": "date"}}},
+"StatementFile": {"type": "object", "required": ["id", "file_name", "sha256", "size", "standing", "imported_by", "imported_at", "statement_count", "lines", "repeated", "errors", "warnings", "statements"], "properties": {
+  "id": {"type": "string", "examples": ["bst_01m7z0wybfez7rnh5fkc1w62v9"]}, "file_name": {"type": "string"}, "sha256": {"type": "string"}, "size": {"type": "integer"},
+  "standing": {"enum": ["unconfirmed", "faulty", "evidence", "withdrawn"], "description": "Only evidence ends a doubt or funds an account. The lines of a faulty file do not count until it is accepted."},
+  "fetched_from": {"type": ["string", "null"], "description": "A connector."}, "imported_by": {"type": "string"}, "imported_at": {"$ref": "#/components/schemas/Time"},
+  "object": {"type": ["string", "null"], "description": "Its address in S3."},
+  "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "Of a sheet: the title from which each field was read. It can be kept as a statement_mapping."},
+  "statement_count": {"type": "integer"}, "lines": {"type": "integer"}, "repeated": {"type": "integer", "description": "Lines that an earlier statement has. They count once."},
+  "errors": {"type": "integer"}, "warnings": {"type": "integer"},
+  "statements": {"type": "array", "items": {"$ref": "#/components/schemas/BankStatement"}, "description": "At most 200; those with problems first."},
+  "duplicate": {"type": "boolean", "description": "After a change: the same bytes were imported before, and nothing was added."},
+  "reports": {"type": "array", "items": {"$ref": "#/components/schemas/ReconciliationReport"}, "description": "After a change: the state of its accounts."}}},
+"BankStatement": {"type": "object", "required": ["our_account", "format", "line", "credits", "debits", "entry_count", "problems"], "properties": {
+  "our_account": {"type": "string"}, "repeated": {"type": "integer"}, "format": {"type": "string", "examples": ["mt940", "camt.053"]}, "line": {"type": "integer", "description": "Of the file."},
+  "account": {"$ref": "#/components/schemas/BankText"}, "currency": {"$ref": "#/components/schemas/BankText"}, "reference": {"$ref": "#/components/schemas/BankText"},
+  "number": {"$ref": "#/components/schemas/BankText"}, "page": {"$ref": "#/components/schemas/BankText"}, "last_page": {"type": "boolean"},
+  "opening": {"$ref": "#/components/schemas/BankText"}, "opening_date": {"$ref": "#/components/schemas/BankText"}, "closing": {"$ref": "#/components/schemas/BankText"}, "closing_date": {"$ref": "#/components/schemas/BankText"},
+  "available": {"$ref": "#/components/schemas/BankText"}, "available_date": {"$ref": "#/components/schemas/BankText"}, "credits": {"type": "string"}, "debits": {"type": "string"},
+  "balances_agree": {"type": ["boolean", "null"]}, "text": {"$ref": "#/components/schemas/BankText"}, "entry_count": {"type": "integer"}, "errors": {"type": "integer"}, "warnings": {"type": "integer"},
+  "problems": {"type": "array", "items": {"type": "object", "required": ["severity", "line", "message"], "properties": {
+    "severity": {"enum": ["error", "warning"]}, "line": {"type": "integer"}, "tag": {"$ref": "#/components/schemas/BankText"}, "message": {"type": "string"}}}}}},
+"BankText": {"type": ["string", "null"], "description": "Null: the file has none."},
+"BankLine": {"type": "object", "required": ["id", "our_account", "line", "amount", "status", "open"], "properties": {
+  "id": {"type": "integer"}, "our_account": {"type": "string"}, "line": {"type": "integer", "description": "Of the file."},
+  "amount": {"type": "string", "description": "Negative: out of our account."}, "currency": {"$ref": "#/components/schemas/BankText"},
+  "status": {"enum": ["booked", "pending", "information"]}, "reversal": {"type": "boolean"},
+  "value_date": {"$ref": "#/components/schemas/BankText"}, "booking_date": {"$ref": "#/components/schemas/BankText"}, "type": {"$ref": "#/components/schemas/BankText"},
+  "references": {"type": "object", "additionalProperties": {"type": "string"}}, "counterparty": {"type": "object", "additionalProperties": {"type": "string"}},
+  "text": {"$ref": "#/components/schemas/BankText"}, "return_reason": {"$ref": "#/components/schemas/BankText"}, "information": {"$ref": "#/components/schemas/BankText"},
+  "charges": {"$ref": "#/components/schemas/BankText"}, "parts": {"type": "array", "items": {"type": "object"}},
+  "repeats": {"type": ["integer", "null"], "description": "The same line in an earlier statement."}, "match": {"type": ["integer", "null"]}, "open": {"type": "boolean"}}}
+})json";
+}  // namespace
+
+Resource bank_statement_resource() {
+  const Route::OtherAnswer known_file{200, "The same bytes were imported before", "StatementFile"};
+  const std::vector<Errc> import_refusals{Errc::file_refused, Errc::unknown_account,  Errc::currency_mismatch,
+                                          Errc::not_found,    Errc::peer_unavailable, Errc::no_rail};
+  return {.schemas = statement_file_schemas,
+          .routes = {
+              {.method = "POST",
+               .pattern = "/api/v1/bank-statements",
+               .summary = "Import a file of statements, and compare its accounts with the books",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = "StatementUpload",
+               .status = 201,
+               .answer = "StatementFile",
+               .parameters = import_parameters(),
+               .refusals = import_refusals,
+               .other_answers = {known_file},
+               .read = import_file,
+               .file_body = true,
+               .statement_body = true},
+              {.method = "POST",
+               .pattern = "/api/v1/bank-statements/fetch",
+               .summary = "Ask an account's bank for the statement of a day, and import it as evidence",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = "StatementFetch",
+               .status = 201,
+               .answer = "StatementFile",
+               .refusals = import_refusals,
+               .other_answers = {known_file},
+               .read = fetch_file},
+              {.method = "GET",
+               .pattern = "/api/v1/bank-statements",
+               .summary = "The imported files, the newest first",
+               .needs = Scope::operations_read,
+               .answer = "[StatementFile]",
+               .parameters = {"account"},
+               .read = list_statement_files},
+              {.method = "GET",
+               .pattern = "/api/v1/bank-statements/{id}",
+               .summary = "A file with its statements and their problems",
+               .needs = Scope::operations_read,
+               .answer = "StatementFile",
+               .refusals = {Errc::not_found},
+               .read = show_statement_file},
+              {.method = "GET",
+               .pattern = "/api/v1/bank-statements/{id}/transactions",
+               .summary = "The lines of a file, each with its match",
+               .needs = Scope::operations_read,
+               .answer = "[BankLine]",
+               .refusals = {Errc::not_found},
+               .read = list_lines},
+              {.method = "GET",
+               .pattern = "/api/v1/bank-statements/{id}/file",
+               .summary = "The bytes as they were imported",
+               .needs = Scope::operations_read,
+               .answer = "application/octet-stream",
+               .parameters = {"offset"},
+               .refusals = {Errc::not_found, Errc::missing_field, Errc::peer_unavailable},
+               .read = send_bytes},
+              {.method = "POST",
+               .pattern = "/api/v1/bank-statements/{id}/accept",
+               .summary = "Say that a file is the bank's word; a second person approves",
+               .needs = Scope::operations_write,
+               .control = Control::two_people,
+               .body = "Reason",
+               .status = 202,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found, Errc::illegal_transition},
+               .read = accept_file,
+               .by_person = true},
+              {.method = "POST",
+               .pattern = "/api/v1/bank-statements/{id}/withdraw",
+               .summary = "Take back a file that is no evidence; its bytes stay",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = Route::no_body,
+               .answer = "StatementFile",
+               .refusals = {Errc::not_found, Errc::illegal_transition},
+               .read = withdraw_file},
+          }};
+}
+
+}  // namespace settled

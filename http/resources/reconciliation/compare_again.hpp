@@ -1,0 +1,14 @@
+// After a decision of people that can change what the statements prove or match.
+#pragma once
+#include "api/desk.hpp"
+
+#include <caf/send.hpp>
+
+namespace settled {
+
+/// Nobody waits for it. If it is lost, the next comparison finds the same.
+inline void compare_again(const Desk& desk) {
+  if (const auto& reconciler = desk.self->state.actors.reconciler) caf::anon_send(reconciler, Reconcile{});
+}
+
+}  // namespace settled

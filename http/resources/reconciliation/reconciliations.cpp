@@ -1,0 +1,259 @@
+// The comparison of our accounts with their statements: its reports, its matches, and the proof of a day.
+#include "http/desk.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/reconciliation/proof_page.hpp"
+#include "http/resources/reconciliation/reconciliation_json.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/proof.hpp"
+#include "text/catalogue/reconciliation.hpp"
+#include "text/whole_number.hpp"
+
+namespace settled {
+namespace {
+AccountId account_filter(Call& call, const Query& query) {
+  return {id_in_query<AccountId>(call, query, "account", say("account_id"))};
+}
+
+std::string cursor_text(std::int64_t next) { return next == 0 ? "" : std::to_string(next); }
+
+Task run_comparison(Call& call) {
+  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
+    return Reconcile{call.acting(), read_account_id(fields, "account", false),
+                     fields.boolean("fetch").value_or(false)};
+  };
+  auto wish = body_of(call, parse_object<Reconcile>(call.request.body, {"account", "fetch"}, read));
+  if (!wish) return {};
+  return ask<ReportsFound>(
+      &FrontActors::reconciler, std::move(*wish),
+      [](Ticket& ticket, const ReportsFound& found) {
+        if (refused(ticket, found.refusal)) return;
+        answer_json(ticket, 200, [&](std::string& out) {
+          out += '{';
+          append_reports_json(out, found.reports);
+          append_json_nullable(out, "trouble", found.trouble);
+          out += '}';
+        });
+      },
+      &FrontLimits::statement_max);
+}
+
+Task list_reports(Call& call) {
+  const auto query = query_of(call, {"account", "limit", "cursor"});
+  if (!query) return {};
+  const ListReports question{account_filter(call, *query), number_cursor_of(call, *query),
+                             limit_of(call, *query)};
+  return ask<ReportsFound>(&FrontActors::statements, question, [](Ticket& ticket, const ReportsFound& found) {
+    answer_page(ticket, found.reports, cursor_text(found.next), append_report_json);
+  });
+}
+
+Task show_proof(Call& call) {
+  const auto query = query_of(call, {"date", "format", "lang"});
+  const auto id = id_in_path<AccountId>(call);
+  if (!query || !id) return {};
+  const auto& day = (*query)["date"];
+  if (!day.empty() && !date_from(day)) call.errors.push_back(not_allowed("date", day, say("day_form")));
+  return ask_for_much<ProofFound>(
+      &FrontActors::statements, ReadProof{*id, day},
+      [form = report_form_of(call, *query), now = call.now](Ticket& ticket, const ProofFound& found) {
+        if (refused(ticket, found.refusal)) return;
+        const Proof& proof = found.proof;
+        if (form.format == ReportForm::Format::json)
+          return answer_json(ticket, 200, [&](std::string& out) { append_proof_json(out, proof); });
+        answer_report(ticket, form, "proof-" + proof.account.id.text() + '-' + proof.day,
+                      form.format == ReportForm::Format::csv ? proof_csv(proof, form.lang)
+                                                             : proof_html(proof, form.lang, now));
+      });
+}
+
+Task list_matches(Call& call) {
+  const auto query = query_of(call, {"account", "state", "limit", "cursor"});
+  if (!query) return {};
+  const auto& word = (*query)["state"];
+  const auto state = word.empty() ? MatchState::suggested : match_state_from(word);
+  if (!state) call.errors.push_back(not_allowed("state", word, verbatim("suggested, matched, undone")));
+  const ListMatches question{.account = account_filter(call, *query),
+                             .state = state.value_or(MatchState::suggested),
+                             .before = number_cursor_of(call, *query),
+                             .limit = limit_of(call, *query)};
+  return ask_for_much<MatchesFound>(
+      &FrontActors::statements, question, [](Ticket& ticket, const MatchesFound& found) {
+        answer_page(
+            ticket, found.matches, cursor_text(found.next),
+            [&](std::string& out, const MatchView& match) { append_match_json(out, match, ticket.lang); });
+      });
+}
+
+/// 0 with the error noted.
+std::int64_t match_in_path(Call& call) {
+  const auto id = whole_number_in<std::int64_t>(call.slot()).value_or(0);
+  if (id <= 0)
+    call.errors.push_back({Errc::not_found, "path:id", say_reconciliation("no_match", excerpt(call.slot())),
+                           say_reconciliation("a_listed_match")});
+  return id;
+}
+
+template <class Actor, class Question>
+Task ask_for_match(Actor FrontActors::*whom, Question question, int status) {
+  return ask<MatchesFound>(
+      whom, std::move(question),
+      [status](Ticket& ticket, const MatchesFound& found) {
+        if (refused(ticket, found.refusal)) return;
+        answer_json(ticket, status,
+                    [&](std::string& out) { append_match_json(out, found.matches.at(0), ticket.lang); });
+      },
+      &FrontLimits::statement_max);
+}
+
+Task show_match(Call& call) {
+  query_of(call);
+  return ask_for_match(&FrontActors::statements, ListMatches{.id = match_in_path(call)}, 200);
+}
+
+Task accept_suggestion(Call& call) {
+  return ask_for_match(&FrontActors::reconciler,
+                       MatchByHand{call.acting(), {.suggestion = match_in_path(call)}}, 200);
+}
+
+Task undo_match(Call& call) {
+  return ask_for_match(&FrontActors::reconciler, UndoMatch{call.acting(), match_in_path(call)}, 200);
+}
+
+std::vector<std::int64_t> read_item_ids(JsonFields& fields, const JsonTree& tree, std::string_view name) {
+  std::vector<std::int64_t> ids;
+  const auto list = read_array(fields, name, false, say_proof("ids_of_items"));
+  if (!list) return ids;
+  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end) {
+    const auto id =
+        tree[i].kind == JsonKind::number ? whole_number_in<std::int64_t>(tree[i].text) : std::nullopt;
+    if (!id) {
+      fields.refuse(name, {Errc::invalid_value, "", say("not_allowed", excerpt(tree[i].text)),
+                           say_proof("ids_of_items")});
+      break;
+    }
+    ids.push_back(*id);
+  }
+  return ids;
+}
+
+Task match_by_hand(Call& call) {
+  const auto read = [&](JsonFields& fields, const JsonTree& tree, const std::vector<Refusal>& errors) {
+    HandMatch match{read_account_id(fields, "account", true), read_item_ids(fields, tree, "lines"),
+                    read_item_ids(fields, tree, "entries")};
+    if (errors.empty() && match.lines.empty() && match.entries.empty())
+      fields.refuse("lines", {Errc::missing_field, "", say("field_missing"), say_proof("ids_of_items")});
+    return MatchByHand{call.acting(), std::move(match)};
+  };
+  auto wish =
+      body_of(call, parse_object<MatchByHand>(call.request.body, {"account", "lines", "entries"}, read));
+  return wish ? ask_for_match(&FrontActors::reconciler, std::move(*wish), 201) : Task{};
+}
+
+constexpr std::string_view comparison_schemas = R"json({
+"Comparison": {"type": "object", "additionalProperties": false, "properties": {
+  "account": {"type": "string", "description": "Left out: all that have statements."},
+  "fetch": {"type": "boolean", "description": "First ask the banks for the statements that the accounts' rules want."}}},
+"Compared": {"type": "object", "required": ["reports", "trouble"], "properties": {
+  "reports": {"type": "array", "items": {"$ref": "#/components/schemas/ReconciliationReport"}},
+  "trouble": {"type": ["string", "null"], "description": "What could not be fetched or compared."}}},
+"ProofBalances": {"type": "object", "description": "book_balance + not_in_books - not_at_bank + opening_difference + unexplained = bank_balance, at the end of the day in UTC. A negative amount leaves our account.",
+  "required": ["account", "currency", "date", "book_balance", "not_in_books", "not_at_bank", "opening_difference", "bank_balance", "unexplained", "evidence"], "properties": {
+  "account": {"type": "string"}, "bank": {"type": ["string", "null"]}, "external_id": {"type": ["string", "null"]}, "currency": {"$ref": "#/components/schemas/Currency"}, "date": {"type": "string", "format": "date"},
+  "book_balance": {"$ref": "#/components/schemas/AmountText"}, "not_in_books": {"$ref": "#/components/schemas/AmountText"}, "not_at_bank": {"$ref": "#/components/schemas/AmountText"},
+  "opening_difference": {"$ref": "#/components/schemas/AmountText"}, "bank_balance": {"type": ["string", "null"], "description": "Null: no statement has a balance."},
+  "bank_balance_date": {"type": ["string", "null"]}, "unexplained": {"type": ["string", "null"], "description": "Zero, unless a statement is missing or wrong."},
+  "evidence": {"type": "boolean", "description": "The bank's balance is from a file that was fetched or accepted."}}},
+"ReconciliationReport": {"allOf": [{"$ref": "#/components/schemas/ProofBalances"}, {"type": "object", "required": ["id", "at", "recent_lines", "unmatched_lines", "unmatched_entries", "suggestions", "breaks", "lost"], "properties": {
+  "id": {"type": "integer"}, "at": {"$ref": "#/components/schemas/Time"}, "recent_lines": {"type": "integer", "description": "Of the last 31 days."},
+  "unmatched_lines": {"type": "integer"}, "unmatched_entries": {"type": "integer"}, "suggestions": {"type": "integer"}, "breaks": {"type": "integer"},
+  "lost": {"type": "integer", "description": "Payments with a reference of ours that the books do not have."}}}]},
+"Proof": {"allOf": [{"$ref": "#/components/schemas/ProofBalances"}, {"$ref": "#/components/schemas/BothSides"}]},
+"BothSides": {"type": "object", "required": ["line_count", "entry_count", "lines", "entries"], "properties": {
+  "line_count": {"type": "integer"}, "entry_count": {"type": "integer"},
+  "lines": {"type": "array", "items": {"$ref": "#/components/schemas/ComparedItem"}, "description": "Of the bank: at most 100,000 in a proof, and 20 in a match."},
+  "entries": {"type": "array", "items": {"$ref": "#/components/schemas/ComparedItem"}, "description": "Of our books, with the same limits."}}},
+"ComparedItem": {"type": "object", "required": ["id", "amount", "date"], "properties": {
+  "id": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "date": {"type": "string", "format": "date"},
+  "reference": {"type": ["string", "null"]}, "party": {"type": ["string", "null"]}, "text": {"type": ["string", "null"]},
+  "source": {"type": ["string", "null"], "description": "The id of a line's file, or of an entry's settlement or journal."}}},
+"Match": {"allOf": [{"$ref": "#/components/schemas/BothSides"}, {"type": "object", "required": ["id", "account", "state", "reason", "why", "amount", "currency", "at"], "properties": {
+  "id": {"type": "integer"}, "account": {"type": "string"}, "state": {"enum": ["matched", "suggested", "undone"]},
+  "reason": {"type": "string", "examples": ["reference", "amount_and_party", "file_total", "by_hand"]}, "why": {"type": "string"},
+  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "value_days": {"type": "integer", "description": "From our entry to the bank's value date."},
+  "by": {"type": ["string", "null"], "description": "Who made or undid it."}, "at": {"$ref": "#/components/schemas/Time"}}}]},
+"HandMatch": {"type": "object", "additionalProperties": false, "required": ["account"], "properties": {
+  "account": {"type": "string"}, "lines": {"type": "array", "items": {"type": "integer"}}, "entries": {"type": "array", "items": {"type": "integer"}}}}
+})json";
+
+Route match_decision(std::string_view pattern, std::string_view summary, Task (*read)(Call&)) {
+  return {.method = "POST",
+          .pattern = pattern,
+          .summary = summary,
+          .needs = Scope::operations_write,
+          .control = Control::free,
+          .body = Route::no_body,
+          .answer = "Match",
+          .refusals = {Errc::not_found, Errc::already_resolved},
+          .read = read};
+}
+}  // namespace
+
+Resource reconciliation_resource() {
+  return {
+      .schemas = comparison_schemas,
+      .routes = {
+          {.method = "POST",
+           .pattern = "/api/v1/reconciliations",
+           .summary = "Compare the books with the statements now",
+           .needs = Scope::operations_write,
+           .control = Control::free,
+           .body = "Comparison",
+           .answer = "Compared",
+           .refusals = {Errc::not_found},
+           .read = run_comparison},
+          {.method = "GET",
+           .pattern = "/api/v1/reconciliations",
+           .summary = "The last report of each account, or all reports of one",
+           .needs = Scope::operations_read,
+           .answer = "[ReconciliationReport]",
+           .parameters = {"account"},
+           .read = list_reports},
+          {.method = "GET",
+           .pattern = "/api/v1/accounts/{id}/proof",
+           .summary = "From the book balance to the bank's, with each open item",
+           .needs = Scope::operations_read,
+           .answer = "Proof|text/csv|text/html",
+           .parameters = {"proof_date", "report_format", "lang"},
+           .refusals = {Errc::not_found},
+           .read = show_proof},
+          {.method = "GET",
+           .pattern = "/api/v1/matches",
+           .summary = "Suggestions, or matches, each with its reason",
+           .needs = Scope::operations_read,
+           .answer = "[Match]",
+           .parameters = {"account", "match_state"},
+           .read = list_matches},
+          {.method = "POST",
+           .pattern = "/api/v1/matches",
+           .summary = "Match open lines and entries by hand",
+           .needs = Scope::operations_write,
+           .control = Control::free,
+           .body = "HandMatch",
+           .status = 201,
+           .answer = "Match",
+           .refusals = {Errc::not_found, Errc::already_resolved},
+           .read = match_by_hand},
+          {.method = "GET",
+           .pattern = "/api/v1/matches/{id}",
+           .summary = "One match or suggestion",
+           .needs = Scope::operations_read,
+           .answer = "Match",
+           .refusals = {Errc::not_found},
+           .read = show_match},
+          match_decision("/api/v1/matches/{id}/accept", "Make a match of a suggestion", accept_suggestion),
+          match_decision("/api/v1/matches/{id}/undo", "End a match, or reject a suggestion", undo_match),
+      }};
+}
+
+}  // namespace settled

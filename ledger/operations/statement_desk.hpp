@@ -1,0 +1,46 @@
+// What follows in the ledger from the statement of a bank: a doubt ends, money that came in funds an account,
+// and a difference becomes a break. The reconciler has found each. This checks it against the books as they
+// are now, and leaves out what does not fit any more.
+#pragma once
+#include "ledger/operations/break_desk.hpp"
+#include "messages/differences.hpp"
+
+namespace settled {
+
+class StatementDesk {
+ public:
+  StatementDesk(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
+                Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, BreakDesk& break_desk)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        breaks_(breaks),
+        funds_(funds),
+        steps_(steps),
+        break_desk_(break_desk) {}
+
+  /// `s` is the recorded settlement. Returns it as completed if it was in doubt, otherwise an empty one.
+  SettlementPtr prove(AccountId account, const PaidAtBank& paid, const SettlementPtr& s,
+                      const BreakHistory& past, LedgerBatch& batch);
+  /// False if it needs two people. REQUIRES: its beneficiary has no funding with its reference.
+  bool fund(AccountId account, const IncomingMoney& credit, LedgerBatch& batch);
+  Count report(const ReportDifferences& request, LedgerBatch& batch);
+
+ private:
+  BreakSubject subject_of(AccountId account, const StatementBreak& found) const;
+
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
+  const RecordBook& records_;
+  Breaks& breaks_;
+  const FundsCheck& funds_;
+  SettlementSteps& steps_;
+  BreakDesk& break_desk_;
+};
+
+/// The proposed booking of this break is the compensation of its settlement.
+inline bool ends_by_compensation(std::string_view kind, const BreakSubject& subject) {
+  return kind == difference::returned && subject.difference.book_to;
+}
+
+}  // namespace settled

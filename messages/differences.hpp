@@ -1,0 +1,34 @@
+// What actors/statements/reconciler asks of the ledger after a comparison. Each request is about one account
+// of ours at a bank, and changes nothing when it comes again.
+#pragma once
+#include "domain/reconciliation/differences.hpp"
+#include "messages/local.hpp"
+
+#include <vector>
+
+namespace settled {
+
+/// Lines of evidence show these payments as made. A doubt ends, and a payment that has ended unpaid gets a
+/// break. Sent to actors/intake/intake, which passes it on to the ledger writer. Answered with
+/// ActionAnswered: its parts are the doubts that have ended.
+struct ProveByStatement {
+  AccountId account;
+  std::vector<PaidAtBank> payments;  // each settlement once
+};
+
+/// Funds the accounts that these credits name, as far as the account's rule, screening and the limits of
+/// wallets allow. Answered with Count.
+struct FundByStatement {
+  AccountId account;
+  std::vector<IncomingMoney> credits;
+};
+
+/// Closes the breaks whose difference is gone, and then opens new ones. Answered with Count: how many were
+/// opened.
+struct ReportDifferences {
+  AccountId account;
+  std::vector<BreakId> gone = {};
+  std::vector<StatementBreak> found = {};
+};
+
+}  // namespace settled

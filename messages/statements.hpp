@@ -1,0 +1,153 @@
+// Messages about the statements of banks and their comparison with our books. The API sends changes to
+// actors/statements/reconciler, and questions to storage/statements/pg_statement_reader.
+#pragma once
+#include "domain/access/caller.hpp"
+#include "domain/reconciliation/statement_store.hpp"
+#include "messages/local.hpp"
+
+#include <caf/typed_actor.hpp>
+
+namespace settled {
+
+/// Records a file, and compares its accounts. Refusals: file_refused, unknown_account, currency_mismatch,
+/// not_found, peer_unavailable.
+struct ImportStatement {
+  Caller caller;
+  FileBytes content = {};
+  std::string file_name = {};
+  AccountId account = {};     // for a file that names none
+  std::string mapping = {};   // the name of a record; empty: that of the account's bank, if there is one
+  FileChoices choices = {};   // they replace those of the mapping
+  bool read_by_bank = false;  // the account's bank reads it for us
+};
+
+/// Asks the bank of an account for the statement of a day, and imports it as evidence. The refusals are the
+/// same, and no_rail.
+struct FetchStatement {
+  Caller caller;
+  AccountId account;
+  std::string day;
+};
+
+/// Refusals: not_found, illegal_transition.
+struct WithdrawStatement {
+  Caller caller;
+  StatementFileId id;
+};
+
+struct StatementImported {
+  ImportedFile file = {};
+  bool duplicate = false;  // an earlier request has imported the same bytes
+  std::vector<ReconciliationReport> reports = {};
+  Refusal refusal = {};
+};
+
+/// Compares one account, or all. Refusal: not_found.
+struct Reconcile {
+  Caller caller = {};
+  AccountId account = {};
+  bool fetch = false;  // first asks the banks for the statements that the rules want
+};
+
+struct ReportsFound {
+  std::vector<ReconciliationReport> reports = {};
+  std::int64_t next = 0;
+  Refusal refusal = {};
+  std::string trouble = {};  // what could not be fetched or compared; empty: all could
+};
+
+struct MatchByHand {
+  Caller caller;
+  HandMatch match;
+};
+
+/// Ends a match, or rejects a suggestion. Matching never makes it again.
+struct UndoMatch {
+  Caller caller;
+  std::int64_t id = 0;
+};
+
+struct MatchesFound {
+  std::vector<MatchView> matches = {};
+  std::int64_t next = 0;
+  Refusal refusal = {};
+};
+
+using ReconcilerActor = caf::typed_actor<caf::replies_to<ImportStatement>::with<StatementImported>,
+                                         caf::replies_to<FetchStatement>::with<StatementImported>,
+                                         caf::replies_to<WithdrawStatement>::with<StatementImported>,
+                                         caf::replies_to<Reconcile>::with<ReportsFound>,
+                                         caf::replies_to<MatchByHand>::with<MatchesFound>,
+                                         caf::replies_to<UndoMatch>::with<MatchesFound>>;
+
+// Questions. Lists have the newest first, and an account that is none selects all.
+
+struct ReadStatementFile {
+  StatementFileId id;
+};
+struct ListStatementFiles {
+  AccountId account;
+  Uuid before;
+  int limit = 50;
+};
+struct StatementFilesFound {
+  std::vector<ImportedFile> files = {};
+  Uuid next = {};
+  Refusal refusal = {};
+};
+
+/// In the order of the file.
+struct ReadStatementLines {
+  StatementFileId file;
+  std::int64_t after = 0;
+  int limit = 50;
+};
+struct StatementLinesFound {
+  std::vector<LineView> lines = {};
+  std::int64_t next = 0;
+  Refusal refusal = {};
+};
+
+struct ReadStatementBytes {
+  static constexpr std::size_t bytes_max = 32U << 20U;
+  StatementFileId file;
+  std::optional<std::size_t> offset;  // nothing: the whole file, which is refused if it is larger
+};
+struct StatementBytesFound {
+  std::string bytes = {};
+  Refusal refusal = {};
+};
+
+struct ListMatches {
+  std::int64_t id = 0;  // only this one, in any state
+  AccountId account = {};
+  MatchState state = MatchState::suggested;
+  std::int64_t before = 0;
+  int limit = 50;
+};
+
+struct ReadProof {
+  AccountId account;
+  std::string day;  // empty: the last one that a statement has
+};
+struct ProofFound {
+  Proof proof = {};
+  Refusal refusal = {};
+};
+
+/// The reports of one account, or the newest one of each.
+struct ListReports {
+  AccountId account;
+  std::int64_t before = 0;
+  int limit = 50;
+};
+
+using StatementReaderActor = caf::typed_actor<caf::replies_to<ReadStatementFile>::with<StatementFilesFound>,
+                                              caf::replies_to<ListStatementFiles>::with<StatementFilesFound>,
+                                              caf::replies_to<ReadStatementLines>::with<StatementLinesFound>,
+                                              caf::replies_to<ReadStatementBytes>::with<StatementBytesFound>,
+                                              caf::replies_to<ListMatches>::with<MatchesFound>,
+                                              caf::replies_to<ReadProof>::with<ProofFound>,
+                                              caf::replies_to<ListReports>::with<ReportsFound>>;
+
+}  // namespace settled

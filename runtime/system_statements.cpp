@@ -1,0 +1,91 @@
+// The statements of banks: where they are kept, and the actors that import, compare and show them.
+#include "actors/statements/reconciler.hpp"
+#include "connectors/s3/s3_store.hpp"
+#include "domain/bank.hpp"
+#include "runtime/system_impl.hpp"
+#include "security/digest.hpp"
+#include "storage/statements/pg_statement_reader.hpp"
+#include "storage/statements/pg_statement_store.hpp"
+#include "telemetry/log.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// The metrics are by bank, and a bank may keep several accounts of ours. Only the reconciler's thread uses
+/// it.
+class UnmatchedLines {
+ public:
+  explicit UnmatchedLines(Metrics& metrics) : metrics_(metrics) {}
+
+  void take(const Account& account, const ReconciliationReport* report) {
+    auto& of_bank = accounts_[account.bank];
+    of_bank[account.id] = report ? Counts{report->unmatched_lines, report->lines} : Counts{};
+    Counts sum;
+    for (const auto& [id, one] : of_bank) sum = {sum.unmatched + one.unmatched, sum.all + one.all};
+    metrics_.unmatched_lines(account.bank, static_cast<std::size_t>(sum.unmatched),
+                             static_cast<double>(sum.unmatched) /
+                                 static_cast<double>(std::max({sum.all, sum.unmatched, std::int64_t{1}})));
+  }
+
+ private:
+  struct Counts {
+    std::int64_t unmatched = 0, all = 0;
+  };
+  Metrics& metrics_;
+  std::map<std::string, std::map<AccountId, Counts>> accounts_;
+};
+
+std::shared_ptr<ObjectStore> object_store_of(const StatementsConfig& c) {
+  if (c.s3_url.empty()) return nullptr;
+  return make_s3_store({.url = c.s3_url,
+                        .region = c.s3_region,
+                        .access_key = c.s3_access_key,
+                        .secret_key = c.s3_secret_key,
+                        .ca_file = c.s3_ca_file,
+                        .retain = std::chrono::days(c.s3_retain_days)});
+}
+}  // namespace
+
+void System::Impl::start_statements() {
+  const auto objects = object_store_of(config.statements);
+  const auto source_for = [this](const std::string& bank) -> NamedSource {
+    const auto serves = [&](const std::string& one) { return one == "*" || one_bank(one, bank); };
+    for (const Rail& rail : rails)
+      if (rail.connector && rail.connector->statements() && std::ranges::any_of(rail.rule.banks, serves))
+        return {rail.rule.connector, rail.connector->statements()};
+    return {};
+  };
+  const ReconcilerSettings settings{
+      .open_store = [url = database_url, whose = owner] { return open_pg_statement_store(url, whose); },
+      .objects = objects,
+      .source_for = source_for,
+      .records = [this] { return records.get(); },
+      .digest = sha256_of_file,
+      .clock = clock,
+      .ids = system_ids(),
+      .ledger = ledger,
+      .intake = intake_actor,
+      .keep_going = [this] { return !ending.load(); },
+      .on_compared =
+          [this, unmatched = std::make_shared<UnmatchedLines>(metrics)](
+              const Account& account, const ReconciliationReport* report, std::size_t new_breaks) {
+            unmatched->take(account, report);
+            metrics.reconciliation_discrepancy(new_breaks);
+          },
+      .on_trouble =
+          [](const std::string& why) {
+            log_warning("reconciliation_failed", {{"why", why}});
+          }};
+  reconciler_actor = caf::actor_cast<ReconcilerActor>(
+      supervised(ActorKind::reconciler, [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(reconciler, settings));
+      }));
+  statement_reader = caf::actor_cast<StatementReaderActor>(supervised(
+      ActorKind::reader,
+      [url = database_url, objects](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_statement_reader, url, objects));
+      },
+      "statement_reader"));
+}
+}  // namespace settled

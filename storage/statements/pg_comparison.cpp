@@ -1,0 +1,354 @@
+// One comparison of an account: reads what is open or new, has it matched, and records the result.
+#include "storage/pg/pg_copy.hpp"
+#include "storage/statements/pg_matches.hpp"
+#include "telemetry/failpoint.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <limits>
+#include <unordered_map>
+
+namespace settled {
+namespace {
+class Comparison {
+ public:
+  Comparison(StatementWork& work, const Account& account, const ReconciliationRule& rule)
+      : work_(work), account_(account), id_(to_string(account.id.uuid)), rule_(rule) {
+    in_.tolerance_days = rule.tolerance_days;
+    in_.due_days = rule.due_days;
+  }
+
+  std::optional<Leftovers> run() {
+    if (!find_range()) return forget_account();
+    read_lines();
+    read_entries();
+    for (const auto& row : work_.run("select lines[1], entries[1] from reconciliation_matches where "
+                                     "account_id = $1 and state = 'undone'",
+                                     id_))
+      in_.barred.emplace(number_in(row[0]), number_in(row[1]));
+
+    const Matching matching = match_items(in_);
+    in_.lines.keys = in_.entries.keys = {};
+    write_matches(matching);
+    write_open(true, in_.lines.items, matching.lines, open_lines_);
+    write_open(false, in_.entries.items, matching.entries, open_entries_);
+    work_.run("update bank_statements set stage = 'compared' where account_id = $1 and stage = 'new'", id_);
+    failpoint("in_statement_matching");
+
+    Leftovers left = leftovers(matching, match_hub_lines(work_, account_.id));
+    describe_leftovers(work_, account_, rule_, left);
+    return left;
+  }
+
+ private:
+  using Ids = std::vector<std::int64_t>;
+
+  /// Moves the range of the entries that are compared. False: no statement counts.
+  bool find_range() {
+    const auto first = work_.run(fmt::format(R"(
+            select {}, version_before($1, first_day - $2::int),
+                   (select {} from bank_statements where account_id = $1 and stage <> 'apart' and final),
+                   (select version from accounts where id = $1)
+            from bank_statements where account_id = $1 and stage <> 'apart'
+            order by first_day limit 1)",
+                                             day_number("first_day"), day_number("max(last_day)")),
+                                 id_, rule_.tolerance_days);
+    if (first.empty()) return false;
+    const auto row = first[0];
+    in_.first_day = row[0].as<DayNumber>();
+    in_.last_day = row[2].as<DayNumber>(0);
+    const auto opening = first_opening();
+    first_version_ = known_first_ = known_last_ = number_in(row[1]);
+    last_version_ = number_in(row[3]);
+
+    const auto known =
+        work_.run("select first_version, last_version, (first_day, opening) is distinct from (" +
+                      date_of("$2") + ", $3::bigint) from reconciled_accounts where account_id = $1",
+                  id_, in_.first_day, opening);
+    if (!known.empty()) {
+      known_first_ = number_in(known[0][0]);
+      known_last_ = number_in(known[0][1]);
+      first_version_ = std::min(first_version_, known_first_);
+      if (known[0][2].as<bool>())  // another statement is the first one now
+        work_.run(reopening("delete from reconciliation_matches", "account_id = $1 and reason = 'opening'"),
+                  id_);
+    }
+    work_.run("insert into reconciled_accounts values ($1, " + date_of("$2") +
+                  ", $3, $4, $5) on conflict (account_id) do update set (first_day, opening, first_version, "
+                  "last_version) = (excluded.first_day, $3, $4, $5)",
+              id_, in_.first_day, opening, first_version_, last_version_);
+    if (opening) in_.opening_gap = *opening - books_before();
+    return true;
+  }
+
+  /// The bank's balance before the first line: what the first final statement opens with, less the lines of
+  /// reports and advices from before it. Of several on one day, the first is the one that follows no other.
+  std::optional<std::int64_t> first_opening() {
+    const auto first = work_.run(fmt::format(R"(
+        with candidates as not materialized (
+          select * from bank_statements where account_id = $1 and stage <> 'apart' and final and opening is not null)
+        select {}, first_day from candidates s where first_day = (select min(first_day) from candidates)
+        order by exists (select from candidates t where t.last_day = s.first_day and t.closing = s.opening
+                                                    and t.opening <> t.closing), id limit 1)",
+                                             bounded("opening * scale")),
+                                 id_);
+    if (first.empty()) return std::nullopt;
+    constexpr const char* earlier_lines = R"(
+        select l.id from bank_statements s join bank_statement_lines l on l.id between s.first_line and s.last_line
+        where s.account_id = $1 and s.stage <> 'apart' and s.first_day < $2::date
+          and not exists (select from bank_statement_repeats r where r.line = l.id))";
+    const std::string day = first[0][1].c_str();
+    if (day == day_text(in_.first_day)) return number_in(first[0][0]);
+    const auto earlier = work_.one(fmt::format("select {} {} where v.day < $2::date", bounded("sum(v.minor)"),
+                                               best_lines_of(earlier_lines)),
+                                   id_, day);
+    return number_in(first[0][0]) - number_in(earlier[0]);
+  }
+
+  /// What our books have that the first opening balance includes.
+  std::int64_t books_before() {
+    return number_in(work_.one(R"(
+        select coalesce((select balance_after from ledger_entries where account_id = $1 and version = $2), 0)
+             + coalesce((select sum(amount) from reconciliation_matches
+                         where account_id = $1 and reason = 'opening' and state = 'matched'), 0))",
+                               id_, first_version_)[0]);
+  }
+
+  /// After all its statements were withdrawn.
+  std::optional<Leftovers> forget_account() {
+    if (work_.run("delete from reconciled_accounts where account_id = $1", id_).affected_rows() == 0)
+      return std::nullopt;
+    work_.run("delete from reconciliation_open_items where account_id = $1", id_);
+    work_.run("delete from reconciliation_matches where account_id = $1", id_);
+    return Leftovers{};
+  }
+
+  std::string open_ids(bool lines) const {
+    return fmt::format("select id from reconciliation_open_items where account_id = '{}' and is_line = {}",
+                       id_, lines);
+  }
+
+  Ids read_open(bool lines) {
+    Ids ids;
+    copy_out(work_.handle(), open_ids(lines) + " order by id",
+             [&](std::span<const PgText> row) { ids.push_back(integer_from<std::int64_t>(row[0])); });
+    return ids;
+  }
+
+  void read_lines() {
+    open_lines_ = read_open(true);
+    const auto fresh = work_.run(
+        "select first_line, last_line from bank_statements where account_id = $1 and stage = 'new' order by "
+        "id",
+        id_);
+    const auto columns = "v.minor, v.party, " + day_number("v.day") +
+                         ", v.ours, v.described, v.takes_back, v.charge, v.keys, v.evidence";
+    auto count = open_lines_.size();
+    for (const auto& row : fresh)
+      count += static_cast<std::size_t>(number_in(row[1]) - number_in(row[0]) + 1);
+    in_.lines.items.reserve(count);
+    in_.lines.keys.reserve(count);
+
+    std::int64_t from = 0;
+    const auto read_open_before = [&](std::int64_t end) {
+      const auto next = std::lower_bound(open_lines_.begin(), open_lines_.end(), from);
+      if (next != open_lines_.end() && *next < end)
+        add_lines(fmt::format("select i.id, {} {} where i.id >= {} and i.id < {} order by i.id", columns,
+                              best_lines_of(open_ids(true)), from, end));
+      from = end;
+    };
+    for (const auto& row : fresh) {
+      read_open_before(number_in(row[0]));
+      add_lines(fmt::format(R"(select v.id, {} from {} v where v.id between {} and {} and v.minor is not null
+                                 and not exists (select from bank_statement_repeats r where r.line = v.id) order by v.id)",
+                            columns, lines_sql, number_in(row[0]), number_in(row[1])));
+    }
+    read_open_before(std::numeric_limits<std::int64_t>::max());
+  }
+
+  void add_lines(const std::string& query) {
+    copy_out(work_.handle(), query, [this](std::span<const PgText> row) {
+      in_.lines.add_line({.id = integer_from<std::int64_t>(row[0]),
+                          .amount = integer_from<std::int64_t>(row[1]),
+                          .party = static_cast<PartyKey>(integer_from<std::int64_t>(row[2])),
+                          .day = integer_from<DayNumber>(row[3]),
+                          .ours = row[4] == "t",
+                          .described = row[5] == "t",
+                          .reversal = row[6] == "t",
+                          .charge = row[7] == "t",
+                          .evidence = row[9] == "t"},
+                         row[8].value_or(""));
+    });
+  }
+
+  void read_entries() {
+    open_entries_ = read_open(false);
+    const auto count = open_entries_.size() +
+                       static_cast<std::size_t>(known_first_ - first_version_ + last_version_ - known_last_);
+    in_.entries.items.reserve(count);
+    in_.entries.keys.reserve(3 * count);
+    // In portions, so that the database looks each journal up, and never reads all of them.
+    const auto add_range = [this](std::int64_t after, std::int64_t last) {
+      constexpr std::int64_t portion = 20'000;
+      for (; after < last; after += portion)
+        add_entries(fmt::format("version > {} and version <= {}", after, std::min(last, after + portion)));
+    };
+    add_range(first_version_, known_first_);
+    if (!open_entries_.empty()) add_entries("version in (" + open_ids(false) + ')');
+    add_range(known_last_, last_version_);
+    for (const auto& [entry, settlement] : adjustments_)
+      for (const auto& row : work_.run("select reference from settlement_transactions where id = $1",
+                                       to_string(settlement.uuid)))
+        in_.entries.add_reference(entry, row[0].c_str());
+  }
+
+  void add_entries(const std::string& which) {
+    const auto query = fmt::format(
+        "select version, amount, {}, bank, phone, job, funding, booked_for, reference, bank_reference "
+        "from {} v where account_id = '{}' and {} order by version",
+        day_number("day"), entries_sql, id_, which);
+    copy_out(work_.handle(), query, [this](std::span<const PgText> row) {
+      OpenItem entry{.id = integer_from<std::int64_t>(row[0]),
+                     .amount = integer_from<std::int64_t>(row[1]),
+                     .party = party_key(row[3].value_or(""), row[4].value_or("")),
+                     .day = integer_from<DayNumber>(row[2]),
+                     .funding = row[6] == "t"};
+      if (const auto job = row[5])
+        entry.file = files_.try_emplace(std::string(*job), files_.size() + 1).first->second;
+      if (const auto key = row[7]) note_booking(*key, entry);
+      in_.entries.add_entry(entry, {row[8].value_or(""), row[9].value_or("")});
+    });
+  }
+
+  /// The key of a journal that the ledger has made names an item, or ends with a settlement.
+  void note_booking(std::string_view key, OpenItem& entry) {
+    const auto place = static_cast<std::uint32_t>(in_.entries.items.size());
+    if (const auto item = ItemName::from(key)) {
+      in_.bookings.emplace_back(place, *item);
+      entry.funding = item->of == ItemName::Of::opening;
+    } else if (const auto settlement = SettlementId::from(key.substr(key.rfind(' ') + 1))) {
+      adjustments_.emplace_back(place, *settlement);
+    }
+  }
+
+  static std::string ids_text(const std::vector<OpenItem>& items, ItemGroups::Places places) {
+    Ids ids;
+    for (const std::uint32_t place : places) ids.push_back(items[place].id);
+    std::sort(ids.begin(), ids.end());
+    return array_text(ids);
+  }
+
+  std::int64_t sum_of(const OpenItems& side, ItemGroups::Places places) const {
+    std::int64_t sum = 0;
+    for (const std::uint32_t place : places)
+      if (const auto more = checked_add(sum, side.items[place].amount)) sum = *more;
+    return sum;
+  }
+
+  void write_match(CopyIn& rows, const ItemGroups::Group& group, MatchState state) const {
+    auto first = std::numeric_limits<DayNumber>::max(), last = std::numeric_limits<DayNumber>::min();
+    for (const auto& [side, places] : {std::pair(&in_.lines, group.lines), {&in_.entries, group.entries}})
+      for (const std::uint32_t place : places) {
+        first = std::min(first, side->items[place].day);
+        last = std::max(last, side->items[place].day);
+      }
+    rows.text(id_).number(sum_of(in_.entries, group.entries)).text(day_text(first)).text(day_text(last));
+    rows.text(to_string(state)).text(to_string(group.reason));
+    rows.text(ids_text(in_.lines.items, group.lines))
+        .text(ids_text(in_.entries.items, group.entries))
+        .end_row();
+  }
+
+  /// A suggestion that still holds keeps its id.
+  void write_matches(const Matching& matching) {
+    std::unordered_map<std::string, std::int64_t> suggested;
+    for (const auto& row : work_.run("select lines::text || entries::text, id from reconciliation_matches "
+                                     "where account_id = $1 and state = 'suggested'",
+                                     id_))
+      suggested.emplace(row[0].c_str(), number_in(row[1]));
+    CopyIn rows(
+        work_.handle(),
+        "reconciliation_matches(account_id, amount, first_day, last_day, state, reason, lines, entries)");
+    for (std::size_t n = 0; n < matching.matches.size(); ++n)
+      write_match(rows, matching.matches[n], MatchState::matched);
+    for (std::size_t n = 0; n < matching.suggestions.size(); ++n) {
+      const auto group = matching.suggestions[n];
+      if (suggested.erase(ids_text(in_.lines.items, group.lines) +
+                          ids_text(in_.entries.items, group.entries)) == 0)
+        write_match(rows, group, MatchState::suggested);
+    }
+    rows.flush();
+    Ids outdated;
+    for (const auto& [items, id] : suggested) outdated.push_back(id);
+    work_.run("delete from reconciliation_matches where id = any($1::bigint[])", array_text(outdated));
+  }
+
+  void write_open(bool lines, const std::vector<OpenItem>& items, const std::vector<ItemStanding>& standings,
+                  const Ids& open_before) {
+    Ids matched;
+    CopyIn rows(work_.handle(), "reconciliation_open_items(account_id, is_line, id)");
+    for (std::size_t place = 0; place < items.size(); ++place) {
+      const bool was_open = std::binary_search(open_before.begin(), open_before.end(), items[place].id);
+      const bool is_open = standings[place] != ItemStanding::matched;
+      if (was_open && !is_open) matched.push_back(items[place].id);
+      if (is_open && !was_open) rows.text(id_).text(lines ? "t" : "f").number(items[place].id).end_row();
+    }
+    rows.flush();
+    work_.run(
+        "delete from reconciliation_open_items where account_id = $1 and is_line = $2 "
+        "and id in (select unnest($3::bigint[]))",
+        id_, lines, array_text(matched));
+  }
+
+  Leftovers leftovers(const Matching& matching, const Ids& of_the_hub) const {
+    std::unordered_map<std::uint32_t, std::int64_t> differences;  // by the first line
+    for (std::size_t n = 0; n < matching.differences.size(); ++n) {
+      const auto group = matching.differences[n];
+      differences.emplace(group.lines.front(),
+                          sum_of(in_.lines, group.lines) - sum_of(in_.entries, group.entries));
+    }
+    Leftovers left{.items = {}, .first_day = in_.first_day};
+    for (std::uint32_t place = 0; place < matching.lines.size() && left.items.size() < Leftovers::items_max;
+         ++place) {
+      const OpenItem& line = in_.lines.items[place];
+      const auto standing = matching.lines[place];
+      const auto differs = differences.find(place);
+      if ((standing > ItemStanding::parted && differs == differences.end()) ||
+          std::binary_search(of_the_hub.begin(), of_the_hub.end(), line.id))
+        continue;
+      left.items.push_back({.name = {ItemName::Of::line, line.id},
+                            .amount = differs == differences.end() ? line.amount : differs->second,
+                            .day = line.day,
+                            .standing = standing});
+    }
+    const auto most = left.items.size() + Leftovers::items_max;
+    for (std::size_t place = 0; place < matching.entries.size() && left.items.size() < most; ++place)
+      if (const OpenItem& entry = in_.entries.items[place];
+          matching.entries[place] == ItemStanding::alone && entry.day >= in_.first_day && in_.overdue(entry))
+        left.items.push_back(
+            {.name = {ItemName::Of::entry, entry.id}, .amount = -entry.amount, .day = entry.day});
+    if (matching.opening_difference != 0)
+      left.items.push_back(
+          {.name = {ItemName::Of::opening, 0}, .amount = matching.opening_difference, .day = in_.first_day});
+    return left;
+  }
+
+  StatementWork& work_;
+  const Account& account_;
+  const std::string id_;
+  const ReconciliationRule& rule_;
+  MatchInput in_;
+  // Versions of the account: the range that is compared now, and the one that was before.
+  std::int64_t first_version_ = 0, last_version_ = 0, known_first_ = 0, known_last_ = 0;
+  Ids open_lines_, open_entries_;                         // before this comparison
+  std::unordered_map<std::string, std::uint32_t> files_;  // by job
+  std::vector<std::pair<std::uint32_t, SettlementId>> adjustments_;
+};
+}  // namespace
+
+std::optional<Leftovers> compare_account(StatementWork& work, const Account& account,
+                                         const ReconciliationRule& rule) {
+  return Comparison(work, account, rule).run();
+}
+}  // namespace settled

@@ -1,0 +1,69 @@
+// What the files of this folder share: the two sides of a comparison as SQL, and how their values are read.
+#pragma once
+#include "domain/reconciliation/statement_store.hpp"
+#include "storage/pg/pg_columns.hpp"
+#include "storage/pg/pg_connect.hpp"
+
+#include <pqxx/pqxx>
+
+#include <string>
+
+namespace settled {
+
+/// One transaction, which sees one state of the database.
+class StatementWork {
+ public:
+  explicit StatementWork(PgConnection& db) : tx_(db), handle_(db.handle()) {}
+
+  template <class... Values>
+  pqxx::result run(const std::string& sql, const Values&... values) {
+    return tx_.exec_params(sql, values...);
+  }
+  template <class... Values>
+  pqxx::row one(const std::string& sql, const Values&... values) {
+    return tx_.exec_params1(sql, values...);
+  }
+  void commit() { tx_.commit(); }
+  pg_conn* handle() const { return handle_; }
+
+ private:
+  pqxx::transaction<pqxx::repeatable_read> tx_;
+  pg_conn* handle_;
+};
+
+/// A session for long transactions, which uses one core.
+std::unique_ptr<PgConnection> connect_for_statements(const std::string& database_url);
+
+/// Subqueries. The lines of all statements, with `day`, `evidence` and the columns of their statement.
+extern const std::string lines_sql;
+/// The entries of all accounts, with `day` and what their journal says.
+extern const std::string entries_sql;
+/// "from …": each line `i.id` of the query `ids` as `v`, with the facts of the statement that speaks for it.
+std::string best_lines_of(const std::string& ids);
+
+/// A sum that fits into our numbers, whatever a file says. Null becomes 0.
+std::string bounded(const std::string& sum);
+/// The DayNumber of a date, and the date of a parameter that is one.
+std::string day_number(const std::string& date);
+std::string date_of(const std::string& day);
+
+inline std::int64_t number_in(const pqxx::field& field) { return integer_from<std::int64_t>(text_of(field)); }
+inline Uuid uuid_in(const pqxx::field& field) { return uuid_from(field.c_str()).value_or(Uuid{}); }
+/// "{1,2,3}", and back.
+std::string array_text(std::span<const std::int64_t> numbers);
+std::vector<std::int64_t> numbers_in(const pqxx::field& array);
+
+/// Nothing: we have no such account at a bank.
+std::optional<Account> read_our_account(StatementWork& work, AccountId id);
+
+/// The rows of a query for `ids`, for people. `ids` has the account as $1, and may use $2.
+std::vector<ItemView> view_lines(StatementWork& work, const Account& account, const std::string& ids,
+                                 const std::string& second, const std::string& where = "true");
+std::vector<ItemView> view_entries(StatementWork& work, const Account& account, const std::string& ids,
+                                   const std::string& second, const std::string& where = "true");
+
+/// Ends the matches that `which` selects among those in the state matched: their items are open again.
+/// `change` is "delete from reconciliation_matches", or an update of it.
+std::string reopening(const std::string& change, const std::string& which);
+
+}  // namespace settled

@@ -1,0 +1,26 @@
+// STATEMENT READER: answers questions about statements, matches and proofs.
+//
+// Spawned by   runtime/, detached, because it blocks on the database. It does not wait behind an import.
+// Remembers    its connection.
+// On failure   answers the question with an error and goes on.
+#pragma once
+#include "messages/statements.hpp"
+
+#include <caf/typed_event_based_actor.hpp>
+
+namespace settled {
+
+class PgConnection;
+
+struct PgStatementReaderState {
+  std::string database_url;
+  std::shared_ptr<ObjectStore> objects;  // null: none is configured
+  std::shared_ptr<PgConnection> db;
+  static inline const char* name = "statement_reader";
+};
+
+StatementReaderActor::behavior_type pg_statement_reader(
+    StatementReaderActor::stateful_pointer<PgStatementReaderState> self, std::string database_url,
+    std::shared_ptr<ObjectStore> objects);
+
+}  // namespace settled

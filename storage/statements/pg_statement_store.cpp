@@ -1,0 +1,129 @@
+#include "storage/statements/pg_statement_store.hpp"
+
+#include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_files.hpp"
+#include "storage/statements/pg_matches.hpp"
+#include "text/encoding/hex.hpp"
+
+namespace settled {
+namespace {
+class PgStatementStore final : public StatementStore {
+ public:
+  PgStatementStore(const std::string& database_url, std::string owner)
+      : db_(connect_for_statements(database_url)), owner_(std::move(owner)) {}
+
+  std::vector<Account> our_accounts() override {
+    std::vector<Account> accounts;
+    const auto of_kind = "select " + account_columns + " from accounts where kind = ";
+    for (const auto& row : begin()->run(of_kind + "'nostro' union all " + of_kind + "'treasury' order by id"))
+      accounts.push_back(account_from_row(row));
+    return accounts;
+  }
+
+  std::vector<AccountId> accounts_with_statements() override {
+    std::vector<AccountId> accounts;
+    for (const auto& row : begin()->run("select account_id from reconciled_accounts union "
+                                        "select account_id from bank_statements where stage = 'new'"))
+      accounts.push_back({uuid_in(row[0])});
+    return accounts;
+  }
+
+  std::optional<ImportedFile> file_with(const Digest& hash, bool fetched) override {
+    const auto work = begin();
+    const auto found =
+        read_files(*work,
+                   std::string("f.file_hash = decode($1, 'hex') and f.standing <> 'withdrawn'") +
+                       (fetched ? " and f.fetched_from <> ''" : ""),
+                   hex_of(hash));
+    return found.empty() ? std::nullopt : read_file(*work, found.front().id);
+  }
+
+  std::optional<ImportedFile> file(StatementFileId id) override { return read_file(*begin(), id); }
+
+  std::unique_ptr<StatementWriter> begin_file(StatementFileId id) override {
+    return begin_statement_file(begin(), id);
+  }
+
+  std::optional<Refusal> withdraw(StatementFileId id) override {
+    return committed([&](StatementWork& work) { return withdraw_file(work, id); });
+  }
+
+  std::optional<DayNumber> last_fetched(AccountId account) override {
+    // A statement that was fetched during its day is not the whole of it.
+    const auto rows = begin()->run("select " + day_number("s.last_day") + R"(
+        from bank_statements s join bank_statements_raw f on f.id = s.file_id
+        where s.account_id = $1 and f.fetched_from <> '' and f.imported_at::date > s.last_day
+        order by s.last_day desc limit 1)",
+                                   to_string(account.uuid));
+    return rows.empty() ? std::nullopt : std::optional(rows[0][0].as<DayNumber>());
+  }
+
+  void take_evidence() override {
+    const auto work = begin();
+    take_accepted_files(*work);
+    find_hub_evidence(*work);
+    work->commit();
+  }
+
+  std::optional<Leftovers> match(const Account& account, const ReconciliationRule& rule) override {
+    return committed([&](StatementWork& work) { return compare_account(work, account, rule); });
+  }
+
+  Result<MatchView> match_by_hand(const HandMatch& wish, const std::string& by) override {
+    const auto work = begin();
+    auto made = make_match(*work, wish, by);
+    if (made) work->commit();
+    return made;
+  }
+
+  Result<MatchView> undo(std::int64_t match, const std::string& by) override {
+    return committed([&](StatementWork& work) { return undo_match(work, match, by); });
+  }
+
+  std::vector<KnownBreak> breaks_of(AccountId account) override {
+    std::vector<KnownBreak> breaks;
+    // What people have closed matters as long as its item is open.
+    for (const auto& row : begin()->run(R"(
+           select id, kind, item, posting, book_to, state = 'open' from breaks b
+           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and (item like 'opening %' or exists (
+             select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
+               and o.id = split_part(item, ' ', 2)::bigint))))",
+                                        to_string(account.uuid)))
+      breaks.push_back({.id = {uuid_in(row[0])},
+                        .kind = row[1].c_str(),
+                        .item = ItemName::from(row[2].c_str()).value(),
+                        .posting = number_in(row[3]),
+                        .book_to = {uuid_in(row[4])},
+                        .open = row[5].as<bool>()});
+    return breaks;
+  }
+
+  std::optional<ReconciliationReport> report(AccountId account, std::int64_t lost) override {
+    return committed([&](StatementWork& work) { return write_report(work, account, lost); });
+  }
+
+ private:
+  std::unique_ptr<StatementWork> begin() {
+    auto work = std::make_unique<StatementWork>(*db_);
+    if (!owner_.empty() && work->run("select from ledger_writers where owner = $1", owner_).empty())
+      throw std::runtime_error("another settled process owns the ledger");
+    return work;
+  }
+
+  template <class Do>
+  std::invoke_result_t<Do, StatementWork&> committed(Do done) {
+    const auto work = begin();
+    auto result = done(*work);
+    work->commit();
+    return result;
+  }
+
+  const std::unique_ptr<PgConnection> db_;
+  const std::string owner_;
+};
+}  // namespace
+
+std::unique_ptr<StatementStore> open_pg_statement_store(const std::string& database_url, std::string owner) {
+  return std::make_unique<PgStatementStore>(database_url, std::move(owner));
+}
+}  // namespace settled

@@ -1,0 +1,49 @@
+# shellcheck shell=bash
+# Statements in a bucket with object lock, against MinIO.
+# needs: build/tools/minio/bin/minio
+
+s3() { # path, then options for curl; prints the status
+  curl -s -o answer -w '%{http_code}' --aws-sigv4 aws:amz:us-east-1:s3 -u testkey:testsecret1 \
+    -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "${@:2}" "$s3_url/$1"
+}
+
+start_with_bucket() { # options for making it
+  s3_url=http://127.0.0.1:$(free_port)
+  MINIO_UPDATE=off MINIO_BROWSER=off MINIO_CALLHOME_ENABLE=off MINIO_ROOT_USER=testkey MINIO_ROOT_PASSWORD=testsecret1 \
+    "$SETTLED_SOURCE/build/tools/minio/bin/minio" server --address "${s3_url#http://}" --certs-dir certs objects >minio.log 2>&1 &
+  children+=("$!")
+  eventually curl -sf "$s3_url/minio/health/cluster"
+  [[ $(s3 audit -X PUT "$@") == 200 ]]
+  SETTLED_STATEMENTS_S3_URL=$s3_url/audit SETTLED_STATEMENTS_S3_ACCESS_KEY=testkey \
+    S3_SECRET=testsecret1 SETTLED_STATEMENTS_S3_SECRET_KEY=env:S3_SECRET start_development
+  settlectl account open --kind nostro --bank DAKRSNDA --currency XOF --external-id SBX-DAKRSNDA-XOF >said
+  curl -sf "$(member 'it["sandbox"]' <settled-dev/endpoint.json)/sandbox/statements?account=SBX-DAKRSNDA-XOF&faults=charge" >day.sta
+}
+
+test_a_file_in_the_bucket_cannot_be_deleted_or_replaced() {
+  start_with_bucket -H 'x-amz-bucket-object-lock-enabled: true'
+  settlectl statement import day.sta --json >report.json
+  local id object version
+  id=$(member 'it["id"]' <report.json)
+  object=$(member 'it["object"]' <report.json)
+  object=${object#"$s3_url/"}
+  [[ $object == *$(sha256sum day.sta | cut -c 1-64)* ]]
+  [[ $(s3 "$object" -I) == 200 ]]
+  version=$(tr -d '\r' <answer | sed -n 's/^x-amz-version-id: //Ip')
+  [[ $(s3 "$object?versionId=$version" -X DELETE) == 400 ]]
+  [[ $(s3 "$object" -X PUT -d forged) == 200 ]]
+  settlectl statement file "$id" | cmp - day.sta
+
+  # After it was withdrawn, the name in the bucket has the forged version.
+  ends_with 0 settlectl statement withdraw "$id"
+  settlectl statement import day.sta --json >report.json
+  settlectl statement file "$(member 'it["id"]' <report.json)" | cmp - day.sta
+}
+
+test_a_bucket_without_a_lock_imports_nothing() {
+  start_with_bucket
+  ends_with 75 settlectl statement import day.sta
+  said 'nothing was imported' 'object lock'
+  ends_with 0 settlectl statement list
+  said 'No statement yet'
+}
