@@ -53,6 +53,12 @@ export type WayTerms = Shown<"WayTerms">;
 /** Why a payment took its way. */
 export type WayChoice = Shown<"Routing">["choices"][number];
 export type DailyReport = Shown<"DailyReport">;
+export type StatementFile = Shown<"StatementFile", "duplicate" | "reports">;
+/** The state of an account of ours after its last comparison with the bank's statements. */
+export type Comparison = Shown<"ReconciliationReport">;
+export type Proof = Shown<"Proof">;
+export type Match = Shown<"Match">;
+export type ComparedItem = Shown<"ComparedItem">;
 export type TimelineEvent = Shown<"Event">;
 export type Session = Shown<"SignedIn">;
 export interface Page<T> {

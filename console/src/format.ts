@@ -22,6 +22,9 @@ export function add(a: string, b: string): string {
   return fromMinor(minor(a) + minor(b), places);
 }
 
+export const negated = (amount: string): string => (amount.startsWith("-") ? amount.slice(1) : `-${amount}`);
+export const isZero = (amount: string): boolean => !/[1-9]/.test(amount);
+
 function fromMinor(minor: bigint, places: number): string {
   if (places === 0) return String(minor);
   const digits = String(minor < 0n ? -minor : minor).padStart(places + 1, "0");
@@ -51,8 +54,8 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const locale = lang.value === "fr" ? "fr-FR" : "en-GB";
   const key = locale + JSON.stringify(options);
-  let found = formats.get(key);
-  if (!found) formats.set(key, (found = new Intl.DateTimeFormat(locale, { hourCycle: "h23", ...options })));
+  const found = formats.get(key) ?? new Intl.DateTimeFormat(locale, { hourCycle: "h23", ...options });
+  formats.set(key, found);
   return found;
 }
 
@@ -69,9 +72,10 @@ export function at(when: string | number | null | undefined, seconds = false): s
 }
 export const clockTime = (when: number): string => format({ ...time, second: "2-digit" }).format(when);
 export const zone = (): string =>
-  format({ timeZoneName: "short" }).formatToParts(new Date()).find((part) => part.type === "timeZoneName")?.value ?? "";
-export const longDay = (when: number): string =>
-  format({ weekday: "long", day: "numeric", month: "long" }).format(when);
+  format({ timeZoneName: "short" })
+    .formatToParts(new Date())
+    .find((part) => part.type === "timeZoneName")?.value ?? "";
+export const longDay = (when: number): string => format({ weekday: "long", day: "numeric", month: "long" }).format(when);
 /** For a chart's axis. */
 export const axisTime = (when: number): string => format(time).format(when);
 

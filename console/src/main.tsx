@@ -21,18 +21,31 @@ import { useProposals } from "./views/proposal";
 import { Review } from "./views/review";
 import { Shift } from "./views/shift";
 import { Signatures } from "./views/signatures";
+import { Statements } from "./views/statements/statements";
 import { Waiting } from "./views/waiting";
 import { Wallets } from "./views/wallets";
 
 const views = {
-  banks: Banks, doubt: Doubt, waiting: Waiting, payments: Payments, find: Find,
-  signatures: Signatures, failed: Failed, breaks: Breaks, books: Books, shift: Shift, wallets: Wallets,
-  files: Files, hub: Hub, review: Review,
+  banks: Banks,
+  doubt: Doubt,
+  waiting: Waiting,
+  payments: Payments,
+  find: Find,
+  signatures: Signatures,
+  failed: Failed,
+  breaks: Breaks,
+  books: Books,
+  shift: Shift,
+  wallets: Wallets,
+  files: Files,
+  hub: Hub,
+  review: Review,
+  statements: Statements,
 };
 type View = keyof typeof views;
 const names = Object.keys(views) as View[];
 /** The key of each view, in the same order. */
-const letters = "1234567890wfhr";
+const letters = "1234567890wfhrs";
 
 function Strip() {
   const all = banks.value;
@@ -124,9 +137,14 @@ function Views() {
   const breaks = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 60, ["break."]);
   const held = useAsked<Page<unknown>>("/api/v1/held?limit=200", 60, ["action."]);
   const sum = (of: "in_doubt" | "waiting") => banks.value?.reduce((all, bank) => all + bank[of].count, 0) ?? 0;
-  const page = (found?: Page<unknown>, more = 0) => (found ? (found.next_cursor ? "200+" : found.data.length + more && count(found.data.length + more)) : 0);
+  const page = (found?: Page<unknown>, more = 0) =>
+    found ? (found.next_cursor ? "200+" : found.data.length + more && count(found.data.length + more)) : 0;
   const numbers: Partial<Record<View, string | number>> = {
-    doubt: count(sum("in_doubt")), waiting: count(sum("waiting")), signatures: page(actions.data, proposals.open.length), breaks: page(breaks.data), review: page(held.data),
+    doubt: count(sum("in_doubt")),
+    waiting: count(sum("waiting")),
+    signatures: page(actions.data, proposals.open.length),
+    breaks: page(breaks.data),
+    review: page(held.data),
   };
   const bar = useRef<HTMLElement>(null);
   const here = place.value.view;
@@ -169,9 +187,13 @@ function SignIn() {
         <h2 id="sign-in">{t("sign_in")}</h2>
         <p class="hint">{t("sign_in_hint")}</p>
         <Field label={t("your_key")} type="password" autocomplete="current-password" value={key} change={setKey} focus />
-        <p class="trouble" role="alert">{said}</p>
+        <p class="trouble" role="alert">
+          {said}
+        </p>
         <footer>
-          <button type="submit" class="primary">{t("sign_in")}</button>
+          <button type="submit" class="primary">
+            {t("sign_in")}
+          </button>
         </footer>
       </form>
     </dialog>
@@ -182,7 +204,15 @@ function Keys({ close }: { close: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [on, setOn] = useState(localStorage.getItem("keys") !== "off");
   useEffect(() => dialog.current?.showModal(), []);
-  const rows: [string, TextId][] = [["1 … 9, 0, w, f, h, r", "key_views"], ["/", "key_find"], ["↑ ↓  j k", "key_rows"], ["↵", "key_open"], ["␣", "key_select"], ["Esc", "key_back"], ["?", "key_help"]];
+  const rows: [string, TextId][] = [
+    ["1 … 9, 0, w, f, h, r, s", "key_views"],
+    ["/", "key_find"],
+    ["↑ ↓  j k", "key_rows"],
+    ["↵", "key_open"],
+    ["␣", "key_select"],
+    ["Esc", "key_back"],
+    ["?", "key_help"],
+  ];
   return (
     <dialog ref={dialog} onClose={close} aria-labelledby="keys">
       <form method="dialog">
@@ -190,14 +220,17 @@ function Keys({ close }: { close: () => void }) {
         <dl class="facts">
           {rows.map(([key, text]) => (
             <div key={key}>
-              <dt><kbd>{key}</kbd></dt>
+              <dt>
+                <kbd>{key}</kbd>
+              </dt>
               <dd>{t(text)}</dd>
             </div>
           ))}
         </dl>
         <label class="check">
           <input
-            type="checkbox" checked={on}
+            type="checkbox"
+            checked={on}
             onChange={() => {
               localStorage.setItem("keys", on ? "off" : "on");
               setOn(!on);
@@ -244,7 +277,9 @@ function Console() {
   }, []);
   return (
     <>
-      <a class="skip" href="#view">{t("skip")}</a>
+      <a class="skip" href="#view">
+        {t("skip")}
+      </a>
       <div class="fixed-top" ref={head}>
         <Top help={() => setHelp(true)} />
         <Strip />

@@ -1,4 +1,6 @@
 // The texts: English, French. How {values} work: text.ts.
+import { statementTexts } from "./texts_statements";
+
 type Pair = readonly [en: string, fr: string];
 
 export const all = {
@@ -1195,4 +1197,5 @@ export const all = {
   row_UNKNOWN: ["In doubt", "En doute"],
   row_COMPLETED: ["Paid", "Payé"],
   row_FAILED: ["Not paid", "Non payé"],
+  ...statementTexts,
 } satisfies Record<string, Pair>;

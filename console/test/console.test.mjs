@@ -21,6 +21,7 @@ const views = [
   "files",
   "hub",
   "review",
+  "statements",
 ];
 let night;
 let page;
@@ -385,6 +386,31 @@ test("the hub shows who is missing, and a disagreement shows who looks after it"
   await page.keyboard.press("Enter");
   await page.locator("dd", { hasText: "I call MTN at eight" }).waitFor();
   assert.equal(await page.locator("dd", { hasText: "no owner yet" }).count(), 0);
+});
+
+test("a statement is dropped, a suggestion is accepted by keyboard, and a charge shows as the difference", async () => {
+  const nostro = await night.ask("POST", "/api/v1/accounts", { kind: "nostro", bank: "BAMKMLBA", currency: "XOF", external_id: "ML77" });
+  for (const reference of ["DEP-1", "DEP-2"])
+    await night.ask("POST", `/api/v1/accounts/${nostro.id}/fund`, { amount: "500", currency: "XOF", reference });
+  const day = new Date().toISOString().slice(2, 10).replaceAll("-", "");
+  const lines = [`:61:${day}C500,NTRFNONREF//A`, `:61:${day}C500,NTRFNONREF//B`, `:61:${day}D35,NCHGNONREF//C`, ":86:<b>Frais</b>"];
+  const file = [":20:1", ":25:ML77", ":28C:1", `:60F:C${day}XOF0,`, ...lines, `:62F:C${day}XOF965,`, "-", ""].join("\n");
+  const own = await person();
+  await own.goto(`${night.url}/console/statements`);
+  await own.getByLabel("The bank's file").setInputFiles({ name: "bamako.sta", mimeType: "text/plain", buffer: Buffer.from(file) });
+  await heading(own, "bamako.sta: not accepted yet");
+  await own.getByRole("link", { name: "ML77" }).click();
+  await heading(own, /the bank has 35\sXOF less than our books/);
+  await own.getByText("<b>Frais</b>").waitFor();
+  await own.locator(".bars div", { hasText: /under a day\s*1\s35\sXOF/ }).waitFor();
+  await own.getByText("1 of 4").waitFor();
+  await tabTo(own, "Accept");
+  await own.keyboard.press("a");
+  await own.getByRole("heading", { name: "Suggestions" }).waitFor({ state: "detached" });
+  const { data } = await night.ask("GET", `/api/v1/matches?state=matched&account=${nostro.id}`);
+  assert.deepEqual(data.map(({ reason }) => reason).sort(), ["amount", "by_hand"]);
+  views.push(`statements/${nostro.id}`);
+  await own.context().close();
 });
 
 test("no view has a serious barrier", async () => {

@@ -5,7 +5,25 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Night, until } from "./night.mjs";
 
 const folder = process.argv[2];
-const views = ["banks", "banks/DAKAR", "doubt", "waiting", "payments", "find?text=1250041", "signatures", "signatures/risk_rule:large", "failed", "breaks", "books", "shift", "wallets", "files", "hub", "review"];
+const views = [
+  "banks",
+  "banks/DAKAR",
+  "doubt",
+  "waiting",
+  "payments",
+  "find?text=1250041",
+  "signatures",
+  "signatures/risk_rule:large",
+  "failed",
+  "breaks",
+  "books",
+  "shift",
+  "wallets",
+  "files",
+  "hub",
+  "review",
+  "statements",
+];
 const night = await Night.begin();
 try {
   const from = ["ABIDCIAB", "COTOBJBJ", "LOMETGTG"];
@@ -23,13 +41,24 @@ try {
   await night.suspect();
   await night.hub();
   const doubts = (await night.ask("GET", "/api/v1/unknowns")).data.slice(0, 12).map((each) => each.settlement);
-  await night.ask("POST", "/api/v1/actions", { operation: "resolve", outcome: "executed", settlements: doubts, reason: "Statement of tonight, lines 1 to 12" });
-  await night.ask("PUT", "/api/v1/records/risk_rule/large", { value: { check: "amount", currency: "GHS", above: "800", action: "hold", text: "Few people send so much" }, reason: "Too many are held" });
+  await night.ask("POST", "/api/v1/actions", {
+    operation: "resolve",
+    outcome: "executed",
+    settlements: doubts,
+    reason: "Statement of tonight, lines 1 to 12",
+  });
+  await night.ask("PUT", "/api/v1/records/risk_rule/large", {
+    value: { check: "amount", currency: "GHS", above: "800", action: "hold", text: "Few people send so much" },
+    reason: "Too many are held",
+  });
   await sleep(3_000);
   const browser = await night.browser();
   const upload = await browser.newPage();
   await upload.goto(`${night.url}/console/files`);
-  await upload.locator("select").first().selectOption(await upload.locator("option", { hasText: "Lagune" }).first().getAttribute("value"));
+  await upload
+    .locator("select")
+    .first()
+    .selectOption(await upload.locator("option", { hasText: "Lagune" }).first().getAttribute("value"));
   await upload.locator("summary").click();
   await upload.getByLabel("Column of the amounts").fill("Net à payer");
   await upload.locator("[type=file]").setInputFiles(await night.salaries());

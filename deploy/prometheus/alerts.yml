@@ -69,6 +69,16 @@ groups:
           console: "{{ $externalLabels.settled_url }}/console/breaks"
           runbook: docs/runbook.md#breaks
 
+      - alert: SettledStatementsUnmatched
+        expr: settled_statement_unmatched_ratio > 0.01
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the lines of the statements of {{ $labels.bank_profile }} match nothing in our books."
+          summary_fr: "{{ $value | humanizePercentage }} des lignes des relevés de {{ $labels.bank_profile }} ne correspondent à rien dans nos livres."
+          console: "{{ $externalLabels.settled_url }}/console/statements"
+          runbook: docs/runbook.md#statements
+
       - alert: SettledPaymentsWillFail
         expr: increase(settled_failures_ahead_total[10m]) > 0
         labels: {severity: page}

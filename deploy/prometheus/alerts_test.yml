@@ -260,3 +260,15 @@ tests:
       - expr: count by (alertname, kind) (ALERTS{alertstate="firing"})
         eval_time: 20m
         exp_samples: []
+
+  - name: More than one line in a hundred is not matched
+    interval: 1m
+    input_series:
+      - {series: 'settled_statement_unmatched_ratio{job="settled",bank_profile="DAKRSNDA"}', values: '0.011+0x20'}
+      - {series: 'settled_statement_unmatched_ratio{job="settled",bank_profile="MTN-GH"}', values: '0.01+0x20'}
+      - {series: 'up{job="settled"}', values: '1+0x20'}
+    promql_expr_test:
+      - expr: count by (alertname, bank_profile) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="SettledStatementsUnmatched",bank_profile="DAKRSNDA"}', value: 1}

@@ -1,6 +1,6 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
-import { answers, type Break, type Jobs, type Page, post, type RecordStory, session } from "../api";
+import { type Action, answers, type Break, type Jobs, type Page, post, type RecordStory, session } from "../api";
 import { at, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, go, Link, place, to } from "../route";
@@ -16,19 +16,32 @@ export function Breaks() {
   const list = useList<Break>(`/api/v1/breaks?state=${state}`, 15, ["break."]);
   const inList = list.rows.find((row) => row.id === place.value.id);
   // An address stays valid when its break has been closed.
-  const newest = useAsked<Page<Break>>(place.value.id && list.loaded && !inList ? "/api/v1/breaks?state=all&limit=200" : null, 0, ["break."]);
+  const newest = useAsked<Page<Break>>(place.value.id && list.loaded && !inList ? "/api/v1/breaks?state=all&limit=200" : null, 0, [
+    "break.",
+  ]);
   const one = inList ?? newest.data?.data.find((row) => row.id === place.value.id);
   const [open, setOpen] = useState<"close" | "note" | null>(null);
   const urgent = list.rows.filter((row) => row.kind !== "unknown_outcome" && row.kind !== "failure_ahead").length;
   const passing = list.rows.length - urgent;
-  const names = troubled.value.filter((bank) => !answers(bank)).map((bank) => bank.name).join(", ");
-  const note = [urgent && t("breaks_note", { count: urgent }), passing && t("breaks_passing", { count: passing }), names && t("breaks_unheard", { names })];
+  const names = troubled.value
+    .filter((bank) => !answers(bank))
+    .map((bank) => bank.name)
+    .join(", ");
+  const note = [
+    urgent && t("breaks_note", { count: urgent }),
+    passing && t("breaks_passing", { count: passing }),
+    names && t("breaks_unheard", { names }),
+  ];
   const closing = useProposals().open.find(({ id }) => one && id === closingOf(one));
   const advice = one && !one.closed_at && known(`advice_${one.kind}`, "");
   return (
     <>
       <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" ? note.filter(Boolean).join(" ") : undefined}>
-        {state !== "open" ? t("breaks_closed") : !list.loaded ? t("view_breaks") : t(list.rows.length ? "breaks_answer" : "breaks_none", { count: list.rows.length })}
+        {state !== "open"
+          ? t("breaks_closed")
+          : !list.loaded
+            ? t("view_breaks")
+            : t(list.rows.length ? "breaks_answer" : "breaks_none", { count: list.rows.length })}
       </Answer>
       <Trouble refusal={list.refusal} />
       {one && (
@@ -37,6 +50,8 @@ export function Breaks() {
             rows={[
               [t("what_it_is"), one.detail],
               one.amount && one.currency && [t("amount"), <Money amount={one.amount} currency={one.currency} />],
+              !one.closed_at && one.booking && [t("proposed_booking"), one.booking],
+              one.our_account && [t("account"), <Link href={to("statements", one.our_account)}>{one.bank || one.our_account}</Link>],
               !!advice && [t("what_to_do"), advice],
               !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />],
               one.reference && [t("your_reference"), one.reference],
@@ -48,10 +63,22 @@ export function Breaks() {
           />
           {!one.closed_at && (
             <div class="actions">
-              {one.settlement && <Link class="button" href={to("payments", one.settlement)}>{t("the_payment")}</Link>}
-              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>{t("take_break")}…</button>
-              {closing && <Link class="button" href={to("signatures", closing.id)}>{t("waits_for_signature")}</Link>}
-              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("close")}>{t("close_break")}…</button>
+              {one.settlement && (
+                <Link class="button" href={to("payments", one.settlement)}>
+                  {t("the_payment")}
+                </Link>
+              )}
+              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>
+                {t("take_break")}…
+              </button>
+              {closing && (
+                <Link class="button" href={to("signatures", closing.id)}>
+                  {t("waits_for_signature")}
+                </Link>
+              )}
+              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("close")}>
+                {t("close_break")}…
+              </button>
             </div>
           )}
         </Section>
@@ -67,14 +94,30 @@ export function Breaks() {
         <AskAgain />
       </div>
       <Table
-        label={t("view_breaks")} list={list} id={(row) => row.id} href={(row) => to("breaks", row.id, { state: state === "open" ? "" : state })} empty={t("breaks_empty")}
+        label={t("view_breaks")}
+        list={list}
+        id={(row) => row.id}
+        href={(row) => to("breaks", row.id, { state: state === "open" ? "" : state })}
+        empty={t("breaks_empty")}
         columns={[
           { head: t("what_it_is"), width: "minmax(14rem, 1fr)", phone: "a", cell: (row) => known(`break_${row.kind}`, row.kind) },
-          { head: t("amount"), width: "8rem", right: true, phone: "d", cell: ({ amount, currency }) => amount && currency && <Money amount={amount} currency={currency} /> },
+          {
+            head: t("amount"),
+            width: "8rem",
+            right: true,
+            phone: "d",
+            cell: ({ amount, currency }) => amount && currency && <Money amount={amount} currency={currency} />,
+          },
           { head: t("break_owner"), width: "9rem", phone: "c", cell: (row) => row.owner ?? t("break_no_owner") },
           { head: t("detail"), width: "minmax(8rem, 1fr)", cell: (row) => row.detail },
           { head: t("payment"), width: "8rem", cell: (row) => row.settlement && <PaymentLink id={row.settlement} /> },
-          { head: t(state === "open" ? "open_for" : "ended"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.closed_at ? <When when={row.closed_at} /> : <Since when={row.opened_at} />) },
+          {
+            head: t(state === "open" ? "open_for" : "ended"),
+            width: "6.5rem",
+            right: true,
+            phone: "b",
+            cell: (row) => (row.closed_at ? <When when={row.closed_at} /> : <Since when={row.opened_at} />),
+          },
         ]}
       />
       {one && open === "note" && <Note row={one} close={() => setOpen(null)} done={list.again} />}
@@ -87,10 +130,16 @@ export function Breaks() {
 function AskAgain() {
   const job = useAsked<Jobs>("/api/v1/jobs", 0).data?.jobs.find(({ name }) => name === "retry");
   const [said, setSaid] = useState("");
-  const ask = () => post("/api/v1/jobs/retry/run").then(() => setSaid(t("ended_asked")), (error: Error) => setSaid(error.message || t("no_answer")));
+  const ask = () =>
+    post("/api/v1/jobs/retry/run").then(
+      () => setSaid(t("ended_asked")),
+      (error: Error) => setSaid(error.message || t("no_answer")),
+    );
   return (
     <>
-      <button type="button" disabled={!may("operations:write")} onClick={() => void ask()}>{t("ask_banks_now")}</button>
+      <button type="button" disabled={!may("operations:write")} onClick={() => void ask()}>
+        {t("ask_banks_now")}
+      </button>
       <span role="status">{said || (job && t("ended_asked_every", { time: lasting(job.every_seconds * 1_000) }))}</span>
     </>
   );
@@ -105,7 +154,11 @@ function Note({ row, close, done }: ChangeProps) {
   const [text, setText] = useState("");
   return (
     <Dialog
-      title={t("add_note")} verb={t("add_note")} close={close} effects={[t("break_note_effect")]} missing={text.trim() ? undefined : t("reason_missing")}
+      title={t("add_note")}
+      verb={t("add_note")}
+      close={close}
+      effects={[t("break_note_effect")]}
+      missing={text.trim() ? undefined : t("reason_missing")}
       act={() => post(`/api/v1/breaks/${row.id}/notes`, { text: text.trim() }).then(done)}
     >
       <Field label={t("note")} value={text} change={setText} focus />
@@ -113,15 +166,29 @@ function Note({ row, close, done }: ChangeProps) {
   );
 }
 
-type Place = "suspense" | "nothing" | "account";
+type Place = "proposed" | "suspense" | "nothing" | "account";
 /** The breaks about money, and where the difference of each can go. In production, two people close them. */
 const places: Record<string, Place[]> = {
-  late_success: ["suspense", "nothing"], late_refusal: ["suspense", "nothing"], stuck_in_transit: ["suspense", "account"], no_verdict: [],
+  late_success: ["suspense", "nothing"],
+  late_refusal: ["suspense", "nothing"],
+  stuck_in_transit: ["suspense", "account"],
+  no_verdict: [],
 };
 
-function effectsOfClosing({ kind, amount = "", currency = "" }: Break, where: Place) {
+const placesOfStatement: Place[] = ["proposed", "suspense", "account", "nothing"];
+
+function effectsOfClosing({ kind, amount = "", currency = "", booking }: Break, where: Place) {
   const sum = money(amount, currency);
-  if (kind === "stuck_in_transit") return [<span class="act">{t(where === "account" ? "close_transit_account" : "close_transit_suspense", { sum })}</span>];
+  if (booking)
+    return [
+      where === "proposed" ? (
+        <span class="act">{booking}</span>
+      ) : (
+        t(where === "nothing" ? "close_stays_open" : "close_other_booking", { sum })
+      ),
+    ];
+  if (kind === "stuck_in_transit")
+    return [<span class="act">{t(where === "account" ? "close_transit_account" : "close_transit_suspense", { sum })}</span>];
   if ((kind === "late_refusal" || kind === "late_success") && where === "suspense")
     return [<span class="act">{t(`close_${kind}`, { sum })}</span>, t("close_break_suspense", { sum }), t("close_break_effect")];
   return [t(kind === "unknown_outcome" || kind === "contradiction" ? "close_break_doubt" : "close_break_effect"), t("close_break_money")];
@@ -129,19 +196,22 @@ function effectsOfClosing({ kind, amount = "", currency = "" }: Break, where: Pl
 
 function Close({ row, close, done }: ChangeProps) {
   const [reason, setReason] = useState("");
-  const [where, setWhere] = useState<Place>("suspense");
+  const [where, setWhere] = useState<Place>(row.booking ? "proposed" : "suspense");
   const [account, setAccount] = useState("");
-  const choices = places[row.kind];
-  const twoPeople = choices && session.value?.production;
+  const choices = row.booking ? placesOfStatement : places[row.kind];
+  const twoPeople = row.booking || (choices && session.value?.production);
   const bookTo = where === "account" ? account.trim() : where;
   return (
     <Dialog
-      title={t("close_break_title")} verb={t(twoPeople ? "ask_second_person" : "close_break")} close={close}
+      title={t("close_break_title")}
+      verb={t(twoPeople ? "ask_second_person" : "close_break")}
+      close={close}
       effects={[...effectsOfClosing(row, where), ...(twoPeople ? [t("second_person")] : [])]}
       missing={!reason.trim() ? t("reason_missing") : bookTo ? undefined : t("book_to_missing")}
       act={async () => {
-        const { proposal } = await post<Partial<RecordStory>>(`/api/v1/breaks/${row.id}/close`, { reason: reason.trim(), book_to: bookTo });
-        if (proposal) go(to("signatures", closingOf(row)));
+        const body = { reason: reason.trim(), book_to: where === "proposed" ? undefined : bookTo };
+        const { proposal, digest, id } = await post<Partial<RecordStory & Action>>(`/api/v1/breaks/${row.id}/close`, body);
+        if (proposal || digest) go(to("signatures", proposal ? closingOf(row) : id));
         else done();
       }}
     >
@@ -150,7 +220,11 @@ function Close({ row, close, done }: ChangeProps) {
         <label class="field">
           <span>{t("book_to")}</span>
           <select value={where} onChange={(event) => setWhere(event.currentTarget.value as Place)}>
-            {choices.map((each) => <option key={each} value={each}>{t(`book_to_${each}`)}</option>)}
+            {choices.map((each) => (
+              <option key={each} value={each}>
+                {t(`book_to_${each}`)}
+              </option>
+            ))}
           </select>
         </label>
       )}

@@ -1,4 +1,5 @@
 // A file of salaries is dropped, or chosen. Nothing is paid before a person has approved it.
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { type Account, call, type Page, type Refusal } from "../api";
 import { money } from "../format";
@@ -43,12 +44,33 @@ const option = (account: Account) => (
   </option>
 );
 
+/** A place onto which a file can be dropped. */
+export function Drop({ take, children }: { take: (file: File | undefined) => void; children: ComponentChildren }) {
+  const [over, setOver] = useState(false);
+  return (
+    <div
+      class={`drop${over ? " over" : ""}`}
+      onDragOver={(event) => {
+        event.preventDefault();
+        setOver(true);
+      }}
+      onDragLeave={() => setOver(false)}
+      onDrop={(event) => {
+        event.preventDefault();
+        setOver(false);
+        take(event.dataTransfer?.files[0]);
+      }}
+    >
+      {children}
+    </div>
+  );
+}
+
 export function Upload({ draft }: { draft?: Draft }) {
   const wallets = useOpenAccounts("wallet", !draft);
   const vostros = useOpenAccounts("vostro", !draft);
   const [said, setSaid] = useState(() => firstSaid(draft));
   const [busy, setBusy] = useState(false);
-  const [over, setOver] = useState(false);
   const [refused, setRefused] = useState<{ file: File; words: string; asks?: string } | null>(null);
   const field = (name: string) => ({
     value: said[name] ?? "",
@@ -76,19 +98,7 @@ export function Upload({ draft }: { draft?: Draft }) {
     setBusy(false);
   };
   return (
-    <div
-      class={`drop${over ? " over" : ""}`}
-      onDragOver={(event) => {
-        event.preventDefault();
-        setOver(true);
-      }}
-      onDragLeave={() => setOver(false)}
-      onDrop={(event) => {
-        event.preventDefault();
-        setOver(false);
-        void send(event.dataTransfer?.files[0]);
-      }}
-    >
+    <Drop take={(file) => void send(file)}>
       <div class="side-by-side">
         {!draft && (
           <label class="field">
@@ -162,6 +172,6 @@ export function Upload({ draft }: { draft?: Draft }) {
           </button>
         </div>
       )}
-    </div>
+    </Drop>
   );
 }

@@ -1,5 +1,5 @@
 // A change of a record that waits for a second person: a fee schedule, a rule against fraud, money that came in.
-import { type RecordStory, type TimelineEvent } from "../api";
+import type { RecordStory, TimelineEvent } from "../api";
 import { listed } from "../format";
 import { Facts, PaymentLink, Trouble, When } from "../parts";
 import { Link, to } from "../route";
@@ -19,7 +19,12 @@ export function recordTitle(id: string): string {
 export function useProposals() {
   type Proposals = { records: { kind: string; name: string; changed_by: string; at: string }[] };
   const { data, refusal, again } = useAsked<Proposals>("/api/v1/proposals", 60, ["record.", "rules."]);
-  const open = (data?.records ?? []).map(({ kind, name, changed_by: by, at }) => ({ id: `${kind}:${name}`, title: recordTitle(`${kind}:${name}`), by, at }));
+  const open = (data?.records ?? []).map(({ kind, name, changed_by: by, at }) => ({
+    id: `${kind}:${name}`,
+    title: recordTitle(`${kind}:${name}`),
+    by,
+    at,
+  }));
   return { open, answered: !!(data ?? refusal), refusal, again };
 }
 
@@ -32,7 +37,8 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
   if (kind === "key" && refusal?.status === 404) return <p>{t("action_gone")}</p>;
   if (!newest) return <Trouble refusal={refusal} />;
   const { proposal } = data;
-  const sum = kind === "funding" && newest.value ? { amount: String(newest.value.amount), currency: String(newest.value.currency) } : undefined;
+  const sum =
+    kind === "funding" && newest.value ? { amount: String(newest.value.amount), currency: String(newest.value.currency) } : undefined;
   const closing = kind === "break_closing" && newest.value;
   const when = <When when={newest.at} seconds />;
   return (
@@ -41,19 +47,37 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
       <p class="sum">{sum && <b>{listed([sum])}</b>}</p>
       <Facts
         rows={[
-          [t("asked_for_by"), <>{newest.changed_by}{proposal && <>, {when}</>}</>],
-          newest.approved_by && [t(newest.state === "rejected" ? "rejected_by_head" : "approved_by_head"), <>{newest.approved_by}, {when}</>],
+          [
+            t("asked_for_by"),
+            <>
+              {newest.changed_by}
+              {proposal && <>, {when}</>}
+            </>,
+          ],
+          newest.approved_by && [
+            t(newest.state === "rejected" ? "rejected_by_head" : "approved_by_head"),
+            <>
+              {newest.approved_by}, {when}
+            </>,
+          ],
           newest.reason && [t("reason"), newest.reason],
+          kind === "statement_acceptance" && [t("file"), <Link href={to("statements", name)}>{name}</Link>],
           kind === "key" && newest.value && [t("record_client"), String(newest.value.client)],
           closing && [t("what_it_is"), <Link href={to("breaks", name)}>{known(`break_${String(closing.kind)}`, name)}</Link>],
-          closing && [t("payment"), <PaymentLink id={String(closing.settlement)} />],
+          closing && !!closing.settlement && [t("payment"), <PaymentLink id={String(closing.settlement)} />],
         ]}
       />
       {proposal && <SignedText {...proposal} />}
       {proposal && (
         // The key: what was typed for one proposal does not approve a newer one.
         <Decide<RecordStory>
-          key={proposal.digest} title={recordTitle(id)} path={path} digest={proposal.digest} requester={newest.changed_by} sum={sum} mayReject={may("approve")}
+          key={proposal.digest}
+          title={recordTitle(id)}
+          path={path}
+          digest={proposal.digest}
+          requester={newest.changed_by}
+          sum={sum}
+          mayReject={may("approve")}
           done={(approved) => {
             again();
             done(approved);

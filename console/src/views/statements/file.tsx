@@ -1,0 +1,198 @@
+// A file of a bank: how it comes in, what it holds, and whether it counts as the bank's word.
+import { useState } from "preact/hooks";
+import { type Account, call, type Page, post, type Refusal, type StatementFile } from "../../api";
+import { count, grouped } from "../../format";
+import { Answer, Dialog, Facts, Field, Section, type Tone, Trouble, When } from "../../parts";
+import { go, Link, place, to } from "../../route";
+import { may, useAsked } from "../../store";
+import { t } from "../../text";
+import { Drop, nameOf } from "../file_upload";
+import { changes } from "./proof";
+
+const path = "/api/v1/bank-statements";
+export const toneOfFile: Record<StatementFile["standing"], Tone> = {
+  evidence: "good",
+  unconfirmed: "wait",
+  faulty: "act",
+  withdrawn: "quiet",
+};
+
+export function StatementDrop() {
+  const nostros = useAsked<Page<Account>>("/api/v1/accounts?kind=nostro&limit=200", 0).data?.data ?? [];
+  const [account, setAccount] = useState("");
+  const [busy, setBusy] = useState(false);
+  const [refusal, setRefusal] = useState("");
+  const send = async (file: File | undefined) => {
+    if (!file || busy) return;
+    setBusy(true);
+    setRefusal("");
+    const form = new FormData();
+    if (account) form.append("account", account);
+    form.append("file", file);
+    try {
+      const { id, duplicate } = await call<StatementFile>("POST", path, form);
+      go(to("statements", id, { known: duplicate ? "yes" : "" }));
+    } catch (error) {
+      const { message, allowed } = error as Refusal;
+      setRefusal(`${message || t("statement_no_answer")} ${allowed && !message.includes(allowed) ? t("file_needed", { allowed }) : ""}`);
+    }
+    setBusy(false);
+  };
+  return (
+    <Drop take={(file) => void send(file)}>
+      <div class="side-by-side">
+        <label class="field">
+          <span>{t("account")}</span>
+          <select value={account} onChange={(event) => setAccount(event.currentTarget.value)}>
+            <option value="">{t("statement_names_account")}</option>
+            {nostros.map((one) => (
+              <option key={one.id} value={one.id}>
+                {nameOf(one)} · {one.currency}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label class="field">
+          <span>{t("statement_choose")}</span>
+          <input
+            type="file"
+            disabled={busy}
+            onChange={({ currentTarget: input }) => void send(input.files?.[0]).then(() => (input.value = ""))}
+          />
+        </label>
+      </div>
+      <p class="hint">{t(busy ? "statement_reading" : "statement_hint")}</p>
+      <p class="trouble" role="alert">
+        {refusal}
+      </p>
+    </Drop>
+  );
+}
+
+function StatementsOfFile({ file }: { file: StatementFile }) {
+  const problems = file.statements.flatMap((one) => one.problems);
+  return (
+    <>
+      {problems.length > 0 && (
+        <Section title={t("statement_problems")}>
+          <ul class="problems">
+            {problems.map(({ line, tag, message, severity }) => (
+              <li key={`${line} ${message}`} class={severity === "error" ? "act" : ""}>
+                {t("statement_in_line", { line, tag: tag ?? "", message })}
+              </li>
+            ))}
+          </ul>
+        </Section>
+      )}
+      <Section title={t("view_statements")}>
+        <div class="wide">
+          <table class="plain">
+            <thead>
+              <tr>
+                <th>{t("account")}</th>
+                <th>{t("day")}</th>
+                {(["statement_opening", "statement_credits", "statement_debits", "statement_closing"] as const).map((head) => (
+                  <th key={head} class="right">
+                    {t(head)}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {file.statements.map((one) => (
+                <tr key={one.line}>
+                  <td>
+                    <Link href={to("statements", one.our_account)}>{one.account ?? one.our_account}</Link> {one.currency}
+                  </td>
+                  <td>{one.closing_date}</td>
+                  {(["opening", "credits", "debits", "closing"] as const).map((sum) => (
+                    <td key={sum} class="right">
+                      {grouped(one[sum] ?? "–")}
+                    </td>
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      </Section>
+    </>
+  );
+}
+
+export function FileOfBank({ id }: { id: string }) {
+  const own = `${path}/${encodeURIComponent(id)}`;
+  const { data: file, refusal, again } = useAsked<StatementFile>(own, 15, changes);
+  const [open, setOpen] = useState<"accept" | "withdraw" | null>(null);
+  const [reason, setReason] = useState("");
+  if (!file)
+    return (
+      <>
+        <Answer>{t("view_statements")}</Answer>
+        <Trouble refusal={refusal} />
+      </>
+    );
+  const close = () => setOpen(null);
+  const undecided = may("operations:write") && (file.standing === "unconfirmed" || file.standing === "faulty");
+  return (
+    <>
+      <Answer
+        tone={file.standing === "faulty" ? "act" : undefined}
+        note={`${place.value.filters.has("known") ? t("statement_known") : ""} ${t(`standing_means_${file.standing}`)}`}
+      >
+        {file.file_name || id}: {t(`standing_${file.standing}`)}
+      </Answer>
+      <Facts
+        rows={[
+          [
+            t("imported"),
+            <>
+              {file.fetched_from ?? file.imported_by}, <When when={file.imported_at} />
+            </>,
+          ],
+          [t("statement_lines"), count(file.lines)],
+          file.repeated > 0 && [t("statement_repeated"), count(file.repeated)],
+          ["SHA-256", <code>{file.sha256}</code>],
+        ]}
+      />
+      <div class="actions">
+        {undecided && (
+          <button type="button" class="primary" onClick={() => setOpen("accept")}>
+            {t("statement_accept")}…
+          </button>
+        )}
+        {undecided && (
+          <button type="button" onClick={() => setOpen("withdraw")}>
+            {t("statement_withdraw")}…
+          </button>
+        )}
+        <a class="button" download href={`${own}/file`}>
+          {t("statement_download")}
+        </a>
+      </div>
+      <StatementsOfFile file={file} />
+      {open === "accept" && (
+        <Dialog
+          title={t("statement_accept")}
+          verb={t("ask_second_person")}
+          close={close}
+          effects={[t("standing_means_evidence"), t("second_person")]}
+          missing={reason.trim() ? undefined : t("reason_missing")}
+          act={() => post(`${own}/accept`, { reason: reason.trim() }).then(() => go(to("signatures", `statement_acceptance:${id}`)))}
+        >
+          <Field label={t("reason")} value={reason} change={setReason} focus />
+        </Dialog>
+      )}
+      {open === "withdraw" && (
+        <Dialog
+          title={t("statement_withdraw")}
+          verb={t("statement_withdraw")}
+          danger
+          close={close}
+          effects={[t("standing_means_withdrawn")]}
+          act={() => post(`${own}/withdraw`).then(again)}
+        />
+      )}
+    </>
+  );
+}
