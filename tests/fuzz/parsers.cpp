@@ -6,6 +6,7 @@
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "connectors/operators/operator_answer.hpp"
 #include "domain/hub/hub_amount.hpp"
+#include "domain/reconciliation/open_items.hpp"
 #include "domain/rules/screening.hpp"
 #include "domain/written/written_phone.hpp"
 #include "formats/order_sheet.hpp"
@@ -26,6 +27,7 @@
 #include "text/json/json_value.hpp"
 
 #include <array>
+#include <cstdlib>
 #include <sstream>
 
 namespace settled {
@@ -140,6 +142,7 @@ void statements(const std::string& bytes) {
     std::string json;
     append_entry_json(json, one);
     ensure(json_value_from(json).has_value(), "an entry is JSON");
+    ignore(clues_of(one), account_named_in(one.details.text));
   };
   const auto statement = [&booked](const BankStatement& one) {
     ensure(std::exchange(booked, {}) == one.credits - one.debits, "a statement has the sum of its entries");
@@ -158,6 +161,10 @@ constexpr std::array parsers{payroll, orders,           workbook_parts, values, 
 extern "C" int LLVMFuzzerTestOneInput(const char* data,
                                       std::size_t size) {  // NOLINT(readability-identifier-naming)
   using settled::parsers;
-  if (size > 0) parsers.at(static_cast<unsigned char>(data[0]) % parsers.size())({data + 1, size - 1});
+  static const char* const reader = std::getenv("SETTLED_FUZZ_STATEMENTS");  // NOLINT(concurrency-mt-unsafe)
+  if (size == 0) return 0;
+  const auto parser =
+      reader && *reader ? parsers.back() : parsers.at(static_cast<unsigned char>(data[0]) % parsers.size());
+  parser({data + 1, size - 1});
   return 0;
 }

@@ -1,4 +1,5 @@
-"""seeds.py FOLDER writes the inputs from which the fuzzer starts, for each parser of tests/fuzz/parsers.cpp."""
+"""seeds.py FOLDER [READER] writes the inputs from which the fuzzer starts, for each parser of tests/fuzz/parsers.cpp,
+or for one reader of statements."""
 import io
 import pathlib
 import sys
@@ -66,6 +67,9 @@ CAMT = """<Document><BkToCstmrStmt><GrpHdr><MsgPgntn><PgNb>1</PgNb></MsgPgntn></
 </NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>"""
 SHEETS = ["""Compte : 12;Solde initial;1 000\nDate;Libellé;Débit;Crédit;Solde\n14/04/2026;a;(150,50);;849,50\n;b;;;
 ;Solde au 30/04/2026;;849,50;\n""", "Date,Amount (FCFA),Type,Fee,Status,Account\n1/14/2027,5 DR,D,1,Failed,1\n2027-01-05,5,C,,,2"]
+BANK_JSON = """{"account_number":"1","currency":"XOF","opening_balance":{"amount":"9","date":"2026-11-20"},
+"closing_balance":{"amount":4,"date":"2026-11-20"},"transactions":[{"amount":5,"debit_credit":"RC","status":"booked",
+"value_date":"2026-11-20","reference":"ST0123456789ABCD","supplementary_details":"+221775550101","charges":"1"}]}"""
 
 
 def zipped(parts):
@@ -76,9 +80,12 @@ def zipped(parts):
     return out.getvalue()
 
 
+STATEMENTS = {"mt": [MT940], "camt": [CAMT], "sheet": SHEETS + [zipped(WORKBOOK)], "json": [BANK_JSON]}
 BY_PARSER = [[PAYROLL, PAYROLL.encode("utf-16"), PAIN.encode("latin-1"), zipped(WORKBOOK)], [ORDERS],
              ["\0".join(WORKBOOK.values())], VALUES, BODIES, RECORDS, ANSWERS, [REQUEST], SETTINGS,
-             [MT940, CAMT] + SHEETS]
+             sum(STATEMENTS.values(), [])]
+if any(sys.argv[2:]):
+    BY_PARSER = [[]] * (len(BY_PARSER) - 1) + [STATEMENTS[sys.argv[2]]]
 
 for parser, examples in enumerate(BY_PARSER):
     for number, example in enumerate(examples):

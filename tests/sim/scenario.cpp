@@ -5,6 +5,7 @@
 #include "tests/sim/sim_clients.hpp"
 #include "tests/sim/sim_payroll.hpp"
 #include "tests/sim/sim_process.hpp"
+#include "tests/sim/sim_statements.hpp"
 
 #include <caf/send.hpp>
 
@@ -96,7 +97,8 @@ class Scenario {
   std::shared_ptr<SimBank> bank_;
   std::unique_ptr<SimProcess> process_;
   std::unique_ptr<SimClients> clients_;
-  std::unique_ptr<SimPayroll> payroll_;  // null: this run has no file of payments
+  std::unique_ptr<SimPayroll> payroll_;        // null: this run has no file of payments
+  std::unique_ptr<SimStatements> statements_;  // null: this run has none
   AccountId shop_;
 };
 
@@ -472,7 +474,7 @@ void Scenario::fund_everybody() {
 }
 
 bool Scenario::at_rest() const {
-  if (payroll_ && !payroll_->ended()) return false;
+  if ((payroll_ && !payroll_->ended()) || (statements_ && !statements_->all_funded())) return false;
   if (!clients_->all_answered() || bank_->on_the_way > 0) return false;
   return std::all_of(books_->settlements.begin(), books_->settlements.end(), [&](const auto& one) {
     return final_status(one.second.settlement->status) && !paid_too_late(one.second.settlement);
@@ -504,6 +506,7 @@ void Scenario::final_checks() {
   if (!clients_->all_answered()) return verdict_.fail("a client never had its answer");
   if (auto why = wrong_at_the_end(*books_, *bank_); !why.empty()) return verdict_.fail(why);
   if (auto why = payroll_ ? payroll_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
+  if (auto why = statements_ ? statements_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   if (const auto left = world_.living("settlement").size(); left > 0)
     return verdict_.fail(std::to_string(left) + " actors of settlements that are final");
   const auto health = world_.ask<HealthReport>(process_->intake(), ReadHealth{});
@@ -517,6 +520,7 @@ void Scenario::final_checks() {
 void Scenario::run() {
   process_->start();
   open_accounts();
+  if (seed_ % 5 == 0) statements_ = std::make_unique<SimStatements>(world_, *process_, books_);
   if (seed_ % 3 == 0) plan_payroll();
   plan_orders();
   storm();

@@ -51,13 +51,14 @@ bool shell(const std::string& command);
 std::int64_t count(const Site& site, const std::string& of);
 
 // The rows of each file.
-std::vector<Row> rows_of_failures();  // matrix_failures.cpp
-std::vector<Row> rows_of_kills();     // matrix_kills.cpp
-std::vector<Row> rows_of_database();  // matrix_database.cpp
-std::vector<Row> rows_of_disk();      // matrix_disk.cpp
-std::vector<Row> rows_of_network();   // matrix_network.cpp
-std::vector<Row> rows_of_outages();   // matrix_outages.cpp
-std::vector<Row> rows_of_wallets();   // matrix_wallets.cpp
+std::vector<Row> rows_of_failures();    // matrix_failures.cpp
+std::vector<Row> rows_of_kills();       // matrix_kills.cpp
+std::vector<Row> rows_of_database();    // matrix_database.cpp
+std::vector<Row> rows_of_disk();        // matrix_disk.cpp
+std::vector<Row> rows_of_network();     // matrix_network.cpp
+std::vector<Row> rows_of_outages();     // matrix_outages.cpp
+std::vector<Row> rows_of_wallets();     // matrix_wallets.cpp
+std::vector<Row> rows_of_statements();  // matrix_statements.cpp
 
 /// A URL for the site's database, as its superuser.
 std::string superuser_url(const Site& site, const std::string& database = "settled");
