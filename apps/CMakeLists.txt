@@ -38,13 +38,13 @@ add_dependencies(settled-drill settled settled-sandbox)
 
 # The benchmark, and the slow disk that it preloads into PostgreSQL.
 settled_program(settled-bench SOURCES tools/bench
-                LINK ${allocator} settled_harness settled_runtime ${client_libraries})
+                LINK ${allocator} settled_harness settled_runtime settled_sandbox ${client_libraries})
 target_compile_definitions(settled-bench PRIVATE SETTLED_BENCH_FOLDER="${CMAKE_SOURCE_DIR}/bench")
 enable_language(C)
 add_library(settled-slow-sync MODULE ${CMAKE_SOURCE_DIR}/bench/slow_sync.c)
 set_target_properties(settled-slow-sync PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 target_link_libraries(settled-slow-sync PRIVATE ${CMAKE_DL_LIBS})
-add_dependencies(settled-bench settled settled-sandbox settled-slow-sync)
+add_dependencies(settled-bench settled settlectl settled-sandbox settled-slow-sync)
 
 # In a build for the tests, the drill is one of them. The benchmark is only compiled, so that it follows the code.
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")

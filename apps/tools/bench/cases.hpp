@@ -21,6 +21,8 @@ std::vector<Result> edge(Lab& lab);
 std::vector<Result> core(Lab& lab);
 std::vector<Result> bulk(Lab& lab);
 std::vector<Result> files(Lab& lab);
+std::vector<Result> reconcile(Lab& lab);
+std::vector<Result> statement_readers(Lab& lab);
 std::vector<Result> transfers(Lab& lab);
 std::vector<Result> payments(Lab& lab);
 std::vector<Result> consoles(Lab& lab);

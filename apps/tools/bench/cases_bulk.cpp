@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <fstream>
 #include <stdexcept>
 
 namespace settled::bench {
@@ -16,11 +15,6 @@ constexpr int wallets = 1'000;
 constexpr int rows = 100'000;
 
 std::string phone(int i) { return std::to_string(221'770'000'000 + i % wallets); }
-
-tools::Reply must(tools::Reply reply, int status) {
-  if (reply.status != status) throw std::runtime_error("not " + std::to_string(status) + ": " + reply.body);
-  return reply;
-}
 
 /// Three rows in a hundred are wrong. Each file has other amounts, so that none is taken for an earlier one.
 std::string file_of(int number) {
@@ -88,17 +82,6 @@ SavedPayroll saved_payroll(int count) {
   return saved;
 }
 
-/// The most resident memory of a process since the last call, in MiB.
-double take_peak_mib(pid_t pid) {
-  const auto folder = "/proc/" + std::to_string(pid);
-  std::ifstream status(folder + "/status");
-  double kib = 0;
-  for (std::string word; status >> word;)
-    if (word == "VmHWM:") status >> kib;
-  std::ofstream(folder + "/clear_refs") << '5';
-  return kib / 1024;
-}
-
 /// Seconds from the upload to the checked job.
 double check_s(Stand& stand, const std::string& account, const std::string& file, int count) {
   const auto begun = now_us();
@@ -108,13 +91,6 @@ double check_s(Stand& stand, const std::string& account, const std::string& file
     throw std::runtime_error("rows were not read: " + job.body);
   return took;
 }
-
-Result at_most(Result result, double bar, std::string note) {
-  result.bar = bar;
-  result.less_is_better = true;
-  result.note = std::move(note);
-  return result;
-}
 }  // namespace
 
 std::vector<Result> files(Lab& lab) {
@@ -123,12 +99,11 @@ std::vector<Result> files(Lab& lab) {
   const auto account = stand.open_account("vostro", "PAIESNDA", "XOF");
   constexpr int few = 25'000, many = 250'000;
   const auto usual = saved_payroll(rows), small = saved_payroll(few), large = saved_payroll(many);
-  const auto pid = stand.server().pid();
-  take_peak_mib(pid);
+  stand.server().take_peak_mib();
   // First, because the allocator keeps what a check has used.
-  const auto before_mib = take_peak_mib(pid);
+  const auto before_mib = stand.server().take_peak_mib();
   check_s(stand, account, usual.xlsx, rows);
-  auto memory = figure("files.memory", take_peak_mib(pid) - before_mib, "MiB", 50, 20);
+  auto memory = figure("files.memory", stand.server().take_peak_mib() - before_mib, "MiB", 50, 20);
   memory.note = "the peak of resident memory while a workbook of 100,000 rows is checked, above that before";
   const auto rounds = lab.rounds([&] {
     Round round;

@@ -49,6 +49,13 @@ Result figure(const std::string& name, double value, const std::string& unit, st
   return r;
 }
 
+Result at_most(Result result, double bar, std::string note) {
+  result.bar = bar;
+  result.less_is_better = true;
+  result.note = std::move(note);
+  return result;
+}
+
 std::string whole(double value) { return std::to_string(std::lround(value)); }
 
 bool Result::meets(double limit) const {

@@ -36,6 +36,8 @@ struct Result {
 /// A result without a reference, such as a time or memory, for which less is better.
 Result figure(const std::string& name, double value, const std::string& unit, std::optional<double> bar,
               std::optional<double> goal);
+/// For a ratio of times.
+Result at_most(Result result, double bar, std::string note);
 /// "1234": for the notes of results.
 std::string whole(double value);
 

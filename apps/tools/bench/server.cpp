@@ -89,8 +89,23 @@ void Server::end(int signal) {
   process_.end(signal);
 }
 
-std::unique_ptr<tools::Web> Server::web() const {
-  return std::make_unique<tools::Web>(url_, api_key_, std::chrono::seconds(30));
+std::unique_ptr<tools::Web> Server::web(std::chrono::seconds patience) const {
+  return std::make_unique<tools::Web>(url_, api_key_, patience);
+}
+
+double Server::take_peak_mib() const {
+  const auto own = "/proc/" + std::to_string(pid());
+  std::ifstream status(own + "/status");
+  double kib = 0;
+  for (std::string word; status >> word;)
+    if (word == "VmHWM:") status >> kib;
+  std::ofstream(own + "/clear_refs") << '5';
+  return kib / 1024;
+}
+
+tools::Reply must(tools::Reply reply, int status) {
+  if (reply.status != status) throw std::runtime_error("not " + std::to_string(status) + ": " + reply.body);
+  return reply;
 }
 
 double Server::cpu_s() const { return cpu_before_ + (process_.running() ? cpu_s_of(pid()) : 0); }

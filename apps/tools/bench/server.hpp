@@ -33,10 +33,12 @@ class Server {
   int port() const { return port_; }
   bool has_tls() const { return url_.starts_with("https://"); }
   const std::string& api_key() const { return api_key_; }
-  std::unique_ptr<tools::Web> web() const;
+  std::unique_ptr<tools::Web> web(std::chrono::seconds patience = std::chrono::seconds(30)) const;
   double cpu_s() const;
   /// Resident memory in bytes.
   std::int64_t resident_bytes() const;
+  /// The most resident memory since the last call, in MiB.
+  double take_peak_mib() const;
   const std::filesystem::path& folder() const { return settings_.folder; }
   std::string log_end() const;
 
@@ -78,6 +80,8 @@ class Bank {
   std::string url_;
 };
 
+/// Throws unless the answer has this status.
+tools::Reply must(tools::Reply reply, int status);
 void sleep_ms(long ms);
 
 }  // namespace settled::bench
