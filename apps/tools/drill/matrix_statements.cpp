@@ -67,7 +67,8 @@ std::string statements_under_kills(const RowSettings& settings) {
   drill.under_load(1, [&] {
     for (int turn = 0; turn < turns; ++turn) {
       std::this_thread::sleep_for(300ms);
-      nostro.book("credit-" + std::to_string(turn), "700", "For " + customer);
+      // The same amount again on one day would wait for people.
+      nostro.book("credit-" + std::to_string(turn), std::to_string(700 + turn), "For " + customer);
       const auto fetching = std::async(std::launch::async, [&] { return nostro.fetch(); });
       if (turn % 3 == 2) continue;
       std::this_thread::sleep_for(std::chrono::milliseconds(between(chance, 0, 150)));
@@ -80,7 +81,7 @@ std::string statements_under_kills(const RowSettings& settings) {
     must(last.text(std::string("reports/0/") + left) == "0",
          "the last statement leaves something: " + last.body);
   const auto funded = nostro.call("GET", "/accounts/" + customer).text("balance");
-  must(funded == std::to_string(700 * turns), "the credits have funded " + funded);
+  must(funded == std::to_string(700 * turns + turns * (turns - 1) / 2), "the credits have funded " + funded);
   const auto ended =
       count(drill.site(), "id in (select subject from events where kind = 'statement.shows_payment')");
   must(ended > 0, "no statement has ended a doubt");
