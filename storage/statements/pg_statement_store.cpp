@@ -15,8 +15,8 @@ class PgStatementStore final : public StatementStore {
   std::vector<Account> our_accounts() override {
     std::vector<Account> accounts;
     const auto of_kind = "select " + account_columns + " from accounts where kind = ";
-    for (const auto& row : begin()->run(of_kind + "'nostro' union all " + of_kind + "'treasury' order by id"))
-      accounts.push_back(account_from_row(row));
+    const auto query = of_kind + "'nostro' union all " + of_kind + "'treasury' order by id";
+    for (const auto& row : begin()->run(query)) accounts.push_back(account_from_row(row));
     return accounts;
   }
 

@@ -44,7 +44,7 @@ struct Books {
 };
 using BooksPtr = std::shared_ptr<Books>;
 
-BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, BooksPtr books) {
+BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, const BooksPtr& books) {
   const auto found = [=] { return BulkFound{.found = books->view(), .refusals = {}}; };
   return {
       [=](const BeginBulk&) { return found(); },
@@ -88,7 +88,7 @@ BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, BooksPtr 
   };
 }
 
-IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, BooksPtr books) {
+IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, const BooksPtr& books) {
   return {
       [=](const SubmitSettlements& call) -> caf::result<Submissions> {
         BOOST_TEST(call.caller.client == "awa");
@@ -129,7 +129,7 @@ IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, BooksPtr books
   };
 }
 
-BulkDeskActor::behavior_type silent_desk(BulkDeskActor::pointer, BooksPtr books) {
+BulkDeskActor::behavior_type silent_desk(BulkDeskActor::pointer, const BooksPtr& books) {
   return {
       [](const UploadBulk&) { return BulkFound{}; },
       [](const ChangeBulk&) { return BulkFound{}; },

@@ -26,7 +26,7 @@ struct Keeper {
   std::function<void()> on_check = [] {};
 };
 
-KeeperActor::behavior_type scripted_keeper(KeeperActor::pointer, std::shared_ptr<Keeper> script) {
+KeeperActor::behavior_type scripted_keeper(KeeperActor::pointer, const std::shared_ptr<Keeper>& script) {
   return {
       [=](const CheckInvariants&) -> caf::result<InvariantReport> {
         ++script->checks;

@@ -16,6 +16,7 @@ using Kind = BookedLine::Kind;
 /// are.
 std::size_t spoil(std::vector<BookedLine>& lines) {
   std::vector<BookedLine> more;
+  more.reserve(lines.size());
   auto next = lines.size();
   lines[--next].amount -= 7;
   for (int n = 0; n < 2; ++n)
