@@ -4,25 +4,9 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 import { Night, until } from "./night.mjs";
+import { views } from "./views.mjs";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const views = [
-  "banks",
-  "doubt",
-  "waiting",
-  "payments",
-  "find",
-  "signatures",
-  "failed",
-  "breaks",
-  "books",
-  "shift",
-  "wallets",
-  "files",
-  "hub",
-  "review",
-  "statements",
-];
 let night;
 let page;
 const foreign = [];

@@ -3,27 +3,10 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Night, until } from "./night.mjs";
+import { views as plainViews } from "./views.mjs";
 
 const folder = process.argv[2];
-const views = [
-  "banks",
-  "banks/DAKAR",
-  "doubt",
-  "waiting",
-  "payments",
-  "find?text=1250041",
-  "signatures",
-  "signatures/risk_rule:large",
-  "failed",
-  "breaks",
-  "books",
-  "shift",
-  "wallets",
-  "files",
-  "hub",
-  "review",
-  "statements",
-];
+const views = [...plainViews.filter((view) => view !== "find"), "banks/DAKAR", "find?text=1250041", "signatures/risk_rule:large"];
 const night = await Night.begin();
 try {
   const from = ["ABIDCIAB", "COTOBJBJ", "LOMETGTG"];
