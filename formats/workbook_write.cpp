@@ -1,6 +1,7 @@
 // Writes a workbook as Excel does: its texts stand once, in a part of their own.
 #include "formats/workbook.hpp"
 #include "formats/zip_file.hpp"
+#include "text/encoding/markup.hpp"
 
 #include <algorithm>
 #include <unordered_map>
@@ -10,17 +11,6 @@ namespace {
 constexpr std::string_view main_space = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 constexpr std::string_view relation_space =
     "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-
-std::string escaped(std::string_view text) {
-  std::string out;
-  for (const char c : text)
-    out += c == '&'   ? "&amp;"
-           : c == '<' ? "&lt;"
-           : c == '>' ? "&gt;"
-           : c == '"' ? "&quot;"
-                      : std::string(1, c);
-  return out;
-}
 
 std::string document(const std::string& root, std::string_view name_space, const std::string& content) {
   return R"(<?xml version="1.0" encoding="UTF-8" standalone="yes"?>)" + ('<' + root) + " xmlns=\"" +
@@ -91,13 +81,13 @@ std::string write_workbook(const std::string& sheet_name, const std::vector<std:
         continue;
       }
       const auto [text, fresh] = known.try_emplace(cell.text, known.size());
-      if (fresh) texts += "<si><t xml:space=\"preserve\">" + escaped(cell.text) + "</t></si>";
+      if (fresh) texts += "<si><t xml:space=\"preserve\">" + markup_escaped(cell.text) + "</t></si>";
       sheet += R"(" t="s"><v>)" + std::to_string(text->second) + "</v></c>";
     }
     sheet += "</row>";
   }
   const auto list = "<sheets><sheet xmlns:r=\"" + std::string(relation_space) + "\" name=\"" +
-                    escaped(sheet_name) + R"(" sheetId="1" r:id="worksheet"/></sheets>)";
+                    markup_escaped(sheet_name) + R"(" sheetId="1" r:id="worksheet"/></sheets>)";
   return zipped({{"[Content_Types].xml", content_types()},
                  {"_rels/.rels", relations({{"officeDocument", "xl/workbook.xml"}})},
                  {"xl/workbook.xml", document("workbook", main_space, list)},

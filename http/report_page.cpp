@@ -1,6 +1,7 @@
 #include "http/report_page.hpp"
 
 #include "formats/csv.hpp"
+#include "text/encoding/markup.hpp"
 
 #include <sstream>
 
@@ -21,27 +22,6 @@ void write_csv(CsvWriter& csv, const ReportTable& table, Lang lang) {
   }
 }
 
-std::string html_text(std::string_view text) {
-  std::string out;
-  for (const char c : text) switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += c;
-    }
-  return out;
-}
-
 /// "1234567.50" is "1 234 567.50", with blanks at which no line ends.
 std::string grouped(std::string number, Lang lang) {
   const std::size_t first = number.starts_with('-') ? 1 : 0;
@@ -56,7 +36,7 @@ std::string html_of(const ReportTable& table, Lang lang) {
   std::string out = "<table><thead><tr>";
   const auto cell = [&](const char* name, std::size_t column, const std::string& words) {
     out.append("<").append(name).append(column < table.texts ? ">" : " class=\"n\">");
-    out.append(html_text(words)).append("</").append(name).append(">");
+    out.append(markup_escaped(words)).append("</").append(name).append(">");
   };
   for (std::size_t i = 0; i < table.titles.size(); ++i) cell("th", i, table.titles[i].in(lang));
   out += "</tr></thead><tbody>";
@@ -116,15 +96,15 @@ std::string report_csv(const std::vector<std::string>& heading, std::span<const 
 }
 
 ReportPage::ReportPage(const Text& title, Lang lang) : lang_(lang) {
-  const auto words = html_text(title.in(lang));
+  const auto words = markup_escaped(title.in(lang));
   html_ = "<!doctype html>\n<html lang=\"" + std::string(to_string(lang)) +
           "\">\n<meta charset=\"utf-8\">\n"
           "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" +
           words + "</title>\n" + page_style + "<h1>" + words + "</h1>\n";
 }
 
-void ReportPage::heading(const Text& text) { html_ += "<h2>" + html_text(text.in(lang_)) + "</h2>\n"; }
-void ReportPage::paragraph(const Text& text) { html_ += "<p>" + html_text(text.in(lang_)) + "</p>\n"; }
+void ReportPage::heading(const Text& text) { html_ += "<h2>" + markup_escaped(text.in(lang_)) + "</h2>\n"; }
+void ReportPage::paragraph(const Text& text) { html_ += "<p>" + markup_escaped(text.in(lang_)) + "</p>\n"; }
 void ReportPage::table(const ReportTable& table) { html_ += html_of(table, lang_); }
 
 void answer_report(Ticket& ticket, const ReportForm& form, const std::string& file_name, std::string body) {

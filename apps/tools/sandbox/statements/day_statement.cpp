@@ -2,6 +2,7 @@
 
 #include "formats/csv.hpp"
 #include "formats/workbook.hpp"
+#include "text/encoding/markup.hpp"
 #include "text/json/json_text.hpp"
 
 #include <fmt/format.h>
@@ -93,9 +94,7 @@ std::string as_swift(StatementFormat format, const DayStatement& statement) {
 /// `text` within the elements of a path such as "RmtInf/Ustrd"; nothing if it is empty.
 std::string xml_element(std::string_view path, std::string_view text) {
   if (text.empty()) return {};
-  std::string inner;
-  for (const char c : text)
-    inner += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string_view(&c, 1);
+  auto inner = markup_escaped(text);
   while (!path.empty()) {
     const auto name = path.substr(path.rfind('/') + 1);
     inner = fmt::format("<{0}>{1}</{0}>", name, inner);
