@@ -10,6 +10,10 @@
 
 namespace settled {
 namespace {
+// By default OpenSSL takes itself apart at exit(), while the thread of a detached actor may still be ending.
+// This must be its first call, so it stands before main(), in the file that each of our programs links.
+[[maybe_unused]] const int openssl_stays = OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
+
 // Fetching the algorithm and making a context takes longer than hashing an event. So each thread keeps both.
 struct Hasher {
   std::unique_ptr<EVP_MD, decltype(&EVP_MD_free)> algorithm{EVP_MD_fetch(nullptr, "SHA256", nullptr),
