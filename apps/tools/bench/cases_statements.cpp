@@ -61,8 +61,10 @@ class Statements {
     const auto done =
         must(stand_.server().web(std::chrono::minutes(15))->post("/api/v1/bank-statements", file), 201);
     const auto took = seconds_since(begun);
-    for (const char* left : {"unmatched_lines", "unmatched_entries", "unexplained"})
-      if (done.text(std::string("reports/0/") + left) != "0")
+    // One entry is left: the funding of the nostro, which is in the opening balance.
+    for (const auto& [left, count] :
+         {std::pair("unmatched_lines", "0"), {"unmatched_entries", "1"}, {"unexplained", "0"}})
+      if (done.text(std::string("reports/0/") + left) != count)
         throw std::runtime_error("not matched: " + done.body);
     return took;
   }
@@ -139,6 +141,8 @@ std::vector<Result> statement_readers(Lab& lab) {
   const auto& folder = lab.options.folder;
   const std::string mt940 = folder / "lines.sta", camt = folder / "lines.xml";
   std::ofstream(mt940) << written_as(StatementFormat::mt940, statement);
+  const auto mt940_lines = statement.lines.size();
+  statement.lines.resize(1'000);  // aqbanking-cli takes many minutes for 20,000 entries of camt
   std::ofstream(camt) << written_as(StatementFormat::camt053, statement);
   const auto aqbanking = [&](const char* importer, const char* profile, const std::string& file) {
     return std::vector<std::string>{"/usr/bin/aqbanking-cli",
@@ -176,7 +180,8 @@ std::vector<Result> statement_readers(Lab& lab) {
       lab.say(std::string(rival.name).append(" is not measured without ").append(rival.needs));
       continue;
     }
-    const auto lines = static_cast<double>(statement.lines.size());
+    const auto count = rival.file == camt ? statement.lines.size() : mt940_lines;
+    const auto lines = static_cast<double>(count);
     const auto rounds = lab.rounds([&] {
       return Round{{"ours", lines / run_s(lab, {lab.options.program_folder / "settlectl", "statement",
                                                 "check", rival.file})},
@@ -184,7 +189,8 @@ std::vector<Result> statement_readers(Lab& lab) {
     });
     results.push_back(compared(rival.name, "lines/s", rounds));
     results.back().bar = 5;
-    results.back().note = "a file of 20,000 lines, from the start of each program to its end";
+    results.back().note =
+        "a file of " + std::to_string(count) + " lines, from the start of each program to its end";
   }
   return results;
 }
