@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace settled {
 namespace {
@@ -95,13 +96,32 @@ class ReferencePass {
     return (a.ours || a.reversal || b.reversal) && a.evidence == b.evidence;
   }
 
+  using Likeness = std::pair<std::uint64_t, std::int64_t>;  // a reference and an amount
+
+  /// How many open lines have each. Any word can be a reference of a stranger, even a date. If two lines
+  /// share it, it does not say which of them a reversal takes back.
+  std::map<Likeness, int> strangers_with_a_reversal() const {
+    std::set<std::int64_t> reversed;
+    for (std::uint32_t line = 0; line < m_.lines.size(); ++line)
+      if (m_.lines.alone(line) && m_.lines[line].reversal) reversed.insert(-m_.lines[line].amount);
+    std::map<Likeness, int> counts;
+    for (const Key& key : m_.in.lines.keys)
+      if (const OpenItem& line = m_.lines[key.item];
+          m_.lines.alone(key.item) && !line.ours && reversed.contains(line.amount))
+        ++counts[{key.hash, line.amount}];
+    return counts;
+  }
+
   /// Two items of one side with one reference, of which the second takes the first back.
   void match_opposites(const Matcher::Side& side, const std::vector<Key>& keys, bool are_lines) {
-    std::map<std::pair<std::uint64_t, std::int64_t>, std::uint32_t> waiting;  // by reference and amount
+    const auto alike = are_lines ? strangers_with_a_reversal() : std::map<Likeness, int>();
+    std::map<Likeness, std::uint32_t> waiting;
     for (const Key& key : keys) {
       const OpenItem& item = side[key.item];
       // Until their time is over, the bank may still show both entries.
       if (!side.alone(key.item) || (!are_lines && !m_.in.overdue(item))) continue;
+      if (const auto same = alike.find({key.hash, item.amount}); same != alike.end() && same->second > 1)
+        continue;
       const auto other = waiting.find({key.hash, -item.amount});
       if (other == waiting.end() || !side.alone(other->second)) {
         if (waiting.size() < opposites_max) waiting.insert_or_assign({key.hash, item.amount}, key.item);

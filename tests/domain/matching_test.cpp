@@ -70,6 +70,13 @@ BOOST_FIXTURE_TEST_CASE(the_party_decides_between_equal_amounts_and_without_it_a
   BOOST_TEST(suggestions() == "amount 0:0; amount 0:1");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_word_that_two_credits_share_does_not_say_which_one_is_reversed, Sides) {
+  line({.amount = 100}, "20112026 FT0001");
+  line({.amount = 100}, "20112026 FT0002");
+  line({.amount = -100, .reversal = true}, "20112026 FT0001");
+  BOOST_TEST(matches() == "reversed 0,2:");
+}
+
 BOOST_FIXTURE_TEST_CASE(an_amount_matches_only_within_the_tolerance, Sides) {
   entry({.amount = -100, .day = 10});
   line({.amount = -100, .day = 14});
