@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
+#include <set>
 
 namespace settled {
 namespace {
@@ -82,7 +84,8 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
   const auto alike = work.run(fmt::format(R"(
       select from ledger_entries e join journal_entries j on j.id = e.journal_id
       where e.account_id = $1 and e.version > (select version_before($1, {0} - $4::int)) and e.amount = -$2::bigint
-        and case j.caller when 'settled' then j.value_date = {0}
+        -- What a closed break has funded has no value date, and may have been closed much later.
+        and case j.caller when 'settled' then coalesce(j.value_date = {0}, true)
                           else abs(coalesce(j.value_date, j.at::date) - {0}) <= $4::int end
       limit 1)",
                                           day),
@@ -101,15 +104,48 @@ constexpr const char* decided_lines = R"(
     union all select split_part(item, ' ', 2)::bigint from breaks
     where account_id = $1 and state = 'closed' and closed_by <> 'settled' and item like 'line %')";
 
+/// The line `w` counts, or speaks for one that does, and has not found a line that it takes back.
+constexpr const char* has_cancelled_nothing = R"(
+    not exists (select from bank_statement_repeats r where r.line = w.id and not r.speaks)
+    and not exists (select from reconciliation_matches m
+                    where cardinality(m.lines) > 1 and m.state = 'matched' and m.reason = 'reversed'
+                      and m.lines @> array[coalesce((select first from bank_statement_repeats where line = w.id), w.id)]))";
+
 /// A reversal that names no payment, has the amount of the line `v`, and has not found its own line.
 std::string may_be_taken_back() {
   return fmt::format(R"(exists (
       select from {} w join bank_statements ws on ws.id = w.statement_id and ws.stage <> 'apart'
-      where w.takes_back and not w.ours and w.minor = -v.minor and w.account_id = $1 and w.day >= v.day
-        and not exists (select from bank_statement_repeats r where r.line = w.id)
-        and not exists (select from reconciliation_matches m where cardinality(m.lines) > 1 and m.lines @> array[w.id]
-                                                               and m.state = 'matched' and m.reason = 'reversed')))",
-                     lines_sql);
+      where w.takes_back and not w.ours and w.minor = -v.minor and w.account_id = $1 and w.day >= v.day and {}))",
+                     lines_sql, has_cancelled_nothing);
+}
+
+/// A line proves no payment whose reference is also in a line of the other direction. That line may be the
+/// sum of several returns, or somebody may have matched it by hand.
+void dispute_returned_payments(StatementWork& work, const std::string& account, Leftovers& left) {
+  const auto cut = [](const LeftItem& line) { return line.reference.substr(0, 16); };
+  std::vector<LeftItem*> proofs;
+  std::string references;
+  DayNumber first_day = std::numeric_limits<DayNumber>::max();
+  for (LeftItem& line : left.items) {
+    if (!line.evidence || !line.ours || !line.payment.id || line.payment.status == Status::COMPLETED)
+      continue;
+    proofs.push_back(&line);
+    references.append(cut(line)).append(" ");
+    first_day = std::min(first_day, line.day);
+  }
+  if (proofs.empty()) return;
+  std::set<std::pair<std::string, bool>> named;  // a reference, and whether its line is a debit
+  for (const auto& row : work.run(fmt::format(R"(
+      select left(key, 16), w.minor < 0
+      from bank_statements s join bank_statement_lines w on w.id between s.first_line and s.last_line,
+           unnest(string_to_array(w.keys, ' ')) key
+      where s.account_id = $1 and s.stage <> 'apart' and s.last_day >= {} and w.ours and w.minor is not null
+        and left(key, 16) in (select unnest(string_to_array($2, ' '))) and {})",
+                                              date_of("$3"), has_cancelled_nothing),
+                                  account, references, first_day))
+    named.emplace(row[0].c_str(), row[1].as<bool>());
+  for (LeftItem* line : proofs)
+    line->disputed = line->disputed || named.contains({cut(*line), line->amount > 0});
 }
 
 void describe_lines(StatementWork& work, const Account& account, const ReconciliationRule& rule,
@@ -147,6 +183,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
     if (const auto named = account_named_in(row["words"].c_str()))
       line.beneficiary = beneficiary_of(work, account, rule, line, named);
   }
+  dispute_returned_payments(work, id, left);
 }
 }  // namespace
 

@@ -9,7 +9,8 @@ namespace settled {
 namespace {
 /// Two final statements have no line in common if one goes on where the other ends, or if their numbers
 /// differ and they are of one series: a month has other numbers than its days. The same balances make them
-/// the same statement, whatever its number.
+/// the same statement, whatever its number. The same opening balance alone makes the later one a new issue of
+/// it.
 constexpr const char* overlapping_statements = R"(
     select array_agg(t.id) from bank_statements s
     join bank_statements t on t.account_id = s.account_id and t.stage <> 'apart' and t.last_day >= s.first_day - 3
@@ -23,6 +24,7 @@ constexpr const char* overlapping_statements = R"(
                 or s.format = t.format and s.number <> '' and t.number <> ''
                    and (s.first_day = s.last_day) = (t.first_day = t.last_day)
                    and least(s.last_day, t.last_day) = greatest(s.first_day, t.first_day)
+                   and (s.opening = t.opening and s.opening not in (s.closing, t.closing)) is not true
                    and (s.number <> t.number or s.page <> t.page and s.opening <> t.opening))) is not true)";
 
 /// One way in which two lines of the same amount and day are the same. `l` is a line, `s` its statement, and
@@ -71,17 +73,21 @@ std::int64_t find_repeats(StatementWork& work, std::int64_t statement, const std
   return static_cast<std::int64_t>(found.affected_rows());
 }
 
-/// These lines have other facts now. A match by amount is made anew, and the others get the lines' new days.
+/// These lines have other facts now. A match by amount is made anew. So is one by hand in which lines cancel
+/// one another: a client's own lines must not hide the bank's. The others get the lines' new days.
 void review_matches(StatementWork& work, const std::string& lines) {
   constexpr const char* theirs = R"(
       select m.id, line from unnest($1::bigint[]) line join reconciliation_matches m on m.lines[1] = line union
       select m.id, line from reconciliation_matches m, unnest(m.lines) line
       where cardinality(m.lines) > 1 and line in (select unnest($1::bigint[])))";
-  work.run(reopening(
-               "delete from reconciliation_matches",
-               fmt::format("reason not in ('reference','booked','by_hand') and id in (select id from ({}) t)",
-                           theirs)),
-           lines);
+  work.run(
+      reopening(
+          "delete from reconciliation_matches",
+          fmt::format(
+              R"(id in (select id from ({}) t) and reason not in ('reference','booked') and (reason <> 'by_hand' or
+                   (select min(l.minor) < 0 and max(l.minor) > 0 from bank_statement_lines l where l.id = any(lines))))",
+              theirs)),
+      lines);
   work.run(fmt::format(R"(
       update reconciliation_matches m set first_day = least(first_day, d.first), last_day = greatest(last_day, d.last)
       from (select i.match, min(v.day) as first, max(v.day) as last {} group by 1) d

@@ -118,6 +118,71 @@ BOOST_AUTO_TEST_CASE(one_key_cannot_make_a_rule_fund_what_was_booked_or_taken_ba
   house.books_are_right();
 }
 
+BOOST_AUTO_TEST_CASE(a_returned_payment_stays_in_doubt_if_its_return_is_a_sum_or_was_matched_by_hand) {
+  StatementHouse house(*OneServer::it, "FFFFMLBA");
+  house.it.fault("drop_answer", R"("rate":1,"op":"SEND","bank":"FFFFMLBA")");
+  house.it.fault("error", R"("rate":1,"op":"INQUIRY","status":500,"bank":"FFFFMLBA")");
+  const auto ids = house.order({100, 200, 1'000, 400});
+  std::vector<BookedLine> lines;
+  for (const auto& id : ids) {
+    BOOST_REQUIRE(eventually([&] { return house.status_of(id) == "CONFIRMING"; }));
+    lines.push_back(house.line_of(id));
+  }
+  house.import(house.statement({{.amount = 1'000}, {.amount = -999}, {.amount = -1}}),
+               StatementFormat::mt942);
+  json own = json::array();
+  const auto proof = house.proof();
+  for (const json& line : proof.at("lines")) own.push_back(line.at("id"));
+  const auto hidden = house.call("POST", "/matches", {{"account", house.nostro}, {"lines", own}});
+  BOOST_REQUIRE_MESSAGE(hidden.status < 300, hidden.body);
+
+  lines.push_back(
+      {.amount = 300, .bank_reference = "R1", .text = lines[0].reference + ' ' + lines[1].reference});
+  lines.push_back({.amount = 1'000, .reference = lines[2].reference, .bank_reference = "R2"});
+  house.accept(house.import(house.statement(lines)));
+  for (const auto& id : {ids[0], ids[1], ids[2]}) BOOST_TEST(house.status_of(id) == "CONFIRMING");
+  BOOST_TEST(house.status_of(ids[3]) == "COMPLETED");
+  for (const json& match : house.matches("matched")) BOOST_TEST(match.at("reason") != "by_hand");
+  house.it.clear_faults();
+  await_all_final(house.it);
+}
+
+BOOST_AUTO_TEST_CASE(a_report_during_the_day_does_not_make_a_rule_fund_a_reversed_or_a_funded_credit) {
+  StatementHouse house(*OneServer::it, "GGGGMLBA");
+  const auto text = "Provision " + house.vostro;
+  house.import(house.statement({{.amount = -900}, {.amount = 700, .bank_reference = "DAY-1", .text = text}}),
+               StatementFormat::mt942);
+  for (const json& open : house.breaks()) {
+    if (open.at("amount") != "700") continue;
+    const std::string id = open.at("id");
+    house.call("POST", "/breaks/" + id + "/close", {{"reason", "their advice"}});
+    house.approve("break_closing/" + id);
+  }
+  BOOST_REQUIRE(house.balance_of(house.vostro) == "90000700");
+  const auto rule = "reconciliation_rule/" + house.nostro;
+  house.call("PUT", "/records/" + rule, {{"value", {{"fund_max", "5000"}}}});
+  house.approve(rule);
+
+  house.accept(house.import(
+      house.statement({{.amount = 700, .bank_reference = "FINAL-1", .text = text},
+                       {.amount = 900, .bank_reference = "FINAL-2", .text = text},
+                       {.amount = -900, .bank_reference = "FINAL-3", .kind = BookedLine::Kind::reversal},
+                       {.amount = 50, .bank_reference = "FINAL-4", .text = text}})));
+  house.compare();
+  BOOST_TEST(house.balance_of(house.vostro) == "90000750");
+}
+
+BOOST_AUTO_TEST_CASE(a_day_that_the_bank_issues_again_under_a_new_number_counts_once) {
+  StatementHouse house(*OneServer::it, "HHHHMLBA");
+  const auto lines = house.pay({100, 200});
+  house.import(house.statement({lines[0]}));
+  auto again = written_as(StatementFormat::mt940, house.statement(lines));
+  char& digit = again.at(again.find(":28C:") + 5);
+  digit = digit == '9' ? '8' : '9';
+  BOOST_TEST(house.upload(again).text("repeated") == "1");
+  BOOST_TEST(house.kinds_of_breaks() == "");
+}
+
 BOOST_AUTO_TEST_CASE(the_quorum_of_notice_and_evidence_waits_for_the_banks_line) {
   const TempDir folder;
   const auto config = folder.path() / "settled.toml";
