@@ -122,7 +122,7 @@ std::string may_be_taken_back() {
 /// A line proves no payment whose reference is also in a line of the other direction. That line may be the
 /// sum of several returns, or somebody may have matched it by hand.
 void dispute_returned_payments(StatementWork& work, const std::string& account, Leftovers& left) {
-  const auto cut = [](const LeftItem& line) { return line.reference.substr(0, 16); };
+  const auto cut = [](const LeftItem& line) { return line.reference.substr(0, short_reference_size); };
   std::vector<LeftItem*> proofs;
   std::string references;
   DayNumber first_day = std::numeric_limits<DayNumber>::max();
@@ -136,12 +136,12 @@ void dispute_returned_payments(StatementWork& work, const std::string& account, 
   if (proofs.empty()) return;
   std::set<std::pair<std::string, bool>> named;  // a reference, and whether its line is a debit
   for (const auto& row : work.run(fmt::format(R"(
-      select left(key, 16), w.minor < 0
+      select left(key, {2}), w.minor < 0
       from bank_statements s join bank_statement_lines w on w.id between s.first_line and s.last_line,
            unnest(string_to_array(w.keys, ' ')) key
-      where s.account_id = $1 and s.stage <> 'apart' and s.last_day >= {} and w.ours and w.minor is not null
-        and left(key, 16) in (select unnest(string_to_array($2, ' '))) and {})",
-                                              date_of("$3"), has_cancelled_nothing),
+      where s.account_id = $1 and s.stage <> 'apart' and s.last_day >= {0} and w.ours and w.minor is not null
+        and left(key, {2}) in (select unnest(string_to_array($2, ' '))) and {1})",
+                                              date_of("$3"), has_cancelled_nothing, short_reference_size),
                                   account, references, first_day))
     named.emplace(row[0].c_str(), row[1].as<bool>());
   for (LeftItem* line : proofs)
