@@ -60,18 +60,24 @@ struct BooksOfWriter : WriterOverPostgres {
         "convert_to(event_text(seq, at, kind, subject, payload), 'UTF8')) as expected from events) x "
         "where hash <> expected");
   }
-  /// Ends the writer's sessions again and again, until the thread is stopped.
+  /// Ends the writer's sessions again and again, until the thread is stopped. While nothing is committed
+  /// between two blows, the pause doubles: on a busy machine a new session can take longer than `pause`.
   std::jthread kill_sessions(std::function<std::chrono::milliseconds()> pause) {
     const auto ours = std::to_string(query("select pg_backend_pid()"));
     return std::jthread([this, ours, pause = std::move(pause)](const std::stop_token& stop) {
       pqxx::connection mine(connection_string(url));
+      std::int64_t events = -1;
+      int patience = 1;
       while (!stop.stop_requested()) {
         pqxx::nontransaction session(mine);
+        const auto before =
+            std::exchange(events, session.exec1("select count(*) from events")[0].as<std::int64_t>());
+        patience = events == before ? std::min(patience * 2, 32) : 1;
         session.exec(
             "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and "
             "usename = 'settled' and pid not in (pg_backend_pid(), " +
             ours + ")");
-        std::this_thread::sleep_for(pause());
+        std::this_thread::sleep_for(pause() * patience);
       }
     });
   }
