@@ -1,5 +1,6 @@
 // A ledger writer over a real PostgreSQL, with the accounts of two banks.
 #pragma once
+#include "domain/backoff.hpp"
 #include "tests/storage/writer_impl.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -67,17 +68,19 @@ struct BooksOfWriter : WriterOverPostgres {
     return std::jthread([this, ours, pause = std::move(pause)](const std::stop_token& stop) {
       pqxx::connection mine(connection_string(url));
       std::int64_t events = -1;
-      int patience = 1;
+      int blows = 0;  // since the last commit
       while (!stop.stop_requested()) {
         pqxx::nontransaction session(mine);
         const auto before =
             std::exchange(events, session.exec1("select count(*) from events")[0].as<std::int64_t>());
-        patience = events == before ? std::min(patience * 2, 32) : 1;
+        blows = events == before ? blows + 1 : 1;
         session.exec(
             "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and "
             "usename = 'settled' and pid not in (pg_backend_pid(), " +
             ours + ")");
-        std::this_thread::sleep_for(pause() * patience);
+        const auto first = pause();
+        std::this_thread::sleep_for(
+            backoff({.initial = first, .max = 32 * first, .jitter_percent = 0}, blows, 0));
       }
     });
   }
