@@ -13,6 +13,8 @@ target_compile_options(settled_options INTERFACE
   -Wno-mismatched-new-delete
   # GCC takes the files that are compiled together for headers.
   -Wno-subobject-linkage
+  # An object file does not name the folder of its clone, so ccache serves each clone of the machine.
+  -ffile-prefix-map=${CMAKE_SOURCE_DIR}=.
   -fstack-protector-strong -fstack-clash-protection -fcf-protection)
 target_compile_definitions(settled_options INTERFACE BOOST_TEST_DYN_LINK)
 target_link_libraries(settled_options INTERFACE Threads::Threads)
