@@ -1,5 +1,6 @@
 #include "telemetry/log.hpp"
 
+#include "text/card_numbers.hpp"
 #include "text/json/json_text.hpp"
 
 #include <spdlog/logger.h>
@@ -26,6 +27,12 @@ void append_quoted(std::string& out, std::string_view text) {
   out += '"';
   append_json_escaped(out, text);
   out += '"';
+}
+
+std::string shown_value(const LogField& field) {
+  auto masked = without_card_numbers(field.value);
+  if (masked != field.value && names_an_id(field.key)) return field.value;
+  return masked;
 }
 
 class FunctionSink final : public spdlog::sinks::base_sink<std::mutex> {
@@ -109,7 +116,7 @@ void log_line(LogSeverity severity, std::string_view event, std::initializer_lis
       line += ',';
       append_quoted(line, field.key);
       line += ':';
-      append_quoted(line, field.value);
+      append_quoted(line, shown_value(field));
     }
   } else {
     line += event;
@@ -117,10 +124,10 @@ void log_line(LogSeverity severity, std::string_view event, std::initializer_lis
       line += ' ';
       line += field.key;
       line += '=';
-      if (plain(field.value))
-        line += field.value;
+      if (const auto value = shown_value(field); plain(value))
+        line += value;
       else
-        append_quoted(line, field.value);
+        append_quoted(line, value);
     }
   }
   // The line is an argument and not the format, because it may contain braces.

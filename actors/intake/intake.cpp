@@ -1,5 +1,6 @@
 #include "actors/intake/intake_parts.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "text/card_numbers.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -67,6 +68,8 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
   std::vector<std::string> sharers;  // one for each place that an order of a participant has taken
   for (std::size_t i = 0; i < call.orders.size(); ++i) {
     NewSettlement& order = call.orders[i];
+    order.order.purpose = without_card_numbers(std::move(order.order.purpose));
+    order.order.metadata = json_without_card_numbers(std::move(order.order.metadata));
     const bool inside = stays_inside(order.order);
     const auto rail = rail_for(state, order.order);
     auto admission =

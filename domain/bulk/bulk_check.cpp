@@ -2,6 +2,7 @@
 
 #include "domain/account.hpp"
 #include "domain/written/written_phone.hpp"
+#include "text/card_numbers.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
@@ -126,7 +127,7 @@ BulkRow BulkCheck::read(BulkCells cells) const {
   // Also of a row that cannot be read: the clerk finds it by its name.
   const auto errors = row.errors.size();
   row.reference = checked_text("reference", std::move(cells.reference), 64, row);
-  row.purpose = checked_text("purpose", std::move(cells.purpose), 140, row);
+  row.purpose = checked_text("purpose", without_card_numbers(std::move(cells.purpose)), 140, row);
   row.name = checked_text("name", std::move(cells.name), 140, row);
   if (unreadable) row.errors.resize(errors);
   if (row.payee_number() == 0) row.given_payee = excerpt(cells.payee);

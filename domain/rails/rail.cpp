@@ -1,5 +1,7 @@
 #include "domain/rails/rail.hpp"
 
+#include "text/card_numbers.hpp"
+
 #include <array>
 
 namespace settled {
@@ -21,6 +23,7 @@ Settlement no_payment() {
 }
 
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order) {
+  answer.detail = without_card_numbers(std::move(answer.detail));
   if (const PartyId& party = order.payee.id) {
     const auto masked = party.masked().substr(to_string(party.type).size() + 1);
     for (std::size_t at = 0; (at = answer.detail.find(party.id, at)) != std::string::npos;

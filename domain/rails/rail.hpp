@@ -60,7 +60,7 @@ struct RailAnswer {
 };
 /// A payment that no bank has. An inquiry about it shows whether the bank answers at all.
 Settlement no_payment();
-/// An operator may quote a phone number, and its words go into events that are never erased.
+/// An operator may quote a phone number or a card's, and its words go into events that are never erased.
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order);
 
 /// What the connector's bank offers for a payment in doubt.

@@ -2,6 +2,7 @@
 
 #include "domain/settlements/order_fields.hpp"
 #include "http/json/json_in.hpp"
+#include "text/card_numbers.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
 
@@ -96,7 +97,8 @@ std::optional<std::string> JsonFields::line(std::string_view name, bool required
     refuse(name, std::move(*wrong));
     return std::nullopt;
   }
-  return std::string(*value);
+  // Reasons and notes go into events, which are never erased.
+  return name == "reason" || name == "text" ? without_card_numbers(std::string(*value)) : std::string(*value);
 }
 
 Result<const JsonTree*> parse_json(std::string& body) {

@@ -5,6 +5,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "telemetry/mutant.hpp"
+#include "text/card_numbers.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
@@ -79,7 +80,7 @@ bool has_transfer_id(const SettlementOrder& order) {
 Submission same_transfer_or_not(const SettlementPtr& first, const SettlementOrder& order) {
   const SettlementOrder& was = first->order;
   if (was.payer.phone == order.payer.phone && was.payee.phone == order.payee.phone &&
-      was.amount.minor == order.amount.minor && was.purpose == order.purpose)
+      was.amount.minor == order.amount.minor && without_card_numbers(was.purpose) == order.purpose)
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
   return {.kind = Submission::Kind::refused,
           .settlement = first,
