@@ -66,6 +66,8 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
         {"actor:" + name, false, "parked after too many failures: settlectl actors restart " + name});
   if (auto disk = sources.disk_trouble(); !disk.empty())
     all->report.items.push_back({"disk", false, std::move(disk)});
+  if (auto why = sources.secrets_trouble(); !why.empty())
+    all->report.items.push_back({"secrets", false, std::move(why)});
   if (sources.certificate) all->report.items.push_back(sources.certificate());
 
   const Micros asked = sources.clock ? sources.clock() : 0;

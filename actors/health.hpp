@@ -29,6 +29,8 @@ struct HealthSources {
   std::function<std::string()> sends_wait = [] { return std::string(); };
   /// Why the disk will soon be full. Empty: there is room. The process stays ready.
   std::function<std::string()> disk_trouble = [] { return std::string(); };
+  /// Why a secret cannot be read again. Empty: all can. The process stays ready, and uses what it has.
+  std::function<std::string()> secrets_trouble = [] { return std::string(); };
   /// Of the port. Not set: it has no TLS. The process stays ready.
   std::function<HealthItem()> certificate = {};
   /// In quarantine: the changes that the restored backup has lost.

@@ -95,6 +95,18 @@ void check_statements(const StatementsConfig& store, Environment environment, st
         "statements.s3_url needs a key. Set statements.s3_access_key and statements.s3_secret_key.");
 }
 
+void check_vault(const Config& config, std::vector<std::string>& out) {
+  const VaultSettings& vault = config.vault;
+  if (!vault.database_credentials.empty() && (vault.address.empty() || config.database.url.empty()))
+    out.emplace_back(
+        "vault.database_credentials needs vault.address, and database.url with the host and the database.");
+  if (config.storage.encrypt_files && vault.address.empty() && has_production_rules(config.environment))
+    out.push_back(
+        refused_in(config.environment, "storage.encrypt_files has no key without Vault. Set vault.address."));
+  if (vault.cache_max < 2 * vault.refresh)
+    out.emplace_back("vault.cache_max_s is less than twice vault.refresh_s. Raise it.");
+}
+
 bool is_address(const std::string& host) {
   in6_addr ignored{};
   return ::inet_pton(AF_INET, host.c_str(), &ignored) == 1 ||
@@ -186,6 +198,7 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
         out.push_back(std::move(problem));
   }
   check_statements(config.statements, config.environment, out);
+  check_vault(config, out);
   check_authorities("statements.s3_ca_file", config.statements.s3_ca_file, out);
   check_authorities("hub.ca_file", config.hub.ca_file, out);
   for (auto& wrong : problems_of_hub(config.hub, config.environment)) out.push_back(std::move(wrong));
@@ -207,6 +220,7 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
 }
 
 int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& err) {
+  const int refused = loaded.vault_away ? exit_unavailable : exit_config;
   switch (loaded.command) {
     case Command::help:
     case Command::version:
@@ -224,12 +238,12 @@ int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& 
       for (const auto& problem : loaded.problems) err << problem << '\n';
       if (loaded.problems.empty()) return 0;
       err << loaded.problems.size() << (loaded.problems.size() == 1 ? " problem" : " problems")
-          << ": settled would not start (78).\n";
-      return exit_config;
+          << ": settled would not start (" << refused << ").\n";
+      return refused;
     case Command::run:
       print_warnings(loaded, err);
-      for (const auto& problem : loaded.problems) err << problem << " Not started (78).\n";
-      return loaded.problems.empty() ? 0 : exit_config;
+      for (const auto& problem : loaded.problems) err << problem << " Not started (" << refused << ").\n";
+      return loaded.problems.empty() ? 0 : refused;
   }
   return exit_usage;
 }

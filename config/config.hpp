@@ -3,12 +3,13 @@
 // does not see the whole.
 #pragma once
 #include "config/environment.hpp"
-#include "config/secret.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/rules/limits.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "domain/supervision.hpp"
+#include "security/secret.hpp"
+#include "security/secrets/store_settings.hpp"
 #include "security/tls_files.hpp"
 
 #include <algorithm>
@@ -17,6 +18,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -54,11 +57,14 @@ struct ServerConfig {
 struct DatabaseConfig {
   /// Empty: a private PostgreSQL in the data folder. May hold a password: telemetry/database_url.hpp.
   std::string url;
+  Secret source;  // where `url` was read, if the setting is a reference
 };
 
 /// [storage]
 struct StorageConfig {
   std::string data_dir = "settled-dev";
+  /// Statements and uploaded files are stored under a key that Vault's transit wraps.
+  bool encrypt_files = false;
 };
 
 /// [log]
@@ -263,6 +269,11 @@ struct Config {
   SecurityConfig security;
   TelemetryConfig telemetry;
   SupervisionConfig supervision;
+  VaultSettings vault;
+
+  /// What references are read with, also those that come later in records.
+  std::shared_ptr<SecretKeeper> secrets;
+  std::map<std::string, std::string> variables;
 };
 
 }  // namespace settled

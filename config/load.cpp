@@ -1,11 +1,13 @@
 #include "config/load.hpp"
 
+#include "config/address.hpp"
 #include "config/collector.hpp"
 #include "config/dot_env.hpp"
 #include "config/flags.hpp"
 #include "config/places.hpp"
 #include "config/schema.hpp"
 #include "config/warnings.hpp"
+#include "security/secrets/secret_keeper.hpp"
 #include "text/closest_name.hpp"
 
 #include <toml++/toml.h>
@@ -79,8 +81,12 @@ RawValue raw_from(const toml::node& node) {
 
 class Loader {
  public:
-  Loader(LoadedConfig& out, const char* const* envp, const std::vector<ConnectorSchema>& types)
-      : out_(out), types_(types) {
+  /// Gets "file:PATH" or "vault:PATH#KEY".
+  using OpenSecret = std::function<Secret(const std::string& reference)>;
+
+  Loader(LoadedConfig& out, const char* const* envp, const std::vector<ConnectorSchema>& types,
+         OpenSecret open)
+      : out_(out), types_(types), open_(std::move(open)) {
     for (; envp && *envp; ++envp) {
       std::string_view entry = *envp;
       auto equals = entry.find('=');
@@ -186,6 +192,7 @@ class Loader {
 
   void finish() {
     auto& config = out_.config;
+    config.variables = environment_;
     if (!sources_.contains("sandbox.enabled"))
       config.sandbox.enabled = config.environment == Environment::development;
     for (const auto& key : config_settings()) entry(key.name, key, config);
@@ -263,6 +270,7 @@ class Loader {
   void apply(const Setting<Target>& key, Target& target, RawValue raw, const std::string& where,
              const std::string& name) {
     raw.environment = &environment_;
+    if (!key.name.starts_with("vault.")) raw.open = open_;
     if (raw.typed) raw.locate = [&](const std::string& path) { return located(path, where + name); };
     auto wrong = key.set(target, raw);
     if (wrong) problem(where + name + " = " + (key.secret ? "***" : raw.written) + " " + *wrong);
@@ -400,27 +408,57 @@ class Loader {
 
   LoadedConfig& out_;
   const std::vector<ConnectorSchema>& types_;
+  OpenSecret open_;
   Variables environment_;
   Variables process_environment_;  // without the file .env, which libraries do not read
   std::map<std::string, std::string> sources_;
   std::vector<std::string> path_warnings_;
 };
 
+/// A pipe can be read only once, so the keeper cannot follow it.
+std::optional<Secret> secret_in_pipe(const std::string& reference) {
+  const auto file = reference.substr(reference.find(':') + 1);
+  if (std::error_code none; !reference.starts_with("file:") || !std::filesystem::is_other(file, none))
+    return std::nullopt;
+  return Secret(reference, read_secret_file(file).value);
+}
+
 }  // namespace
 
 LoadedConfig load_config(int argc, const char* const* argv, const char* const* envp,
-                         const std::vector<ConnectorSchema>& types) {
+                         const std::vector<ConnectorSchema>& types, AskVault ask) {
   auto flags = parse_flags(argc, argv);
   LoadedConfig out;
   out.command = flags.command;
   out.text = flags.text;
   out.init = flags.init;
   if (out.command != Command::run && out.command != Command::config_check) return out;
-  Loader loader(out, envp, types);
-  loader.file(flags.config_file);
-  loader.environment();
-  loader.flags(flags.values);
-  loader.finish();
+  const auto read = [&](LoadedConfig& into, Loader::OpenSecret open) {
+    Loader loader(into, envp, types, std::move(open));
+    loader.file(flags.config_file);
+    loader.environment();
+    loader.flags(flags.values);
+    return loader;
+  };
+  // The first reading only finds out where secrets are.
+  LoadedConfig first;
+  read(first, [](const std::string& reference) { return Secret(reference, ""); });
+  Config& found = first.config;
+  found.vault.may_use_http =
+      !has_production_rules(found.environment) || is_this_machine(host_in(found.vault.address));
+  const auto secrets = out.config.secrets =
+      make_secret_keeper(ask == AskVault::yes ? found.vault : VaultSettings{},
+                         has_production_rules(found.environment) ? "" : found.storage.data_dir);
+
+  read(out, [&](const std::string& reference) {
+    if (auto once = secret_in_pipe(reference)) return std::move(*once);
+    try {
+      return secrets->open(reference);
+    } catch (const SecretsAway&) {
+      out.vault_away = true;
+      throw;
+    }
+  }).finish();
   return out;
 }
 

@@ -16,6 +16,8 @@ enum class Command : std::uint8_t { run, config_check, init, failpoints, version
 /// As in sysexits.h and settlectl: 64 is a wrong command line, 78 a wrong configuration.
 inline constexpr int exit_usage = 64;
 inline constexpr int exit_config = 78;
+/// Vault is sealed or away. Unlike with 78, a service manager tries again.
+inline constexpr int exit_unavailable = 69;
 
 /// One line of `settled config check`.
 struct ConfigEntry {
@@ -35,12 +37,16 @@ struct LoadedConfig {
   std::vector<std::string> warnings;  // with `strict`, they are problems instead
   std::vector<std::string> notes;     // for the log
   std::string text;                   // of help, version and wrong_usage
+  bool vault_away = false;            // that is among the problems
 };
+
+/// With `no`, each secret in Vault is a problem, and the other settings are read all the same.
+enum class AskVault : std::uint8_t { no, yes };
 
 /// `argv` and `envp` are those of main. Reads --config FILE, SETTLED_CONFIG, or ./settled.toml if it exists.
 /// `types` are the types of connector; a [[connector]] without a type is of the first one.
 LoadedConfig load_config(int argc, const char* const* argv, const char* const* envp,
-                         const std::vector<ConnectorSchema>& types);
+                         const std::vector<ConnectorSchema>& types, AskVault ask = AskVault::yes);
 
 /// What is wrong with the values taken together, for this environment. `load_config` reports it already.
 std::vector<std::string> problems(const Config& config, const std::vector<ConnectorSchema>& types);

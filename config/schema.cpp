@@ -26,7 +26,7 @@ std::string plain_database_url(std::string url) {
 Setting<Config> database_url() {
   Setting<Config> key;
   key.name = "database.url";
-  key.allowed = "postgresql://… | env:NAME | file:PATH | empty: private PostgreSQL";
+  key.allowed = "postgresql://… | env:NAME | file:PATH | vault:PATH#KEY | empty: private PostgreSQL";
   key.variables = {"DATABASE_URL"};
   key.flag = "--database-url";
   // It may hold a password, so an error must not repeat it.
@@ -35,8 +35,8 @@ Setting<Config> database_url() {
     const auto* s = std::get_if<std::string>(&raw.value);
     if (!s) return "is not a text. Put it in quotes.";
     auto url = *s;
+    Secret secret;
     if (is_reference(url)) {
-      Secret secret;
       if (auto wrong = resolve_secret(url, raw, secret)) return wrong;
       url = secret.reveal();
     }
@@ -47,7 +47,7 @@ Setting<Config> database_url() {
       return "is not a PostgreSQL URL. Write postgresql://user@host:5432/database, or leave it empty for a "
              "private PostgreSQL.";
     if (auto misread = misread_in(url); !misread.empty()) return misread;
-    config.database.url = url;
+    config.database = {url, secret};
     return std::nullopt;
   };
   key.show = [](const Config& config) { return redacted_url(config.database.url); };
@@ -199,6 +199,7 @@ std::vector<Setting<Config>> make_config_settings() {
       list<Config>("server.trusted_proxies", AT(server.trusted_proxies), R"(["10.0.0.5", "10.1.0.0/16", …])"),
       database_url(),
       also(path<Config>("storage.data_dir", AT(storage.data_dir), "a folder"), {}, "--data-dir"),
+      on_off<Config>("storage.encrypt_files", AT(storage.encrypt_files)),
       also(choice<Config>("log.format", AT(log.format), std::array{F::text, F::json}), {}, "--log-format"),
       choice<Config>("log.level", AT(log.level), std::array{L::debug, L::info, L::warning, L::error}),
       choice<Config>("log.to", AT(log.to), std::array{LogStream::err, LogStream::out}),
@@ -270,6 +271,28 @@ std::vector<Setting<Config>> make_config_settings() {
            {"OTEL_EXPORTER_OTLP_ENDPOINT"}),
       secret_in("OTEL_EXPORTER_OTLP_HEADERS", "telemetry.otlp_headers", AT(telemetry.otlp_headers)),
       secret_in("SECRET_KEY", "security.secret_key", AT(security.secret_key)),
+      also(text<Config>("vault.address", AT(vault.address),
+                        "https://… (http:// to this machine) | empty: no Vault"),
+           {"VAULT_ADDR"}),
+      also(text<Config>("vault.namespace", AT(vault.name_space), "a namespace | empty"), {"VAULT_NAMESPACE"}),
+      also(path<Config>("vault.ca_file", AT(vault.ca_file),
+                        "a PEM file | empty: those that this machine trusts"),
+           {"VAULT_CACERT"}),
+      choice<Config>("vault.auth", AT(vault.auth),
+                     std::array{VaultAuth::token, VaultAuth::approle, VaultAuth::kubernetes}),
+      text<Config>("vault.auth_mount", AT(vault.auth_mount), "a path | empty: as vault.auth"),
+      secret_in("VAULT_TOKEN", "vault.token", AT(vault.token)),
+      text<Config>("vault.role_id", AT(vault.role_id), "of the AppRole"),
+      secret<Config>("vault.secret_id", AT(vault.secret_id)),
+      text<Config>("vault.role", AT(vault.role), "the role for the Kubernetes login"),
+      path<Config>("vault.jwt_file", AT(vault.jwt_file), "the token of the service account"),
+      text<Config>("vault.kv_mount", AT(vault.kv_mount), "where KV version 2 is mounted"),
+      text<Config>("vault.transit_mount", AT(vault.transit_mount), "where transit is mounted"),
+      text<Config>("vault.transit_key", AT(vault.transit_key), "the name of a key there"),
+      text<Config>("vault.database_credentials", AT(vault.database_credentials),
+                   "database/creds/ROLE | empty: as in database.url"),
+      number<Config>("vault.refresh_s", AT(vault.refresh), 1, 3'600, "seconds"),
+      number<Config>("vault.cache_max_s", AT(vault.cache_max), 2, 2'592'000, "seconds"),
   };
 }
 

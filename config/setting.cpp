@@ -1,8 +1,9 @@
 #include "config/setting.hpp"
 
+#include "security/secrets/secret_keeper.hpp"
+
 #include <algorithm>
 #include <charconv>
-#include <fstream>
 #include <sstream>
 
 namespace settled {
@@ -37,6 +38,11 @@ std::optional<std::int64_t> with_unit(std::string_view text, std::string_view ke
 
 }  // namespace
 
+std::string_view to_string(SettingKind kind) {
+  constexpr std::array<std::string_view, 5> names{"text", "number", "on_off", "list", "secret"};
+  return names.at(static_cast<std::size_t>(kind));
+}
+
 bool is_reference(std::string_view text) {
   return text.starts_with("env:") || text.starts_with("file:") || text.starts_with("vault:");
 }
@@ -47,22 +53,22 @@ std::optional<std::string> resolve_secret(std::string_view reference, const RawV
     return "is not a reference. A secret does not stand in the configuration: write \"env:NAME\" or "
            "\"file:PATH\".";
   auto name = std::string(reference.substr(colon + 1));
-  std::string value;
   if (reference.starts_with("env:")) {
-    if (const Variables* all = source.environment)
-      if (auto found = all->find(name); found != all->end()) value = found->second;
-    if (value.empty()) return "names the environment variable " + name + ", which is not set.";
-  } else if (reference.starts_with("file:")) {
-    if (source.locate) name = source.locate(name);
-    std::ifstream in(name);
-    if (!in || !std::getline(in, value) || value.empty())
-      return "names the file " + name + ", which is missing, empty or not readable.";
-    while (!value.empty() && (value.back() == '\r' || value.back() == ' ')) value.pop_back();
-  } else {
-    return "names a secret in Vault, but this build has no Vault client. Write \"env:NAME\" or "
-           "\"file:PATH\".";
+    if (!source.environment || !source.environment->contains(name))
+      return "names the environment variable " + name + ", which is not set.";
+    out = Secret(std::string(reference), source.environment->at(name));
+    return std::nullopt;
   }
-  out = Secret(std::string(reference), std::move(value));
+  const bool in_file = reference.starts_with("file:");
+  if (!in_file && !source.open) return R"(cannot come from Vault. Write "env:NAME" or "file:PATH".)";
+  if (in_file && source.locate) name = source.locate(name);
+  const auto located = std::string(reference.substr(0, colon + 1)) + name;
+  try {
+    out = source.open ? source.open(located) : Secret(located, read_secret_file(name).value);
+  } catch (const SecurityError& wrong) {
+    return in_file ? "names the file " + name + ", which is missing, empty or not readable."
+                   : "cannot be read: " + std::string(wrong.what()) + '.';
+  }
   return std::nullopt;
 }
 

@@ -4,7 +4,7 @@
 // config/schema.cpp describes the settings of the program. The folder of a connector describes the settings
 // that only this type of connector has.
 #pragma once
-#include "config/secret.hpp"
+#include "security/secret.hpp"
 
 #include <array>
 #include <cstddef>
@@ -33,7 +33,13 @@ struct RawValue {
   const Variables* environment = nullptr;  // where "env:NAME" is looked up
   /// Where a path in this value leads. Not set: it counts from the working folder.
   std::function<std::string(const std::string& path)> locate{};
+  /// Reads "vault:PATH#KEY" and "file:PATH" so that they can rotate. Not set: only files are read, and once.
+  std::function<Secret(const std::string& reference)> open{};
 };
+
+/// What a form shows for a setting, and which JSON type its value has.
+enum class SettingKind : std::uint8_t { text, number, on_off, list, secret };
+std::string_view to_string(SettingKind kind);
 
 /// One setting of a Target, which is the struct that holds the value.
 template <class Target>
@@ -47,6 +53,15 @@ struct Setting {
   /// Stores the value, or returns what is wrong with it, to follow `name = value `.
   std::function<std::optional<std::string>(Target&, const RawValue&)> set{};
   std::function<std::string(const Target&)> show{};
+  SettingKind kind = SettingKind::text;
+  std::vector<std::string> choices{};  // empty: any text
+  bool required = false;
+  std::function<Secret&(Target&)> secret_in{};  // set if the value is a Secret
+
+  Setting needed() && {
+    required = true;
+    return std::move(*this);
+  }
 
   Setting means(std::string text) && {
     meaning = std::move(text);
@@ -54,8 +69,8 @@ struct Setting {
   }
 };
 
-/// "env:NAME" and "file:PATH" become their secret. Returns what is wrong, without a value that could be a
-/// secret itself.
+/// "env:NAME", "file:PATH" and "vault:PATH#KEY" become their secret. Returns what is wrong, without a value
+/// that could be a secret itself.
 std::optional<std::string> resolve_secret(std::string_view reference, const RawValue& source, Secret& out);
 bool is_reference(std::string_view text);
 
@@ -104,7 +119,8 @@ Setting<Target> number(std::string name, At at, std::int64_t min, std::int64_t m
             std::invoke(at, target) = static_cast<Field>(value);
             return std::nullopt;
           },
-          .show = [=](const Target& target) { return std::to_string(value_at(target)); }};
+          .show = [=](const Target& target) { return std::to_string(value_at(target)); },
+          .kind = SettingKind::number};
 }
 
 template <class Target, class At>
@@ -130,37 +146,43 @@ Setting<Target> on_off(std::string name, At at) {
       .name = std::move(name),
       .allowed = "true | false (flags: on | off)",
       .set = [at](Target& target, const RawValue& raw) { return read_on_off(raw, std::invoke(at, target)); },
-      .show = [at](const Target& target) { return std::invoke(at, target) ? "true" : "false"; }};
+      .show = [at](const Target& target) { return std::invoke(at, target) ? "true" : "false"; },
+      .kind = SettingKind::on_off};
 }
 
 template <class Target, class At>
 Setting<Target> list(std::string name, At at, std::string allowed, std::vector<std::string> only = {}) {
   return {.name = std::move(name),
           .allowed = std::move(allowed),
-          .set = [at, only = std::move(only)](
-                     Target& target,
-                     const RawValue& raw) { return read_list(raw, only, std::invoke(at, target)); },
-          .show = [at](const Target& target) { return joined(std::invoke(at, target), ","); }};
+          .set = [at, only](Target& target,
+                            const RawValue& raw) { return read_list(raw, only, std::invoke(at, target)); },
+          .show = [at](const Target& target) { return joined(std::invoke(at, target), ","); },
+          .kind = SettingKind::list,
+          .choices = only};
 }
 
 template <class Target, class At>
 Setting<Target> secret(std::string name, At at) {
   return {
       .name = std::move(name),
-      .allowed = "env:NAME | file:PATH",
+      .allowed = "env:NAME | file:PATH | vault:PATH#KEY",
       .secret = true,
       .set = [at](Target& target, const RawValue& raw) { return read_secret(raw, std::invoke(at, target)); },
       .show = [at](const Target& target) -> std::string {
         const Secret& value = std::invoke(at, target);
         return value.reference().empty() ? "" : "*** (" + value.reference() + ")";
-      }};
+      },
+      .kind = SettingKind::secret,
+      .secret_in = [at](Target& target) -> Secret& { return std::invoke(at, target); }};
 }
 
 /// One of an enum's values, which to_string names.
 template <class Target, class At, class Enum, std::size_t n>
 Setting<Target> choice(std::string name, At at, const std::array<Enum, n>& values) {
-  std::string allowed;
-  for (const auto value : values) allowed += (allowed.empty() ? "" : " | ") + std::string(to_string(value));
+  std::vector<std::string> names;
+  names.reserve(n);
+  for (const auto value : values) names.emplace_back(to_string(value));
+  const auto allowed = joined(names, " | ");
   return {.name = std::move(name),
           .allowed = allowed,
           .set = [=](Target& target, const RawValue& raw) -> std::optional<std::string> {
@@ -172,7 +194,8 @@ Setting<Target> choice(std::string name, At at, const std::array<Enum, n>& value
                 }
             return "is not one of " + allowed + ".";
           },
-          .show = [at](const Target& target) { return std::string(to_string(std::invoke(at, target))); }};
+          .show = [at](const Target& target) { return std::string(to_string(std::invoke(at, target))); },
+          .choices = names};
 }
 
 // NOLINTEND(performance-unnecessary-value-param)
@@ -180,6 +203,9 @@ Setting<Target> choice(std::string name, At at, const std::array<Enum, n>& value
 /// The same setting, seen from the struct around its Target.
 template <class Outer, class Inner, class At>
 Setting<Outer> inside(const Setting<Inner>& inner, At at) {
+  std::function<Secret&(Outer&)> secret_in;
+  if (inner.secret_in)
+    secret_in = [at, in = inner.secret_in](Outer& outer) -> Secret& { return in(std::invoke(at, outer)); };
   return {.name = inner.name,
           .allowed = inner.allowed,
           .variables = inner.variables,
@@ -188,7 +214,11 @@ Setting<Outer> inside(const Setting<Inner>& inner, At at) {
           .meaning = inner.meaning,
           .set = [at, set = inner.set](Outer& outer,
                                        const RawValue& raw) { return set(std::invoke(at, outer), raw); },
-          .show = [at, show = inner.show](const Outer& outer) { return show(std::invoke(at, outer)); }};
+          .show = [at, show = inner.show](const Outer& outer) { return show(std::invoke(at, outer)); },
+          .kind = inner.kind,
+          .choices = inner.choices,
+          .required = inner.required,
+          .secret_in = secret_in};
 }
 
 }  // namespace setting

@@ -31,9 +31,10 @@ enum class ActorKind : std::uint8_t {
   hub_desk,
   hub_settlement,
   hub_books,
-  reconciler
+  reconciler,
+  secret_watch
 };
-inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::reconciler) + 1;
+inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::secret_watch) + 1;
 std::string_view to_string(ActorKind kind);
 
 /// What happens to an actor that has failed too often.

@@ -58,7 +58,7 @@ void System::Impl::start_traces() {
 
 void System::Impl::start_database() {
   if (!config.database.url.empty()) {
-    database_url = config.database.url;
+    database_url = current_database_url();
   } else {
     postgres = std::make_unique<PrivatePostgres>(config.storage.data_dir, PrivatePostgresSettings{},
                                                  [](bool up, const std::string& why) {
@@ -71,7 +71,7 @@ void System::Impl::start_database() {
     database_url = postgres->database_url();
   }
   try {
-    log_info("schema", {{"number", migrate(database_url)}});
+    log_info("schema", {{"number", migrate(database_url.text())}});
   } catch (const UnsuitableDatabase& wrong) {
     throw StartFailure(exit_config, wrong.what());
   } catch (const WrongDatabaseUrl& wrong) {
@@ -120,10 +120,12 @@ void System::start() {
     it.data_folder = std::make_unique<DataFolder>(data_dir);
     remove_endpoint(data_dir);  // left by a killed process; a running one would hold the folder's lock
     it.take_certificate();
+    it.cipher = std::make_shared<FileCipher>(it.config.secrets, it.config.storage.encrypt_files);
     it.start_database();
     it.start_sandbox();
     it.actors = std::make_unique<caf::actor_system>(it.actor_config);
-    it.books.look_for_older_books(it.database_url, data_dir, it.config.settlement.lift_quarantine);
+    it.start_secret_watch();
+    it.books.look_for_older_books(it.database_url.text(), data_dir, it.config.settlement.lift_quarantine);
     it.make_front();
     it.start_ledger();
     it.wait_for_the_books();
@@ -137,15 +139,19 @@ void System::start() {
     it.wait_for_the_first_check();
     it.open_port();
     const bool development = it.config.environment == Environment::development;
-    write_endpoint(data_dir,
-                   {.http = it.http_url(),
-                    .sandbox = it.sandbox ? it.sandbox->url() : "",
-                    .certificate = it.certificate ? it.certificate->shown_file() : "",
-                    .database_url = development ? it.database_url : without_password(it.database_url),
-                    .api_key = development ? it.api_key : "",
-                    .approver_key = development ? it.approver_key : ""});
+    // A login of Vault is this process's own.
+    const auto database = it.postgres ? it.database_url.text() : it.config.database.url;
+    write_endpoint(data_dir, {.http = it.http_url(),
+                              .sandbox = it.sandbox ? it.sandbox->url() : "",
+                              .certificate = it.certificate ? it.certificate->shown_file() : "",
+                              .database_url = development ? database : without_password(database),
+                              .api_key = development ? it.api_key : "",
+                              .approver_key = development ? it.approver_key : ""});
   } catch (const StartFailure&) {
     throw;
+  } catch (const SecurityError& e) {
+    throw StartFailure(dynamic_cast<const SecretsAway*>(&e) ? EX_UNAVAILABLE : exit_config,
+                       e.what() + std::string("."));
   } catch (const CannotWrite& e) {
     throw StartFailure(EX_CANTCREAT, e.what());
   } catch (const std::exception& e) {

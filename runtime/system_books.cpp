@@ -159,7 +159,7 @@ void System::Impl::wait_for_the_books() {
   self->request(ledger, 60s, ReadInFlight{})
       .receive([](const InFlight&) {}, [&](const caf::error& e) { why = actors->render(e); });
   if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the books cannot be opened: " + why + '.');
-  note_quarantine(database_url, books.why_quarantined());
+  note_quarantine(database_url.text(), books.why_quarantined());
   for (const auto& key : books.records_seen().keys_that_came_back(records.get()))
     revoke_again(*actors, ledger, key);
   for (const auto& change : books.records_seen().lost()) log_warning("lost_in_restore", {{"what", change}});

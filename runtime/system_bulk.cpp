@@ -72,7 +72,12 @@ BulkDeskActor System::Impl::start_bulk() {
                  .ids = system_ids(),
                  .facts = [this](Currency currency) { return bulk_facts(currency); },
                  .digest = sha256_of_file,
-                 .stored_file = [this](const BulkJob& job) { return stored_bulk_file(database_url, job); }},
+                 .stored_file =
+                     [this](const BulkJob& job) {
+                       return cipher->content_of(stored_bulk_file(database_url.text(), job.id),
+                                                 static_cast<std::size_t>(job.file_size), job.digest);
+                     },
+                 .stored_form = std::bind_front(&FileCipher::stored_form, cipher)},
       .job = {.store = store, .intake = intake_actor, .process_start = clock()},
       .alone_max =
           [this, production](Currency currency) {

@@ -23,6 +23,7 @@ HealthActor System::Impl::start_health() {
       .sends_stopped = [this] { return books.sends_stopped(); },
       .sends_wait = [this] { return books.waits_for_first_check(); },
       .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
+      .secrets_trouble = [this] { return secrets_trouble.get(); },
       .lost_in_restore =
           [this] { return books.quarantined() ? books.records_seen().lost() : std::vector<std::string>(); },
       .parked_actors = [this] { return tree.parked(); },

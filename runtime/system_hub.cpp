@@ -31,7 +31,7 @@ HubDeskActor System::Impl::start_hub() {
   const auto client = std::make_shared<MojaloopHub>(
       MojaloopHubSettings{.base_url = config.hub.base_url,
                           .ledger_url = config.hub.ledger_url,
-                          .token = config.hub.token.reveal(),
+                          .token = config.hub.token,
                           .on_call = [this](const CallRecord& call) { tell_call(call); }},
       client_with(http_client, "", config.hub.ca_file));
   const auto key = config.security.secret_key.empty()

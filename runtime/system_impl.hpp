@@ -25,6 +25,8 @@
 #include "runtime/time_zone.hpp"
 #include "runtime/trace_export.hpp"
 #include "security/hmac.hpp"
+#include "security/secrets/file_cipher.hpp"
+#include "storage/database_url.hpp"
 #include "telemetry/metrics.hpp"
 
 #include <caf/actor_system.hpp>
@@ -78,7 +80,9 @@ struct System::Impl {
   std::unique_ptr<DataFolder> data_folder;
   std::unique_ptr<PortCertificate> certificate;  // none: plain HTTP
   std::unique_ptr<PrivatePostgres> postgres;
-  std::string database_url;
+  DatabaseUrl database_url;
+  std::shared_ptr<FileCipher> cipher;
+  Words secrets_trouble;
   std::unique_ptr<SandboxChild> sandbox;
   Words own_url;  // of our port, once it is open
   std::shared_ptr<HttpClient> http_client;
@@ -121,6 +125,11 @@ struct System::Impl {
   void actor_failed(ActorKind kind, const std::string& name, const std::string& why, bool given_up);
   SupervisorActor start_supervisor();
   void end_process(int code);
+
+  // Secrets that rotate.
+  void start_secret_watch();
+  /// With the newest login. Blocks, and throws SecurityError. REQUIRES: the database is not the private one.
+  std::string current_database_url() const;
 
   // The ledger, and the actors that look after it.
   void start_ledger();

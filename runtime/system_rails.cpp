@@ -58,7 +58,7 @@ void System::Impl::start_rails() {
   std::vector<RegisteredConnector> registered;
   for (std::size_t i = 0; i < rails.size(); ++i)
     registered.push_back({rails[i].rule.connector, config.connectors[i].type, rails[i].capability});
-  register_connectors(database_url, registered);
+  register_connectors(database_url.text(), registered);
 }
 
 void System::Impl::hold_rails_after_restore() {

@@ -57,11 +57,13 @@ void System::Impl::start_statements() {
     return {};
   };
   const ReconcilerSettings settings{
-      .open_store = [url = database_url, whose = owner] { return open_pg_statement_store(url, whose); },
+      .open_store = [url = database_url,
+                     whose = owner] { return open_pg_statement_store(url.text(), whose); },
       .objects = objects,
       .source_for = source_for,
       .records = [this] { return records.get(); },
       .digest = sha256_of_file,
+      .stored_form = std::bind_front(&FileCipher::stored_form, cipher),
       .clock = clock,
       .ids = system_ids(),
       .ledger = ledger,
@@ -83,8 +85,8 @@ void System::Impl::start_statements() {
       }));
   statement_reader = caf::actor_cast<StatementReaderActor>(supervised(
       ActorKind::reader,
-      [url = database_url, objects](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_statement_reader, url, objects));
+      [url = database_url, files = StatementFiles{objects, cipher}](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_statement_reader, url, files));
       },
       "statement_reader"));
 }

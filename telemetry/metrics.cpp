@@ -225,6 +225,9 @@ struct Metrics::Impl {
   prometheus::Gauge& database_up = gauges("settled_database_up", "1 while the database answers").Add({});
   prometheus::Family<prometheus::Gauge>& certificate_ends =
       gauges("settled_certificate_expiry_timestamp_seconds", "When the certificate of the port ends");
+  prometheus::Gauge& secrets_readable =
+      gauges("settled_secrets_readable", "0 while Vault or a file does not give a secret that is in use")
+          .Add({});
   prometheus::Gauge& disk_free =
       gauges("settled_disk_free_bytes", "Free space on the disk that has the data folder").Add({});
   prometheus::Gauge& disk_size =
@@ -340,6 +343,7 @@ void Metrics::books_checked(double at, double seconds) {
   impl_->books_check_seconds.Set(seconds);
 }
 void Metrics::database_up(bool is) { impl_->database_up.Set(is ? 1 : 0); }
+void Metrics::secrets_readable(bool are) { impl_->secrets_readable.Set(are ? 1 : 0); }
 void Metrics::certificate_ends(double at) { impl_->certificate_ends.Add({}).Set(at); }
 
 void Metrics::disk(double free_bytes, double size_bytes) {

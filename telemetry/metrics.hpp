@@ -64,6 +64,7 @@ class Metrics {
   void books_checked(double at, double seconds);
 
   void database_up(bool is);
+  void secrets_readable(bool are);
   /// Of the disk that has the data folder.
   void disk(double free_bytes, double size_bytes);
   /// When the certificate of the port ends, in seconds since 1970.

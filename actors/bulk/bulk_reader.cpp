@@ -197,7 +197,8 @@ caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
   state.job.announced = q.at_once;
   note_uploader(state, q.caller);
   state.asked = self->make_response_promise<BulkFound>();
-  begin(self, {.job = {}, .content = q.content, .sender = q.sender});
+  begin(self,
+        {.job = {}, .content = state.settings.stored_form(q.content, state.job.digest), .sender = q.sender});
   return state.asked;
 }
 

@@ -48,6 +48,7 @@ struct BulkReaderSettings {
   std::function<Digest(const FileBytes&)> digest;
   /// Blocks while it is read.
   std::function<FileBytes(const BulkJob&)> stored_file;
+  StoredForm stored_form = as_it_is;
   int portion = 2'000;  // rows
   std::int64_t rows_max = file_rows_max;
   /// So a file that ends the process cannot do so for ever.

@@ -32,6 +32,7 @@ struct ReconcilerSettings {
   std::function<NamedSource(const std::string& bank)> source_for;
   std::function<Records()> records;
   std::function<Digest(const FileBytes&)> digest;
+  StoredForm stored_form = as_it_is;
   Clock clock;
   Ids ids;
   LedgerActor ledger;

@@ -70,8 +70,9 @@ class Import {
       file.standing = FileStanding::faulty;
     else if (!fetched_from.empty())
       file.standing = FileStanding::evidence;
-    keep_object(file, request.content);
-    writer->commit(file, request.content);
+    const auto stored = settings_.stored_form(request.content, file.hash);
+    keep_object(file, stored);
+    writer->commit(file, stored);
     writer.reset();
     return {.file = store_.file(file.id).value()};
   }
@@ -129,7 +130,7 @@ class Import {
   void keep_object(ImportedFile& file, const FileBytes& content) const {
     if (!settings_.objects) return;
     try {
-      auto object = settings_.objects->put(file.hash, content);
+      auto object = settings_.objects->put(settings_.digest(content), content);
       file.object = std::move(object.address);
       file.object_version = std::move(object.version);
     } catch (const std::runtime_error& e) {

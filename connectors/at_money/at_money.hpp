@@ -4,9 +4,9 @@
 //
 // The first answer to a payment says at most that AT has taken it. The end is always learnt by asking.
 #pragma once
-#include "config/secret.hpp"
 #include "connectors/operators/operator_codes.hpp"
 #include "connectors/operators/operator_line.hpp"
+#include "security/secret.hpp"
 
 #include <memory>
 #include <string>

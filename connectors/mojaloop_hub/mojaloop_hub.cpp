@@ -68,7 +68,8 @@ struct MojaloopHub::Shared {
             std::function<void(const HttpResponse&)> done) const {
     request.headers.emplace_back("Accept: application/json");
     if (request.changes()) request.headers.emplace_back("Content-Type: application/json");
-    if (!settings.token.empty()) request.headers.push_back("Authorization: Bearer " + settings.token);
+    if (!settings.token.empty())
+      request.headers.push_back("Authorization: Bearer " + settings.token.latest().reveal());
     request.answer_bytes_max = answer_bytes_max;
     client.perform(std::move(request), [on_call = settings.on_call, operation,
                                         done = std::move(done)](const HttpResponse& response) {

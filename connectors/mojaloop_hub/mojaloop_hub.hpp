@@ -4,6 +4,7 @@
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
 #include "connectors/hub.hpp"
+#include "security/secret.hpp"
 
 #include <chrono>
 #include <functional>
@@ -15,7 +16,7 @@ namespace settled {
 struct MojaloopHubSettings {
   std::string base_url;    // http://localhost:3000/v2
   std::string ledger_url;  // where GET /participants is
-  std::string token;       // for the gateway before the hub; empty: it wants none
+  Secret token;            // for the gateway before the hub; empty: it wants none
   /// A participant waits for the answer to its notice while we read. So this is short.
   std::chrono::milliseconds read_max{3'000};
   std::chrono::milliseconds step_max{15'000};

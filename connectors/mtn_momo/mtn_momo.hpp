@@ -10,10 +10,10 @@
 // All else is `unknown`. The end is always learnt by asking: SUCCESSFUL, or FAILED with a reason. Call-backs
 // are not signed, so http/resources/money/callbacks.cpp only has the connector ask sooner.
 #pragma once
-#include "config/secret.hpp"
 #include "connectors/operators/operator_codes.hpp"
 #include "connectors/operators/operator_line.hpp"
 #include "domain/ids.hpp"
+#include "security/secret.hpp"
 
 #include <functional>
 #include <memory>

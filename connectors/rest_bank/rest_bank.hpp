@@ -12,10 +12,10 @@
 //
 // not_sent is about one attempt. If an earlier send of the same order is unknown, it stays unknown.
 #pragma once
-#include "config/secret.hpp"
 #include "connectors/connector_type.hpp"
 #include "connectors/http_client.hpp"
 #include "connectors/statement_source.hpp"
+#include "security/secret.hpp"
 
 #include <chrono>
 #include <cstdint>

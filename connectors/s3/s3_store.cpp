@@ -27,7 +27,7 @@ class S3Call {
     set(CURLOPT_LOW_SPEED_TIME, stalled_s);
     set(CURLOPT_AWS_SIGV4, ("aws:amz:" + settings.region + ":s3").c_str());
     set(CURLOPT_USERNAME, settings.access_key.c_str());
-    set(CURLOPT_PASSWORD, settings.secret_key.reveal().c_str());
+    set(CURLOPT_PASSWORD, settings.secret_key.latest().reveal().c_str());
     if (!settings.ca_file.empty()) {
       set(CURLOPT_CAINFO, settings.ca_file.c_str());
       set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));

@@ -1,8 +1,8 @@
 // Keeps files in a bucket of S3 with object lock. The lock protects a version and not a name: another file
 // can be put under the name. So a file is always read by its version.
 #pragma once
-#include "config/secret.hpp"
 #include "domain/reconciliation/statement_store.hpp"
+#include "security/secret.hpp"
 
 #include <chrono>
 

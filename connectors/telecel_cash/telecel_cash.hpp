@@ -6,9 +6,9 @@
 // RSA key. The first answer to a payment says at most that the operator has taken it. The end is always
 // learnt by asking.
 #pragma once
-#include "config/secret.hpp"
 #include "connectors/operators/operator_codes.hpp"
 #include "connectors/operators/operator_line.hpp"
+#include "security/secret.hpp"
 
 #include <chrono>
 #include <memory>

@@ -1,5 +1,7 @@
 // The content of a file that may be too large for memory. It is read in pieces.
 #pragma once
+#include "domain/digest.hpp"
+
 #include <cstddef>
 #include <functional>
 #include <string>
@@ -30,5 +32,9 @@ class FileBytes {
   std::size_t size_ = 0;
   Read read_;
 };
+
+/// What is stored of the content with this SHA-256: perhaps its encrypted form.
+using StoredForm = std::function<FileBytes(const FileBytes& content, const Digest& hash)>;
+inline FileBytes as_it_is(const FileBytes& content, const Digest&) { return content; }
 
 }  // namespace settled

@@ -140,7 +140,7 @@ auto ask(PgBulkSelf self, const Question& q)
   auto& db = self->state.db;
   for (bool fresh = false;; fresh = true) {
     try {
-      if (!db) {
+      if (!db || db->outdated()) {
         fresh = true;
         db = pg_connect(self->state.database_url);
       }
@@ -156,7 +156,7 @@ auto ask(PgBulkSelf self, const Question& q)
 }
 }  // namespace
 
-BulkStoreActor::behavior_type pg_bulk(PgBulkSelf self, std::string database_url) {
+BulkStoreActor::behavior_type pg_bulk(PgBulkSelf self, DatabaseUrl database_url) {
   self->state.database_url = std::move(database_url);
   return {
       [=](const BeginBulk& q) { return ask(self, q); },

@@ -9,6 +9,7 @@
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/bulk.hpp"
+#include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 
@@ -20,11 +21,11 @@ namespace settled {
 class PgConnection;
 
 struct PgBulkState {
-  std::string database_url;
+  DatabaseUrl database_url;
   std::shared_ptr<PgConnection> db;
   static inline const char* name = "bulk_store";
 };
 BulkStoreActor::behavior_type pg_bulk(BulkStoreActor::stateful_pointer<PgBulkState> self,
-                                      std::string database_url);
+                                      DatabaseUrl database_url);
 
 }  // namespace settled

@@ -54,8 +54,7 @@ void insert_bulk_file(pqxx::transaction_base& tx, BulkId job, const FileBytes& c
                     at / stored_piece, pqxx::binarystring(content.read(at, stored_piece)));
 }
 
-FileBytes stored_bulk_file(const std::string& database_url, const BulkJob& job) {
-  return {static_cast<std::size_t>(job.file_size),
-          std::bind_front(&StoredFile::read, std::make_shared<StoredFile>(database_url, job.id))};
+FileBytes::Read stored_bulk_file(const std::string& database_url, BulkId job) {
+  return std::bind_front(&StoredFile::read, std::make_shared<StoredFile>(database_url, job));
 }
 }  // namespace settled

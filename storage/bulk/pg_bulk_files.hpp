@@ -13,6 +13,6 @@ namespace settled {
 
 void insert_bulk_file(pqxx::transaction_base& tx, BulkId job, const FileBytes& content);
 /// Reads from the database piece by piece, on a connection of its own. REQUIRES: the job has a file.
-FileBytes stored_bulk_file(const std::string& database_url, const BulkJob& job);
+FileBytes::Read stored_bulk_file(const std::string& database_url, BulkId job);
 
 }  // namespace settled

@@ -27,7 +27,7 @@ std::string time_of(std::int64_t micros) {
 /// Continues a check on a new connection: at least one rule, and more until they took `most`. With
 /// `stands_back`, the server gives it the lowest priority, and cancels a rule that takes longer than this. 0:
 /// normal priority, no limit.
-void check_on(const std::string& database_url, InvariantReport& report, Seconds most,
+void check_on(const DatabaseUrl& database_url, InvariantReport& report, Seconds most,
               std::chrono::milliseconds stands_back) {
   const auto db = pg_connect(database_url);
   const bool behind = stands_back.count() > 0 && stand_back(*db);
@@ -182,12 +182,12 @@ bool away(const pqxx::sql_error& e) {
 
 /// Runs `work` on the database. An exception becomes an error with its text.
 template <class Work>
-auto at_the_database(const std::string& database_url, Work work) -> caf::expected<decltype(work())> {
+auto at_the_database(const DatabaseUrl& database_url, Work work) -> caf::expected<decltype(work())> {
   try {
     return work();
   } catch (const pqxx::broken_connection& e) {
     // A server that refuses our session may still have others, which go on writing.
-    const bool there = PQping(connection_string(database_url).c_str()) == PQPING_OK;
+    const bool there = PQping(connection_string(database_url.text()).c_str()) == PQPING_OK;
     return caf::make_error(there ? caf::sec::runtime_error : database_away,
                            std::string("database: ") + e.what());
   } catch (const pqxx::sql_error& e) {

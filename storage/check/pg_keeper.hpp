@@ -11,6 +11,7 @@
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/actors.hpp"
+#include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>
@@ -23,7 +24,7 @@
 namespace settled {
 
 struct PgKeeperSettings {
-  std::string database_url;
+  DatabaseUrl database_url;
   /// A ledger that is checked within this time needs no pause.
   std::chrono::milliseconds at_a_stretch{200};
   /// A rule that takes longer than this with the lowest priority is run again with normal priority. If a

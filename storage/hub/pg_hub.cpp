@@ -229,7 +229,8 @@ auto ask(PgHubSelf self, const Question& q) -> caf::result<decltype(answer(std::
   auto& state = self->state;
   for (const auto until = std::chrono::steady_clock::now() + state.settings.patience;;) {
     try {
-      if (!state.db) state.db = std::shared_ptr<PgConnection>(pg_connect(state.settings.database_url));
+      if (!state.db || static_cast<PgConnection*>(state.db.get())->outdated())
+        state.db = std::shared_ptr<PgConnection>(pg_connect(state.settings.database_url));
       pqxx::work tx(*static_cast<PgConnection*>(state.db.get()));
       if (writes<Question>) expect_ours(tx, state.settings.owner);
       auto done = answer(tx, q);

@@ -8,6 +8,7 @@
 // On failure   answers with an error and goes on. The senders try again.
 #pragma once
 #include "messages/actors.hpp"
+#include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 
@@ -18,7 +19,7 @@
 namespace settled {
 
 struct PgHubSettings {
-  std::string database_url;
+  DatabaseUrl database_url;
   std::string owner;  // as in ledger_writers; empty: not checked
   std::chrono::milliseconds patience{5'000};
 };

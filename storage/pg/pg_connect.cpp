@@ -66,19 +66,19 @@ bool holds_password(const PQconninfoOption& option) {
   return option.val && std::string_view(option.keyword).ends_with("password");  // also sslpassword
 }
 
+std::string word_of(std::string_view keyword, std::string_view value) {
+  auto text = std::string(keyword) + "='";
+  for (const char c : value) text.append(c == '\'' || c == '\\' ? "\\" : "").append(1, c);
+  return text + '\'';
+}
+
 /// "host='…' user='…'"
 std::string words_of(const PQconninfoOption* options, bool with_passwords) {
   std::string text;
   for (const auto* o = options; o->keyword; ++o) {
     if (!o->val || (!with_passwords && holds_password(*o))) continue;
     if (!text.empty()) text += ' ';
-    text += o->keyword;
-    text += "='";
-    for (const char* c = o->val; *c; ++c) {
-      if (*c == '\'' || *c == '\\') text += '\\';
-      text += *c;
-    }
-    text += '\'';
+    text += word_of(o->keyword, o->val);
   }
   return text;
 }
@@ -108,15 +108,25 @@ std::string password_in(const std::string& database_url) {
   return {};
 }
 
-PgConnection::PgConnection(const std::string& options) : connection_base(policy_), policy_(options) {
+std::string with_login(const std::string& database_url, const std::string& user,
+                       const std::string& password) {
+  return words_of(options_of(database_url).get(), true) + ' ' + word_of("user", user) + ' ' +
+         word_of("password", password);
+}
+
+PgConnection::PgConnection(const DatabaseUrl& url, PgServer server)
+    : connection_base(policy_),
+      url_(url),
+      generation_(url.generation()),
+      policy_(connection_string(url.text(), server)) {
   init();
 }
 PgConnection::~PgConnection() noexcept { close(); }
 
-std::unique_ptr<PgConnection> pg_connect_plainly(const std::string& database_url, PgServer server) {
+std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url, PgServer server) {
   std::unique_ptr<PgConnection> db;
   try {
-    db = std::make_unique<PgConnection>(connection_string(database_url, server));
+    db = std::make_unique<PgConnection>(database_url, server);
   } catch (const pqxx::broken_connection& e) {
     // libpq has no code for this refusal.
     const std::string why = e.what();
@@ -137,7 +147,7 @@ std::unique_ptr<PgConnection> pg_connect_plainly(const std::string& database_url
   return db;
 }
 
-std::unique_ptr<PgConnection> pg_connect(const std::string& database_url, PgServer server) {
+std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url, PgServer server) {
   auto db = pg_connect_plainly(database_url, server);
   pqxx::nontransaction session(*db);
   session.exec(

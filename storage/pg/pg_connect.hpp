@@ -1,5 +1,7 @@
 // How we connect to PostgreSQL: time-outs that notice a dead server, and settings that make commits durable.
 #pragma once
+#include "storage/database_url.hpp"
+
 #include <pqxx/connection>
 
 #include <cstdint>
@@ -34,13 +36,18 @@ std::string without_password(const std::string& database_url);
 /// The password in the URL; empty if it has none. Throws WrongDatabaseUrl.
 std::string password_in(const std::string& database_url);
 
+/// The same database for this user. Throws WrongDatabaseUrl.
+std::string with_login(const std::string& database_url, const std::string& user, const std::string& password);
+
 /// A connection of libpqxx that also gives us libpq's handle. pg_pipeline needs it, because libpqxx 6 has no
 /// pipeline mode.
 class PgConnection final : public pqxx::connection_base {
  public:
-  explicit PgConnection(const std::string& options);
+  PgConnection(const DatabaseUrl& url, PgServer server);
   ~PgConnection() noexcept;
   pg_conn* handle() const { return policy_.handle_of; }
+  /// Its login was replaced. Open another session before the next work: the server may soon drop its user.
+  bool outdated() const { return url_.generation() != generation_; }
 
   /// The statements that storage/pg/pg_batch_statements has prepared in this session.
   struct Prepared {
@@ -56,15 +63,17 @@ class PgConnection final : public pqxx::connection_base {
     }
     handle handle_of = nullptr;
   };
+  const DatabaseUrl url_;
+  const int generation_;
   Policy policy_;
 };
 
 /// Opens a session with the server's own settings. Throws what libpqxx throws. If the address leads to a
 /// standby, the pqxx::broken_connection says so.
-std::unique_ptr<PgConnection> pg_connect_plainly(const std::string& database_url,
+std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url,
                                                  PgServer server = PgServer::writable);
 /// The same, with time limits for statements and locks. REQUIRES: PostgreSQL 14 or later.
-std::unique_ptr<PgConnection> pg_connect(const std::string& database_url,
+std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url,
                                          PgServer server = PgServer::writable);
 
 /// From now on, the server runs this session only when no other process needs the processor. For work that

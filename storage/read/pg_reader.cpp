@@ -184,7 +184,7 @@ auto ask(PgReaderSelf self, const Question& q)
   auto& state = self->state;
   for (bool fresh = false;; fresh = true) {
     try {
-      if (!state.db) {
+      if (!state.db || static_cast<PgConnection*>(state.db.get())->outdated()) {
         fresh = true;
         state.db = std::shared_ptr<PgConnection>(pg_connect(state.database_url));
         // The client waits 10 s at most. A slow question must not delay the others for longer.
@@ -215,7 +215,7 @@ auto ask(PgReaderSelf self, const Question& q)
 }
 }  // namespace
 
-ReaderActor::behavior_type pg_reader(PgReaderSelf self, std::string database_url, std::string owner) {
+ReaderActor::behavior_type pg_reader(PgReaderSelf self, DatabaseUrl database_url, std::string owner) {
   self->state.database_url = std::move(database_url);
   self->state.owner = std::move(owner);
   return {

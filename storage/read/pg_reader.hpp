@@ -7,6 +7,7 @@
 // On failure   answers the question with an error and goes on. It does not wait for a database that is away.
 #pragma once
 #include "messages/actors.hpp"
+#include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 
@@ -16,13 +17,13 @@
 namespace settled {
 
 struct PgReaderState {
-  std::string database_url;
+  DatabaseUrl database_url;
   std::string owner;  // if another process holds the lease, ReadLastEvent fails; empty: not checked
   std::shared_ptr<void> db;
   std::int64_t search_knows_pages = 0;  // see pg_settlement_search.hpp
   static inline const char* name = "reader";
 };
 ReaderActor::behavior_type pg_reader(ReaderActor::stateful_pointer<PgReaderState> self,
-                                     std::string database_url, std::string owner);
+                                     DatabaseUrl database_url, std::string owner);
 
 }  // namespace settled

@@ -138,9 +138,13 @@ class PgFileWriter final : public StatementWriter {
     end_statement();
     lines_.flush();
     const pqxx::binarystring hash(file.hash.data(), file.hash.size());
-    for (std::size_t at = 0; file.object.empty() && at < content.size(); at += statement_piece_bytes)
-      work_->run("insert into bank_statement_bytes values ($1, $2, $3) on conflict do nothing", hash,
-                 at / statement_piece_bytes, pqxx::binarystring(content.read(at, statement_piece_bytes)));
+    // An earlier import may have stored the same file, perhaps under another key.
+    const bool kept =
+        !file.object.empty() ||
+        !work_->run("select from bank_statement_bytes where file_hash = $1 and n = 0", hash).empty();
+    for (std::size_t at = 0; !kept && at < content.size(); at += statement_piece_bytes)
+      work_->run("insert into bank_statement_bytes values ($1, $2, $3)", hash, at / statement_piece_bytes,
+                 pqxx::binarystring(content.read(at, statement_piece_bytes)));
     JsonObject columns;
     for (const auto& [field, title] : file.columns) columns.text(field, title);
     work_->run("insert into bank_statements_raw values ($1, $2, $3, $4, $5, $6, " + time_param(7) +

@@ -6,7 +6,7 @@
 
 namespace settled {
 
-std::unique_ptr<PgConnection> connect_for_statements(const std::string& database_url) {
+std::unique_ptr<PgConnection> connect_for_statements(const DatabaseUrl& database_url) {
   auto db = pg_connect(database_url);
   pqxx::nontransaction(*db).exec(
       "set statement_timeout = '10min'; set idle_in_transaction_session_timeout = '10min'; "

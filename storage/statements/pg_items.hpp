@@ -1,6 +1,7 @@
 // What the files of this folder share: the two sides of a comparison as SQL, and how their values are read.
 #pragma once
 #include "domain/reconciliation/statement_store.hpp"
+#include "storage/database_url.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
 
@@ -32,7 +33,7 @@ class StatementWork {
 };
 
 /// A session for long transactions, which uses one core.
-std::unique_ptr<PgConnection> connect_for_statements(const std::string& database_url);
+std::unique_ptr<PgConnection> connect_for_statements(const DatabaseUrl& database_url);
 
 /// Subqueries. The lines of all statements, with `day`, `evidence` and the columns of their statement.
 extern const std::string lines_sql;

@@ -1,5 +1,6 @@
 #include "storage/statements/pg_statement_reader.hpp"
 
+#include "security/secrets/file_cipher.hpp"
 #include "storage/statements/pg_files.hpp"
 #include "storage/statements/pg_matches.hpp"
 #include "text/catalogue/reconciliation.hpp"
@@ -24,13 +25,13 @@ std::string page_of_ids(const char* id, std::int64_t before, int limit) {
   return fmt::format(" and ({1} = 0 or {0} < {1}) order by {0} desc limit {2}", id, before, limit + 1);
 }
 
-StatementFilesFound found(StatementWork& work, const ReadStatementFile& q, const ObjectStore*) {
+StatementFilesFound found(StatementWork& work, const ReadStatementFile& q, const StatementFiles&) {
   auto file = read_file(work, q.id);
   if (!file) return {.refusal = no_such_file(q.id)};
   return {.files = {std::move(*file)}};
 }
 
-StatementFilesFound found(StatementWork& work, const ListStatementFiles& q, const ObjectStore*) {
+StatementFilesFound found(StatementWork& work, const ListStatementFiles& q, const StatementFiles&) {
   const auto which = fmt::format(
       "($1 = '' or exists (select from bank_statements where file_id = f.id and account_id = nullif($1, "
       "'')::uuid)) "
@@ -41,14 +42,14 @@ StatementFilesFound found(StatementWork& work, const ListStatementFiles& q, cons
   return page;
 }
 
-StatementLinesFound found(StatementWork& work, const ReadStatementLines& q, const ObjectStore*) {
+StatementLinesFound found(StatementWork& work, const ReadStatementLines& q, const StatementFiles&) {
   if (read_files(work, "f.id = $1", to_string(q.file.uuid)).empty()) return {.refusal = no_such_file(q.file)};
   StatementLinesFound page{.lines = read_lines(work, q.file, q.after, q.limit + 1)};
   if (const auto* last = cut_to(page.lines, q.limit)) page.next = last->id;
   return page;
 }
 
-StatementBytesFound found(StatementWork& work, const ReadStatementBytes& q, ObjectStore* objects) {
+StatementBytesFound found(StatementWork& work, const ReadStatementBytes& q, const StatementFiles& kept) {
   const auto files = read_files(work, "f.id = $1", to_string(q.file.uuid));
   if (files.empty()) return {.refusal = no_such_file(q.file)};
   const ImportedFile& file = files.front();
@@ -57,16 +58,22 @@ StatementBytesFound found(StatementWork& work, const ReadStatementBytes& q, Obje
     return {.refusal = {Errc::missing_field, "?offset", say_reconciliation("file_in_pieces", size),
                         say_reconciliation("offset_of_piece", ReadStatementBytes::bytes_max)}};
   const auto count = std::min(size - at, ReadStatementBytes::bytes_max);
-  if (file.object.empty() || count == 0) return {.bytes = read_bytes(work, file, at, count)};
+  const auto stored = [&](std::size_t from, std::size_t bytes) {
+    if (file.object.empty()) return read_bytes(work, file, from, bytes);
+    if (!kept.objects) throw std::runtime_error("statements.s3_url is not set");
+    return kept.objects->read({file.object, file.object_version}, from, bytes);
+  };
   try {
-    if (!objects) throw std::runtime_error("statements.s3_url is not set");
-    return {.bytes = objects->read({file.object, file.object_version}, at, count)};
+    return {.bytes = count == 0 ? "" : kept.cipher->content_of(stored, size, file.hash).read(at, count)};
+  } catch (const SecurityError& e) {
+    return {.refusal = {Errc::peer_unavailable, "", e.text}};
   } catch (const std::runtime_error& e) {
+    if (file.object.empty()) throw;
     return {.refusal = {Errc::peer_unavailable, "", say_reconciliation("object_not_read", e.what())}};
   }
 }
 
-MatchesFound found(StatementWork& work, const ListMatches& q, const ObjectStore*) {
+MatchesFound found(StatementWork& work, const ListMatches& q, const StatementFiles&) {
   const auto which =
       q.id != 0 ? fmt::format("$1 = '' and m.id = {}", q.id)
                 : fmt::format("($1 = '' or m.account_id = nullif($1, '')::uuid) and m.state = '{}'{}",
@@ -76,7 +83,7 @@ MatchesFound found(StatementWork& work, const ListMatches& q, const ObjectStore*
   return page;
 }
 
-ProofFound found(StatementWork& work, const ReadProof& q, const ObjectStore*) {
+ProofFound found(StatementWork& work, const ReadProof& q, const StatementFiles&) {
   const auto account = read_our_account(work, q.account);
   if (!account)
     return {.refusal = {Errc::not_found, "path:id", say_reconciliation("not_our_account", q.account.text()),
@@ -88,7 +95,7 @@ ProofFound found(StatementWork& work, const ReadProof& q, const ObjectStore*) {
   return {.proof = std::move(*proof)};
 }
 
-ReportsFound found(StatementWork& work, const ListReports& q, const ObjectStore*) {
+ReportsFound found(StatementWork& work, const ListReports& q, const StatementFiles&) {
   const auto which = q.account ? "r.account_id = $1::uuid"
                                : "$1 = '' and r.id in (select (select max(id) from reconciliation_reports "
                                  "where account_id = a.account_id) from reconciled_accounts a)";
@@ -101,16 +108,17 @@ ReportsFound found(StatementWork& work, const ListReports& q, const ObjectStore*
 /// If the connection has died since the last question, it tries once more on a new one.
 template <class Question>
 auto answers(StatementReaderSelf self) {
-  using Answer = decltype(found(std::declval<StatementWork&>(), std::declval<const Question&>(), nullptr));
+  using Answer =
+      decltype(found(std::declval<StatementWork&>(), std::declval<const Question&>(), StatementFiles{}));
   return [self](const Question& question) -> caf::result<Answer> {
     auto& state = self->state;
     for (;;) {
-      const bool fresh = !state.db;
+      const bool fresh = !state.db || state.db->outdated();
       try {
         if (fresh) state.db = connect_for_statements(state.database_url);
         StatementWork work(*state.db);
         work.run("set local statement_timeout = '45s'");
-        return found(work, question, state.objects.get());
+        return found(work, question, state.files);
       } catch (const std::exception& e) {
         state.db.reset();
         if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
@@ -120,10 +128,10 @@ auto answers(StatementReaderSelf self) {
 }
 }  // namespace
 
-StatementReaderActor::behavior_type pg_statement_reader(StatementReaderSelf self, std::string database_url,
-                                                        std::shared_ptr<ObjectStore> objects) {
+StatementReaderActor::behavior_type pg_statement_reader(StatementReaderSelf self, DatabaseUrl database_url,
+                                                        StatementFiles files) {
   self->state.database_url = std::move(database_url);
-  self->state.objects = std::move(objects);
+  self->state.files = std::move(files);
   return {answers<ReadStatementFile>(self),  answers<ListStatementFiles>(self),
           answers<ReadStatementLines>(self), answers<ReadStatementBytes>(self),
           answers<ListMatches>(self),        answers<ReadProof>(self),

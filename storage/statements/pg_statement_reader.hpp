@@ -5,6 +5,7 @@
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/statements.hpp"
+#include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 
@@ -12,15 +13,23 @@ namespace settled {
 
 class PgConnection;
 
+class FileCipher;
+
+/// How the bytes of files are kept.
+struct StatementFiles {
+  std::shared_ptr<ObjectStore> objects;  // null: in the database
+  std::shared_ptr<FileCipher> cipher;
+};
+
 struct PgStatementReaderState {
-  std::string database_url;
-  std::shared_ptr<ObjectStore> objects;  // null: none is configured
+  DatabaseUrl database_url;
+  StatementFiles files;
   std::shared_ptr<PgConnection> db;
   static inline const char* name = "statement_reader";
 };
 
 StatementReaderActor::behavior_type pg_statement_reader(
-    StatementReaderActor::stateful_pointer<PgStatementReaderState> self, std::string database_url,
-    std::shared_ptr<ObjectStore> objects);
+    StatementReaderActor::stateful_pointer<PgStatementReaderState> self, DatabaseUrl database_url,
+    StatementFiles files);
 
 }  // namespace settled

@@ -228,6 +228,7 @@ class PgLedgerStore final : public LedgerStore {
   bool lane_ready(int lane) override {
     PgSession& session = session_of(lane);
     const std::unique_lock mine(session.busy, std::try_to_lock);
+    if (mine) session.lose_if_outdated();
     if (mine && !session.db && lane == 1) open_second_lane();
     return mine && session.db;
   }
@@ -248,6 +249,7 @@ class PgLedgerStore final : public LedgerStore {
     PgSession& lane = session_of(batch.lane);
     persistently(lane, [&] {
       std::unique_lock mine(lane.busy);
+      lane.lose_if_outdated();
       if (lane.ahead == batch.number) {
         try {
           return write_in(lane, batch);
@@ -316,7 +318,7 @@ class PgLedgerStore final : public LedgerStore {
   auto look_up(Read read) -> decltype(read(std::declval<pqxx::transaction_base&>())) {
     return persistently(lookups_, [&] {
       const std::lock_guard mine(lookups_.busy);
-      if (!lookups_.db) open_lookups();
+      if (!lookups_.db || lookups_.db->outdated()) open_lookups();
       lease_.expect_all_commits(*lookups_.db);
       pqxx::nontransaction tx(*lookups_.db);
       return read(tx);
@@ -326,6 +328,7 @@ class PgLedgerStore final : public LedgerStore {
   /// REQUIRES: the caller holds the session's mutex.
   void open_lookups() {
     auto db = connect_before_the_second_lane();
+    lookups_.lose();  // an outdated session still has the lease
     take_lease(*db);
     // Looks up key by key. `= any($2)` or a join may be planned while the table is empty. It would then read
     // all orders of a client, and filter them.
@@ -380,11 +383,12 @@ class PgLedgerStore final : public LedgerStore {
     } catch (const pqxx::failure&) {
       lookups_.lose();
     }
-    if (!lookups_.db) open_lookups();
+    if (!lookups_.db || lookups_.db->outdated()) open_lookups();
   }
 
   void hold_lease_beside_the_first_lane() {
     hold_lease();
+    lanes_[0].lose_if_outdated();
     if (!lanes_[0].db) lanes_[0].begin(connect_before_the_second_lane());
     prove_lease(lanes_[0]);
   }

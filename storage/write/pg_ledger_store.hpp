@@ -3,6 +3,7 @@
 // without an answer happened.
 #pragma once
 #include "ledger/commit/ledger_store.hpp"
+#include "storage/database_url.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -13,7 +14,7 @@
 namespace settled {
 
 struct PgLedgerSettings {
-  std::string database_url;
+  DatabaseUrl database_url;
   std::string owner;  // holds the lease: node name and process id
   int writer = 0;     // of this writer, and of its event stream
   /// If another process holds the lease, wait this long before giving up with Fenced. It may be a killed

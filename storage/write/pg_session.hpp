@@ -37,6 +37,11 @@ struct PgSession {
     db.reset();
     ahead = 0;
   }
+  /// Ends a session whose login was replaced, unless it has rows of the next batch.
+  void lose_if_outdated() {
+    if (db && ahead == 0 && db->outdated()) lose();
+  }
+
   /// True if, as far as we know, the connection stands and nothing is half done in it.
   bool works() const {
     return db && PQstatus(db->handle()) == CONNECTION_OK &&

@@ -369,7 +369,7 @@ BOOST_AUTO_TEST_CASE(every_kind_of_bad_value_is_refused_by_name) {
       {"[server\n", "settled.toml:1: "},
       {"[server]\nhttp_port = 1\nhttp_port = 2\n", "settled.toml:3: "},
       {"[security]\napi_key = \"hunter2\"\n", "security.api_key = *** is not a reference."},
-      {"[security]\napi_key = \"vault:a/b\"\n", "has no Vault client"},
+      {"[security]\napi_key = \"vault:a/b\"\n", "the local store has no secret a/b"},
       {"[security]\napi_key = \"env:NOT_SET\"\n", "environment variable NOT_SET, which is not set."},
       {"[security]\napi_key = \"file:/nowhere\"\n", "file /nowhere, which is missing"},
       {"[database]\nurl = \"mysql://u:hunter2@h/d\"\n", "database.url = *** is not a PostgreSQL URL."},

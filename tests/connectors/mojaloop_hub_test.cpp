@@ -22,7 +22,7 @@ struct Client {
   MojaloopHub hub;
 
   explicit Client(const std::string& base_url, const std::string& ledger_url = "")
-      : hub({.base_url = base_url, .ledger_url = ledger_url, .token = "t0ken", .read_max = 2s}, http) {}
+      : hub({.base_url = base_url, .ledger_url = ledger_url, .token = {"", "t0ken"}, .read_max = 2s}, http) {}
 
   HubReading read(std::int64_t id) {
     std::promise<HubReading> answer;

@@ -33,7 +33,7 @@ struct Desk {
   caf::actor_system system{config};
   caf::scoped_actor self{system};
   ReaderActor reader = caf::actor_cast<ReaderActor>(
-      system.spawn<caf::detached>(pg_reader, server().url(database), std::string()));
+      system.spawn<caf::detached>(pg_reader, DatabaseUrl(server().url(database)), std::string()));
 
   ~Desk() { self->send_exit(reader, caf::exit_reason::user_shutdown); }
   void run(const std::string& sql) const { server().run(database, sql); }

@@ -36,7 +36,7 @@ struct Reading {
   caf::actor_system system{config};
   caf::scoped_actor self{system};
   ReaderActor reader = caf::actor_cast<ReaderActor>(
-      system.spawn<caf::detached>(pg_reader, server().url(database), std::string()));
+      system.spawn<caf::detached>(pg_reader, DatabaseUrl(server().url(database)), std::string()));
 
   ~Reading() { self->send_exit(reader, caf::exit_reason::user_shutdown); }
 

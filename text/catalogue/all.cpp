@@ -12,16 +12,17 @@
 #include "text/catalogue/rails.hpp"
 #include "text/catalogue/reconciliation.hpp"
 #include "text/catalogue/risk.hpp"
+#include "text/catalogue/secrets.hpp"
 #include "text/catalogue/statements.hpp"
 #include "text/catalogue/titles.hpp"
 
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 14> all{
-      catalogue,         payment_catalogue,   risk_catalogue,           bulk_catalogue, hub_catalogue,
-      ctl_catalogue,     title_catalogue,     control_catalogue,        rail_catalogue, file_catalogue,
-      install_catalogue, statement_catalogue, reconciliation_catalogue, proof_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 15> all{
+      catalogue,         payment_catalogue,   risk_catalogue,           bulk_catalogue,  hub_catalogue,
+      ctl_catalogue,     title_catalogue,     control_catalogue,        rail_catalogue,  file_catalogue,
+      install_catalogue, statement_catalogue, reconciliation_catalogue, proof_catalogue, secret_catalogue};
   return all;
 }
 

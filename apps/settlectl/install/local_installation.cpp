@@ -3,6 +3,7 @@
 #include "config/places.hpp"
 #include "connectors/registry.hpp"
 #include "postgres/postgres_cluster.hpp"
+#include "security/secrets/secret_keeper.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "text/catalogue/ctl.hpp"
 
@@ -18,7 +19,7 @@ bool is_there(const std::string& path) {
   return std::filesystem::exists(path, unknown);
 }
 
-LoadedConfig read_config(const Context& context) {
+LoadedConfig read_config(const Context& context, AskVault ask = AskVault::yes) {
   std::vector<const char*> words{"settled"};
   if (!context.config_file.empty()) {
     if (::access(context.config_file.c_str(), R_OK) != 0)
@@ -28,7 +29,7 @@ LoadedConfig read_config(const Context& context) {
   } else if (!is_there("settled.toml") && is_there(system_config_file)) {
     words.insert(words.end(), {"--config", system_config_file});
   }
-  return load_config(static_cast<int>(words.size()), words.data(), environ, connector_schemas());
+  return load_config(static_cast<int>(words.size()), words.data(), environ, connector_schemas(), ask);
 }
 }  // namespace
 
@@ -45,13 +46,21 @@ std::optional<LoadedConfig> local_config(const Context& context) {
 
 void find_data_folder(Context& context) {
   if (context.data_dir_named || (context.config_file.empty() && is_there(context.data_dir))) return;
-  const auto named = read_config(context).config.storage.data_dir;
+  const auto named = read_config(context, AskVault::no).config.storage.data_dir;
   if (named != StorageConfig().data_dir) context.data_dir = named;
 }
 
 std::string database_url_of(const Context& context) {
   const auto local = local_config(context);
   auto configured = local ? local->config.database.url : "";
+  if (local && !local->config.vault.database_credentials.empty()) {
+    try {
+      if (const auto login = local->config.secrets->store().database_login())
+        return with_login(configured, login->user, login->password);
+    } catch (const SecurityError& wrong) {
+      throw Stop(exit_away, wrong.text);
+    }
+  }
   const auto endpoint = read_endpoint(context);
   if (!endpoint) return configured;
   const bool killed = endpoint->pid > 0 && ::kill(endpoint->pid, 0) != 0 && errno == ESRCH;
