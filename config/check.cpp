@@ -199,6 +199,9 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
   }
   check_statements(config.statements, config.environment, out);
   check_vault(config, out);
+  if (const HsmSettings& hsm = config.hsm;
+      hsm.module.empty() != hsm.token.empty() || hsm.module.empty() != hsm.pin.empty())
+    out.emplace_back("an HSM needs hsm.module, hsm.token and hsm.pin. Set all three.");
   check_authorities("statements.s3_ca_file", config.statements.s3_ca_file, out);
   check_authorities("hub.ca_file", config.hub.ca_file, out);
   for (auto& wrong : problems_of_hub(config.hub, config.environment)) out.push_back(std::move(wrong));

@@ -10,6 +10,7 @@
 #include "domain/supervision.hpp"
 #include "security/secret.hpp"
 #include "security/secrets/store_settings.hpp"
+#include "security/signing/signer.hpp"
 #include "security/tls_files.hpp"
 
 #include <algorithm>
@@ -270,6 +271,7 @@ struct Config {
   TelemetryConfig telemetry;
   SupervisionConfig supervision;
   VaultSettings vault;
+  HsmSettings hsm;
 
   /// What references are read with, also those that come later in records.
   std::shared_ptr<SecretKeeper> secrets;

@@ -293,6 +293,9 @@ std::vector<Setting<Config>> make_config_settings() {
                    "database/creds/ROLE | empty: as in database.url"),
       number<Config>("vault.refresh_s", AT(vault.refresh), 1, 3'600, "seconds"),
       number<Config>("vault.cache_max_s", AT(vault.cache_max), 2, 2'592'000, "seconds"),
+      path<Config>("hsm.module", AT(hsm.module), "a PKCS#11 library | empty: no HSM"),
+      text<Config>("hsm.token", AT(hsm.token), "the label of the token"),
+      secret<Config>("hsm.pin", AT(hsm.pin)),
   };
 }
 

@@ -1,4 +1,4 @@
-// Owns an object of OpenSSL: OpensslOwner<X509, X509_free>.
+// Owns an object of OpenSSL, or of another C library: OpensslOwner<X509, X509_free>.
 #pragma once
 #include <memory>
 

@@ -1,6 +1,8 @@
 #include "security/tls.hpp"
 
-#include "security/openssl_owner.hpp"
+#include "security/pem.hpp"
+#include "security/secret.hpp"
+#include "text/catalogue/secrets.hpp"
 
 #include <openssl/err.h>
 #include <openssl/pem.h>
@@ -15,9 +17,6 @@
 
 namespace settled {
 namespace {
-using OwnedBio = OpensslOwner<BIO, BIO_free>;
-using OwnedCertificate = OpensslOwner<X509, X509_free>;
-using OwnedKey = OpensslOwner<EVP_PKEY, EVP_PKEY_free>;
 
 /// Also empties this thread's queue of errors, which would spoil its next handshake.
 std::string openssl_reason() {
@@ -36,15 +35,6 @@ OwnedBio pem_file(const std::string& file) {
   if (in) return in;
   const std::string why = std::strerror(errno);
   wrong_file(file + " cannot be read: " + why + ". Check its path, and that this user may read it.");
-}
-
-template <class Write>
-std::string written_by(Write write) {
-  const OwnedBio out(BIO_new(BIO_s_mem()));
-  write(out.get());
-  char* bytes = nullptr;
-  const auto size = BIO_get_mem_data(out.get(), &bytes);
-  return {bytes, static_cast<std::size_t>(size)};
 }
 
 std::string pem_of(X509* certificate) {
@@ -114,6 +104,30 @@ std::vector<Certificate> certificates_in(const std::string& file) {
                " has no certificate as PEM (-----BEGIN CERTIFICATE-----). To convert DER: openssl x509 " +
                "-inform der -in " + file + " -out certificate.pem");
   return all;
+}
+
+std::vector<Certificate> certificates_from(const std::string& pem) {
+  std::vector<Certificate> all;
+  for (const auto& one : read_certificates(pem)) all.push_back(described(one.get()));
+  return all;
+}
+
+Certificate certificate_with_key(const std::string& chain, const std::string& key) {
+  const auto all = read_certificates(chain);
+  auto first = described(all.front().get());
+  const bool fits = X509_check_private_key(all.front().get(), read_private_key(key).get()) == 1;
+  ERR_clear_error();
+  if (!fits) throw SecurityError(say_secret("key_does_not_fit", first.subject));
+  return first;
+}
+
+void expect_valid(const Certificate& certificate, Micros now) {
+  if (now >= certificate.ends_at)
+    throw SecurityError(
+        say_secret("certificate_has_ended", certificate.subject, rfc3339(certificate.ends_at)));
+  if (now < certificate.begins_at)
+    throw SecurityError(
+        say_secret("certificate_begins_later", certificate.subject, rfc3339(certificate.begins_at)));
 }
 
 ServerIdentity server_identity(const TlsFiles& files) {

@@ -29,6 +29,13 @@ inline constexpr std::chrono::days certificate_notice{14};
 /// All of a PEM file, and at least one. Throws WrongTlsFile.
 std::vector<Certificate> certificates_in(const std::string& file);
 
+/// The same of a text. Throws SecurityError.
+std::vector<Certificate> certificates_from(const std::string& pem);
+/// The first certificate of `chain`. Throws SecurityError unless `key` is its private key.
+Certificate certificate_with_key(const std::string& chain, const std::string& key);
+/// Throws SecurityError.
+void expect_valid(const Certificate& certificate, Micros now);
+
 /// What a server needs for its handshakes. It does not change, so all threads may use it.
 struct ServerIdentity {
   std::shared_ptr<ssl_ctx_st> context;

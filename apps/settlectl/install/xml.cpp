@@ -1,0 +1,80 @@
+// settlectl xml: signs a document with a key of the installation, and checks the signature of a bank's.
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/install/local_installation.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "security/signing/verifier.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/secrets.hpp"
+
+#include <CLI/CLI.hpp>
+
+#include <fstream>
+#include <iostream>
+#include <iterator>
+
+namespace settled::ctl {
+namespace {
+struct XmlFlags {
+  std::string file, key, certificate;
+  std::string algorithm{to_string(SignatureAlgorithm::rsa_sha256)};
+};
+
+std::string whole_document(const std::string& file) {
+  std::ifstream in(file, std::ios::binary);
+  if (!in) throw Stop(exit_data, say_ctl("ctl_unreadable", file));
+  return {std::istreambuf_iterator<char>(in), {}};
+}
+
+void sign_document(const Context& context, const XmlFlags& o) {
+  const auto local = local_config(context).value_or(LoadedConfig{});
+  if (!local.problems.empty()) throw Stop(exit_config, local.problems.front());
+  const auto* algorithm = std::find_if(signature_algorithms.begin(), signature_algorithms.end(),
+                                       [&](auto one) { return to_string(one) == o.algorithm; });
+  const auto signer = Signers(local.config.hsm, !has_production_rules(local.config.environment))
+                          .open(o.key.starts_with(hsm_scheme) ? o.key : whole_document(o.key), *algorithm);
+  const auto certificate = o.certificate.empty() ? "" : whole_document(o.certificate);
+  const auto document = signer->sign_xml(whole_document(o.file), certificate);
+  if (!certificate.empty()) Verifier(certificate).verified_xml(document);  // it may be another key's
+  std::cout << document;
+}
+
+void verify_document(const Context&, const XmlFlags& o) {
+  Verifier(whole_document(o.certificate)).verified_xml(whole_document(o.file));
+  print(say_secret("xml_signature_right"));
+}
+}  // namespace
+
+void add_xml(CLI::App& app, Line& line) {
+  const std::string signing = "  settlectl xml sign pain001.xml --key hsm:payments > signed.xml\n",
+                    verifying = "  settlectl xml verify pain002.xml --certificate bank.pem\n";
+  auto* xml = command(app, "xml", "Make and check XML signatures", signing + verifying);
+  xml->require_subcommand(1);
+  const auto o = std::make_shared<XmlFlags>();
+  const auto add = [&](CLI::App* one, void (*work)(const Context&, const XmlFlags&)) {
+    one->add_option("FILE", o->file)->required()->check(CLI::ExistingFile);
+    return one->callback([&line, o, work] {
+      line.run = [&line, o, work] {
+        try {
+          work(line.context, *o);
+          return exit_ok;
+        } catch (const SecurityError& wrong) {
+          throw Stop(exit_data, wrong.text);
+        }
+      };
+    });
+  };
+  std::vector<std::string> algorithms;
+  algorithms.reserve(signature_algorithms.size());
+  for (const auto one : signature_algorithms) algorithms.emplace_back(to_string(one));
+  auto* sign = add(command(*xml, "sign", "Print the document with its signature", signing), sign_document);
+  sign->add_option("--key", o->key, "hsm:LABEL; in development also a PEM file")->required();
+  sign->add_option("--algorithm", o->algorithm)->check(CLI::IsMember(algorithms))->capture_default_str();
+  sign->add_option("--certificate", o->certificate, "Of the key, to be shown in the signature")
+      ->check(CLI::ExistingFile);
+  add(command(*xml, "verify", "Check that this certificate has signed the whole document", verifying),
+      verify_document)
+      ->add_option("--certificate", o->certificate, "A PEM file")
+      ->required()
+      ->check(CLI::ExistingFile);
+}
+}  // namespace settled::ctl
