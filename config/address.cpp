@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
+#include <cctype>
 #include <charconv>
 #include <optional>
 #include <string>
@@ -70,4 +71,18 @@ bool is_in_network(std::string_view address, std::string_view network) {
   return true;
 }
 
+bool is_link_local(std::string_view host) {
+  if (host.starts_with('[')) host = host.substr(1, host.find_first_of("%]") - 1);
+  std::string name(host.substr(0, host.find_last_not_of('.') + 1));
+  for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  if (name == "metadata" || name == "metadata.google.internal" || name == "instance-data") return true;
+  // An IPv4 address may be one number, or be octal or hexadecimal.
+  std::array<char, INET_ADDRSTRLEN> dotted{};
+  if (in_addr address{}; ::inet_aton(name.c_str(), &address) != 0)
+    name = ::inet_ntop(AF_INET, &address, dotted.data(), dotted.size());
+  constexpr std::array networks{"169.254.0.0/16", "fe80::/10", "fd00:ec2::/32", "100.100.100.200",
+                                "168.63.129.16"};
+  return std::any_of(networks.begin(), networks.end(),
+                     [&](const char* network) { return is_in_network(name, network); });
+}
 }  // namespace settled

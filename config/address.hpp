@@ -11,6 +11,10 @@ bool is_this_machine(std::string_view host);
 /// This machine, or a container beside us: its name has no dot.
 bool is_near(std::string_view host);
 
+/// True for a link-local address and for the metadata service of a cloud, however the address is written. No
+/// bank is there, but the keys of this machine may be.
+bool is_link_local(std::string_view host);
+
 /// True for an IP address, or a network such as "10.1.0.0/16".
 bool is_network(std::string_view text);
 /// An IPv4 address also counts in the form "::ffff:10.1.2.3".

@@ -1,6 +1,7 @@
 #include "config/setting.hpp"
 
 #include "security/secrets/secret_keeper.hpp"
+#include "security/signing/signer.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -158,6 +159,13 @@ std::optional<std::string> read_secret(const RawValue& raw, Secret& out) {
   const auto* s = std::get_if<std::string>(&raw.value);
   if (!s) return "is not a reference. Write \"env:NAME\" or \"file:PATH\".";
   return resolve_secret(*s, raw, out);
+}
+
+std::optional<std::string> read_signing_key(const RawValue& raw, Secret& out) {
+  const auto* name = std::get_if<std::string>(&raw.value);
+  if (!name || !name->starts_with(hsm_scheme)) return read_secret(raw, out);
+  out = Secret(*name, *name);
+  return std::nullopt;
 }
 
 }  // namespace setting

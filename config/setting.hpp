@@ -89,6 +89,7 @@ std::optional<std::string> read_text(const RawValue& raw, std::string& out);
 std::optional<std::string> read_path(const RawValue& raw, std::string& out);
 std::optional<std::string> read_on_off(const RawValue& raw, bool& out);
 std::optional<std::string> read_secret(const RawValue& raw, Secret& out);
+std::optional<std::string> read_signing_key(const RawValue& raw, Secret& out);
 /// `only`: the texts that are allowed; empty: all.
 std::optional<std::string> read_list(const RawValue& raw, const std::vector<std::string>& only,
                                      std::vector<std::string>& out);
@@ -174,6 +175,17 @@ Setting<Target> secret(std::string name, At at) {
       },
       .kind = SettingKind::secret,
       .secret_in = [at](Target& target) -> Secret& { return std::invoke(at, target); }};
+}
+
+/// As Signers::open takes it.
+template <class Target, class At>
+Setting<Target> signing_key(std::string name, At at) {
+  auto one = secret<Target>(std::move(name), at);
+  one.allowed = "hsm:LABEL; in development also " + one.allowed;
+  one.set = [at](Target& target, const RawValue& raw) {
+    return read_signing_key(raw, std::invoke(at, target));
+  };
+  return one;
 }
 
 /// One of an enum's values, which to_string names.

@@ -14,6 +14,8 @@ std::string problem_of_bank_url(const std::string& url) {
     return shown + "does not start with https:// (or http://).";
   const auto host = host_in(url);
   if (host.empty() || !visible_ascii(host)) return shown + "names no host. Write https://bank.example/api.";
+  if (is_link_local(host))
+    return shown + "is a link-local or metadata address, where no bank is. Write the bank's own.";
   if (url.ends_with('/') || url.find_first_of("?#") != std::string::npos || !visible_ascii(url))
     return shown +
            "ends with a / or holds a ?, a # or a blank. The bank's paths are put behind it: write "

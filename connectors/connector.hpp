@@ -11,10 +11,12 @@
 
 namespace settled {
 
-/// One call to a bank, for the log and the metrics: no bodies, no secrets.
+struct HttpResponse;  // connectors/http_client.hpp
+
+/// One call to a bank, for the logs and the metrics.
 struct CallRecord {
   std::string connector;
-  std::string_view operation;  // "send", "inquiry"
+  std::string_view operation;  // a literal: "send", "inquiry", "quote", "health", "statement"
   std::string reference;
   std::string trace_id;
   int attempt = 0;  // of sends only
@@ -23,6 +25,9 @@ struct CallRecord {
   int http_status = 0;  // 0: no answer
   std::chrono::microseconds duration{0};
   std::string span_id = {};  // what the bank got as the parent of its own work, 16 hex digits; may be empty
+  SettlementId settlement = {};
+  /// With both bodies, not redacted. Valid only during the call that gets this record; may be null.
+  const HttpResponse* exchange = nullptr;
 };
 
 class StatementSource;  // connectors/statement_source.hpp
@@ -44,6 +49,10 @@ class Connector {
   /// also asks to find out whether the bank is there. Outcomes: accepted, completed, rejected, not_found,
   /// unknown (also when the bank cannot be reached: an inquiry has no effect that could be "not sent").
   virtual void inquire(const SettlementPtr& settlement, Done done) = 0;
+
+  /// An inquiry that is made to learn whether the bank works. A bank with a call for its health is asked that
+  /// first.
+  virtual void check(const SettlementPtr& settlement, Done done) { inquire(settlement, std::move(done)); }
 
   /// Null: its bank gives no statements this way. It lives as long as the connector.
   virtual StatementSource* statements() { return nullptr; }

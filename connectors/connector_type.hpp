@@ -4,6 +4,7 @@
 #include "config/connector_schema.hpp"
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
+#include "security/signing/signer.hpp"
 
 #include <any>
 #include <chrono>
@@ -24,6 +25,7 @@ struct ConnectorContext {
   /// Our address for call-backs, as far as this process knows it: only the sandbox can reach it. Empty while
   /// the port is closed. No function: there is no such address.
   std::function<std::string()> callback_url = {};
+  const Signers* signers = nullptr;  // valid while the connector is made
 };
 
 /// What a connector to wallets can do.
@@ -41,9 +43,10 @@ struct ConnectorType {
   bool wallets = false;
   /// With `wallets`: what a connector with these settings can do. `own` is a value like `schema.defaults`.
   WalletServices (*services)(const std::any& own) = [](const std::any&) { return WalletServices{}; };
-  /// `own` is a value like `schema.defaults`. Called once for each [[connector]], so that what a connector
-  /// remembers, such as an access token, survives a restart of its actor. Without this function no message
-  /// leaves, and the ledger settles the order at once.
+  /// `own` is a value like `schema.defaults`. Called once for each version of the settings and secrets, so
+  /// that what a connector remembers, such as an access token, survives a restart of its actor. May block,
+  /// and throws SecurityError. Without this function no message leaves, and the ledger settles the order at
+  /// once.
   std::function<std::shared_ptr<Connector>(const std::any& own, ConnectorContext)> make;
 };
 

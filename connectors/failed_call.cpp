@@ -23,6 +23,9 @@ constexpr auto own_faults = std::to_array<OwnFault>({
     {"token_http_403", check_keys},
     {"token_request", check_keys},
     {"tls", "Check the url of this connector. If the bank has a private CA, name it in ca_file"},
+    {"client_certificate", "The bank refuses our certificate, or wants one. Check client_certificate"},
+    {"address_refused", "The host has a link-local or metadata address. Check the url of this connector"},
+    {"not_signed", "Payments wait until the key signs again"},
     {"proxy_refused", "Check the proxy of this connector, and what the proxy allows"},
 });
 

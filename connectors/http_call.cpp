@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <new>
@@ -43,6 +44,17 @@ std::size_t on_header(char* data, std::size_t one, std::size_t count, void* self
       call.retry_after = std::chrono::seconds(std::min<std::int64_t>(seconds, 86'400));
   }
   return line.size();
+}
+
+/// Curl asks this for each address of the host, or of the proxy.
+curl_socket_t on_address(void* self, curlsocktype, curl_sockaddr* to) {
+  auto& call = *static_cast<HttpCall*>(self);
+  std::array<char, NI_MAXHOST> text{};
+  ::getnameinfo(&to->addr, to->addrlen, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
+  const std::string_view address = text.data();
+  call.address_refused = call.settings->refuses_address(address.substr(0, address.find('%')));
+  return call.address_refused ? CURL_SOCKET_BAD
+                              : ::socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol);
 }
 
 /// Curl gives us each socket before it connects.
@@ -100,6 +112,11 @@ int on_written(CURL*, curl_infotype type, char*, std::size_t, void* self) {
 std::string_view code_of(CURLcode code, const HttpCall& call) {
   if (call.too_large) return "answer_too_large";
   if (call.too_late) return "queue_timeout";
+  if (call.address_refused && call.starts == 0) return "address_refused";
+  // With TLS 1.3, a server refuses our certificate only after the request has begun.
+  for (const char* alert : {"alert certificate", "alert bad certificate", "alert unknown ca"})
+    if (std::string_view(call.error.data()).find(alert) != std::string_view::npos)
+      return "client_certificate";
   long tunnel = 0;  // the proxy's status
   curl_easy_getinfo(call.easy, CURLINFO_HTTP_CONNECTCODE, &tunnel);
   if (tunnel >= 300) return tunnel == 403 || tunnel == 407 ? "proxy_refused" : "proxy";
@@ -176,6 +193,11 @@ CURL* new_handle(const HttpClientSettings& settings) {
     set(CURLOPT_CAINFO, settings.ca_file.c_str(), "authorities");
     set(CURLOPT_CAPATH, static_cast<const char*>(nullptr), "no other authorities");
   }
+  for (auto [option, pem] : {std::pair(CURLOPT_SSLCERT_BLOB, settings.client_certificate),
+                             {CURLOPT_SSLKEY_BLOB, settings.client_key}}) {
+    curl_blob blob{pem.data(), pem.size(), CURL_BLOB_COPY};
+    if (!pem.empty()) set(option, &blob, "our certificate");
+  }
   set(CURLOPT_SSLVERSION, CURL_SSLVERSION_TLSv1_2, "TLS 1.2 or later");
   set(CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(settings.connect_max.count()), "connect time-out");
   set(CURLOPT_MAXAGE_CONN, static_cast<long>(settings.idle_max.count()), "age of kept connections");
@@ -184,6 +206,7 @@ CURL* new_handle(const HttpClientSettings& settings) {
   set(CURLOPT_WRITEFUNCTION, &on_body, "body");
   set(CURLOPT_HEADERFUNCTION, &on_header, "header");
   set(CURLOPT_PREREQFUNCTION, &on_before_request, "before the request");
+  set(CURLOPT_OPENSOCKETFUNCTION, &on_address, "addresses");
   set(CURLOPT_SOCKOPTFUNCTION, &on_socket, "socket options");
   set(CURLOPT_SOCKOPTDATA, &settings, "socket options");
   return easy;
@@ -214,6 +237,7 @@ void attach(CURL* easy, HttpCall& call, const HttpClientSettings& settings) {
   curl_easy_setopt(easy, CURLOPT_WRITEDATA, &call);
   curl_easy_setopt(easy, CURLOPT_HEADERDATA, &call);
   curl_easy_setopt(easy, CURLOPT_PREREQDATA, &call);
+  curl_easy_setopt(easy, CURLOPT_OPENSOCKETDATA, &call);
   curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, call.error.data());
 }
 
@@ -229,9 +253,15 @@ HttpResponse response_of(CURLcode result, HttpCall& call) {
   curl_easy_getinfo(call.easy, CURLINFO_RESPONSE_CODE, &status);
   out.status = static_cast<int>(status);
   out.retry_after = call.retry_after;
+  out.asked = call.request.method + ' ' + call.request.url;
+  out.sent = std::move(call.request.body);
   if (result == CURLE_OK && status > 0) {
     out.kind = Kind::answered;
     out.body = std::move(call.body);
+    curl_header* header = nullptr;
+    if (const char* name = call.request.wanted_header;
+        name && curl_easy_header(call.easy, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK)
+      out.header = header->value;
     return out;
   }
   // Never begun: nobody can have seen it. Everything else is a doubt, also where it is likely that nothing

@@ -36,6 +36,7 @@ struct HttpCall {
   std::size_t body_max = 0, header_max = 0;
   bool too_large = false;
   bool too_late = false;
+  bool address_refused = false;
   std::size_t body_sent = 0;  // with failpoints only
   bool cut = false;           // by a failpoint
   int starts = 0;             // how often curl began to write the request

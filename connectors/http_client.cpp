@@ -228,11 +228,14 @@ void HttpClient::perform(HttpRequest request, Done done) {
 const HttpClientSettings& HttpClient::settings() const { return loop_->settings(); }
 
 std::shared_ptr<HttpClient> client_with(const std::shared_ptr<HttpClient>& common, const std::string& proxy,
-                                        const std::string& ca_file) {
-  if (proxy.empty() && ca_file.empty()) return common;
+                                        const std::string& ca_file, const std::string& certificate,
+                                        const std::string& key) {
+  if (proxy.empty() && ca_file.empty() && certificate.empty()) return common;
   auto settings = common->settings();
   settings.proxy = proxy;
   settings.ca_file = ca_file;
+  settings.client_certificate = certificate;
+  settings.client_key = key;
   return std::make_shared<HttpClient>(settings);
 }
 }  // namespace settled

@@ -1,6 +1,7 @@
 // The one way out: all HTTP calls of a client run in one libcurl loop on one thread. What this client
 // adds to curl is an honest answer to "can the other side have seen the request?".
 #pragma once
+#include "config/address.hpp"
 #include "connectors/boot_clock.hpp"
 
 #include <chrono>
@@ -43,6 +44,10 @@ struct HttpClientSettings {
   std::string proxy = {};
   /// A PEM file with the only authorities that may sign a server's certificate. Empty: the machine's.
   std::string ca_file = {};
+  /// PEM, both or neither: what we show a server that asks for a certificate.
+  std::string client_certificate = {}, client_key = {};
+  /// Asked for each IP address that a name leads to. True: no connection is begun.
+  std::function<bool(std::string_view address)> refuses_address = is_link_local;
 };
 
 struct HttpRequest {
@@ -55,7 +60,8 @@ struct HttpRequest {
   /// The first byte of a POST or PUT leaves within queue_max + connect_max of perform(), and of this, or
   /// never.
   BootClock::time_point handed_over_by = BootClock::time_point::max();
-  std::size_t answer_bytes_max = 0;  // 0: as in the settings
+  std::size_t answer_bytes_max = 0;     // 0: as in the settings
+  const char* wanted_header = nullptr;  // of the answer
 
   /// It may change something at the other side. So it is begun once, and never repeated by itself.
   bool changes() const { return method != "GET"; }
@@ -71,11 +77,15 @@ struct HttpResponse {
   int status = 0;
   std::string body;
   /// Of not_sent and unknown: connection_refused, dns, connect_timeout, tls, queue_full, queue_timeout,
-  /// url_refused, timeout, connection_lost, answer_too_large, shutting_down, transport, proxy, proxy_refused.
+  /// url_refused, timeout, connection_lost, answer_too_large, shutting_down, transport, proxy, proxy_refused,
+  /// address_refused.
   std::string code;
   std::string detail;  // curl's sentence
   std::optional<std::chrono::seconds> retry_after;
   std::chrono::microseconds duration{0};
+  std::string header;  // the one that the request has wanted
+  /// For the log of exchanges: "POST https://…", and the body of the request.
+  std::string asked, sent;
 };
 std::string_view to_string(HttpResponse::Kind kind);
 
@@ -100,9 +110,10 @@ class HttpClient {
   std::unique_ptr<Loop> loop_;
 };
 
-/// A client like `common`, with a thread of its own, for this proxy and these authorities. Without either it
-/// is `common` itself.
+/// A client like `common`, with a thread of its own, for this proxy, these authorities and this certificate
+/// of ours. Without any it is `common` itself.
 std::shared_ptr<HttpClient> client_with(const std::shared_ptr<HttpClient>& common, const std::string& proxy,
-                                        const std::string& ca_file);
+                                        const std::string& ca_file, const std::string& certificate = {},
+                                        const std::string& key = {});
 
 }  // namespace settled

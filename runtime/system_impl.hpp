@@ -83,6 +83,7 @@ struct System::Impl {
   DatabaseUrl database_url;
   std::shared_ptr<FileCipher> cipher;
   Words secrets_trouble;
+  const Signers signers{config.hsm, !has_production_rules(config.environment)};
   std::unique_ptr<SandboxChild> sandbox;
   Words own_url;  // of our port, once it is open
   std::shared_ptr<HttpClient> http_client;

@@ -106,7 +106,8 @@ void System::Impl::start_rail(const ConnectorConfig& c) {
                                       .capability = promised,
                                       .http = client_with(http_client, c.proxy.reveal(), c.ca_file),
                                       .on_call = [this](const CallRecord& call) { tell_call(call); },
-                                      .callback_url = ours ? own_callback_url() : nullptr});
+                                      .callback_url = ours ? own_callback_url() : nullptr,
+                                      .signers = &signers});
   const auto connector_actor = caf::actor_cast<ConnectorActor>(supervised(
       ActorKind::connector,
       [rail, now = steady](caf::event_based_actor* self) {

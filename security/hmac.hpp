@@ -15,6 +15,10 @@ inline constexpr std::string_view timestamp_header = "X-Timestamp";
 inline constexpr std::string_view nonce_header = "X-Nonce";
 inline constexpr std::string_view signature_header = "X-Signature";
 inline constexpr std::string_view idempotency_header = "Idempotency-Key";
+/// Signatures with a private key, in base 64: ours over the same five lines, and the bank's over
+/// canonical_answer.
+inline constexpr std::string_view key_signature_header = "X-Key-Signature";
+inline constexpr const char* answer_signature_header = "X-Answer-Signature";
 
 /// The largest difference between a request's time stamp and the receiver's clock, in both directions.
 inline constexpr std::int64_t signature_window_seconds = 300;
@@ -31,6 +35,9 @@ std::string random_hex(std::size_t bytes);
 /// feeds.
 std::string canonical_request(std::string_view method, std::string_view path, std::int64_t timestamp,
                               std::string_view nonce, std::string_view body);
+/// The lines of its request, the status, and the SHA-256 of the body. So an old answer fits no later request.
+std::string canonical_answer(const std::string& request, int status, std::string_view body);
+
 /// The value of X-Signature.
 std::string sign_request(std::string_view method, std::string_view path, std::int64_t timestamp,
                          std::string_view nonce, std::string_view body, std::string_view key);

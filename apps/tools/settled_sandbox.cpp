@@ -55,6 +55,17 @@ int main(int argc, char** argv) {
   app.add_flag(
       "--tls", settings.tls,
       "speak TLS, with certificate.pem and key.pem of the folder; they are made if they are missing");
+  const auto add_file = [&](const char* flag, std::string& file, const char* what) {
+    return app.add_option(flag, file, what)->check(CLI::ExistingFile);
+  };
+  add_file("--client-ca", settings.client_ca, "demand a certificate that one of these has signed")
+      ->needs("--tls");
+  add_file("--bank-keys", settings.keys_file,
+           "the bank accepts each key that is in this file now, in place of --key");
+  add_file("--client-signer", settings.client_signer,
+           "the bank demands requests that this certificate's key has signed");
+  add_file("--signing-key", settings.signing_key, "the bank signs its answers with this RSA key");
+  add_file("--bearer-token", settings.bearer_token_file, "the bank demands the token in this file");
   app.set_version_flag("--version", settled::version_line("settled-sandbox"));
   app.add_flag("--exit-with-parent", exit_with_parent, "end when the process that started this one ends");
   const auto parent = ::getppid();

@@ -241,7 +241,8 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
             const HttpResponse& response) const {
     if (settings.on_call)
       settings.on_call({settings.name, operation, settlement.reference, settlement.trace_id, attempt,
-                        answer.outcome, answer.code, response.status, response.duration});
+                        answer.outcome, answer.code, response.status, response.duration, "", settlement.id,
+                        &response});
   }
 
   // ---- Inquiries

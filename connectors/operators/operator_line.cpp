@@ -37,6 +37,7 @@ struct Asked {
   std::string reference, trace_id;
   OrderKind kind = OrderKind::collection;
   int attempt = 0;  // 0: an inquiry
+  SettlementId settlement = {};
 };
 
 void call(const OperatorLine& line, const TokenClient& client, Asked asked, HttpRequest request,
@@ -56,7 +57,7 @@ void call(const OperatorLine& line, const TokenClient& client, Asked asked, Http
               static_cast<std::uint8_t>(std::clamp<std::int64_t>(response.retry_after->count(), 0, 120));
         if (on_call)
           on_call({name, asked.operation, asked.reference, asked.trace_id, asked.attempt, answer.outcome,
-                   answer.code, response.status, response.duration});
+                   answer.code, response.status, response.duration, "", asked.settlement, &response});
         done(std::move(answer));
       });
 }
@@ -69,14 +70,16 @@ void send_to_operator(const OperatorLine& line, const TokenClient& client, const
   request.total_max = line.send_max;
   request.handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after));
   call(line, client,
-       {"send", settlement.reference, settlement.trace_id, settlement.order.kind(), std::max(attempt, 1)},
+       {"send", settlement.reference, settlement.trace_id, settlement.order.kind(), std::max(attempt, 1),
+        settlement.id},
        std::move(request), std::move(done), std::move(read));
 }
 
 void ask_operator(const OperatorLine& line, const TokenClient& client, const Settlement& settlement,
                   HttpRequest request, Connector::Done done, ReadOperator read) {
   request.total_max = line.inquiry_max;
-  call(line, client, {"inquiry", settlement.reference, settlement.trace_id, settlement.order.kind(), 0},
+  call(line, client,
+       {"inquiry", settlement.reference, settlement.trace_id, settlement.order.kind(), 0, settlement.id},
        std::move(request), std::move(done), std::move(read));
 }
 

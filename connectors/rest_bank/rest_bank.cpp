@@ -3,6 +3,8 @@
 #include "connectors/bank_url.hpp"
 #include "connectors/failed_call.hpp"
 #include "connectors/rest_bank/bank_answer.hpp"
+#include "connectors/rest_bank/rest_bank_line.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/hex.hpp"
@@ -59,19 +61,50 @@ RailAnswer no_verdict(const HttpResponse& response) {
   return no_word(http_code(response.status), "the bank answered HTTP " + std::to_string(response.status));
 }
 
-// The trace that led to this call, with a new parent for it; without one, a new trace.
-std::string traceparent(const std::string& trace_id, const std::string& span_id) {
-  const bool usable = trace_id.size() == 32 && trace_id.find_first_not_of('0') != std::string::npos &&
-                      trace_id.find_first_not_of("0123456789abcdef") == std::string::npos;
-  std::string text = "00-";
-  text.append(usable ? trace_id : random_hex(16)).append(1, '-').append(span_id).append("-01");
-  return text;
+/// A bank need not have this call, so only its word that it is down counts against it, or its silence.
+RailAnswer read_health(const HttpResponse& response) {
+  if (response.status == 0) return as_inquiry(unanswered(response));
+  if (response.status == 503 || BankAnswer::read(response.body).value_or(BankAnswer{}).status == "DOWN")
+    return no_word("bank_down", "the bank's health call says that it is down");
+  return answer(Outcome::completed, "", "");
 }
 
-void add_header(HttpRequest& request, std::string_view name, std::string_view value) {
-  std::string line;
-  line.reserve(name.size() + 2 + value.size());
-  request.headers.push_back(std::move(line.append(name).append(": ").append(value)));
+/// Only the question by our reference can prove that a payment is absent, and a bank need not have this call.
+/// `not_found` means that it is to be asked that way.
+RailAnswer read_status(const HttpResponse& response, const Settlement& settlement) {
+  auto said = RestBank::read_inquiry(response, settlement);
+  const bool no_word_of_bank = response.status == 0 || response.status == 429 || response.status > 501;
+  const bool no_payment_shown =
+      said.outcome == Outcome::not_found || (said.outcome == Outcome::unknown && !no_word_of_bank);
+  if (no_payment_shown) return answer(Outcome::not_found, "not_by_id", "");
+  return said;
+}
+
+/// Signs the question by our reference now, and returns the function that asks it.
+auto inquiry_by_reference(const std::shared_ptr<const RestBankLine>& line, const SettlementPtr& settlement) {
+  return [line, settlement,
+          call = line->get("inquiry", settlement,
+                           "/payments?reference=" + percent_encoded(settlement->reference))](
+             Connector::Done done) {
+    line->perform(
+        call,
+        [settlement](const HttpResponse& response) { return RestBank::read_inquiry(response, settlement); },
+        std::move(done));
+  };
+}
+
+/// The payee as the order names it. `settlectl settle` keeps the creditor of a pain.001 in the metadata.
+void append_beneficiary(std::string& json, const SettlementOrder& order) {
+  if (collects(order) || reverses(order) || (order.metadata.empty() && !order.payee.id)) return;
+  const auto metadata = json_value_from(order.metadata).value_or(JsonValue{});
+  const auto name = order.payee.id ? order.payee.name : text_of(metadata, "creditor");
+  const auto account = order.payee.id ? order.payee.id.id : text_of(metadata, "creditor_account");
+  if (name.empty() && account.empty()) return;
+  append_json_name(json, "beneficiary");
+  json += '{';
+  if (!name.empty()) append_json_member(json, "name", name);
+  if (!account.empty()) append_json_member(json, "account", account);
+  json += '}';
 }
 }  // namespace
 
@@ -84,83 +117,63 @@ std::vector<std::string> RestBankSettings::problems() const {
     wrong.emplace_back(
         "key_id holds a line feed, a blank or another character that a header cannot carry. Write it in "
         "visible ASCII.");
-  if (secret.empty()) wrong.emplace_back("secret is missing. Write secret = \"env:NAME\" or \"file:PATH\".");
-  if (!visible_ascii(bearer_token)) wrong.emplace_back("the bearer token is not visible ASCII.");
+  if (secret.empty() && signing_key.empty())
+    wrong.emplace_back("secret is missing. Write secret = \"env:NAME\" or \"file:PATH\".");
+  if (!visible_ascii(bearer_token.reveal()))
+    wrong.emplace_back("bearer_token holds a blank or another character that a header cannot carry.");
   for (const auto time : {send_max, inquiry_max})
     if (time.count() < 1) wrong.emplace_back("time-outs must be at least 1 ms.");
   return wrong;
 }
 
-struct RestBank::Asked {
-  std::string_view operation;
-  std::string reference, trace_id;
-  int attempt = 0;
-};
-
 RestBank::RestBank(RestBankSettings settings, std::shared_ptr<HttpClient> client)
-    : settings_(std::make_shared<RestBankSettings>(std::move(settings))), client_(std::move(client)) {
-  if (const auto wrong = settings_->problems(); !wrong.empty())
-    throw std::invalid_argument("rest_bank " + settings_->name + ": " + wrong.front());
-  const auto host = settings_->base_url.find("://") + 3;
-  const auto path = settings_->base_url.find('/', host);
-  if (path != std::string::npos) path_prefix_ = settings_->base_url.substr(path);
+    : client_(std::move(client)) {
+  if (const auto wrong = settings.problems(); !wrong.empty())
+    throw std::invalid_argument("rest_bank " + settings.name + ": " + wrong.front());
+  line_ = std::make_shared<RestBankLine>(std::move(settings), client_.get());
 }
 
-HttpRequest RestBank::signed_request(std::string method, const std::string& path, std::string body,
-                                     const std::string& nonce, std::chrono::milliseconds longest) const {
-  using namespace std::chrono;
-  const auto now = settings_->unix_seconds
-                       ? settings_->unix_seconds()
-                       : duration_cast<seconds>(system_clock::now().time_since_epoch()).count();
-  const auto signature =
-      sign_request(method, path_prefix_ + path, now, nonce, body, settings_->secret.reveal());
-  HttpRequest request{std::move(method), settings_->base_url + path, {}, std::move(body), longest};
-  add_header(request, key_id_header, settings_->key_id);
-  add_header(request, timestamp_header, std::to_string(now));
-  add_header(request, nonce_header, nonce);
-  add_header(request, signature_header, signature);
-  if (!settings_->bearer_token.empty())
-    add_header(request, "Authorization", std::string("Bearer ").append(settings_->bearer_token));
-  add_header(request, "Accept", "application/json");
-  return request;
-}
-
-void RestBank::call(Asked asked, HttpRequest request, Done done,
-                    std::function<RailAnswer(const HttpResponse&)> read) const {
-  auto span_id = random_hex(8);
-  add_header(request, "traceparent", traceparent(asked.trace_id, span_id));
-  client_->perform(
-      std::move(request), [settings = settings_, asked = std::move(asked), span_id = std::move(span_id),
-                           done = std::move(done), read = std::move(read)](const HttpResponse& response) {
-        RailAnswer result = read(response);
-        if (settings->on_call)
-          settings->on_call({settings->name, asked.operation, asked.reference, asked.trace_id, asked.attempt,
-                             result.outcome, result.code, response.status, response.duration, span_id});
-        done(std::move(result));
-      });
-}
+std::string_view RestBank::name() const { return line_->settings.name; }
+Capability RestBank::capability() const { return line_->settings.capability; }
 
 void RestBank::send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) {
-  auto request = signed_request("POST", "/payments", encode_order(settlement), settlement->reference,
-                                settings_->send_max);
-  request.handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after));
-  add_header(request, idempotency_header, settlement->reference);
-  add_header(request, "Content-Type", "application/json");
-  call({"send", settlement->reference, settlement->trace_id, attempt}, std::move(request), std::move(done),
-       [settlement, attempt](const HttpResponse& response) {
-         return read_send(response, settlement, attempt);
-       });
+  HttpRequest request{.method = "POST",
+                      .headers = {std::string(idempotency_header) + ": " + settlement->reference,
+                                  "Content-Type: application/json"},
+                      .body = encode_order(settlement, line_->settings.sends_beneficiary),
+                      .total_max = line_->settings.send_max,
+                      .handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after))};
+  line_->perform(
+      line_->signed_call({"send", settlement, attempt, std::move(request)}, "/payments",
+                         settlement->reference),
+      [settlement, attempt](const HttpResponse& response) {
+        return read_send(response, settlement, attempt);
+      },
+      std::move(done));
 }
 
 void RestBank::inquire(const SettlementPtr& settlement, Done done) {
-  call({"inquiry", settlement->reference, settlement->trace_id, 0},
-       signed_request("GET", "/payments?reference=" + percent_encoded(settlement->reference), "",
-                      random_hex(16), settings_->inquiry_max),
-       std::move(done),
-       [settlement](const HttpResponse& response) { return read_inquiry(response, settlement); });
+  const auto by_reference = inquiry_by_reference(line_, settlement);
+  if (settlement->bank_reference.empty() || settlement->accepted_at == 0)
+    return by_reference(std::move(done));
+  line_->perform(
+      line_->get("inquiry", settlement, "/payments/" + percent_encoded(settlement->bank_reference)),
+      [settlement](const HttpResponse& response) { return read_status(response, settlement); },
+      [by_reference, done = std::move(done)](RailAnswer said) {
+        said.outcome == Outcome::not_found ? by_reference(done) : done(std::move(said));
+      });
 }
 
-std::string RestBank::encode_order(const Settlement& settlement) {
+void RestBank::check(const SettlementPtr& settlement, Done done) {
+  // The inquiry shows that our keys work, too.
+  line_->perform(
+      line_->get("health", {}, "/health"), read_health,
+      [by_reference = inquiry_by_reference(line_, settlement), done = std::move(done)](RailAnswer said) {
+        said.outcome == Outcome::completed ? by_reference(done) : done(std::move(said));
+      });
+}
+
+std::string RestBank::encode_order(const Settlement& settlement, bool with_beneficiary) {
   const SettlementOrder& order = settlement.order;
   std::string json;
   json.reserve(256);
@@ -174,6 +187,7 @@ std::string RestBank::encode_order(const Settlement& settlement) {
   append_json_member(json, "method", to_string(order.method));
   if (!order.purpose.empty()) append_json_member(json, "purpose", order.purpose);
   if (collects(order)) append_json_member(json, "direction", "COLLECT");
+  if (with_beneficiary) append_beneficiary(json, order);
   return json.append(1, '}');
 }
 

@@ -31,8 +31,13 @@ struct RestBankSettings {
   std::string name = "rest_bank";
   std::string base_url;  // "https://bank.example/api": without a slash at its end
   std::string key_id;
-  Secret secret;             // of the HMAC
-  std::string bearer_token;  // empty: none
+  Secret secret;        // of the HMAC
+  Secret bearer_token;  // empty: none
+  Secret signing_key;   // "hsm:LABEL", or PEM; empty: only the HMAC signs
+  SignatureAlgorithm signing_algorithm = SignatureAlgorithm::rsa_sha256;
+  std::shared_ptr<Signer> signer;  // of that key
+  Secret bank_certificate;         // empty: the bank does not sign its answers
+  bool sends_beneficiary = false;
   std::chrono::milliseconds send_max{15'000};
   std::chrono::milliseconds inquiry_max{5'000};
   Capability capability{true, true, std::chrono::milliseconds(30'000)};
@@ -43,19 +48,22 @@ struct RestBankSettings {
   std::vector<std::string> problems() const;
 };
 
+class RestBankLine;
+
 class RestBank final : public Connector, private StatementSource {
  public:
   /// Throws std::invalid_argument where settings have problems.
   RestBank(RestBankSettings settings, std::shared_ptr<HttpClient> client);
 
-  std::string_view name() const override { return settings_->name; }
-  Capability capability() const override { return settings_->capability; }
+  std::string_view name() const override;
+  Capability capability() const override;
   void send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) override;
   void inquire(const SettlementPtr& settlement, Done done) override;
+  void check(const SettlementPtr& settlement, Done done) override;
   StatementSource* statements() override { return this; }
 
   /// The exact bytes of the body of a send, for the ledger's digest: a function of the order alone.
-  static std::string encode_order(const Settlement& settlement);
+  static std::string encode_order(const Settlement& settlement, bool with_beneficiary = false);
   /// What an answer to a send or an inquiry means. Pure functions, public for the tests.
   static RailAnswer read_send(const HttpResponse& response, const Settlement& settlement, int attempt);
   static RailAnswer read_inquiry(const HttpResponse& response, const Settlement& settlement);
@@ -65,17 +73,10 @@ class RestBank final : public Connector, private StatementSource {
   Result<std::string> statement_of(const Account& account, const std::string& day) override;
   Result<std::string> read_for_us(const std::string& file) override;
   /// Waits for the body of a good answer.
-  Result<std::string> ask_for_statement(HttpRequest request) const;
+  Result<std::string> ask_for_statement(const std::string& path, HttpRequest request = {}) const;
 
-  struct Asked;  // what the completion needs to know about a call
-  void call(Asked asked, HttpRequest request, Done done,
-            std::function<RailAnswer(const HttpResponse&)> read) const;
-  HttpRequest signed_request(std::string method, const std::string& path, std::string body,
-                             const std::string& nonce, std::chrono::milliseconds longest) const;
-
-  std::shared_ptr<const RestBankSettings> settings_;  // shared with calls that outlive the connector
   std::shared_ptr<HttpClient> client_;
-  std::string path_prefix_;  // of base_url: part of what is signed
+  std::shared_ptr<const RestBankLine> line_;
 };
 
 /// For connectors/registry.cpp.

@@ -1,6 +1,6 @@
 // The two calls about statements (docs/rest-bank.md).
 #include "connectors/rest_bank/bank_answer.hpp"
-#include "connectors/rest_bank/rest_bank.hpp"
+#include "connectors/rest_bank/rest_bank_line.hpp"
 #include "security/hmac.hpp"
 #include "text/catalogue/reconciliation.hpp"
 #include "text/encoding/hex.hpp"
@@ -22,36 +22,46 @@ Refusal bank_has_failed(const std::string& connector, const std::string& how) {
 }
 }  // namespace
 
-Result<std::string> RestBank::ask_for_statement(HttpRequest request) const {
+Result<std::string> RestBank::ask_for_statement(const std::string& path, HttpRequest request) const {
   request.answer_bytes_max = statement_bytes_max;
+  request.total_max = statement_wait_max;
   const auto answered = std::make_shared<std::promise<HttpResponse>>();
-  client_->perform(std::move(request),
-                   [answered](HttpResponse response) { answered->set_value(std::move(response)); });
+  line_->perform(
+      line_->signed_call({"statement", {}, 0, std::move(request)}, path, random_hex(16)),
+      [answered](const HttpResponse& got) {
+        answered->set_value(got);
+        if (got.kind != HttpResponse::Kind::answered) return RailAnswer{.code = got.code};
+        if (got.status / 100 == 2) return RailAnswer{.outcome = Outcome::completed};
+        return RailAnswer{.outcome = got.status == 404 ? Outcome::not_found : Outcome::unknown,
+                          .code = "http_" + std::to_string(got.status)};
+      },
+      [](const RailAnswer&) {});
   HttpResponse response = answered->get_future().get();
-  if (response.kind != HttpResponse::Kind::answered) return bank_has_failed(settings_->name, response.code);
+  if (response.kind != HttpResponse::Kind::answered)
+    return bank_has_failed(line_->settings.name, response.code);
   if (response.status == 200 || response.status == 201) return std::move(response.body);
   const auto said = BankAnswer::read(response.body).value_or(BankAnswer{});
   if (response.status == 404 && said.code == "not_found")
-    return Refusal{Errc::not_found, "/date", say_reconciliation("bank_has_no_statement", settings_->name),
+    return Refusal{Errc::not_found, "/date",
+                   say_reconciliation("bank_has_no_statement", line_->settings.name),
                    say_reconciliation("day_and_number")};
-  return bank_has_failed(settings_->name, "HTTP " + std::to_string(response.status) +
-                                              (said.detail.empty() ? "" : ": " + said.detail));
+  return bank_has_failed(line_->settings.name, "HTTP " + std::to_string(response.status) +
+                                                   (said.detail.empty() ? "" : ": " + said.detail));
 }
 
 Result<std::string> RestBank::statement_of(const Account& account, const std::string& day) {
   const auto path = transactions_path(day) + "?account=" + percent_encoded(account.external_id) +
                     "&currency=" + std::string(account.currency.code());
-  return ask_for_statement(signed_request("GET", path, "", random_hex(16), statement_wait_max));
+  return ask_for_statement(path);
 }
 
 Result<std::string> RestBank::read_for_us(const std::string& file) {
-  auto upload = signed_request("POST", "/statements/upload", file, random_hex(16), statement_wait_max);
-  upload.headers.emplace_back("Content-Type: application/octet-stream");
-  const auto stored = ask_for_statement(std::move(upload));
+  const auto stored = ask_for_statement(
+      "/statements/upload",
+      {.method = "POST", .headers = {"Content-Type: application/octet-stream"}, .body = file});
   if (!stored) return stored.refusal();
   const auto id = BankAnswer::read(*stored).value_or(BankAnswer{}).id;
-  if (id.empty()) return bank_has_failed(settings_->name, "unreadable_answer");
-  return ask_for_statement(
-      signed_request("GET", transactions_path(id), "", random_hex(16), statement_wait_max));
+  if (id.empty()) return bank_has_failed(line_->settings.name, "unreadable_answer");
+  return ask_for_statement(transactions_path(id));
 }
 }  // namespace settled

@@ -14,7 +14,18 @@ std::vector<Setting<RestBankSettings>> settings() {
       std::move(url).means("where the bank's API begins; its paths are put behind this address"),
       setting::text<S>("key_id", &S::key_id, "the name of our key at the bank")
           .means("the bank finds our key by this name"),
-      setting::secret<S>("secret", &S::secret).means("the key of our HMAC signatures"),
+      setting::secret<S>("secret", &S::secret)
+          .means("the key of our HMAC signatures; needed unless `signing_key` is set"),
+      setting::secret<S>("bearer_token", &S::bearer_token)
+          .means("for a gateway before the bank; empty: none"),
+      setting::signing_key<S>("signing_key", &S::signing_key)
+          .means("a private key that signs each request; empty: none"),
+      setting::choice<S>("signing_algorithm", &S::signing_algorithm, signature_algorithms)
+          .means("how that key signs"),
+      setting::secret<S>("bank_certificate", &S::bank_certificate)
+          .means("PEM; one of these must have signed each answer. Empty: the bank does not sign"),
+      setting::on_off<S>("sends_beneficiary", &S::sends_beneficiary)
+          .means("an order tells the bank its payee's name and account. In a record the default is true"),
   };
 }
 
@@ -34,6 +45,8 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
   settings.inquiry_max = context.inquiry_max;
   settings.capability = context.capability;
   settings.on_call = std::move(context.on_call);
+  if (!settings.signing_key.empty())
+    settings.signer = context.signers->open(settings.signing_key.reveal(), settings.signing_algorithm);
   return std::make_shared<RestBank>(std::move(settings), std::move(context.http));
 }
 

@@ -145,7 +145,7 @@ BOOST_AUTO_TEST_CASE(settings_that_cannot_work_are_refused) {
         Case{"other scheme", [](auto& s) { s.base_url = "ftp://x"; }},
         Case{"no key", [](auto& s) { s.key_id = ""; }},
         Case{"header injection", [](auto& s) { s.key_id = "a\r\nX: y"; }},
-        Case{"token injection", [](auto& s) { s.bearer_token = "a\nb"; }},
+        Case{"token injection", [](auto& s) { s.bearer_token = Secret("", "a\nb"); }},
         Case{"no secret", [](auto& s) { s.secret = {}; }},
         Case{"no time", [](auto& s) { s.send_max = {}; }}}) {
     auto settings = good;

@@ -51,6 +51,7 @@ std::string business_digest(const Order& o) {
   if (!o.purpose.empty()) text.append(1, '\n').append(o.purpose);
   if (o.collects) text.append("\nCOLLECT");
   if (!o.wallet.empty()) text.append(1, '\n').append(o.wallet);
+  if (!o.beneficiary.empty()) text.append(1, '\n').append(o.beneficiary);
   return sha256_hex(text);
 }
 

@@ -43,17 +43,18 @@ struct Order {
   /// The bank collects the money from the debtor's bank, and our account rises.
   bool collects = false;
   // Of payments from and to wallets:
-  std::string wallet{};    // its phone number
-  std::string id{};        // the client's own id of the request, if the operator knows payments by that
-  std::string callback{};  // where the client wants to be told of the end
+  std::string wallet{};       // its phone number
+  std::string id{};           // the client's own id of the request, if the operator knows payments by that
+  std::string callback{};     // where the client wants to be told of the end
+  std::string beneficiary{};  // of a payment to a bank: name and account
 
   /// The bank whose account the order changes, and by how much.
   const std::string& other_bank() const { return collects ? debtor_bank : creditor_bank; }
   Money effect() const { return {collects ? -amount.minor : amount.minor, amount.currency}; }
 };
 /// The log's biz_sha: SHA-256 over reference, amount in minor units, currency, debtor, creditor, date,
-/// method, and purpose, direction and wallet if there are any, joined by line feeds. Two requests are the
-/// same order exactly if these digests are equal.
+/// method, and purpose, direction, wallet and beneficiary if there are any, joined by line feeds. Two
+/// requests are the same order exactly if these digests are equal.
 std::string business_digest(const Order& order);
 
 enum class Standing : std::uint8_t {

@@ -1,11 +1,12 @@
 #include "apps/tools/sandbox/bank_routes.hpp"
 
 #include "apps/tools/sandbox/json_fields.hpp"
+#include "apps/tools/sandbox/operators.hpp"
 #include "apps/tools/sandbox/teller.hpp"
 #include "domain/bank.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "domain/written/written_amount.hpp"
-#include "security/hmac.hpp"
+#include "text/json/json_value.hpp"
 #include "text/whole_number.hpp"
 
 #include <algorithm>
@@ -33,8 +34,10 @@ Refusal at_field(std::string_view name, Refusal refusal) {
 }
 
 Result<Order> order_from(std::string_view body) {
-  const auto in = JsonFields::parse(body, {"reference", "amount", "currency", "debtor_bank", "creditor_bank",
-                                           "settlement_date", "method", "purpose", "direction"});
+  const auto in = JsonFields::parse(body,
+                                    {"reference", "amount", "currency", "debtor_bank", "creditor_bank",
+                                     "settlement_date", "method", "purpose", "direction", "beneficiary"},
+                                    "beneficiary");
   if (!in) return in.refusal();
   const auto reference = in->text("reference", 35), amount = in->text("amount", 40),
              code = in->text("currency", 3), debtor = in->text("debtor_bank", 11),
@@ -63,6 +66,10 @@ Result<Order> order_from(std::string_view body) {
     const auto purpose = in->text("purpose", 560);
     if (!purpose) return purpose.refusal();
     order.purpose = *purpose;
+  }
+  if (in->has("beneficiary")) {
+    const auto whole = json_value_from(body).value_or(JsonValue{});
+    order.beneficiary = text_at(whole, "beneficiary.name") + '\n' + text_at(whole, "beneficiary.account");
   }
   if (in->has("direction")) {
     const auto direction = in->text("direction", 10);
@@ -132,27 +139,14 @@ Answer bad_request(const Refusal& refusal) {
   return problem(400, to_string(refusal.code), refusal.detail.in(Lang::en), refusal.field);
 }
 
-std::string_view unsigned_because(const BankAccess& access, const Request& request,
-                                  std::string_view nonce_wanted) {
-  const auto key_id = request.header("x-key-id"), nonce = request.header("x-nonce"),
-             signature = request.header("x-signature");
-  const auto time = whole_number_in<std::int64_t>(request.header("x-timestamp"));
-  if (key_id.empty() || nonce.empty() || signature.empty() || !time) return "signature_missing";
-  if (key_id != access.key_id) return "key_unknown";
-  if (nonce != nonce_wanted || nonce.size() > 128) return "nonce_wrong";
-  const auto now = access.unix_seconds();
-  if (*time > now + signature_window_seconds || *time < now - signature_window_seconds) return "time_outside";
-  const auto right = sign_request(request.method, request.target, *time, nonce, request.body, access.key);
-  return equal_in_constant_time(signature, right) ? "" : "signature_wrong";
-}
-
-void add_bank_routes(HttpServer& server, Bank& bank, FaultBook& faults, BankAccess access) {
-  const auto desk = std::make_shared<BankDesk>(server, bank, faults, std::move(access));
-  server.route("POST", "/payments", written(bank, [desk](const Request& r) { return desk->send(r); }));
-  server.route("GET", "/payments",
-               written(bank, [desk](const Request& r) { return desk->inquire(r, false); }));
-  server.route("GET", "/payments/{id}",
-               written(bank, [desk](const Request& r) { return desk->inquire(r, true); }));
+void add_bank_routes(HttpServer& server, Bank& bank, FaultBook& faults, const BankAccess& access) {
+  const auto desk = std::make_shared<BankDesk>(server, bank, faults, access);
+  const auto route = [&](const char* method, const char* path, HttpServer::Handler handler) {
+    server.route(method, path, signing(access, written(bank, std::move(handler))));
+  };
+  route("POST", "/payments", [desk](const Request& r) { return desk->send(r); });
+  route("GET", "/payments", [desk](const Request& r) { return desk->inquire(r, false); });
+  route("GET", "/payments/{id}", [desk](const Request& r) { return desk->inquire(r, true); });
   server.route("GET", "/sandbox/accounts", written(bank, [&bank](const Request&) {
                  return Answer{200, bank.accounts_json()};
                }));

@@ -267,6 +267,7 @@ struct HttpServer::Impl {
     beast::error_code error;
     http::response<http::string_body> response(static_cast<http::status>(reply.status), 11);
     response.set(http::field::content_type, reply.content_type);
+    for (const auto& [name, value] : reply.headers) response.set(name, value);
     response.keep_alive(!last);
     response.body() = std::move(reply.body);
     response.prepare_payload();

@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 struct ssl_ctx_st;  // OpenSSL's SSL_CTX
 
@@ -34,6 +35,7 @@ struct Answer {
   /// answer.
   std::function<void(std::function<void()> go_on)> wait{};
   std::function<Answer()> then{};
+  std::vector<std::pair<std::string, std::string>> headers{};
 };
 /// {"code":…} with "field" and "detail", if they are given.
 Answer problem(int status, std::string_view code, std::string_view detail = "", std::string_view field = "");

@@ -20,7 +20,8 @@ Refusal outside(std::string_view name, std::string allowed) {
 }
 }  // namespace
 
-Result<JsonFields> JsonFields::parse(std::string_view body, std::initializer_list<std::string_view> known) {
+Result<JsonFields> JsonFields::parse(std::string_view body, std::initializer_list<std::string_view> known,
+                                     std::string_view nested) {
   thread_local simdjson::dom::parser parser;
   const Refusal malformed{Errc::malformed_body, "", verbatim("the body is not one JSON object"),
                           verbatim("a JSON object")};
@@ -42,7 +43,7 @@ Result<JsonFields> JsonFields::parse(std::string_view body, std::initializer_lis
       value = number;
     else if (bool flag = false; !element.get(flag))
       value = flag;
-    else
+    else if (name != nested || !element.is_object())
       return wrong_type(name, "a text or a number");
     if (!fields.values_.emplace(std::string(name), std::move(value)).second)
       return Refusal{Errc::malformed_body, pointer(name), verbatim(std::string(name) + " is there twice"),

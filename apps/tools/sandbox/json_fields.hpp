@@ -16,7 +16,9 @@ class JsonFields {
  public:
   /// Errors: malformed_body, unknown_field, wrong_type (a nested value or null). They name the field as a
   /// JSON pointer.
-  static Result<JsonFields> parse(std::string_view body, std::initializer_list<std::string_view> known);
+  /// The field `nested` may be an object, which is not read.
+  static Result<JsonFields> parse(std::string_view body, std::initializer_list<std::string_view> known,
+                                  std::string_view nested = {});
 
   bool has(std::string_view name) const { return values_.contains(name); }
   /// Possible errors of all these: missing_field, wrong_type, invalid_value (too long, or out of range).

@@ -4,6 +4,7 @@
 #include "apps/tools/sandbox/mojaloop_routes.hpp"
 #include "apps/tools/sandbox/operators.hpp"
 #include "apps/tools/sandbox/statements/statement_routes.hpp"
+#include "security/secrets/secret_keeper.hpp"
 #include "security/tls.hpp"
 
 #include <fstream>
@@ -22,7 +23,8 @@ Settings checked(Settings settings) {
 std::shared_ptr<ssl_ctx_st> tls_of(const Settings& settings) {
   if (!settings.tls) return nullptr;
   const TlsFiles files{.certificate = settings.data_dir / "certificate.pem",
-                       .key = settings.data_dir / "key.pem"};
+                       .key = settings.data_dir / "key.pem",
+                       .client_ca = settings.client_ca};
   if (!std::filesystem::exists(files.key) && !std::filesystem::exists(files.certificate)) {
     const auto made = self_signed({"localhost", "127.0.0.1"}, std::chrono::days(3'650));
     std::ofstream key(files.key);
@@ -37,6 +39,19 @@ std::int64_t unix_seconds_now() {
   using namespace std::chrono;
   return duration_cast<seconds>(system_clock::now().time_since_epoch()).count();
 }
+
+BankAccess access_to_bank(const Settings& settings) {
+  BankAccess access{settings.key_id, settings.key, settings.response_delay, unix_seconds_now,
+                    settings.keys_file};
+  if (!settings.bearer_token_file.empty())
+    access.bearer_token = read_secret_file(settings.bearer_token_file).value;
+  if (!settings.client_signer.empty())
+    access.client = std::make_shared<Verifier>(read_secret_file(settings.client_signer).value);
+  if (!settings.signing_key.empty())
+    access.signer =
+        Signers({}, true).open(read_secret_file(settings.signing_key).value, SignatureAlgorithm::rsa_sha256);
+  return access;
+}
 }  // namespace
 
 Server::Server(Settings settings)
@@ -46,7 +61,7 @@ Server::Server(Settings settings)
              .on_end = [this](const Payment& payment) { tell_end(payment); }}),
       hub_(settings_.data_dir),
       http_({.port = settings_.port, .tls = tls_of(settings_)}) {
-  const BankAccess of_bank{settings_.key_id, settings_.key, settings_.response_delay, unix_seconds_now};
+  const auto of_bank = access_to_bank(settings_);
   add_bank_routes(http_, bank_, faults_, of_bank);
   add_statement_routes(http_, bank_, statements_, of_bank);
   const OperatorAccess access{settings_.key_id, settings_.key, settings_.response_delay,

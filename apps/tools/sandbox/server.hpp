@@ -25,6 +25,12 @@ struct Settings {
   std::chrono::seconds token_lasts{3'600};      // of the operators' access tokens
   /// It speaks TLS, with certificate.pem and key.pem of its folder. If they are missing, it makes them.
   bool tls = false;
+  // Files; empty: none.
+  std::string client_ca = {};      // with `tls`: each client must show a certificate that this one has signed
+  std::string keys_file = {};      // as in BankAccess
+  std::string client_signer = {};  // the certificate whose key signs the requests
+  std::string signing_key = {};    // an RSA key that signs the bank's answers
+  std::string bearer_token_file = {};
 };
 
 class Server {

@@ -113,8 +113,9 @@ class StatementDesk {
 void add_statement_routes(HttpServer& server, Bank& bank, StatementBook& book, const BankAccess& access) {
   const auto desk = std::make_shared<StatementDesk>(book, access);
   server.route("GET", "/statements/{path}",
-               written(bank, [desk](const Request& r) { return desk->transactions(r); }));
-  server.route("POST", "/statements/upload", [desk](const Request& r) { return desk->upload(r); });
+               signing(access, written(bank, [desk](const Request& r) { return desk->transactions(r); })));
+  server.route("POST", "/statements/upload",
+               signing(access, [desk](const Request& r) { return desk->upload(r); }));
   server.route("GET", "/sandbox/statements",
                written(bank, [desk](const Request& r) { return desk->download(r); }));
   server.route("POST", "/sandbox/statement-lines", [desk](const Request& r) { return desk->add_line(r); });
