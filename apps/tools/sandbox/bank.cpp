@@ -1,5 +1,6 @@
 #include "apps/tools/sandbox/bank.hpp"
 
+#include "domain/rails/rail.hpp"
 #include "security/hmac.hpp"
 #include "text/json/json_text.hpp"
 
@@ -118,6 +119,8 @@ void Bank::write(const Line& line) {
     if (!p->wallet.empty()) out.text("wallet", p->wallet);
   }
   log_.append(out.done());
+  if (line.effect && line.reference.starts_with(certification_prefix))
+    ++test_executions_[std::string(line.reference)];
 }
 
 void Bank::restore(std::string_view line) {
@@ -215,7 +218,7 @@ Verdict Bank::submit(const Order& order, const Treatment& treatment) {
     const auto known = payments_.find(asked.id);
     // A LATE payment has not been processed yet. This request overtakes it, and the LATE one is then dropped,
     // because its reference is used.
-    if (known != payments_.end() && known->second.standing != Standing::LATE) {
+    if (known != payments_.end() && known->second.standing != Standing::LATE && !treatment.forgets) {
       const bool same = known->second.digest == asked.digest;
       verdict = {same ? Verdict::Kind::repeated : Verdict::Kind::reference_reused, known->second};
     } else {
@@ -284,6 +287,12 @@ std::string Bank::creditor_of(const std::string& reference_or_id) const {
   return at == payments_.end() ? std::string() : at->second.creditor_bank;
 }
 
+int Bank::executions_of(const std::string& reference) const {
+  const std::lock_guard lock(mutex_);
+  const auto at = test_executions_.find(reference);
+  return at == test_executions_.end() ? 0 : at->second;
+}
+
 std::int64_t Bank::given_to(const std::string& bank, Currency currency) const {
   const std::lock_guard lock(mutex_);
   const auto at = theirs_.find({bank, currency});
@@ -294,7 +303,9 @@ std::vector<Payment> Bank::executed(const std::function<bool(const Payment&)>& w
   std::vector<Payment> found;
   const std::lock_guard lock(mutex_);
   for (const auto& [id, payment] : payments_)
-    if (payment.standing == Standing::COMPLETED && wanted(payment)) found.push_back(payment);
+    if (payment.standing == Standing::COMPLETED && !payment.reference.starts_with(certification_prefix) &&
+        wanted(payment))
+      found.push_back(payment);
   std::sort(found.begin(), found.end(), [](const Payment& a, const Payment& b) {
     return std::tie(a.executed_at, a.id) < std::tie(b.executed_at, b.id);
   });

@@ -86,6 +86,7 @@ struct Treatment {
   std::string code, reason;           // REJECTED; or PENDING, and it is refused when the time is over
   std::string answer;                 // what is sent instead of the verdict, for the log; empty: the verdict
   bool hidden = false;                // as in Payment
+  bool forgets = false;               // that it knows the reference
 };
 
 struct Verdict {
@@ -111,9 +112,12 @@ class Bank {
 
   /// The bank that receives this payment. Empty if the payment is not known. Writes nothing to the log.
   std::string creditor_of(const std::string& reference_or_id) const;
+  /// How often a payment of a certification was executed since the start.
+  int executions_of(const std::string& reference) const;
   /// What the other bank has got from us, less what it has paid us.
   std::int64_t given_to(const std::string& bank, Currency currency) const;
-  /// The executed payments that `wanted` selects, in their order.
+  /// The executed payments that `wanted` selects, in their order. Those of a certification are on no
+  /// statement.
   std::vector<Payment> executed(const std::function<bool(const Payment&)>& wanted) const;
   /// {"ours":[…],"banks":[…]}
   std::string accounts_json();
@@ -138,6 +142,7 @@ class Bank {
   std::multimap<std::int64_t, std::string> due_;       // their ids
   std::map<Currency, std::int64_t> ours_;
   std::map<std::pair<std::string, Currency>, std::int64_t> theirs_;
+  std::map<std::string, int> test_executions_;  // by reference
   std::uint64_t lines_restored_ = 0;
   BankLog log_;  // after the members that its constructor fills
   std::condition_variable wake_;

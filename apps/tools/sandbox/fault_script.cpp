@@ -31,6 +31,7 @@ constexpr auto kinds = std::to_array<Kind>({
     {FaultKind::late_effect, "late_effect", "ms", 1'000, false},
     {FaultKind::hide, "hide", "ms", 60'000, false},
     {FaultKind::poison, "poison", "status", 0, false},
+    {FaultKind::pay_twice, "pay_twice", "", 0, false},
 });
 constexpr std::array<std::string_view, 4> operations{"SEND", "INQUIRY", "ANY", "CALLBACK"};
 std::optional<Operation> operation_from(std::string_view name) {
@@ -156,21 +157,27 @@ std::string_view to_string(FaultKind kind) { return kinds.at(static_cast<std::si
 std::string_view to_string(Operation op) { return operations.at(static_cast<std::size_t>(op)); }
 
 Result<FaultScript> fault_script_from(std::string_view json) {
-  const auto in = JsonFields::parse(
-      json, {"kind", "rate", "count", "seed", "ms", "status", "when", "bank", "op", "code", "reason"});
+  const auto in = JsonFields::parse(json, {"kind", "rate", "count", "seed", "ms", "status", "when", "bank",
+                                           "op", "code", "reason", "reference"});
   if (!in) return in.refusal();
   FaultScript script;
   const Kind* kind = nullptr;
   if (auto no = read_kind(*in, kind)) return *no;
   if (auto no = read_fault(*in, *kind, script.fault)) return *no;
   if (auto no = read_aim(*in, *kind, script)) return *no;
+  if (in->has("reference")) {
+    const auto reference = in->text("reference", 35);
+    if (!reference) return reference.refusal();
+    script.reference = *reference;
+  }
   return script;
 }
 
 std::uint64_t FaultBook::add(FaultScript script) {
   const std::lock_guard lock(mutex_);
   script.id = ++last_id_;
-  scripts_.push_back(std::move(script));
+  const auto place = script.reference.empty() ? scripts_.end() : scripts_.begin();
+  scripts_.insert(place, std::move(script));
   return last_id_;
 }
 
@@ -190,6 +197,7 @@ FaultDecision FaultBook::decide(Operation op, std::string_view creditor, std::st
   for (FaultScript& s : scripts_) {
     const bool meant = s.op == op || (s.op == Operation::ANY && op != Operation::CALLBACK);
     if (!meant || (!s.bank.empty() && s.bank != creditor)) continue;
+    if (!s.reference.empty() && s.reference != reference) continue;
     ++s.matched;
     // A number is drawn even if the script may not fire any more, or if another script has fired already. So
     // its faults depend only on its seed and its requests, not on other scripts.

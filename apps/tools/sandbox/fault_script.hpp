@@ -28,6 +28,7 @@ enum class FaultKind : std::uint8_t {
   late_effect,  // answer 504, do not find it in inquiries for `ms`, then execute it
   hide,         // accept now, do not find it in inquiries for `ms`, then execute it
   poison,       // answer `status` without executing, and the same to each later send of this payment
+  pay_twice,    // execute it, even if its reference was executed before
 };
 std::string_view to_string(FaultKind kind);
 
@@ -55,6 +56,7 @@ struct FaultScript {
   std::int64_t matched = 0, fired = 0;
   std::mt19937_64 chance;
   std::set<std::string, std::less<>> poisoned;  // references
+  std::string reference;  // only for the sends of this payment, and before all other scripts; empty: any
 };
 /// An error names the field as a JSON pointer. `rate` or `count` is required.
 Result<FaultScript> fault_script_from(std::string_view json);

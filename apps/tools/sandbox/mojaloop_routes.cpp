@@ -2,6 +2,7 @@
 
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
+#include "domain/rails/rail.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/time.hpp"
@@ -24,7 +25,7 @@ using Clock = std::chrono::steady_clock;
 /// What the SDK remembers of a transfer.
 struct Transfer {
   enum class At { found, quoted, ended, failed, aborted };
-  std::string id{}, to{}, note{};
+  std::string id{}, to{}, note{}, reference{};
   Money amount{};
   At at = At::found;
   std::string why{};           // of aborted
@@ -151,14 +152,24 @@ std::optional<Transfer> transfer_from(const std::string& text) {
   if (!minor || !std::regex_match(digits, amount)) return std::nullopt;
   Uuid id;
   read_hex(random_hex(id.bytes.size()), id.bytes);
-  return Transfer{
-      .id = to_string(id), .to = body["to"]["idValue"], .note = body["note"], .amount = {*minor, *currency}};
+  return Transfer{.id = to_string(id),
+                  .to = body["to"]["idValue"],
+                  .note = body["note"],
+                  .reference = body["homeTransactionId"],
+                  .amount = {*minor, *currency}};
 }
 
 /// All of it runs on the server's thread.
 class Sdk {
  public:
-  Sdk(HttpServer& server, MojaloopTimes times) : server_(server), times_(times) {}
+  Sdk(HttpServer& server, FaultBook& faults, MojaloopTimes times)
+      : server_(server), faults_(faults), times_(times) {}
+
+  int executions_of(const std::string& reference) const {
+    return static_cast<int>(std::count_if(hub_.begin(), hub_.end(), [&](const auto& one) {
+      return one.second.transfer.reference == reference && one.second.state() == "COMMITTED";
+    }));
+  }
 
   Answer post(const Request& request) {
     auto begun = transfer_from(request.body);
@@ -249,15 +260,18 @@ class Sdk {
     }
     Entry entry{.transfer = t};
     auto takes = 0ms;
+    const auto fault = t.reference.starts_with(certification_prefix)
+                           ? faults_.decide(Operation::SEND, "", t.reference).fault
+                           : std::nullopt;
     if (t.amount.minor > whole(1'000'000, t.amount.currency)) {
       entry.error = "4001: Payer FSP insufficient liquidity";
       entry.bank_calls = 0;
-    } else if (t.to.ends_with("530")) {
+    } else if (t.to.ends_with("530") || (fault && fault->kind == FaultKind::refuse)) {
       entry.error = "5001: Payee FSP insufficient liquidity";
     } else if (t.to.ends_with("531")) {
       entry.error = "3303: Transfer expired";
       takes = times_.expiry;
-    } else if (t.to.ends_with("532")) {
+    } else if (t.to.ends_with("532") || (fault && fault->kind == FaultKind::late_effect)) {
       takes = 3s;
       if (takes >= times_.expiry) entry.error = "3303: Transfer expired";
     }
@@ -282,18 +296,21 @@ class Sdk {
   }
 
   HttpServer& server_;
+  FaultBook& faults_;
   const MojaloopTimes times_;
   std::unordered_map<std::string, Transfer> transfers_;
   std::unordered_map<std::string, Entry> hub_;
 };
 }  // namespace
 
-void add_mojaloop_routes(HttpServer& server, MojaloopTimes times) {
-  const auto sdk = std::make_shared<Sdk>(server, times);
+std::function<int(const std::string&)> add_mojaloop_routes(HttpServer& server, FaultBook& faults,
+                                                           MojaloopTimes times) {
+  const auto sdk = std::make_shared<Sdk>(server, faults, times);
   server.route("GET", "/sdk/", [](const Request&) { return Answer{200, ""}; });
   server.route("GET", "/sdk/journal", [sdk](const Request&) { return sdk->journal(); });
   server.route("POST", "/sdk/transfers", [sdk](const Request& r) { return sdk->post(r); });
   server.route("PUT", "/sdk/transfers/{id}", [sdk](const Request& r) { return sdk->put(r); });
   server.route("GET", "/sdk/transfers/{id}", [sdk](const Request& r) { return sdk->get(r); });
+  return std::bind_front(&Sdk::executions_of, sdk);
 }
 }  // namespace settled::sandbox

@@ -3,6 +3,7 @@
 // the SDK that nobody expects. The last digits of the payee's number choose what goes wrong:
 // tests/peers/mojaloop/README.md lists them. It forgets everything when it ends.
 #pragma once
+#include "apps/tools/sandbox/fault_script.hpp"
 #include "apps/tools/sandbox/http_server.hpp"
 
 #include <chrono>
@@ -16,6 +17,9 @@ struct MojaloopTimes {
 
 /// Adds POST /sdk/transfers, PUT and GET /sdk/transfers/{id}, GET /sdk/ (health), and GET /sdk/journal: what
 /// the hub knows, so that a test can see which money moved. REQUIRES: `server` has not started yet.
-void add_mojaloop_routes(HttpServer& server, MojaloopTimes times = {});
+/// Of `faults`, the kinds refuse and late_effect apply to the payments of a certification. The result counts
+/// the committed transfers of one of our references, on the server's thread.
+std::function<int(const std::string&)> add_mojaloop_routes(HttpServer& server, FaultBook& faults,
+                                                           MojaloopTimes times = {});
 
 }  // namespace settled::sandbox

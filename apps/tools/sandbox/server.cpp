@@ -6,6 +6,7 @@
 #include "apps/tools/sandbox/statements/statement_routes.hpp"
 #include "security/secrets/secret_keeper.hpp"
 #include "security/tls.hpp"
+#include "text/json/json_text.hpp"
 
 #include <fstream>
 #include <stdexcept>
@@ -69,7 +70,11 @@ Server::Server(Settings settings)
   add_mtn_routes(http_, bank_, faults_, access);
   add_at_routes(http_, bank_, faults_, access);
   add_telecel_routes(http_, bank_, faults_, access);
-  add_mojaloop_routes(http_);
+  const auto over_scheme = add_mojaloop_routes(http_, faults_);
+  http_.route("GET", "/sandbox/executions/{id}", [this, over_scheme](const Request& r) {
+    return Answer{200,
+                  JsonObject{}.number("executions", bank_.executions_of(r.id) + over_scheme(r.id)).done()};
+  });
   add_fault_routes(http_, faults_);
   add_hub_routes(http_, hub_);
   http_.route("GET", "/health", [](const Request&) { return Answer{200, R"({"status":"UP"})"}; });

@@ -67,6 +67,11 @@ Answer Teller::send_with(const Fault& fault, const Order& order, const Treatment
       hiding.hidden = true;
       return show(bank_.submit(order, hiding));
     }
+    case FaultKind::pay_twice: {
+      auto forgetful = usual;
+      forgetful.forgets = true;
+      return show(bank_.submit(order, forgetful));
+    }
     case FaultKind::late_effect:
       bank_.submit(order, later(usual, Standing::LATE, fault.time, "504"));
       return problem(504, "sandbox_fault");
