@@ -47,7 +47,8 @@ void show_what_was_lost(const std::vector<std::string>& changes, HealthReport& r
 void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
   const auto& sources = self->state.sources;
   all->report.ready = true;
-  all->missing = 3 + sources.rails.size() + (sources.hub ? 1 : 0);
+  const auto rails = sources.rails();
+  all->missing = 3 + rails.size() + (sources.hub ? 1 : 0);
   if (sources.ending()) all->must({"process", false, "shutting down"});
   const auto trouble = sources.ledger_trouble();
   all->must({"ledger", trouble.empty(), trouble.empty() ? "writes" : trouble});
@@ -68,6 +69,7 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
     all->report.items.push_back({"disk", false, std::move(disk)});
   if (auto why = sources.secrets_trouble(); !why.empty())
     all->report.items.push_back({"secrets", false, std::move(why)});
+  for (auto& item : sources.setups()) all->report.items.push_back(std::move(item));
   if (sources.certificate) all->report.items.push_back(sources.certificate());
 
   const Micros asked = sources.clock ? sources.clock() : 0;
@@ -121,7 +123,7 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
               all->part_done();
             });
   };
-  for (const auto& rail : sources.rails) show(rail, "rail");
+  for (const auto& rail : rails) show(rail, "rail");
   if (sources.hub) show(sources.hub, "hub");
 }
 }  // namespace

@@ -20,7 +20,9 @@ struct HealthSources {
   IntakeActor intake;
   ReaderActor reader;
   HubDeskActor hub = {};  // null: no hub is configured
-  std::vector<RailActor> rails;
+  std::function<std::vector<RailActor>()> rails = [] { return std::vector<RailActor>(); };
+  /// What is wrong with the settings and secrets of connectors. The process stays ready.
+  std::function<std::vector<HealthItem>()> setups = [] { return std::vector<HealthItem>(); };
   /// Why the ledger writer cannot write. Empty: it can.
   std::function<std::string()> ledger_trouble;
   /// Why payments are not sent although orders are accepted. Empty: they are sent.

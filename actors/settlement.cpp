@@ -109,10 +109,7 @@ void record(SettlementSelf self, AdvanceSettlement step) {
 /// it assumes the latest case: the send was allowed just before this actor started, and took as long as a
 /// send can take.
 Micros last_send_over(const SettlementState& state) {
-  if (state.send_ended_at > 0) return state.send_ended_at;
-  const auto& settings = state.context->settings;
-  return state.began_at +
-         std::chrono::microseconds(settings.send_begins_max + settings.send_lasts_max).count();
+  return state.send_ended_at > 0 ? state.send_ended_at : state.earlier_sends_end_at;
 }
 
 /// `asked_at` is a time of the steady clock.
@@ -127,6 +124,10 @@ bool final_not_found(const SettlementState& state, const Attempt& attempt, Micro
   const auto& bank = state.context->capability;
   // After a restored backup such a connector is held, and we may be asking about the wrong id.
   if (bank.names_payments_itself && state.context->hold().held()) return false;
+  // The payment went to the connector's former address. The system at the new one may never have seen it.
+  if (const Settlement& s = state.settlement;
+      s.status != Status::FUNDS_LOCKED && s.last_sent_at < state.context->moved_at())
+    return false;
   return attempt.answer.outcome == Outcome::not_found && attempt.kind == Attempt::Kind::inquiry &&
          bank.status_by_reference &&
          asked_at - last_send_over(state) >= std::chrono::microseconds(bank.not_found_final_after).count();
@@ -211,6 +212,12 @@ bool timed_out(const SettlementState& state) {
          micros(state.context->settings.transaction_timeout);
 }
 
+/// True if the connector's max_attempts allows no further send after so many that proved absent.
+bool attempts_spent(const SettlementState& state, int absences) {
+  const int most = state.context->settings.attempts_max;
+  return most > 0 && state.refusals + absences >= most;
+}
+
 /// The bank never had the payment. It is sent again, unless it has had its tries or its time.
 void after_absence(AdvanceSettlement& step, const SettlementState& state) {
   if (state.refusal) return reject(step, *state.refusal);
@@ -220,7 +227,8 @@ void after_absence(AdvanceSettlement& step, const SettlementState& state) {
   // One long doubt is no reason to give up: the bank may have been away for all that time.
   if (!hold.held() && absences > 1 && timed_out(state))
     return expire(step, say_rail("lost_too_often", state.settlement->connector, absences));
-  if (!hold.held() && absences >= state.context->settings.absences_max) return;  // see `wait_for_bank`
+  if (!hold.held() && (absences >= state.context->settings.absences_max || attempts_spent(state, absences)))
+    return;  // see `wait_for_bank`
   const Micros cut_off = cut_off_of(state, hold);
   // `wait_for_bank` decides about an order whose time is over.
   const bool overdue = customer_has_left(state) || (cut_off != 0 && state.context->clock() >= cut_off);
@@ -378,7 +386,7 @@ void send(SettlementSelf self) {
   }
   if (state.refused_since == 0) state.refused_since = state.context->steady();
   call_rail(self, Attempt::Kind::send, settings.send_begins_max + settings.answer_max,
-            SendPayment{state.settlement, not_after});
+            SendPayment{state.settlement, not_after, settings.send_lasts_max});
 }
 
 void inquire(SettlementSelf self) {
@@ -494,7 +502,7 @@ void wait_for_bank(SettlementSelf self) {
   if (state.refused_for >= most)
     return give_up(self, say("turned_away", connector, state.refused_for / 1'000'000));
   const bool lost = state.absences >= settings.absences_max;
-  const bool refused = state.refusals >= settings.refusals_max;
+  const bool refused = state.refusals >= settings.refusals_max || attempts_spent(state, state.absences);
   // A bank may execute a send later than it has promised. So the money stays held until the time-out.
   if ((lost || refused) && state.absences > 0 && !timed_out(state))
     return self->delayed_send(self, settings.resend.max, NextStep{++state.pauses});
@@ -512,6 +520,7 @@ void wait_for_bank(SettlementSelf self) {
 void next_step(SettlementSelf self) {
   auto& state = self->state;
   if (state.busy || state.in_line) return;
+  if (auto newest = state.context->newest()) state.context = std::move(newest);
   if (std::exchange(state.untold, false)) self->send(state.intake, AskedOnce{state.settlement->id});
   if (state.unrecorded) return record(self, *state.unrecorded);
   const Status status = state.settlement->status;
@@ -530,12 +539,14 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   state.context = std::move(context);
   state.intake = std::move(intake);
   state.settlement = std::move(row);
-  state.began_at = state.context->steady();
+  const Micros began_at = state.context->steady();
+  state.earlier_sends_end_at =
+      began_at + micros(state.context->settings.send_begins_max + state.context->settings.send_lasts_max);
   const bool quarantined = state.context->quarantined();
   const Settlement& recorded = state.settlement;
   // Only the wall clock lasts over a restart. If it was set back, the customer gets the whole time at most.
   const Micros since_send = recorded.last_sent_at == 0 ? 0 : state.context->clock() - recorded.last_sent_at;
-  state.approval_began_at = state.began_at - std::max<Micros>(0, since_send);
+  state.approval_began_at = began_at - std::max<Micros>(0, since_send);
   const bool left = recorded.status != Status::FUNDS_LOCKED || recorded.accepted_at != 0 ||
                     quarantined;  // may have left us
   // In quarantine the bank may know even a new order: the restored database lost it, and the client sent it

@@ -45,6 +45,8 @@ struct SettlementSettings {
   /// An order is not sent again when this many of its sends ended in doubt and proved absent. It is given up
   /// `transaction_timeout` after its first send. After that time, two are enough.
   int absences_max = 4;
+  /// The same for both together. 0: no limit of its own.
+  int attempts_max = 0;
   /// This long before its cut-off, an order that will fail is announced. After people release a connector,
   /// its orders have at least this time, even if their cut-off has passed.
   std::chrono::milliseconds warns_before{900'000};
@@ -84,6 +86,10 @@ struct SettlementContext {
   /// Called when an order that waits for its bank may fail: for the log and the metric.
   std::function<void(const Settlement&, const std::string& warning)> on_warning = [](const Settlement&,
                                                                                      const std::string&) {};
+  /// The context that has taken this one's place, because the connector was changed. May return null.
+  std::function<std::shared_ptr<const SettlementContext>()> newest = [] { return nullptr; };
+  /// When the connector got another address; 0: never.
+  Clock moved_at = [] { return Micros(0); };
 };
 
 enum class Start : std::uint8_t { fresh, recovered };
@@ -92,26 +98,26 @@ struct SettlementState {
   std::shared_ptr<const SettlementContext> context;
   IntakeActor intake;
   SettlementPtr settlement;
-  bool asked = true;             // false: may have been sent before a restart, and the bank was not asked yet
-  bool untold = false;           // the intake must still learn that there is nothing to ask about
-  int tries = 0;                 // since the last progress; determines the back-off
-  bool busy = false;             // a call or a step is in progress
-  bool in_line = false;          // waits for a place at the breaker
-  bool called_back = false;      // the operator called back while this actor was busy
-  bool contradicted = false;     // the ledger knows that the bank does not find what it has accepted
-  bool held_back = false;        // our own queues held the last call back: wait in line, without a pause
-  Micros refused_since = 0;      // steady: start of the first send that the bank turned away; 0: none
-  Micros refused_for = 0;        // for how long, while it could take other payments
-  int refusals = 0;              // sends that the bank turned away for a reason that may be their own
-  int absences = 0;              // sends that ended in doubt and proved absent
-  bool warned = false;           // about refused_for
-  Micros cut_off_seen = 0;       // the last cut-off that look_at_window has asked about
-  Text gives_up;                 // the reason for it; the bank must be asked once more
-  Micros began_at = 0;           // steady: start of this actor
-  Micros send_ended_at = 0;      // steady: end of the last send that this actor made
-  Micros approval_began_at = 0;  // steady: the last send, also if it was before the start of this actor
-  int record_failures = 0;       // in a row
-  std::uint32_t pauses = 0;      // only the end of the last one counts
+  bool asked = true;          // false: may have been sent before a restart, and the bank was not asked yet
+  bool untold = false;        // the intake must still learn that there is nothing to ask about
+  int tries = 0;              // since the last progress; determines the back-off
+  bool busy = false;          // a call or a step is in progress
+  bool in_line = false;       // waits for a place at the breaker
+  bool called_back = false;   // the operator called back while this actor was busy
+  bool contradicted = false;  // the ledger knows that the bank does not find what it has accepted
+  bool held_back = false;     // our own queues held the last call back: wait in line, without a pause
+  Micros refused_since = 0;   // steady: start of the first send that the bank turned away; 0: none
+  Micros refused_for = 0;     // for how long, while it could take other payments
+  int refusals = 0;           // sends that the bank turned away for a reason that may be their own
+  int absences = 0;           // sends that ended in doubt and proved absent
+  bool warned = false;        // about refused_for
+  Micros cut_off_seen = 0;    // the last cut-off that look_at_window has asked about
+  Text gives_up;              // the reason for it; the bank must be asked once more
+  Micros earlier_sends_end_at = 0;  // steady: those from before the start of this actor
+  Micros send_ended_at = 0;         // steady: end of the last send that this actor made
+  Micros approval_began_at = 0;     // steady: the last send, also if it was before the start of this actor
+  int record_failures = 0;          // in a row
+  std::uint32_t pauses = 0;         // only the end of the last one counts
   std::unique_ptr<RailAnswer> refusal;            // of the last send; it holds if no earlier send has paid
   std::unique_ptr<AdvanceSettlement> unrecorded;  // a step that could not be recorded; it goes first
   std::uint64_t next_waiter = 0;

@@ -19,6 +19,7 @@
 #include "api/search_queue.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
+#include "messages/connectors.hpp"
 #include "messages/statements.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
@@ -45,6 +46,9 @@ struct FrontActors {
   SupervisorActor supervisor = {};
   ReconcilerActor reconciler = {};
   StatementReaderActor statements = {};
+  RailYardActor rail_yard = {};
+  ExchangeLogActor exchanges = {};
+  CertifierActor certifier = {};
 };
 
 struct FrontLimits {
@@ -56,6 +60,8 @@ struct FrontLimits {
   std::chrono::milliseconds job_max{50'000};
   /// A statement is answered when it is imported and matched, and it may have millions of lines.
   std::chrono::milliseconds statement_max{900'000};
+  /// A certification waits for a bank in each of its cases.
+  std::chrono::milliseconds certification_max{900'000};
   /// Health must answer while everything else hangs.
   std::chrono::milliseconds health_max{1'000};
   /// Requests under way. Beyond: 503 at once.

@@ -23,6 +23,8 @@ struct Viewer {
   Lang lang = Lang::en;
 
   bool of_the_house() const { return bank.empty() && owner.empty(); }
+  /// What we have said to banks.
+  bool sees_exchanges() const { return of_the_house() && scopes.has(Scope::operations_read); }
 };
 
 bool sees(const Viewer& viewer, const Settlement& settlement);

@@ -2,7 +2,6 @@
 #include "config/address.hpp"
 #include "config/load.hpp"
 #include "config/schema.hpp"
-#include "domain/bank.hpp"
 #include "security/tls.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/encoding/hex.hpp"
@@ -184,18 +183,8 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
           who + "a connector to the sandbox has this name. Choose another, or set sandbox.enabled=false.");
     if (c.name == "netting")
       out.push_back(who + "orders that were settled by netting have this name. Choose another.");
-    check_authorities(who + "ca_file", c.ca_file, out);
-    for (const auto& bank : c.banks)
-      if (bank != "*" && !bank_or_operator_from(bank))
-        out.push_back(
-            (who + "banks has \"")
-                .append(bank)
-                .append(
-                    "\", which is not a BIC. Write 8 or 11 capital letters and digits, an operator such as "
-                    "\"MTN-GH\", or \"*\"."));
-    if (const auto* type = find_type(types, c.type); type && type->problems)
-      for (auto& problem : type->problems(c.own, "connector \"" + c.name + "\"", config.environment))
-        out.push_back(std::move(problem));
+    for (auto& problem : problems_of_connector(c, types, config.environment))
+      out.push_back(std::move(problem));
   }
   check_statements(config.statements, config.environment, out);
   check_vault(config, out);

@@ -2,6 +2,7 @@
 // each setting its name, its range and its other names. Code outside runtime/ has settings of its own and
 // does not see the whole.
 #pragma once
+#include "config/connector_config.hpp"
 #include "config/environment.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/rules/funding.hpp"
@@ -14,7 +15,6 @@
 #include "security/tls_files.hpp"
 
 #include <algorithm>
-#include <any>
 #include <array>
 #include <chrono>
 #include <cstddef>
@@ -163,6 +163,8 @@ struct JobsConfig {
   std::chrono::seconds report_after{1'800};
   /// Each import compares its accounts, too.
   std::chrono::seconds reconcile_every{21'600};
+  /// The retention of the log of exchanges. 0: no call is logged.
+  std::chrono::days keep_exchanges{90};
 };
 
 /// [statements]: where the files of the banks' statements are kept.
@@ -185,23 +187,6 @@ struct BreakerConfig {
   /// How long the breaker stays open before it asks the bank again.
   std::chrono::milliseconds timeout{60'000};
   int half_open_max_calls = 3;
-};
-
-/// [[connector]]. `connector_settings` in schema.cpp says what each value means.
-struct ConnectorConfig {
-  std::string name;
-  std::string type;  // "rest_bank"; connectors/registry.cpp lists all
-  /// The settings that only this type has, as the struct that its folder in connectors/ defines.
-  std::any own;
-  std::vector<std::string> banks{"*"};
-  std::vector<std::string> methods{"SWIFT", "SEPA", "LOCAL_ACH", "MOCK"};
-  std::chrono::milliseconds send_timeout{15'000};
-  std::chrono::milliseconds inquiry_timeout{5'000};
-  std::chrono::milliseconds not_found_final_after{30'000};
-  std::size_t in_flight_max = 256;
-  std::size_t inquiries_per_s = 0;  // 0: no limit
-  Secret proxy{};                   // its calls leave through this HTTP proxy; empty: directly
-  std::string ca_file{};            // who signs its bank's certificate; empty: those that the machine trusts
 };
 
 /// [telemetry]

@@ -29,6 +29,8 @@ struct ConnectorSchema {
   /// Defaults of this type for settings that all connectors have. Empty or 0: the usual ones.
   std::vector<std::string> banks{};
   std::chrono::milliseconds send_timeout{0}, inquiry_timeout{0}, not_found_final_after{0};
+  /// Changes the defaults for a record. Those of settled.toml must stay as they were released. May be empty.
+  std::function<void(std::any& own)> for_records{};
 };
 
 /// Own is the struct of the type's own settings.

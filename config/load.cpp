@@ -355,15 +355,6 @@ class Loader {
     }
   }
 
-  static ConnectorConfig connector_of(const ConnectorSchema& type) {
-    ConnectorConfig fresh{.type = type.type, .own = type.defaults};
-    if (!type.banks.empty()) fresh.banks = type.banks;
-    if (type.send_timeout.count() > 0) fresh.send_timeout = type.send_timeout;
-    if (type.inquiry_timeout.count() > 0) fresh.inquiry_timeout = type.inquiry_timeout;
-    if (type.not_found_final_after.count() > 0) fresh.not_found_final_after = type.not_found_final_after;
-    return fresh;
-  }
-
   /// A setting of a connector may have a variable, such as MOJALOOP_SDK_URL. It changes the first connector
   /// of its type. If there is none, it makes one, which is named after the type.
   void connectors_of_environment() {

@@ -1,8 +1,6 @@
 #include "config/schema.hpp"
 
-#include "config/address.hpp"
 #include "telemetry/database_url.hpp"
-#include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -125,33 +123,6 @@ Setting<Config> lift_quarantine() {
   return key;
 }
 
-Setting<ConnectorConfig> connector_proxy() {
-  Setting<ConnectorConfig> key;
-  key.name = "proxy";
-  key.allowed = "http://HOST:PORT or https://…; with a password, env:NAME or file:PATH";
-  key.secret = true;
-  key.set = [](ConnectorConfig& c, const RawValue& raw) -> std::optional<std::string> {
-    std::string text;
-    if (auto wrong = read_text(raw, text)) return wrong;
-    Secret proxy("", text);
-    if (is_reference(text)) {
-      if (auto wrong = resolve_secret(text, raw, proxy)) return wrong;
-    } else if (text.find('@') != std::string::npos) {
-      return R"(has a password. A secret does not stand in the configuration: write "env:NAME" or "file:PATH".)";
-    }
-    const std::string& url = proxy.reveal();
-    const bool http = url.starts_with("http://") || url.starts_with("https://");
-    if (!url.empty() && (!http || host_in(url).empty() || !visible_ascii(url)))
-      return "is not the address of a proxy. Write http://proxy.example:3128.";
-    c.proxy = proxy;
-    return std::nullopt;
-  };
-  key.show = [](const ConnectorConfig& c) {
-    return c.proxy.reference().empty() ? c.proxy.reveal() : "*** (" + c.proxy.reference() + ")";
-  };
-  return key;
-}
-
 template <class Target>
 Setting<Target> also(Setting<Target> key, const std::vector<std::string>& variables,
                      std::string_view flag = "") {
@@ -238,6 +209,7 @@ std::vector<Setting<Config>> make_config_settings() {
                    "IANA names with commas between them: Africa/Accra,Africa/Lagos"),
       number<Config>("jobs.report_after_s", AT(jobs.report_after), 0, 43'200, "seconds"),
       number<Config>("jobs.reconcile_every_s", AT(jobs.reconcile_every), 1, 86'400, "seconds"),
+      number<Config>("jobs.keep_exchanges_days", AT(jobs.keep_exchanges), 0, 36'500, "days"),
       lift_quarantine(),
       number<Config>("settlement.send_begins_max_ms", AT(settlement.send_begins_max), 200, 600'000,
                      "milliseconds"),
@@ -327,57 +299,6 @@ const std::vector<Setting<Config>>& config_settings() {
     return all;
   }();
   return settings;
-}
-
-std::vector<Setting<ConnectorConfig>> connector_settings(const std::vector<ConnectorSchema>& types,
-                                                         const ConnectorSchema* type) {
-  using C = ConnectorConfig;
-  std::vector<std::string> names;
-  names.reserve(types.size());
-  for (const auto& one : types) names.push_back(one.type);
-  auto type_setting = text<C>("type", &C::type, joined(names, ", "));
-  type_setting.set = [names](C& c, const RawValue& raw) -> std::optional<std::string> {
-    const auto* s = std::get_if<std::string>(&raw.value);
-    if (!s || std::find(names.begin(), names.end(), *s) == names.end())
-      return "is not a type of connector. Write \"" + joined(names, "\" or \"") + "\".";
-    c.type = *s;
-    return std::nullopt;
-  };
-  std::vector<Setting<C>> all{
-      text<C>("name", &C::name, "1–64 characters, each name once")
-          .means("its name in logs, metrics and the ledger"),
-      std::move(type_setting).means("the protocol of the bank"),
-      list<C>("banks", &C::banks, R"(BICs, operators such as "MTN-GH", or ["*"])")
-          .means("payee banks; `*` is every bank. The first connector that fits is used"),
-      list<C>("methods", &C::methods, "SWIFT, SEPA, LOCAL_ACH, MOCK", {"SWIFT", "SEPA", "LOCAL_ACH", "MOCK"})
-          .means("methods of settlement"),
-      number<C>("send_timeout_ms", &C::send_timeout, 100, 300'000, "milliseconds")
-          .means("without an answer for so long, the outcome of a payment is unknown; longer than the bank's "
-                 "own limit"),
-      number<C>("inquiry_timeout_ms", &C::inquiry_timeout, 100, 300'000, "milliseconds")
-          .means("how long an inquiry waits for an answer"),
-      number<C>("not_found_final_after_ms", &C::not_found_final_after, 0, 86'400'000, "milliseconds")
-          .means("so long after the last send, *not found* is final. The bank must promise this: a value "
-                 "that is too short can pay twice"),
-      number<C>("in_flight_max", &C::in_flight_max, 1, 100'000)
-          .means("payments that are sent and not answered; beyond it, orders wait with their money held"),
-      number<C>("inquiries_per_s", &C::inquiries_per_s, 0, 100'000)
-          .means("the bank is asked about payments at most this often; 0: no limit"),
-      connector_proxy().means("its calls leave through a tunnel of this proxy; empty: directly"),
-      path<C>("ca_file", &C::ca_file, "a PEM file")
-          .means("the only authorities that may sign the bank's certificate; empty: those that this machine "
-                 "trusts"),
-  };
-  if (!type) return all;
-  auto place = all.begin() + 2;  // behind `type`
-  for (const auto& own : type->settings) place = all.insert(place, inside<C>(own, &C::own)) + 1;
-  return all;
-}
-
-const ConnectorSchema* find_type(const std::vector<ConnectorSchema>& types, std::string_view name) {
-  const auto at =
-      std::find_if(types.begin(), types.end(), [&](const auto& type) { return type.type == name; });
-  return at == types.end() ? nullptr : &*at;
 }
 
 const std::vector<std::string_view>& unused_variables() {

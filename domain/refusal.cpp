@@ -72,6 +72,8 @@ constexpr std::array names{
     ErrcName{Errc::operator_funds, "operator_funds", false},
     ErrcName{Errc::booked_elsewhere, "booked_elsewhere", false},
     ErrcName{Errc::peer_unavailable, "peer_unavailable", true},
+    ErrcName{Errc::connector_exists, "connector_exists", false},
+    ErrcName{Errc::connector_in_use, "connector_in_use", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -76,6 +76,8 @@ enum class Errc : std::uint8_t {
   operator_funds = 58,         // our own account at the operator cannot pay it, or not for this participant
   booked_elsewhere = 59,       // two people have taken its money out of transit
   peer_unavailable = 60,       // a bank or a store that the request needs has not answered as it should
+  connector_exists = 61,       // the name is taken
+  connector_in_use = 62,       // payments or the configuration need it
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

@@ -32,9 +32,12 @@ enum class ActorKind : std::uint8_t {
   hub_settlement,
   hub_books,
   reconciler,
-  secret_watch
+  secret_watch,
+  rail_yard,
+  exchange_log,
+  certifier
 };
-inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::secret_watch) + 1;
+inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::certifier) + 1;
 std::string_view to_string(ActorKind kind);
 
 /// What happens to an actor that has failed too often.

@@ -4,6 +4,7 @@
 #include "domain/access/caller.hpp"
 #include "domain/rails/breaker.hpp"
 #include "domain/rails/connector_hold.hpp"
+#include "domain/rails/connector_setup.hpp"
 #include "domain/rails/incident.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
@@ -34,6 +35,7 @@ struct RailStatus {
   std::vector<std::string> unpaid_banks;
   /// A CheckRail of that time has no answer, and the bank has answered nothing since. 0: there is none.
   Micros unreached_since = 0;
+  bool inquiries_paused = false;  // their own breaker is open
 };
 /// Asks the bank about this payment now, even if the breaker would wait. Answered by
 /// actors/rails/circuit_breaker with RailAnswer.
@@ -133,6 +135,7 @@ struct ConnectorView {
   Micros first_fails_at = 0;  // when the first order of `money.waiting` expires; 0: none will
   ConnectorHold hold;
   IncidentId incident;  // the open one
+  ConnectorSetup setup = {};
 };
 /// Each of these is answered by actors/rails/bank_watch with ConnectorsFound. Refusal: not_found, which names
 /// the connectors that there are.

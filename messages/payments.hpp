@@ -34,6 +34,7 @@ struct ReadPaymentTimeline {  // answer: EventPage
   SettlementId id;
   std::int64_t after = 0;
   int limit = 50;
+  bool with_exchanges = false;
 };
 
 /// The choices of the way of the last payments, the newest first. With `payment`: all choices for this one

@@ -14,10 +14,13 @@ namespace settled {
 struct SendPayment {
   SettlementPtr settlement;
   Micros not_after = 0;
+  /// The time-out with which the sender counts. If the connector's has become longer, the answer is not_sent.
+  std::chrono::milliseconds lasts_max{0};
 };
 /// Asks the bank what became of a payment. Always answered with a RailAnswer.
 struct InquirePayment {
   SettlementPtr settlement;
+  bool checks_health = false;  // see Connector::check
 };
 /// Connector to itself: the answer to call `ticket` has arrived.
 struct CallDone {

@@ -1,5 +1,6 @@
 // Questions about recorded data. The API asks, and storage/read/pg_reader answers from the database.
 #pragma once
+#include "domain/rails/exchange.hpp"
 #include "domain/settlements/allowed.hpp"
 #include "domain/written/amount_range.hpp"
 #include "messages/settling.hpp"
@@ -101,6 +102,7 @@ struct ReadTimeline {  // answer: EventPage
   int limit = 50;
   std::string only_bank;        // no events, unless the subject is a settlement or an account of this bank
   std::string only_owner = {};  // or a wallet of this participant, or a payment of one
+  bool with_exchanges = false;
 };
 struct ReadAccount {
   AccountId id;
@@ -138,6 +140,7 @@ struct ReadEvents {  // answer: EventPage
 struct EventPage {
   std::vector<EventView> events;
   std::int64_t next = 0;  // only for a timeline: cursor of the next page; 0 on the last page
+  std::vector<BankExchange> exchanges = {};  // only for a timeline that asks for them
 };
 /// The newest sequence number of a stream.
 struct ReadLastEvent {

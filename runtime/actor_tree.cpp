@@ -32,6 +32,11 @@ void ActorTree::set_slot(const std::string& name, caf::actor slot) {
   if (Node* node = find(name)) node->slot = std::move(slot);
 }
 
+void ActorTree::remove(const std::string& name) {
+  const std::lock_guard lock(mutex_);
+  std::erase_if(nodes_, [&](const Node& one) { return one.view.name == name; });
+}
+
 void ActorTree::clear() {
   const std::lock_guard lock(mutex_);
   nodes_.clear();

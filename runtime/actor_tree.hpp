@@ -22,6 +22,7 @@ class ActorTree {
   /// Before the actor starts. REQUIRES: its parent, if it has one, was added.
   void add(ActorView actor);
   void set_slot(const std::string& name, caf::actor slot);
+  void remove(const std::string& name);
   /// Gives up the handles, before the actor system ends.
   void clear();
 

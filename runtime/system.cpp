@@ -173,8 +173,10 @@ void System::stop() {
     self->send_exit(*slot, caf::exit_reason::user_shutdown);
     self->wait_for(*slot);
   }
+  if (it.yard) it.yard->close();
+  it.yard.reset();
   it.http_client.reset();  // completes all calls in progress; nothing waits for them any more
-  it.rails.clear();
+
   it.ledger = nullptr;
   it.reader = it.searcher = it.health_reader = nullptr;
   it.intake_actor = nullptr;

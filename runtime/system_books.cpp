@@ -73,9 +73,11 @@ void System::Impl::start_ledger() {
                .quarantined = [this] { return books.quarantined(); },
                .wallet_rails = [this] { return board.now(); },
                .connector_for =
-                   [rules = rail_rules()](const SettlementOrder& order) {
-                     const auto rail = route(rules, order);
-                     return rail ? rules[*rail].connector : std::string();
+                   [this](const SettlementOrder& order) {
+                     const auto now = rails.now();
+                     const auto rail = route(now->rules, order,
+                                             [this](const std::string& name) { return board.works(name); });
+                     return rail ? now->rules[*rail].connector : std::string();
                    }},
       .on_take_over = [this](const LedgerSnapshot& taken) { books.took_over(taken); },
       .prove_every = 1s,
@@ -166,14 +168,18 @@ void System::Impl::wait_for_the_books() {
 }
 
 void System::Impl::start_figures() {
-  std::vector<std::string> connectors;
-  for (const Rail& rail : rails) connectors.push_back(rail.rule.connector);
+  // Also the removed ones, so that their figures go back to zero.
+  const auto connectors = [this] {
+    std::vector<std::string> names;
+    for (const auto now = rails.now(); const RailPtr& rail : now->all) names.push_back(rail->name());
+    return names;
+  };
   FiguresSettings settings{
       .reader = reader,
       .intake = intake_actor,
       .on_accounts = [this](const std::vector<Account>& all) { money_figures.accounts(all); },
       .on_money = [this,
-                   connectors](const MoneyAtBanks& money) { money_figures.at_banks(connectors, money); },
+                   connectors](const MoneyAtBanks& money) { money_figures.at_banks(connectors(), money); },
       .on_load =
           [this](const HealthReport& intake) {
             metrics.waiting(static_cast<std::size_t>(intake.waiting));
@@ -183,8 +189,9 @@ void System::Impl::start_figures() {
           },
       .on_look =
           [this, connectors] {
-            for (const auto& connector : connectors)
-              metrics.held(connector, !holds.why_held(connector).empty());
+            for (const auto& connector : connectors())
+              metrics.held(connector, rails.find(connector) && !holds.why_held(connector).empty());
+            show_setups_in_metrics();
             if (certificate) certificate->look();
             std::error_code unreadable;
             const auto disk = std::filesystem::space(config.storage.data_dir, unreadable);

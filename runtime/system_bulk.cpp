@@ -16,10 +16,8 @@ constexpr int usual_answer_ms = 500;
 }  // namespace
 
 std::int64_t System::Impl::payments_per_second(const WalletRail& rail) const {
-  const auto at = std::find_if(rails.begin(), rails.end(),
-                               [&](const Rail& one) { return one.rule.connector == rail.connector; });
-  const auto at_once =
-      at == rails.end() ? 1 : std::max<std::int64_t>(1, static_cast<std::int64_t>(at->payments_max));
+  const auto running = rails.find(rail.connector);
+  const auto at_once = running ? static_cast<std::int64_t>(running->config.in_flight_max) : 1;
   return std::max<std::int64_t>(
       1, at_once * 1'000 / std::max(10, rail.answer_ms > 0 ? rail.answer_ms : usual_answer_ms));
 }

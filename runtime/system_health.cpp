@@ -30,8 +30,13 @@ HealthActor System::Impl::start_health() {
       .clock = clock,
       .ending = [this] { return ending.load(); }};
   if (certificate) sources.certificate = [this] { return certificate->health(clock()); };
-  for (const Rail& rail : rails)
-    if (rail.breaker) sources.rails.push_back(rail.breaker);
+  sources.setups = [this] { return health_of_setups(); };
+  sources.rails = [this] {
+    std::vector<RailActor> breakers;
+    for (const RailPtr& rail : rails.running())
+      if (rail->breaker) breakers.push_back(rail->context->rail);
+    return breakers;
+  };
   return caf::actor_cast<HealthActor>(supervised(ActorKind::health, [sources](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(health, sources));
   }));

@@ -5,7 +5,6 @@
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
 #include "domain/bulk/bulk_check.hpp"
-#include "domain/rails/routing.hpp"
 #include "http/front.hpp"
 #include "postgres/private_postgres.hpp"
 #include "runtime/actor_clock.hpp"
@@ -18,7 +17,7 @@
 #include "runtime/money_figures.hpp"
 #include "runtime/policy.hpp"
 #include "runtime/port_certificate.hpp"
-#include "runtime/rail_board.hpp"
+#include "runtime/rails/rail_yard.hpp"
 #include "runtime/sandbox_child.hpp"
 #include "runtime/supervisor.hpp"
 #include "runtime/system.hpp"
@@ -26,6 +25,7 @@
 #include "runtime/trace_export.hpp"
 #include "security/hmac.hpp"
 #include "security/secrets/file_cipher.hpp"
+#include "storage/connectors/exchange_queue.hpp"
 #include "storage/database_url.hpp"
 #include "telemetry/metrics.hpp"
 
@@ -102,16 +102,9 @@ struct System::Impl {
   caf::actor bulk_slot;
   std::string api_key, approver_key;
 
-  struct Rail {
-    RailRule rule;
-    RailActor breaker;
-    Capability capability;
-    std::size_t payments_max = 0;  // payments that the bank takes at once
-    std::chrono::milliseconds send_lasts_max{0}, answer_max{0};
-    WatchedRailActor watched = {};  // the breaker
-    std::shared_ptr<Connector> connector = {};
-  };
-  std::vector<Rail> rails;
+  RailDirectory rails;
+  std::shared_ptr<RailYard> yard;
+  const std::shared_ptr<ExchangeQueue> exchanges = std::make_shared<ExchangeQueue>();
 
   void start_log();
   void start_traces();
@@ -119,7 +112,10 @@ struct System::Impl {
   void start_sandbox();
   /// The handle stays valid when the actor is restarted. `name`: if there are several of its kind.
   caf::actor supervised(ActorKind kind, std::function<caf::actor(caf::event_based_actor*)> start,
-                        std::string name = {});
+                        const std::string& name = {});
+  /// The same for an actor that its owner stops. From any thread.
+  caf::actor new_slot(ActorKind kind, const std::string& name,
+                      std::function<caf::actor(caf::event_based_actor*)> start);
   /// Adds the row of the actors that `parent` supervises. REQUIRES: the parent was started.
   void supervised_by(ActorKind parent, ActorKind kind);
   /// Counts the failure. Ends the process if the policy gives the actor up, and says so.
@@ -138,8 +134,8 @@ struct System::Impl {
   /// Blocks until the writer owns the ledger. Throws StartFailure if it cannot, for instance because another
   /// process does.
   void wait_for_the_books();
-  /// In quarantine: holds each connector that cannot find a payment by our reference. The hold outlasts the
-  /// quarantine.
+  /// In quarantine: holds each connector that cannot find a payment by our reference, or that may not be the
+  /// one to which a lost order went. The hold outlasts the quarantine.
   void hold_rails_after_restore();
   void start_scheduler();
   /// Waits 0.5 s at most. If the ledger is small, its first check is then over, and the first order can leave
@@ -149,10 +145,11 @@ struct System::Impl {
 
   // Rails and settlements.
   void start_rails();
-  std::vector<RailRule> rail_rules() const;
+  void complete_breaker(CircuitBreakerSettings& breaker);
+  SettlementContext context_for(const std::string& connector);
   /// Where the sandbox can call us back.
   std::function<std::string()> own_callback_url() const;
-  void start_rail(const ConnectorConfig& c);
+
   void tell_call(const CallRecord& call);
   void start_intake();
   /// Until the intake has its rules, it refuses orders.
@@ -160,6 +157,14 @@ struct System::Impl {
   void tell_end(const Settlement& s);
   /// Waits for settlements whose bank answers quickly. The next start continues the others from their rows.
   void let_in_flight_end();
+
+  // What people see and change of connectors.
+  RailYardActor start_rail_yard();
+  ExchangeLogActor start_exchange_log();
+  CertifierActor start_certifier();
+  void log_exchange(const CallRecord& call, const RailMaker::Secrets& secrets);
+  void show_setups_in_metrics();
+  std::vector<HealthItem> health_of_setups() const;
 
   // Files of payments.
   BulkDeskActor start_bulk();

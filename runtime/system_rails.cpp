@@ -1,11 +1,8 @@
 #include "actors/intake/intake.hpp"
-#include "actors/rails/bank_watch.hpp"
 #include "actors/rails/circuit_breaker.hpp"
-#include "actors/rails/connector.hpp"
 #include "connectors/registry.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "runtime/system_impl.hpp"
-#include "storage/connector_registry.hpp"
 #include "telemetry/log.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -20,26 +17,10 @@ std::chrono::milliseconds begins_quarter(const Config& config) {
   return std::min<std::chrono::milliseconds>(2s, config.settlement.send_begins_max / 4);
 }
 
-/// The longest time that a working connector takes to answer: its queues, and the slower of its two kinds of
-/// calls.
-std::chrono::milliseconds rail_answer_max(const Config& config, const ConnectorConfig& c) {
-  return config.settlement.send_begins_max + std::max(c.send_timeout, c.inquiry_timeout) + 2s;
-}
-
-RailRule rule_of(const ConnectorConfig& c) {
-  const ConnectorType& type = connector_type(c.type);
-  const WalletServices services = type.services(c.own);
-  RailRule rule{.connector = c.name,
-                .banks = c.banks,
-                .methods = {},
-                .on_us = !type.make,
-                .wallets = type.wallets,
-                .collects = services.collects,
-                .pays = services.pays,
-                .any_party = services.any_party};
-  for (const auto& method : c.methods)
-    if (const auto known = method_from(method)) rule.methods.push_back(*known);
-  return rule;
+Metrics::Breaker as_metric(BreakerState state) {
+  return state == BreakerState::CLOSED ? Metrics::Breaker::closed
+         : state == BreakerState::OPEN ? Metrics::Breaker::open
+                                       : Metrics::Breaker::half_open;
 }
 }  // namespace
 
@@ -54,34 +35,54 @@ void System::Impl::start_rails() {
                          .unacknowledged_max = send_timeout_min,
                          .connections_per_host = 2'048,  // each connector has its own limit
                          .may_post = [this] { return proof.stands(); }});
-  for (const ConnectorConfig& c : config.connectors) start_rail(c);
-  std::vector<RegisteredConnector> registered;
-  for (std::size_t i = 0; i < rails.size(); ++i)
-    registered.push_back({rails[i].rule.connector, config.connectors[i].type, rails[i].capability});
-  register_connectors(database_url.text(), registered);
+  const auto on_call = [this](const CallRecord& call, const RailMaker::Secrets& secrets) {
+    if (!call.reference.starts_with(certification_prefix)) tell_call(call);
+    log_exchange(call, secrets);
+  };
+  yard = std::make_shared<RailYard>(
+      *actors, RailYardSettings{.maker = {config, signers, http_client, on_call, own_callback_url()},
+                                .directory = rails,
+                                .board = board,
+                                .database = database_url,
+                                .ledger = ledger,
+                                .clock = clock,
+                                .steady = steady,
+                                .records = [this] { return connector_records(records.get()); },
+                                .complete_breaker = std::bind_front(&Impl::complete_breaker, this),
+                                .context_for = std::bind_front(&Impl::context_for, this),
+                                .supervise = std::bind_front(&Impl::new_slot, this),
+                                .on_actor_stopped = [this](const std::string& name) { tree.remove(name); },
+                                .on_rail_started =
+                                    [this](const Rail& rail) {
+                                      if (rail.breaker)
+                                        metrics.breaker(rail.name(),
+                                                        as_metric(board.breaker_of(rail.name())));
+                                      // Payments may be parked because this name was gone.
+                                      if (intake_actor) caf::anon_send(intake_actor, RetryParked{});
+                                    }});
+  yard->start();
 }
 
 void System::Impl::hold_rails_after_restore() {
   if (!books.quarantined()) return;
   caf::scoped_actor self{*actors};
-  for (const Rail& rail : rails) {
-    const auto& name = rail.rule.connector;
-    if (!rail.capability.names_payments_itself || holds.of(name).held()) continue;
+  const auto all = rails.running();
+  for (const RailPtr& rail : all) {
+    const auto& name = rail->name();
+    const bool has_twin = std::ranges::any_of(
+        all, [&](const RailPtr& other) { return stand_in_for_each_other(rail->rule, other->rule); });
+    if ((!rail->capability.names_payments_itself && !has_twin) || holds.of(name).held()) continue;
     const ChangeRecord hold{
         .caller = "settled",
         .kind = std::string(connector_hold_type.name),
         .name = name,
         .value = "{}",
-        .reason = "restored backup: compare the open payments with the scheme's report first"};
+        .reason = has_twin ? "restored backup: a lost order may have gone over another connector of this "
+                             "bank; compare with its statement first"
+                           : "restored backup: compare the open payments with the scheme's report first"};
     self->request(ledger, 60s, hold).receive([](const RecordsFound&) {}, [](const caf::error&) {});
     if (!holds.of(name).held()) throw StartFailure(EX_UNAVAILABLE, name + " cannot be held.");
   }
-}
-
-std::vector<RailRule> System::Impl::rail_rules() const {
-  std::vector<RailRule> rules;
-  for (const ConnectorConfig& c : config.connectors) rules.push_back(rule_of(c));
-  return rules;
 }
 
 std::function<std::string()> System::Impl::own_callback_url() const {
@@ -91,99 +92,37 @@ std::function<std::string()> System::Impl::own_callback_url() const {
   };
 }
 
-void System::Impl::start_rail(const ConnectorConfig& c) {
-  const ConnectorType& type = connector_type(c.type);
-  if (!type.make) {  // nothing leaves: the ledger settles it
-    rails.push_back({.rule = rule_of(c), .capability = type.capability});
-    return;
-  }
-  Capability promised = type.capability;
-  promised.not_found_final_after = c.not_found_final_after;
-  const bool ours = sandbox && is_sandbox_connector(c.name);
-  const auto rail = type.make(c.own, {.name = c.name,
-                                      .send_max = c.send_timeout,
-                                      .inquiry_max = c.inquiry_timeout,
-                                      .capability = promised,
-                                      .http = client_with(http_client, c.proxy.reveal(), c.ca_file),
-                                      .on_call = [this](const CallRecord& call) { tell_call(call); },
-                                      .callback_url = ours ? own_callback_url() : nullptr,
-                                      .signers = &signers});
-  const auto connector_actor = caf::actor_cast<ConnectorActor>(supervised(
-      ActorKind::connector,
-      [rail, now = steady](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(connector, rail, now));
-      },
-      "connector:" + c.name));
-  const auto inquiries_max =
-      promised.answers_later ? c.in_flight_max : std::max<std::size_t>(1, c.in_flight_max / 4);
-  const CircuitBreakerSettings breaker{
-      .connector = c.name,
-      .breaker = {.failure_threshold = config.breaker.failure_threshold,
-                  .success_threshold = config.breaker.success_threshold,
-                  .timeout = ours ? std::min<std::chrono::milliseconds>(config.breaker.timeout, 1s)
-                                  : config.breaker.timeout,
-                  .half_open_max_calls = config.breaker.half_open_max_calls,
-                  .payments_max = static_cast<int>(c.in_flight_max),
-                  .answers_questions = rail->capability().status_by_reference},
-      .clock = steady,
-      .wall = clock,
-      .answer_max = rail_answer_max(config, c),
-      .inquiries_per_s = c.inquiries_per_s,
-      .inquiries_max = static_cast<std::int64_t>(inquiries_max),
-      .sends_stopped =
-          [this, name = c.name] {
-            auto why = books.sends_held();
-            return why.empty() ? holds.why_held(name) : why;
-          },
-      .on_state =
-          [this, name = c.name](BreakerState state) {
-            board.breaker(name, state);
-            metrics.breaker(name, state == BreakerState::CLOSED ? Metrics::Breaker::closed
-                                  : state == BreakerState::OPEN ? Metrics::Breaker::open
-                                                                : Metrics::Breaker::half_open);
-            log_warning("breaker", {{"connector", name}, {"state", to_string(state)}});
-          }};
-  const auto breaker_actor = supervised(
-      ActorKind::breaker,
-      [connector_actor, breaker](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(circuit_breaker, connector_actor, breaker));
-      },
-      "breaker:" + c.name);
-  metrics.breaker(c.name, Metrics::Breaker::closed);
-  if (const WalletServices services = type.services(c.own); type.wallets)
-    board.add({.connector = c.name,
-               .operators = c.banks,
-               .collects = services.collects,
-               .pays = services.pays,
-               .any_party = services.any_party});
-  rails.push_back({rule_of(c), caf::actor_cast<RailActor>(breaker_actor), rail->capability(), c.in_flight_max,
-                   c.send_timeout, rail_answer_max(config, c) + 3s,
-                   caf::actor_cast<WatchedRailActor>(breaker_actor), rail});
+void System::Impl::complete_breaker(CircuitBreakerSettings& breaker) {
+  const std::string name = breaker.connector;
+  breaker.clock = steady;
+  breaker.wall = clock;
+  breaker.sends_stopped = [this, name] {
+    auto why = books.sends_held();
+    return why.empty() ? holds.why_held(name) : why;
+  };
+  breaker.on_state = [this, name](BreakerState state) {
+    board.breaker(name, state);
+    metrics.breaker(name, as_metric(state));
+    log_warning("breaker", {{"connector", name}, {"state", to_string(state)}});
+  };
+  breaker.last_state = [this, name] { return board.breaker_of(name); };
 }
 
-BankWatchActor System::Impl::start_bank_watch() {
-  BankWatchSettings settings{.connections = {},
-                             .ledger = ledger,
-                             .reader = reader,
-                             .clock = clock,
-                             .hold = [this](const std::string& connector) { return holds.of(connector); }};
-  // People may have decided payments while the bank was away. This job asks it whether they were right.
-  settings.on_back = [jobs = scheduler_actor] { caf::anon_send(jobs, RunJob{"bank_watch", "retry"}); };
-  for (std::size_t i = 0; i < rails.size(); ++i) {
-    const Rail& rail = rails[i];
-    if (!rail.watched) continue;  // no bank is behind it
-    auto banks = rail.rule.banks;
-    std::erase(banks, "*");
-    settings.connections.push_back({.name = rail.rule.connector,
-                                    .type = config.connectors[i].type,
-                                    .banks = std::move(banks),
-                                    .room = static_cast<std::int64_t>(rail.payments_max),
-                                    .breaker = rail.watched});
-  }
-  return caf::actor_cast<BankWatchActor>(
-      supervised(ActorKind::bank_watch, [settings](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(bank_watch, settings));
-      }));
+SettlementContext System::Impl::context_for(const std::string& connector) {
+  return {.ledger = ledger,
+          .clock = clock,
+          .steady = steady,
+          .proven = [this] { return proof.at(); },
+          .chance = system_chance(),
+          .quarantined = [this] { return books.quarantined(); },
+          .hold = [this, connector] { return holds.of(connector); },
+          .on_final = [this](const Settlement& s) { tell_end(s); },
+          .on_warning =
+              [this](const Settlement& s, const std::string& warning) {
+                metrics.failure_ahead(s.connector);
+                log_warning("settlement_will_fail",
+                            {{"settlement", s.id.text()}, {"connector", s.connector}, {"why", warning}});
+              }};
 }
 
 void System::Impl::tell_call(const CallRecord& call) {
@@ -213,6 +152,8 @@ void System::Impl::start_intake() {
       .restarts = config.supervision.of(ActorKind::settlement),
       .ids = system_ids(),
       .ledger = ledger,
+      .rails_now = [this] { return rails.now(); },
+      .works = [this](const std::string& name) { return board.works(name); },
       .on_failure =
           [this](SettlementId id, const std::string& why, bool parked) {
             log_error(parked ? "settlement_parked" : "settlement_restarts",
@@ -236,34 +177,7 @@ void System::Impl::start_intake() {
                                    {"resolved", report.resolved},
                                    {"left", report.left}});
           }};
-  for (const Rail& rail : rails) {
-    settings.rules.push_back(rail.rule);
-    settings.rails.push_back(std::make_shared<SettlementContext>(SettlementContext{
-        .ledger = ledger,
-        .rail = rail.breaker,
-        .capability = rail.capability,
-        .payments_max = rail.payments_max,
-        .settings = {.transaction_timeout = config.settlement.transaction_timeout,
-                     .send_begins_max = config.settlement.send_begins_max,
-                     .answer_max = rail.answer_max,
-                     .send_lasts_max = rail.send_lasts_max,
-                     .approval_max = config.settlement.transaction_timeout,
-                     .inquiry = {.initial = config.settlement.inquiry_first,
-                                 .max = config.settlement.inquiry_max}},
-        .clock = clock,
-        .steady = steady,
-        .proven = [this] { return proof.at(); },
-        .chance = system_chance(),
-        .quarantined = [this] { return books.quarantined(); },
-        .hold = [this, name = rail.rule.connector] { return holds.of(name); },
-        .on_final = [this](const Settlement& s) { tell_end(s); },
-        .on_warning =
-            [this](const Settlement& s, const std::string& warning) {
-              metrics.failure_ahead(s.connector);
-              log_warning("settlement_will_fail",
-                          {{"settlement", s.id.text()}, {"connector", s.connector}, {"why", warning}});
-            }}));
-  }
+
   intake_actor =
       caf::actor_cast<IntakeActor>(supervised(ActorKind::intake, [settings](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn(intake, settings));

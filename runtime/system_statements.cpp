@@ -51,9 +51,11 @@ void System::Impl::start_statements() {
   const auto objects = object_store_of(config.statements);
   const auto source_for = [this](const std::string& bank) -> NamedSource {
     const auto serves = [&](const std::string& one) { return one == "*" || one_bank(one, bank); };
-    for (const Rail& rail : rails)
-      if (rail.connector && rail.connector->statements() && std::ranges::any_of(rail.rule.banks, serves))
-        return {rail.rule.connector, rail.connector->statements()};
+    // What a test system says is no evidence.
+    for (const RailPtr& rail : rails.running())
+      if (rail->connector && rail->config.status != ConnectorStatus::testing &&
+          std::ranges::any_of(rail->rule.banks, serves) && (rail->connector->statements() || !rail->usable))
+        return {rail->name(), {rail->connector, rail->connector->statements()}};
     return {};
   };
   const ReconcilerSettings settings{

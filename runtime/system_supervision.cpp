@@ -5,8 +5,13 @@
 namespace settled {
 
 caf::actor System::Impl::supervised(ActorKind kind, std::function<caf::actor(caf::event_based_actor*)> start,
-                                    std::string name) {
-  if (name.empty()) name = to_string(kind);
+                                    const std::string& name) {
+  return slots.emplace_back(
+      new_slot(kind, name.empty() ? std::string(to_string(kind)) : name, std::move(start)));
+}
+
+caf::actor System::Impl::new_slot(ActorKind kind, const std::string& name,
+                                  std::function<caf::actor(caf::event_based_actor*)> start) {
   metrics.supervised(name);
   tree.add({.name = name, .kind = kind, .policy = config.supervision.of(kind)});
   const auto restarts = [this, kind](const std::string& who, const std::string& why) {
@@ -28,7 +33,7 @@ caf::actor System::Impl::supervised(ActorKind kind, std::function<caf::actor(caf
                           .on_give_up = given_up,
                           .on_started = [this](const std::string& who) { tree.started(who); }});
   tree.set_slot(name, slot);
-  slots.push_back(slot);
+
   return slot;
 }
 

@@ -16,6 +16,7 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <set>
 #include <sstream>
 #include <utility>
 #include <vector>
@@ -228,6 +229,30 @@ struct Metrics::Impl {
   prometheus::Gauge& secrets_readable =
       gauges("settled_secrets_readable", "0 while Vault or a file does not give a secret that is in use")
           .Add({});
+  /// Of the settings that exist now.
+  struct SettingGauges {
+    prometheus::Family<prometheus::Gauge>& family;
+    std::set<prometheus::Gauge*> shown = {};
+
+    void set(const std::vector<OfSetting>& all) {
+      auto gone = std::exchange(shown, {});
+      for (const OfSetting& one : all) {
+        auto& gauge = family.Add({{"connector", one.connector}, {"setting", one.setting}});
+        gauge.Set(one.seconds);
+        gone.erase(&gauge);
+        shown.insert(&gauge);
+      }
+      for (auto* gauge : gone) family.Remove(gauge);
+    }
+  };
+  SettingGauges secret_ages{gauges("settled_secret_age_seconds", "Since a connector's secret was written")};
+  SettingGauges connector_certificates{gauges("settled_connector_certificate_expiry_timestamp_seconds",
+                                              "When a connector's certificate ends")};
+  prometheus::Gauge& connectors_troubled =
+      gauges("settled_connectors_not_set_up", "Connectors whose newest settings or secrets cannot be used")
+          .Add({});
+  prometheus::Counter& exchanges_dropped =
+      counters("settled_exchanges_dropped_total", "Calls that the log of exchanges has lost").Add({});
   prometheus::Gauge& disk_free =
       gauges("settled_disk_free_bytes", "Free space on the disk that has the data folder").Add({});
   prometheus::Gauge& disk_size =
@@ -344,6 +369,15 @@ void Metrics::books_checked(double at, double seconds) {
 }
 void Metrics::database_up(bool is) { impl_->database_up.Set(is ? 1 : 0); }
 void Metrics::secrets_readable(bool are) { impl_->secrets_readable.Set(are ? 1 : 0); }
+void Metrics::exchanges_dropped(std::size_t calls) {
+  impl_->exchanges_dropped.Increment(static_cast<double>(calls));
+}
+void Metrics::connector_setups(const std::vector<OfSetting>& ages, const std::vector<OfSetting>& ends,
+                               std::size_t troubled) {
+  impl_->secret_ages.set(ages);
+  impl_->connector_certificates.set(ends);
+  impl_->connectors_troubled.Set(static_cast<double>(troubled));
+}
 void Metrics::certificate_ends(double at) { impl_->certificate_ends.Add({}).Set(at); }
 
 void Metrics::disk(double free_bytes, double size_bytes) {

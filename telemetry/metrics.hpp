@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace settled {
 
@@ -90,6 +91,15 @@ class Metrics {
   void connector_call(std::string_view connector, std::string_view operation, std::string_view status,
                       double seconds);
   void connector_failed(std::string_view connector, std::string_view error_code);
+  void exchanges_dropped(std::size_t calls);
+  struct OfSetting {
+    std::string connector, setting;
+    double seconds = 0;
+  };
+  /// All ages of secrets and all ends of certificates: what is not named any more disappears. `troubled`: the
+  /// connectors that do not run with their newest settings. REQUIRES: one thread at a time.
+  void connector_setups(const std::vector<OfSetting>& ages, const std::vector<OfSetting>& ends,
+                        std::size_t troubled);
   /// Events about settlements of the hub, and whether the hub answers.
   void hub_event(std::string_view kind);
   void hub_reachable(bool is);

@@ -59,7 +59,7 @@ Text term_in_words(std::string_view term) {
 }
 
 Text exclusion_in_words(std::string_view reason) {
-  static constexpr std::array<Word, 9> words{{
+  static constexpr std::array<Word, 10> words{{
       {"currency", [] { return say_payment("way_currency"); }},
       {"country", [] { return say_payment("way_country"); }},
       {"amount", [] { return say_payment("way_amount"); }},
@@ -68,6 +68,7 @@ Text exclusion_in_words(std::string_view reason) {
       {"cannot_pay", [] { return say_payment("way_cannot_pay"); }},
       {"no_account", [] { return say_payment("way_no_account"); }},
       {"suspended", [] { return say_payment("way_suspended"); }},
+      {"standby", [] { return say_payment("way_standby"); }},
       {"refused_before", [] { return say_payment("way_refused_before"); }},
   }};
   return found_in(words, reason);

@@ -14,8 +14,18 @@ bool InFlightTable::has_actor(SettlementId id) const {
   return at != entries_.end() && at->second.actor;
 }
 
+void InFlightTable::grow_to(std::size_t rails) {
+  const auto none = load_.size() - 1;
+  if (rails <= none) return;
+  load_.resize(rails + 1);
+  std::swap(load_[none], load_.back());
+  for (auto& [id, entry] : entries_)
+    if (entry.rail == none) entry.rail = rails;
+}
+
 void InFlightTable::free_places(const std::vector<std::size_t>& per_rail) {
-  for (std::size_t rail = 0; rail < per_rail.size(); ++rail) load_[rail] -= per_rail[rail];
+  for (std::size_t rail = 0; rail + 1 < per_rail.size(); ++rail) load_[rail] -= per_rail[rail];
+  load_.back() -= per_rail.back();
 }
 
 std::size_t InFlightTable::places_of(const std::string& participant) const {

@@ -44,8 +44,12 @@ class InFlightTable {
   SettlementActor actor_of(SettlementId id) const;
   bool has_actor(SettlementId id) const;
 
+  /// From now on there are so many rails. They are never fewer than before.
+  void grow_to(std::size_t rails);
+
   /// A place for an order that the ledger writer is recording.
   void take_place(std::size_t rail) { ++load_[rail]; }
+  /// `per_rail` has the size that `load` had when the places were taken.
   void free_places(const std::vector<std::size_t>& per_rail);
 
   /// The places of a participant on all rails: a merchant by its name, a bank by its BIC.

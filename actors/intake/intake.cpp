@@ -20,7 +20,7 @@ Refusal bank_is_full(const IntakeState& state, std::size_t rail) {
 std::size_t rail_for(const IntakeState& state, const SettlementOrder& order) {
   const auto& rules = state.settings.rules;
   std::size_t best = rules.size();
-  if (!at_operators(order)) return route(rules, order).value_or(best);
+  if (!at_operators(order)) return route(rules, order, state.settings.works).value_or(best);
   for (std::size_t i = 0; i < rules.size(); ++i)
     if (may_carry(rules[i], order) && (best == rules.size() || room_on(state, i) > room_on(state, best)))
       best = i;
@@ -58,6 +58,7 @@ void take_over(IntakeSelf self, const Submissions& answer) {
 caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
   auto& state = self->state;
   if (!state.rules_known) return caf::make_error(caf::sec::runtime_error, "the house rules are being read");
+  follow_rails(state);
   const auto& rules = state.settings.rules;
   const Micros now = state.settings.clock();
   OpenSettlements open{.caller = call.caller, .items = {}};
@@ -151,6 +152,7 @@ IntakeState::~IntakeState() {
 IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings) {
   self->state.settings = std::move(settings);
   self->state.in_flight = InFlightTable(self->state.settings.rails.size());
+  follow_rails(self->state);
   self->state.recovery = Recovery(self->state.settings.clock());
   self->set_down_handler([=](const caf::down_msg& down) { ended(self, down); });
   load_rules(self);
@@ -185,6 +187,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const ReadRecovery&) { return recovery_report(self->state); },
       [=](BookNetting& request) { return book_netting(self, request); },
       [=](const ReadHealth&) {
+        follow_rails(self->state);
         const auto& s = self->state;
         HealthReport report{.ready = s.ready && s.rules_known,
                             .in_flight = static_cast<std::int64_t>(s.in_flight.all().size()),
@@ -202,9 +205,10 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
         // server.
         bool any_room = false;
         for (std::size_t i = 0; i < s.settings.rules.size(); ++i) {
+          if (!s.settings.rails[i]) continue;
           const auto& connector = s.settings.rules[i].connector;
           const auto room = static_cast<std::int64_t>(room_on(s, i));
-          any_room = any_room || room > 0;
+          any_room = any_room || (room > 0 && s.settings.rules[i].open);
           if (room == 0)
             report.items.push_back({"room:" + connector, false, bank_is_full(s, i).detail.in(Lang::en)});
           report.rails.push_back({connector, static_cast<std::int64_t>(s.in_flight.load()[i]), room});

@@ -36,6 +36,12 @@
 
 namespace settled {
 
+/// A rail keeps its place in both lists. A removed one has a rule that is not open, and no context.
+struct IntakeRails {
+  std::vector<RailRule> rules;
+  std::vector<std::shared_ptr<const SettlementContext>> contexts;
+};
+
 struct IntakeSettings {
   std::size_t in_flight_max = 20'000;
   /// How often the intake looks at the orders that wait.
@@ -51,6 +57,9 @@ struct IntakeSettings {
   LedgerActor ledger;
   std::vector<RailRule> rules;  // same order as `rails`
   std::vector<std::shared_ptr<const SettlementContext>> rails;
+  /// Where both come from if they can change. The same pointer: nothing has changed.
+  std::function<std::shared_ptr<const IntakeRails>()> rails_now = [] { return nullptr; };
+  RailWorks works = {};
   /// Called when a settlement's actor failed: for the log and the metric.
   std::function<void(SettlementId, const std::string& why, bool parked)> on_failure =
       [](SettlementId, const std::string&, bool) {};
@@ -81,6 +90,7 @@ struct IntakeState {
   IntakeState& operator=(const IntakeState&) = delete;
 
   IntakeSettings settings;
+  std::shared_ptr<const IntakeRails> rails_seen;
   InFlightTable in_flight;
   Recovery recovery;  // of this start
   TakingUp taking_up = TakingUp::no;

@@ -6,6 +6,16 @@
 
 namespace settled {
 
+void follow_rails(IntakeState& state) {
+  auto now = state.settings.rails_now();
+  if (now == state.rails_seen || now->rules.size() < state.settings.rules.size())
+    return;  // fewer: the process ends
+  state.settings.rules = now->rules;
+  state.settings.rails = now->contexts;
+  state.in_flight.grow_to(now->rules.size());
+  state.rails_seen = std::move(now);
+}
+
 std::size_t rail_of(const IntakeState& state, const Settlement& s) {
   const auto& rules = state.settings.rules;
   const auto at = std::find_if(rules.begin(), rules.end(),
@@ -41,6 +51,7 @@ void park(IntakeSelf self, SettlementId id) {
 
 void start(IntakeSelf self, const SettlementPtr& s, Start how) {
   auto& state = self->state;
+  follow_rails(state);
   state.in_flight.add(s->id, rail_of(state, s), sharer_of(s->order));
   const auto context = context_of(state, s);
   if (!context) {

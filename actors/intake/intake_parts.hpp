@@ -7,6 +7,9 @@ using IntakeSelf = IntakeWithTimers::stateful_pointer<IntakeState>;
 
 // intake_flight.cpp: the settlements in flight and their actors.
 
+/// Takes over the rails as they are now. The intake looks by itself, because the ledger writer may choose a
+/// new rail before a message about it would arrive.
+void follow_rails(IntakeState& state);
 /// The rail that the row names, and no other: another bank's "not found" would prove nothing. If its
 /// connector is not configured any more, the index is beyond the last rail.
 std::size_t rail_of(const IntakeState& state, const Settlement& s);

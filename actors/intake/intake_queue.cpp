@@ -82,7 +82,9 @@ void look_at_queue(IntakeSelf self) {
   }
   ReleaseWaiting request;
   // Twice as many as the bank takes at once, so that the next ones are ready when it has finished some.
-  for (std::size_t i = 0; i < state.settings.rails.size(); ++i)
+  follow_rails(state);
+  for (std::size_t i = 0; i < state.settings.rails.size(); ++i) {
+    if (!state.settings.rails[i]) continue;
     if (state.settings.rules[i].wallets) {  // most of its load waits for customers, and not for the operator
       request.rooms.push_back(
           {state.settings.rules[i].connector,
@@ -92,6 +94,7 @@ void look_at_queue(IntakeSelf self) {
       request.rooms.push_back(
           {state.settings.rules[i].connector, most - static_cast<std::int64_t>(state.in_flight.load()[i])});
     }
+  }
   for (const auto& [currency, method, date] : state.waiting_for)
     if (request.gates.empty() || request.gates.back().currency != currency ||
         request.gates.back().method != method)
@@ -164,7 +167,7 @@ caf::result<NettingBooked> book_netting(IntakeSelf self, BookNetting& request) {
   // A restored ledger may show as waiting what a bank has executed since. That money must not move a second
   // time.
   if (std::any_of(state.settings.rails.begin(), state.settings.rails.end(),
-                  [](const auto& rail) { return rail->quarantined(); }))
+                  [](const auto& rail) { return rail && rail->quarantined(); }))
     return NettingBooked{
         .refusal = {Errc::illegal_transition, "", say("no_netting_in_quarantine"), say("after_quarantine")}};
   auto promise = self->make_response_promise<NettingBooked>();

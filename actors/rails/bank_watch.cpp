@@ -14,6 +14,16 @@ using WatchSelf = BankWatchWithTimer::stateful_pointer<BankWatchState>;
 using Connection = BankWatchState::Connection;
 constexpr auto breaker_patience = 1s, database_patience = 2s, bank_patience = 2s;
 
+void follow_connections(BankWatchState& state) {
+  std::size_t n = 0;
+  for (BankConnection& one : state.settings.connections()) {
+    if (n == state.connections.size()) state.connections.push_back({.known_since = state.settings.clock()});
+    Connection& c = state.connections[n++];
+    c.of = std::move(one);
+    if (!c.of.breaker) c.rail = RailStatus{};
+  }
+}
+
 // What a connection is like.
 
 /// A hold hides the state of the bank, but not its outage.
@@ -49,6 +59,7 @@ ConnectorView view_of(const BankWatchState& state, const Connection& c) {
   if (view.first_fails_at != 0 && view.hold.released_at != 0)
     view.first_fails_at = std::max(view.first_fails_at, view.hold.released_at + micros(state.settings.grace));
   view.incident = c.incident.id;
+  view.setup = c.of.setup;
   return view;
 }
 
@@ -56,6 +67,7 @@ ConnectorView view_of(const BankWatchState& state, const Connection& c) {
 
 /// Is the bank of an open incident back?
 bool over(const BankWatchState& state, const Connection& c) {
+  if (!c.of.breaker) return true;  // its connector was removed
   const bool held = state.settings.hold(c.of.name).held();
   if (held || condition_of(*c.rail).outage() || c.rail->last_answer_at <= c.incident.opened_at) return false;
   if (state.money_at == 0 || state.money_old) return false;
@@ -99,6 +111,20 @@ void report(WatchSelf self, std::size_t n) {
           [=](const caf::error&) { self->state.connections[n].telling = false; });
 }
 
+template <class Then>
+void check_bank(WatchSelf self, std::size_t n, const SettlementPtr& about, Then then) {
+  Connection& c = self->state.connections[n];
+  c.asked_at = self->state.settings.clock();
+  if (!c.of.breaker) return then();
+  self->request(c.of.breaker, bank_patience, CheckRail{about})
+      .then([=](const RailAnswer&) { then(); }, [=](const caf::error&) { then(); });
+}
+
+bool check_is_due(const BankWatchState& state, const Connection& c) {
+  const Micros idle_since = std::max({c.known_since, c.asked_at, c.rail->last_answer_at, c.rail->failed_at});
+  return c.of.check_every.count() > 0 && state.settings.clock() - idle_since >= micros(c.of.check_every);
+}
+
 /// Asks the bank about a payment. `then` is called when it has answered, or not in time.
 template <class Then>
 void ask_bank(WatchSelf self, std::size_t n, Then then) {
@@ -109,9 +135,7 @@ void ask_bank(WatchSelf self, std::size_t n, Then then) {
       .then(
           [=](const SettlementFound& found) {
             // A bank that never had a payment of ours is asked about one that does not exist.
-            const auto one = found.found ? found.settlement : SettlementPtr(no_payment());
-            self->request(self->state.connections[n].of.breaker, bank_patience, CheckRail{one})
-                .then([=](const RailAnswer&) { then(); }, [=](const caf::error&) { then(); });
+            check_bank(self, n, found.found ? found.settlement : SettlementPtr(no_payment()), then);
           },
           [=](const caf::error&) { then(); });
 }
@@ -124,6 +148,7 @@ void watch(WatchSelf self) {
     const bool was_silent = std::exchange(c.silent, c.rail->breaker == BreakerState::OPEN);
     if (was_silent && !c.silent) state.settings.on_back();
     report(self, n);
+    state.settings.on_look(c.of.name, c.rail->unreached_since == 0 && c.rail->locked_out_since == 0);
     const bool unheard =
         c.rail->breaker != BreakerState::CLOSED || c.rail->last_answer_at <= c.incident.opened_at;
     const bool nobody_asks = state.money_at != 0 && state.money.find(c.of.name) == nullptr;
@@ -132,6 +157,8 @@ void watch(WatchSelf self) {
     if ((unproven || (c.incident.id && unheard && nobody_asks)) &&
         state.settings.clock() - c.asked_at >= micros(state.settings.ask_every))
       ask_bank(self, n, [] {});
+    else if (check_is_due(state, c))
+      check_bank(self, n, no_payment(), [] {});
   }
 }
 
@@ -150,13 +177,16 @@ void answered(WatchSelf self) {
 /// REQUIRES: no look is under way.
 void look(WatchSelf self) {
   auto& state = self->state;
+  follow_connections(state);
   state.answering = std::exchange(state.asked, {});
   const bool outage = std::any_of(state.connections.begin(), state.connections.end(), [](const auto& c) {
     return c.incident.id || (c.rail && c.rail->breaker != BreakerState::CLOSED);
   });
   const bool with_money = outage || !state.answering.empty();
-  state.missing = 1 + state.connections.size() + (with_money ? 1 : 0);
-  for (std::size_t n = 0; n < state.connections.size(); ++n)
+  state.missing = 1 + (with_money ? 1 : 0);
+  for (std::size_t n = 0; n < state.connections.size(); ++n) {
+    if (!state.connections[n].of.breaker) continue;
+    ++state.missing;
     self->request(state.connections[n].of.breaker, breaker_patience, ReadRail{})
         .then(
             [=](const RailStatus& status) {
@@ -167,6 +197,7 @@ void look(WatchSelf self) {
               self->state.connections[n].rail.reset();
               answered(self);
             });
+  }
   if (with_money)
     self->request(state.settings.reader, database_patience, ReadMoneyAtBanks{})
         .then(
@@ -187,22 +218,24 @@ void look(WatchSelf self) {
 /// Answers with what the next look finds.
 void read(WatchSelf self, const std::string& name, caf::typed_response_promise<ConnectorsFound> promise) {
   auto& state = self->state;
-  state.asked.push_back([=]() mutable {
+  state.asked.emplace_back([=]() mutable {
     ConnectorsFound found;
     for (const Connection& c : self->state.connections)
-      if (name.empty() || c.of.name == name) found.connectors.push_back(view_of(self->state, c));
+      if (name.empty() ? c.of.shown : c.of.name == name) found.connectors.push_back(view_of(self->state, c));
     promise.deliver(std::move(found));
   });
   if (state.missing == 0) look(self);
 }
 
 /// Nothing: there is no such connector, and the promise has its answer.
-std::optional<std::size_t> find(const BankWatchState& state, const std::string& name,
+std::optional<std::size_t> find(BankWatchState& state, const std::string& name,
                                 caf::typed_response_promise<ConnectorsFound>& promise) {
+  follow_connections(state);
   std::string known;
   for (std::size_t n = 0; n < state.connections.size(); ++n) {
+    if (!state.connections[n].of.shown) continue;
     if (state.connections[n].of.name == name) return n;
-    known += (n == 0 ? "" : ", ") + state.connections[n].of.name;
+    known += (known.empty() ? "" : ", ") + state.connections[n].of.name;
   }
   promise.deliver(ConnectorsFound{
       .connectors = {},
@@ -233,8 +266,7 @@ void change_hold(WatchSelf self, const HoldConnector& request,
 
 BankWatchWithTimer::behavior_type bank_watch(WatchSelf self, BankWatchSettings settings) {
   auto& state = self->state;
-  for (const BankConnection& one : settings.connections)
-    state.connections.push_back({.of = one, .incident = {}});
+
   state.settings = std::move(settings);
   state.started_at = state.settings.clock();
   self->send(self, LookAtBanks{});

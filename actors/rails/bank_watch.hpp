@@ -8,7 +8,7 @@
 //              in doubt although the bank works end it after `calm`: then each of them is a case of its own.
 // Levers       people ask a bank at once, hold its connector, and release it. A hold is a record.
 // Asks banks   that nobody else asks: after an outage, no payment may be left that would show the bank's
-//              return.
+//              return. And an idle bank, so that its outage shows before a payment meets it.
 // On failure   the supervisor spawns it again. It learns from the ledger writer which incidents are open.
 #pragma once
 #include "domain/clock.hpp"
@@ -26,13 +26,17 @@ namespace settled {
 
 struct BankConnection {
   std::string name, type;
-  std::vector<std::string> banks;  // empty: all others
-  std::int64_t room = 0;           // payments that the bank takes at once
-  WatchedRailActor breaker;
+  std::vector<std::string> banks;       // empty: all others
+  std::int64_t room = 0;                // payments that the bank takes at once
+  WatchedRailActor breaker;             // null: no bank is behind it
+  std::chrono::seconds check_every{0};  // while it answers nothing else; 0: never
+  ConnectorSetup setup = {};
+  bool shown = true;  // false if it was removed
 };
 
 struct BankWatchSettings {
-  std::vector<BankConnection> connections;
+  /// Each keeps its place in the list.
+  std::function<std::vector<BankConnection>()> connections;
   LedgerActor ledger;
   ReaderActor reader;
   Clock clock;
@@ -40,6 +44,8 @@ struct BankWatchSettings {
   std::function<ConnectorHold(const std::string&)> hold = [](const std::string&) { return ConnectorHold{}; };
   /// A silent bank answers again.
   std::function<void()> on_back = [] {};
+  /// At each look: whether the bank answers, and lets us in.
+  std::function<void(const std::string& connector, bool reached)> on_look = [](const std::string&, bool) {};
   std::chrono::milliseconds look_every{1'000};
   std::chrono::milliseconds calm{300'000};
   /// As SettlementSettings::warns_before: the orders of a released connector have at least this time.
@@ -61,6 +67,7 @@ struct BankWatchState {
     bool telling = false;                // a report is on its way
     Incident incident;                   // the open one; without an id there is none
     Micros asked_at = 0;                 // when this actor last asked the bank by itself
+    Micros known_since = 0;
   };
   BankWatchSettings settings;
   std::vector<Connection> connections;

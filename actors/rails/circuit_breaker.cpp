@@ -152,6 +152,7 @@ RailStatus status_of(const CircuitBreakerState& state) {
     return std::chrono::duration_cast<std::chrono::microseconds>(now(state) - then).count();
   };
   status.breaker = state.breaker.state();
+  status.inquiries_paused = !state.breaker.answers_questions();
   if (status.breaker == BreakerState::OPEN) {
     status.since = wall - ago(state.breaker.opened_at());
     status.next_check_at = std::max(wall, wall - ago(state.breaker.next_question()));
@@ -457,6 +458,17 @@ void go_on(BreakerSelf self) {
   look_soon(self);
 }
 
+void forget_failures(CircuitBreakerState& state) {
+  state.breaker.reset();
+  state.suspects = Suspects(state.settings.breaker);
+  state.payments_locked_out = {};
+  state.inquiries_locked_out = {};
+  state.checked_at = 0;
+  state.check_failed = false;
+  state.line.merge(state.aside);
+  tell(state);
+}
+
 HealthReport health_of(const CircuitBreakerState& state) {
   const auto condition = condition_of(status_of(state));
   std::string words;
@@ -482,7 +494,25 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
   state.breaker = Breaker(settings.breaker);
   state.suspects = Suspects(settings.breaker);
   state.settings = std::move(settings);
+  state.told = state.settings.last_state();
+  state.breaker.resume(state.told, now(state));
+  if (state.told != BreakerState::CLOSED) {
+    state.status.since = state.settings.wall();
+    state.status.failure = "it failed before the restart";
+  }
   return {
+      [=](ChangeBreaker& change) {
+        auto& s = self->state;
+        s.settings = std::move(change.settings);
+        s.breaker.change(s.settings.breaker);
+        s.suspects.change(s.settings.breaker);
+        s.breaker.ask_at_once(now(s));
+        go_on(self);
+      },
+      [=](const ResetBreaker&) {
+        forget_failures(self->state);
+        go_on(self);
+      },
       [=](const SendPayment& payment) -> caf::result<RailAnswer> {
         auto& s = self->state;
         const bool promised = !s.expected.empty() && s.expected.erase(payment.settlement->id) > 0;
@@ -545,7 +575,7 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
         const auto ticket = s.breaker.may_call(now(s), CallKind::question);
         ensure(ticket.has_value(), "an inquiry that need not wait may go");
         auto promise = self->make_response_promise<RailAnswer>();
-        pass_on(self, *ticket, InquirePayment{check.settlement}, promise);
+        pass_on(self, *ticket, InquirePayment{check.settlement, true}, promise);
         return promise;
       },
   };

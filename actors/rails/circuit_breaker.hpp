@@ -1,9 +1,8 @@
 // CIRCUIT BREAKER: stands before one connector, and decides when each payment may go to the bank.
 //
 // Spawned by   runtime/, one per connector.
-// Remembers    the breaker's state (domain/rails/breaker), which begins as CLOSED, and the settlements that
-// wait
-//              for the bank. Nothing here has to survive a restart.
+// Remembers    the breaker's state (domain/rails/breaker), which it resumes after a restart, and the
+//              settlements that wait for the bank.
 // Queue        A payment whose intent is recorded waits for a place until its `not_after`. After that it is
 //              answered with not_sent, and its settlement waits in line with AwaitRail: the money is held,
 //              but there is no recorded intent. The most urgent goes first, then the oldest. The line goes
@@ -49,12 +48,22 @@ struct CircuitBreakerSettings {
   /// Why no payment may be sent, even to a healthy bank. Empty: payments may go. Inquiries may always go.
   std::function<std::string()> sends_stopped = [] { return std::string(); };
   std::function<void(BreakerState)> on_state = [](BreakerState) {};
+  /// What `on_state` was told last, perhaps by an earlier process.
+  std::function<BreakerState()> last_state = [] { return BreakerState::CLOSED; };
 };
+
+/// From the rail yard: the connector has other settings.
+struct ChangeBreaker {
+  CircuitBreakerSettings settings;
+};
+/// From the rail yard: forget all failures.
+struct ResetBreaker {};
 
 /// The breaker sends this to itself, to check again whether the bank is back or sends are allowed again.
 struct LookAtRail {};
 using BreakerActor =
-    RailActor::extend<caf::reacts_to<LookAtRail>, caf::replies_to<ReadRail>::with<RailStatus>,
+    RailActor::extend<caf::reacts_to<LookAtRail>, caf::reacts_to<ChangeBreaker>, caf::reacts_to<ResetBreaker>,
+                      caf::replies_to<ReadRail>::with<RailStatus>,
                       caf::replies_to<CheckRail>::with<RailAnswer>>;
 
 struct CircuitBreakerState {

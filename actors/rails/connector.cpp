@@ -6,6 +6,13 @@ namespace settled {
 namespace {
 using ConnectorSelf = ConnectorWithCalls::stateful_pointer<ConnectorCalls>;
 
+RailAnswer was_replaced(Outcome outcome) {
+  return {.outcome = outcome,
+          .code = "connector_changed",
+          .detail = "the settings of the connector have just changed",
+          .reached = Reached::held_back};
+}
+
 /// Registers the call and returns the callback for its answer. The callback may run on any thread, so it only
 /// sends a message.
 Connector::Done begin(ConnectorSelf self, ConnectorCalls::Promise promise) {
@@ -17,9 +24,8 @@ Connector::Done begin(ConnectorSelf self, ConnectorCalls::Promise promise) {
 }
 }  // namespace
 
-ConnectorWithCalls::behavior_type connector(ConnectorSelf self, std::shared_ptr<Connector> rail,
-                                            Clock steady) {
-  self->state.connector = std::move(rail);
+ConnectorWithCalls::behavior_type connector(ConnectorSelf self, FindConnector in_use, Clock steady) {
+  self->state.in_use = std::move(in_use);
   self->state.steady = std::move(steady);
   return {
       [=](const SendPayment& payment) -> caf::result<RailAnswer> {
@@ -31,14 +37,21 @@ ConnectorWithCalls::behavior_type connector(ConnectorSelf self, std::shared_ptr<
                             .code = "too_late",
                             .detail = "the time in which this payment may leave was over",
                             .reached = Reached::held_back};
+        // Otherwise the sender would take the send for ended while it still runs, and 'not found' for a
+        // proof.
+        const auto rail = state.in_use();
+        if (!rail.connector || rail.send_max > payment.lasts_max) return was_replaced(Outcome::not_sent);
         auto promise = self->make_response_promise<RailAnswer>();
-        state.connector->send(payment.settlement, payment.settlement->attempts, payment.not_after,
-                              begin(self, promise));
+        rail.connector->send(payment.settlement, payment.settlement->attempts, payment.not_after,
+                             begin(self, promise));
         return promise;
       },
       [=](const InquirePayment& inquiry) -> caf::result<RailAnswer> {
+        const auto rail = self->state.in_use().connector;
+        if (!rail) return was_replaced(Outcome::unknown);
         auto promise = self->make_response_promise<RailAnswer>();
-        self->state.connector->inquire(inquiry.settlement, begin(self, promise));
+        std::invoke(inquiry.checks_health ? &Connector::check : &Connector::inquire, *rail,
+                    inquiry.settlement, begin(self, promise));
         return promise;
       },
       [=](CallDone& done) {

@@ -23,7 +23,7 @@ namespace settled {
 
 struct NamedSource {
   std::string connector = {};
-  StatementSource* source = nullptr;  // null: there is none
+  std::shared_ptr<StatementSource> source = nullptr;  // null: there is none
 };
 
 struct ReconcilerSettings {

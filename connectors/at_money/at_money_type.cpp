@@ -12,9 +12,12 @@ std::vector<Setting<AtMoneySettings>> settings() {
   };
   return {
       operator_url<S>(&S::base_url),
-      text<S>("client_id", &S::client_id, "the name of our application").means("the operator knows us by it"),
-      setting::secret<S>("client_secret", &S::client_secret).means("the secret of this application"),
+      text<S>("client_id", &S::client_id, "the name of our application")
+          .needed()
+          .means("the operator knows us by it"),
+      setting::secret<S>("client_secret", &S::client_secret).needed().means("the secret of this application"),
       setting::secret<S>("pin", &S::pin)
+          .needed()
           .means("the PIN of our account, encrypted with the operator's key. Payments to wallets need it"),
       text<S>("country", &S::country, "two capital letters").means("the country of the wallets"),
       setting::choice<S>("number_form", &S::number_form, number_forms)

@@ -18,7 +18,7 @@ std::vector<Setting<MojaloopSdkSettings>> settings() {
   // An address with an @ is refused, but the table of settings is printed all the same.
   url.show = [](const S& s) { return shown_bank_url(s.base_url); };
   return {
-      std::move(url).means("the outbound API of your Mojaloop SDK; also MOJALOOP_SDK_URL"),
+      std::move(url).needed().means("the outbound API of your Mojaloop SDK; also MOJALOOP_SDK_URL"),
       setting::number<S>(
           "fee_max_percent", [](auto& s) -> auto& { return s.quotes.fee_max_percent; }, 0, 100)
           .means("the payee's house may keep so much of the amount; a quote with a higher fee is refused"),

@@ -70,7 +70,8 @@ Setting<Own> operator_url(std::string Own::*place) {
   auto url = setting::text<Own>("url", place, "https://… (http:// in development, to this machine)");
   // An address with an @ is refused, but the table of settings is printed all the same.
   url.show = [place](const Own& own) { return shown_bank_url(own.*place); };
-  return std::move(url).means("where the operator's API begins; its paths are put behind this address");
+  return std::move(url).needed().means(
+      "where the operator's API begins; its paths are put behind this address");
 }
 /// What is wrong with this address, a sentence each. `who` is `connector "b1"`.
 std::vector<std::string> problems_of_url(const std::string& url, const std::string& who,

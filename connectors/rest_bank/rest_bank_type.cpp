@@ -11,8 +11,9 @@ std::vector<Setting<RestBankSettings>> settings() {
   // An address with an @ is refused, but the table of settings is printed all the same.
   url.show = [](const S& s) { return shown_bank_url(s.base_url); };
   return {
-      std::move(url).means("where the bank's API begins; its paths are put behind this address"),
+      std::move(url).needed().means("where the bank's API begins; its paths are put behind this address"),
       setting::text<S>("key_id", &S::key_id, "the name of our key at the bank")
+          .needed()
           .means("the bank finds our key by this name"),
       setting::secret<S>("secret", &S::secret)
           .means("the key of our HMAC signatures; needed unless `signing_key` is set"),
@@ -31,8 +32,8 @@ std::vector<Setting<RestBankSettings>> settings() {
 
 std::vector<std::string> problems(const RestBankSettings& settings, const std::string& who,
                                   Environment environment) {
-  std::vector<std::string> out;
-  for (const auto& problem : settings.problems()) out.push_back(who + ": " + problem);
+  auto out = settings.problems();
+  for (auto& problem : out) problem.insert(0, who + ": ");
   auto plain = problem_of_plain_http(settings.base_url, who, environment);
   if (!plain.empty()) out.push_back(std::move(plain));
   return out;
@@ -53,7 +54,9 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
 }  // namespace
 
 ConnectorType rest_bank_type() {
-  return {.schema = connector_schema<RestBankSettings>("rest_bank", settings(), problems),
+  auto schema = connector_schema<RestBankSettings>("rest_bank", settings(), problems);
+  schema.for_records = [](std::any& own) { std::any_cast<RestBankSettings&>(own).sends_beneficiary = true; };
+  return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = true, .status_by_reference = true},
           .make = make};
 }

@@ -13,12 +13,13 @@ std::vector<Setting<TelecelCashSettings>> settings() {
   };
   return {
       operator_url<S>(&S::base_url),
-      setting::secret<S>("api_key", &S::api_key).means("our API key"),
+      setting::secret<S>("api_key", &S::api_key).needed().means("our API key"),
       text<S>("public_key", &S::public_key, "base 64, as the operator's portal shows it")
           .means("the operator's RSA key. Our API key and the session are encrypted with it"),
       text<S>("origin", &S::origin, "the origin that is registered at the operator")
           .means("the header Origin"),
       text<S>("service_provider_code", &S::service_provider_code, "our short code")
+          .needed()
           .means("our account there"),
       text<S>("country", &S::country, "three capital letters").means("the country of the wallets"),
       setting::number<S>("session_s", &S::session, 10, 86'400, "seconds")

@@ -11,6 +11,7 @@ std::string_view to_string(BreakerState state) {
 }
 
 std::chrono::milliseconds BreakerSettings::question_pause() const {
+  if (question_timeout.count() > 0) return question_timeout;
   return std::max(std::chrono::milliseconds(1), timeout / 6);
 }
 
@@ -29,6 +30,28 @@ std::vector<std::string> BreakerSettings::problems() const {
 }
 
 Breaker::Breaker(const BreakerSettings& settings) : settings_(settings), window_(settings.payments_max) {}
+
+void Breaker::resume(BreakerState state, Time now) {
+  if (state == BreakerState::CLOSED) return;
+  open(now);
+  was_away_ = true;
+  payment_failed_at_ = now;
+  ask_at_once(now);
+  if (state == BreakerState::HALF_OPEN) half_open();
+}
+
+void Breaker::reset() {
+  Breaker closed(settings_);
+  closed.generation_ = generation_;
+  closed.under_way_ = under_way_;
+  closed.heard_at_ = heard_at_;
+  *this = closed;
+}
+
+void Breaker::change(const BreakerSettings& settings) {
+  settings_ = settings;
+  window_ = std::min(window_, settings.payments_max);
+}
 
 void Breaker::open(Time now) {
   if (state_ == BreakerState::CLOSED) opened_at_ = now;
@@ -99,7 +122,9 @@ void Breaker::failed(BreakerTicket ticket, Time now, Blame blame) {
       ticket.kind == CallKind::payment && state_ == BreakerState::HALF_OPEN && verdicts_ == 0;
   if (blame == Blame::payment && !first_trial) return abandoned(ticket);
   if (ticket.kind == CallKind::question) {
-    if (state_ != BreakerState::OPEN && ++silences_ < settings_.failure_threshold) return;
+    const int threshold =
+        settings_.question_threshold > 0 ? settings_.question_threshold : settings_.failure_threshold;
+    if (state_ != BreakerState::OPEN && ++silences_ < threshold) return;
     was_away_ = true;
     excusable_ = takes_no_payment_ = false;
     return open(now);

@@ -36,6 +36,9 @@ struct BreakerSettings {
   std::chrono::milliseconds quiet_max{5'000};
   /// False if this bank cannot answer inquiries. Then a payment is the first call after `timeout`.
   bool answers_questions = true;
+  /// For inquiries. 0: `failure_threshold`, and a sixth of `timeout`.
+  int question_threshold = 0;
+  std::chrono::milliseconds question_timeout{0};
   std::chrono::milliseconds question_pause() const;
   /// A failure that has not come again for this long is forgotten.
   std::chrono::milliseconds remembers() const;
@@ -64,6 +67,13 @@ class Breaker {
  public:
   using Time = std::chrono::steady_clock::time_point;
   explicit Breaker(const BreakerSettings& settings = {});
+
+  /// Goes on in the state that it had before a restart. If that is OPEN, the bank may be asked at once.
+  void resume(BreakerState state, Time now);
+  /// CLOSED, with no failure counted.
+  void reset();
+  /// The state stays.
+  void change(const BreakerSettings& settings);
 
   /// Returns nullopt if the call must not be made.
   std::optional<BreakerTicket> may_call(Time now, CallKind kind);

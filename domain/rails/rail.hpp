@@ -60,6 +60,9 @@ struct RailAnswer {
 };
 /// A payment that no bank has. An inquiry about it shows whether the bank answers at all.
 Settlement no_payment();
+/// The payments of a certification are in no ledger. Their references begin with this, and ours with "ST".
+inline constexpr std::string_view certification_prefix = "CT";
+
 /// An operator may quote a phone number or a card's, and its words go into events that are never erased.
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order);
 
@@ -73,6 +76,8 @@ struct Capability {
   bool names_payments_itself = false;
   /// It never says "paid" in its answer to a send. So each payment needs an inquiry.
   bool answers_later = false;
+
+  bool operator==(const Capability&) const = default;
 };
 
 }  // namespace settled

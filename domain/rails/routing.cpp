@@ -9,11 +9,22 @@ namespace settled {
 bool may_carry(const RailRule& rail, const SettlementOrder& order) {
   const bool in = collects(order);
   const auto& wished = outer_party(order).bank;
-  return rail.wallets && (in ? rail.collects : rail.pays) && (!order.payee.id || rail.any_party) &&
+  return rail.open && rail.wallets && (in ? rail.collects : rail.pays) &&
+         (!order.payee.id || rail.any_party) &&
          (wished.empty() || std::find(rail.banks.begin(), rail.banks.end(), wished) != rail.banks.end());
 }
 
-std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order) {
+bool stand_in_for_each_other(const RailRule& a, const RailRule& b) {
+  const auto same = [](const std::string& x, const std::string& y) {
+    return x == "*" || y == "*" || one_bank(x, y);
+  };
+  return a.stands_in && b.stands_in && a.connector != b.connector && a.wallets == b.wallets &&
+         std::find_first_of(a.banks.begin(), a.banks.end(), b.banks.begin(), b.banks.end(), same) !=
+             a.banks.end();
+}
+
+std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order,
+                                 const RailWorks& works) {
   const auto& other = outer_party(order).bank;
   const auto serves = [&](const RailRule& rail) {
     const bool bank = std::any_of(rail.banks.begin(), rail.banks.end(),
@@ -23,17 +34,28 @@ std::optional<std::size_t> route(const std::vector<RailRule>& rails, const Settl
             std::find(rail.methods.begin(), rail.methods.end(), order.method) != rail.methods.end());
   };
   if (stays_inside(order)) return std::nullopt;
-  const auto found = std::find_if(rails.begin(), rails.end(), [&](const RailRule& rail) {
-    return at_operators(order) ? may_carry(rail, order) : !rail.wallets && serves(rail);
-  });
-  if (found == rails.end()) return std::nullopt;
-  return static_cast<std::size_t>(found - rails.begin());
+  const auto first_behind = [&](std::optional<std::size_t> tried) {
+    std::optional<std::size_t> best;
+    for (std::size_t i = 0; i < rails.size(); ++i) {
+      const RailRule& rail = rails[i];
+      if (tried && (!rail.stands_in || std::pair(rail.rank, i) <= std::pair(rails[*tried].rank, *tried)))
+        continue;
+      if (best && rails[*best].rank <= rail.rank) continue;
+      if (at_operators(order) ? may_carry(rail, order) : rail.open && !rail.wallets && serves(rail)) best = i;
+    }
+    return best;
+  };
+  const auto first = first_behind(std::nullopt);
+  if (!first || !works || !rails[*first].stands_in) return first;
+  for (auto one = first; one; one = first_behind(one))
+    if (works(rails[*one].connector)) return one;
+  return first;
 }
 
 std::size_t room_on_rail(const std::vector<RailRule>& rails, const std::vector<std::size_t>& load,
                          std::size_t which, std::size_t most) {
-  const auto sending = static_cast<std::size_t>(
-      std::count_if(rails.begin(), rails.end(), [](const RailRule& rail) { return !rail.on_us; }));
+  const auto sending = static_cast<std::size_t>(std::count_if(
+      rails.begin(), rails.end(), [](const RailRule& rail) { return rail.open && !rail.on_us; }));
   const std::size_t share = sending == 0 ? 0 : most / 2 / sending;
   // What stays in our ledger needs its place for one commit only. So its reserve comes on top of `most`.
   std::size_t shared = most - share * sending;

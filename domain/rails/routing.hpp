@@ -1,7 +1,8 @@
-// Chooses the rail of an order: the first one in the configuration whose banks and methods match.
+// Chooses the rail of an order: of those whose banks and methods match, the first by rank that works.
 #pragma once
 #include "domain/settlements/settlement.hpp"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -19,15 +20,25 @@ struct RailRule {
   bool collects = true;    // with `wallets`: can it ask a customer for money?
   bool pays = true;        // with `wallets`: can it pay to a wallet?
   bool any_party = false;  // with `wallets`: also to one that is named by another id than its number
+  bool open = true;        // it takes new orders
+  int rank = 0;            // the lowest comes first; of equal ones, the first in the list
+  /// People have given it a priority. Only such rails stand in for each other.
+  bool stands_in = false;
 };
+
+using RailWorks = std::function<bool(const std::string& connector)>;
+
+/// True if an order may go to the one or the other, as their health is.
+bool stand_in_for_each_other(const RailRule& a, const RailRule& b);
 
 /// Could this rail take a payment over operators? The ledger chooses among those that can.
 bool may_carry(const RailRule& rail, const SettlementOrder& order);
 
 /// Returns the index of the rail, or nullopt if no rail serves this bank with this method. For a collection,
 /// the bank is the payer's. Money that stays in our ledger needs no rail. For a payment over operators it is
-/// any rail that may take it.
-std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order);
+/// any rail that may take it. If no rail works, the order waits for the first.
+std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order,
+                                 const RailWorks& works = {});
 
 /// Returns how many more settlements may be in flight on rail `which`. All rails together may have `most`.
 /// Half of these places are open to every rail. The other half is divided equally among the rails that send

@@ -26,6 +26,7 @@ class Suspects {
  public:
   using Time = Breaker::Time;
   explicit Suspects(const BreakerSettings& settings = {}) : settings_(settings) {}
+  void change(const BreakerSettings& settings) { settings_ = settings; }
 
   Blame payment_failed(const Settlement& payment, Time now);
   /// The bank has refused our account or our certificate. That is no fault of the payee's bank.

@@ -4,6 +4,7 @@
 #include "domain/access/mandate.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/rails/connector_hold.hpp"
+#include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
@@ -41,7 +42,8 @@ std::span<const RecordType> record_types() {
                               number_plan_type,
                               reconciliation_rule_type,
                               statement_mapping_type,
-                              statement_acceptance_type};
+                              statement_acceptance_type,
+                              connector_record_type};
   return all;
 }
 

@@ -21,6 +21,8 @@ std::vector<Record> default_rule_records(Micros now);
 // `name`.
 WindowDefinition read_window(const JsonValue& object, std::string name, std::vector<Refusal>& problems);
 Calendar read_calendar(const JsonValue& object, std::string name, std::vector<Refusal>& problems);
+BankProfile read_bank_profile(const JsonValue& object, std::string bic, std::vector<Refusal>& problems);
+/// Only its name and its status.
 BankProfile read_bank(const JsonValue& object, std::string bic, std::vector<Refusal>& problems);
 
 /// Its times are those of a wall clock, "08:00", with the day counted from the business day.

@@ -3,7 +3,9 @@
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
+#include "text/catalogue/connectors.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/closest_name.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -93,10 +95,25 @@ bool suspended(const Rules& rules, const std::string& bic) {
   return !rules.banks.empty() && (as(bic) || as(other_spelling(bic)));
 }
 
+const BankProfile* profile_of(const Rules& rules, const std::string& bic) {
+  if (rules.banks.empty()) return nullptr;
+  auto at = rules.banks.find(bic);
+  if (at == rules.banks.end()) at = rules.banks.find(other_spelling(bic));
+  return at == rules.banks.end() ? nullptr : &at->second;
+}
+
 std::optional<Refusal> check_banks(const SettlementOrder& order, const Rules& rules) {
   for (const auto& [bic, field] : {std::pair{order.payer.bank, "/from_bank"}, {order.payee.bank, "/to_bank"}})
     if (suspended(rules, bic))
       return Refusal{Errc::bank_suspended, field, say("bank_suspended", bic), say("active_bank")};
+  const BankProfile* payee = profile_of(rules, order.payee.bank);
+  if (!payee) return std::nullopt;
+  for (const auto& [field, value, taken] :
+       {std::tuple("/method", to_string(order.method), &payee->supported_rails),
+        {"/currency", order.amount.currency.code(), &payee->currencies}})
+    if (!taken->empty() && std::find(taken->begin(), taken->end(), value) == taken->end())
+      return Refusal{Errc::no_rail, field, say_connector("not_in_profile", payee->bic, value),
+                     verbatim(listed({taken->begin(), taken->end()}))};
   return std::nullopt;
 }
 

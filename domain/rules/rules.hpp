@@ -20,6 +20,8 @@ struct BankProfile {
   std::string bic;
   std::string name;
   BankStatus status = BankStatus::active;
+  /// The methods and currencies of the orders that it takes. Empty: all.
+  std::vector<std::string> supported_rails = {}, currencies = {};
 };
 
 /// Operators change these while the process runs.
@@ -39,6 +41,8 @@ std::vector<Refusal> problems(const Rules& rules, const Calendar& calendar);
 bool suspended(const Rules& rules, const std::string& bic);
 /// Refuses the order with bank_suspended if one of its banks is suspended.
 std::optional<Refusal> check_banks(const SettlementOrder& order, const Rules& rules);
+/// However its BIC is written. Null: it has none.
+const BankProfile* profile_of(const Rules& rules, const std::string& bic);
 
 /// Comes from the configuration and does not change while the process runs.
 struct Policy {

@@ -23,13 +23,14 @@ struct WalletRail {
   int answer_ms = 0;                   // half of them were answered within this time
   bool pays = true;                    // can it pay to a wallet?
   bool any_party = false;              // also to one that is named by another id than its number
+  int priority = 0;                    // among the connectors to one operator; 0: none
 };
 
 /// A candidate. The facts come first, then what follows from them.
 struct Way {
   std::string connector, operator_code;
   /// Why it cannot take the payment: "currency", "country", "amount", "cannot_collect", "cannot_pay",
-  /// "id_type", "no_account", "suspended", "refused_before". Empty: it can.
+  /// "id_type", "no_account", "suspended", "refused_before", "standby". Empty: it can.
   std::string excluded;
   bool working = true;
   bool after_cut_off = false;  // its daily pause is a reason why it is not working

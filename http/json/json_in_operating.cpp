@@ -249,6 +249,10 @@ Parsed<BankProfile> parse_bank(std::string& body, std::string bic) {
   return parse_rule(body, std::move(bic), read_bank);
 }
 
+Parsed<BankProfile> parse_bank_profile(std::string& body, std::string bic) {
+  return parse_rule(body, std::move(bic), read_bank_profile);
+}
+
 Parsed<WindowDefinition> parse_window(std::string& body, std::string name) {
   return parse_rule(body, std::move(name), read_window);
 }

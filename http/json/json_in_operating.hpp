@@ -35,6 +35,7 @@ struct AccountChangeIn {
 Parsed<AccountChangeIn> parse_account_change(std::string& body);
 
 Parsed<BankProfile> parse_bank(std::string& body, std::string bic);
+Parsed<BankProfile> parse_bank_profile(std::string& body, std::string bic);
 /// Only the form is checked here. The intake checks the rest: overlaps, zones, days that do not exist.
 Parsed<WindowDefinition> parse_window(std::string& body, std::string name);
 Parsed<Calendar> parse_calendar(std::string& body, std::string name);

@@ -24,6 +24,20 @@ std::string operators_of(const std::vector<WalletRail>& rails) {
   return out;
 }
 
+/// A connector stands by while one with a lower number of priority works for the same operator.
+void exclude_standbys(std::vector<Way>& ways, const std::vector<WalletRail>& rails) {
+  const auto priority = [&](const Way& way) {
+    return std::find_if(rails.begin(), rails.end(),
+                        [&](const WalletRail& rail) { return rail.connector == way.connector; })
+        ->priority;
+  };
+  for (Way& way : ways)
+    for (const Way& other : ways)
+      if (&way != &other && way.operator_code == other.operator_code && way.excluded.empty() &&
+          other.excluded.empty() && other.working && priority(other) > 0 && priority(other) < priority(way))
+        way.excluded = "standby";
+}
+
 /// "MTN-GH: amount, TELECEL-GH: no_account"
 std::string reasons_of(const WayChoice& choice) {
   std::string out;
@@ -110,6 +124,7 @@ Result<std::string> WayChooser::choose_way(Settlement& s, std::span<const std::s
   if (choice.ways.empty())
     return Refusal{Errc::no_operator, field, say_payment("no_wallet_connector"),
                    say_payment("a_wallet_connector")};
+  exclude_standbys(choice.ways, rails);
   choice.choose();
   if (!choice.chosen)
     return Refusal{Errc::no_operator, field, say_payment("no_way", reasons_of(choice)),

@@ -1,7 +1,9 @@
 #include "ledger/operations/rule_desk.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/rails/connector_record.hpp"
 #include "domain/rules/rule_records.hpp"
+#include "text/catalogue/connectors.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <algorithm>
@@ -33,9 +35,13 @@ Result<RuleChange> change_holiday(const Rules& rules, const Records& records, co
                     request.put_holiday ? "rules.holiday_set" : "rules.holiday_dropped", std::move(reason)};
 }
 
-/// A bank has one profile, however its BIC is written.
-std::string profile_name(const Rules& rules, const std::string& bic) {
-  return rules.banks.contains(bic) || !rules.banks.contains(other_spelling(bic)) ? bic : other_spelling(bic);
+/// The rest of its profile stays, and so does the spelling of its BIC.
+RuleChange change_name_and_status(const Rules& rules, const BankProfile& wish) {
+  const BankProfile* known = profile_of(rules, wish.bic);
+  BankProfile bank = known ? *known : wish;
+  bank.name = wish.name;
+  bank.status = wish.status;
+  return {bank_type.name, bank.bic, value_of(bank), "rules.bank_" + std::string(to_string(bank.status))};
 }
 
 Result<RuleChange> change_of(const Rules& rules, const Records& records, const ChangeRules& request) {
@@ -50,10 +56,18 @@ Result<RuleChange> change_of(const Rules& rules, const Records& records, const C
   if (const auto& calendar = request.put_calendar)
     return RuleChange{calendar_type.name, calendar->name, value_of(*calendar), "rules.calendar_set",
                       "replace all rules"};
-  if (const auto& bank = request.put_bank)
-    return RuleChange{bank_type.name, profile_name(rules, bank->bic), value_of(*bank),
-                      "rules.bank_" + std::string(to_string(bank->status))};
+  if (const auto& bank = request.put_bank) return change_name_and_status(rules, *bank);
   return change_holiday(rules, records, request);
+}
+
+/// Only its own connector can say what became of a payment.
+std::vector<Refusal> check_removal(const std::string& kind, const std::string& name, const OpenOrders& open) {
+  if (kind != connector_record_type.name) return {};
+  const auto count = std::count_if(open.all().begin(), open.all().end(),
+                                   [&](const auto& one) { return one.second->connector == name; });
+  if (count == 0) return {};
+  return {{Errc::connector_in_use, "path:name", say_connector("connector_has_payments", name, count),
+           say_connector("drain_first")}};
 }
 
 /// A bank's name moves no money, and a suspension cannot wait for a second person.
@@ -64,6 +78,9 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 }  // namespace
 
 RecordsFound RuleDesk::change_record(const ChangeRecord& request, LedgerBatch& batch) {
+  if (request.value.empty())
+    if (auto refusals = check_removal(request.kind, request.name, open_); !refusals.empty())
+      return {{}, std::move(refusals)};
   const Micros now = settings_.clock();
   auto changed = records_.change(request, now, core_, batch);
   if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
@@ -71,6 +88,10 @@ RecordsFound RuleDesk::change_record(const ChangeRecord& request, LedgerBatch& b
 }
 
 RecordsFound RuleDesk::decide_record(const DecideRecord& request, LedgerBatch& batch) {
+  if (const Record* proposal = records_.records().proposed(request.kind, request.name);
+      request.approve && proposal && proposal->removed())
+    if (auto refusals = check_removal(request.kind, request.name, open_); !refusals.empty())
+      return {{}, std::move(refusals)};
   const Micros now = settings_.clock();
   risk_.rules_may_change();
   ways_.forget_operators();

@@ -5,6 +5,7 @@
 #include "ledger/checks/way_chooser.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
 #include "ledger/state/record_book.hpp"
 #include "ledger/state/risk_book.hpp"
 
@@ -13,14 +14,15 @@ namespace settled {
 class RuleDesk {
  public:
   RuleDesk(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, Rules& rules,
-           std::vector<Participant>& participants, RiskBook& risk, WayChooser& ways)
+           std::vector<Participant>& participants, RiskBook& risk, WayChooser& ways, const OpenOrders& open)
       : settings_(settings),
         core_(core),
         records_(records),
         rules_(rules),
         participants_(participants),
         risk_(risk),
-        ways_(ways) {}
+        ways_(ways),
+        open_(open) {}
 
   RulesFound change_rules(const ChangeRules& request, LedgerBatch& batch);
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
@@ -35,6 +37,7 @@ class RuleDesk {
   std::vector<Participant>& participants_;
   RiskBook& risk_;
   WayChooser& ways_;
+  const OpenOrders& open_;
 };
 
 }  // namespace settled

@@ -1,6 +1,7 @@
 #include "storage/check/verify.hpp"
 
 #include "domain/ids.hpp"
+#include "domain/rails/rail.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "ledger/bank_reference.hpp"
 #include "storage/check/pg_verify.hpp"
@@ -108,6 +109,7 @@ void check_connectors(Transaction& tx, const KnownBanks& banks) {
 
 void take_new_effects(KnownBank& bank, bool before_snapshot, Verdict::Bank& counted) {
   for (auto& line : bank.new_effects()) {
+    if (line.reference.starts_with(certification_prefix)) continue;
     ++counted.effects;
     auto& e = bank.by_reference[line.reference];
     if (e.times++ == 0) {

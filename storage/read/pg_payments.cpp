@@ -2,6 +2,7 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
+#include "storage/connectors/pg_exchanges.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/rows/pg_event.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -92,6 +93,7 @@ EventPage read_payment_timeline(pqxx::transaction_base& tx, const ReadPaymentTim
   const auto first = first_leg(tx, q.id);
   EventPage page;
   if (!first) return page;
+  if (q.with_exchanges) page.exchanges = exchanges_of(tx, *first, true);
   for (const auto& row : tx.exec_params(std::string("select ") + event_columns + R"(
              where subject in (
                with recursive chain(id) as (

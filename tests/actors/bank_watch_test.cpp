@@ -31,14 +31,18 @@ struct Fixture : tests::ActorFixture {
                                .reader = caf::actor_cast<ReaderActor>(reader),
                                .clock = world.wall(),
                                .hold = [this](const std::string&) { return hold; }};
-    watching.connections.push_back({.name = "bank",
-                                    .type = "rest_bank",
-                                    .banks = {"DAKRSNDA"},
-                                    .room = 4,
-                                    .breaker = caf::actor_cast<WatchedRailActor>(breaker)});
+    watching.connections = [this, watched = caf::actor_cast<WatchedRailActor>(breaker)] {
+      return std::vector<BankConnection>{{.name = "bank",
+                                          .type = "rest_bank",
+                                          .banks = {"DAKRSNDA"},
+                                          .room = 4,
+                                          .breaker = watched,
+                                          .check_every = check_every}};
+    };
     watch = caf::actor_cast<BankWatchActor>(world.system().spawn(bank_watch, watching));
     world.advance(2s);
   }
+  std::chrono::seconds check_every{0};
   ~Fixture() { world.kill_all_but({}); }
 
   ConnectorView view() { return world.ask<ConnectorsFound>(watch, ReadConnectors{"bank"}).connectors.at(0); }
@@ -61,6 +65,17 @@ struct Fixture : tests::ActorFixture {
 }  // namespace
 
 BOOST_FIXTURE_TEST_SUITE(bank_watch_actor, Fixture)
+
+BOOST_AUTO_TEST_CASE(only_an_idle_bank_is_checked) {
+  check_every = 60s;
+  for (int i = 0; i < 4; ++i) {
+    answers();
+    world.advance(50s);
+  }
+  BOOST_TEST(checks == 0);
+  world.advance(150s);
+  BOOST_TEST(checks == 3);
+}
 
 BOOST_AUTO_TEST_CASE(an_outage_is_one_incident_that_closes_when_nothing_of_it_is_left) {
   BOOST_TEST(events().empty());

@@ -22,8 +22,12 @@ struct PatientBank final : Connector {
 struct Fixture {
   tests::VirtualActors world;
   std::shared_ptr<PatientBank> bank = std::make_shared<PatientBank>();
-  ConnectorActor rail = caf::actor_cast<ConnectorActor>(
-      world.system().spawn(connector, std::static_pointer_cast<Connector>(bank), world.steady()));
+  std::chrono::milliseconds send_max{0};
+  ConnectorActor rail =
+      caf::actor_cast<ConnectorActor>(world.system().spawn(connector, FindConnector([this] {
+                                                             return ConnectorInUse{bank, send_max};
+                                                           }),
+                                                           world.steady()));
   std::vector<RailAnswer> answers;
   int silences = 0;
 
@@ -43,6 +47,25 @@ struct Fixture {
 }  // namespace
 
 BOOST_FIXTURE_TEST_SUITE(connector_actor, Fixture)
+
+BOOST_AUTO_TEST_CASE(a_send_that_may_now_last_longer_than_its_sender_believes_does_not_leave) {
+  auto one = payment(5s);
+  one.lasts_max = 15s;
+  send_max = 16s;
+  call(one);
+  BOOST_TEST(bank->sends.empty());
+  BOOST_CHECK(answers.at(0).outcome == Outcome::not_sent);
+}
+
+BOOST_AUTO_TEST_CASE(a_call_under_way_ends_at_the_connector_that_was_replaced) {
+  call(payment(5s));
+  const auto old = std::exchange(bank, std::make_shared<PatientBank>());
+  call(payment(5s));
+  BOOST_TEST(bank->sends.size() == 1U);
+  old->sends.at(0)({.outcome = Outcome::completed});
+  world.settle();
+  BOOST_CHECK(answers.at(0).outcome == Outcome::completed);
+}
 
 BOOST_AUTO_TEST_CASE(a_payment_that_comes_too_late_is_not_sent) {
   const auto late = payment(5s);

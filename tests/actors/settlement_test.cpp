@@ -290,6 +290,27 @@ BOOST_AUTO_TEST_CASE(a_payment_that_the_bank_turns_away_again_and_again_ends_aft
   BOOST_TEST(recorded(s.id).failure_detail.starts_with("bank turned the payment away"));
 }
 
+BOOST_AUTO_TEST_CASE(a_payment_is_sent_no_more_often_than_its_connector_allows) {
+  settings.attempts_max = 2;
+  const auto s = row();
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(1h);
+  BOOST_TEST(rail->sends.size() == 2U);
+  BOOST_TEST(recorded(s.id).failure_code == "expired");
+}
+
+BOOST_AUTO_TEST_CASE(attempts_that_are_left_allow_no_send_without_proof) {
+  settings.attempts_max = 5;
+  const auto s = row();
+  rail->on_send = rail->on_inquiry = [] { return reply(Outcome::unknown); };
+  start(s);
+  world.advance(1h);
+  BOOST_TEST(rail->sends.size() == 1U);
+  BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
+}
+
 BOOST_AUTO_TEST_CASE(an_error_about_our_own_account_fails_no_payment) {
   const auto s = row();
   rail->on_send = [] {

@@ -564,10 +564,15 @@ BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that
   std::string shown;
   for (const auto& one : load({}).entries)
     if (one.key.starts_with("connector[0].")) shown += one.key.substr(13) + "=" + one.value + " ";
-  BOOST_TEST(shown ==
-             "name=b1 type=rest_bank url= key_id= secret= banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK "
-             "send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 in_flight_max=256 "
-             "inquiries_per_s=0 proxy= ca_file= ");
+  BOOST_TEST(
+      shown ==
+      "name=b1 type=rest_bank url= key_id= secret= bearer_token= signing_key= signing_algorithm=RSA-SHA256 "
+      "bank_certificate= sends_beneficiary=false banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK status=active "
+      "priority=0 send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 "
+      "in_flight_max=256 inquiries_per_s=0 health_every_s=60 proxy= ca_file= client_certificate= client_key= "
+      "failure_threshold=0 success_threshold=0 timeout_ms=0 half_open_max_calls=0 "
+      "inquiry_failure_threshold=0 inquiry_pause_ms=0 max_attempts=0 initial_delay_ms=250 max_delay_ms=10000 "
+      "inquiry_initial_delay_ms=0 inquiry_max_delay_ms=0 backoff_multiplier=2 jitter=10 ");
 }
 
 BOOST_AUTO_TEST_CASE(production_refuses_what_is_only_safe_in_development) {

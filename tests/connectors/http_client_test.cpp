@@ -347,4 +347,16 @@ BOOST_AUTO_TEST_CASE(the_end_of_the_client_completes_everything_as_unknown) {
   BOOST_TEST(unknown == 50);
 }
 
+BOOST_AUTO_TEST_CASE(a_name_that_leads_to_a_refused_address_gets_no_connection) {
+  const RawServer server([](int, int, const std::string&) { return RawServer::ok(""); });
+  auto settings = loopback();
+  settings.refuses_address = [](std::string_view address) {
+    return address == "127.0.0.1" || address == "::1";
+  };
+  HttpClient client(settings);
+  const auto r = perform(client, post("http://localhost" + server.url().substr(server.url().rfind(':'))));
+  BOOST_TEST(r.kind == Kind::not_sent);
+  BOOST_TEST(r.code == "address_refused");
+  BOOST_TEST(server.connections() == 0);
+}
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,7 +1,9 @@
 #include "connectors/registry.hpp"
 
+#include "config/connector_json.hpp"
 #include "config/schema.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
+#include "security/secrets/secret_keeper.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -55,6 +57,25 @@ BOOST_AUTO_TEST_CASE(a_payment_that_is_on_us_needs_no_connector) {
   BOOST_CHECK(connector_type("on_us").capability.not_found_final_after == 0ms);
 }
 
+// This only reads settings: no connector is made.
+BOOST_AUTO_TEST_CASE(a_record_with_a_link_local_address_is_refused_in_each_spelling) {
+  const Variables variables{{"KEY", "s"}};
+  SecretKeeper secrets(nullptr, 1h);
+  const auto wrong_field = [&](const std::string& host) {
+    std::vector<Refusal> problems;
+    connector_from(
+        "b1",
+        R"({"type":"rest_bank","settings":{"banks":["*"],"key_id":"k","secret":"env:KEY","url":"https://)" +
+            host + "/api\"}}",
+        connector_schemas(), {variables, secrets}, problems);
+    return problems.empty() ? std::string() : problems.front().field;
+  };
+  for (const char* host : {"169.254.0.1", "169.254.0.1:8443", "2851995649", "0xa9.0xfe.0.1", "[fe80::1]",
+                           "[::ffff:169.254.0.1]", "Metadata."})
+    BOOST_TEST(wrong_field(host) == "/settings/url", host);
+  for (const char* host : {"10.1.2.3", "metadata.bank.example"}) BOOST_TEST(wrong_field(host).empty(), host);
+}
+
 // If this fails, copy the row from its message into the page.
 BOOST_AUTO_TEST_CASE(the_page_for_operators_has_a_row_for_each_setting_of_a_connector) {
   const char* source = std::getenv("SETTLED_SOURCE");
@@ -67,7 +88,8 @@ BOOST_AUTO_TEST_CASE(the_page_for_operators_has_a_row_for_each_setting_of_a_conn
       BOOST_TEST(!setting.meaning.empty(), setting.name << " has no meaning");
       const auto value = setting.show(defaults);
       auto allowed = setting.allowed;
-      if (const auto bar = allowed.find('|'); bar != std::string::npos) allowed.insert(bar, 1, '\\');
+      for (auto bar = allowed.find('|'); bar != std::string::npos; bar = allowed.find('|', bar + 2))
+        allowed.insert(bar, 1, '\\');
       auto row = "| `" + setting.name + "` | " + (value.empty() ? "" : "`" + value + "` ") + "| ";
       row.append(allowed).append(" | ").append(setting.meaning).append(" |");
       BOOST_TEST(page.find(row + '\n') != std::string::npos, "docs/connectors.md needs: " << row);

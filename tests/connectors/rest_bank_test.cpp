@@ -322,4 +322,21 @@ BOOST_AUTO_TEST_CASE(a_killed_bank_comes_back_on_its_port_and_knows_what_it_paid
   BOOST_TEST(second.end(SIGTERM) == 0);
 }
 
+BOOST_AUTO_TEST_CASE(a_bank_needs_no_call_for_health_or_status) {
+  const RawServer server([](int, int, const std::string& head) -> std::string {
+    if (!head.starts_with("GET /payments?reference=R1 "))
+      return "HTTP/1.1 404 Not Found\r\nContent-Length: 20\r\n\r\n{\"code\":\"not_found\"}";
+    return RawServer::ok(
+        R"({"id":"B1","reference":"R1","status":"COMPLETED","amount":"150.25","currency":"GHS"})");
+  });
+  Rail rail(server.url());
+  auto pending = order("R1");
+  pending.bank_reference = "B1";
+  pending.accepted_at = 1;
+  BOOST_TEST(rail.inquire(pending).outcome == Outcome::completed);
+  const auto checked = std::make_shared<std::promise<Outcome>>();
+  rail.bank->check(pending, [checked](const RailAnswer& a) { checked->set_value(a.outcome); });
+  BOOST_TEST(checked->get_future().get() == Outcome::completed);
+  BOOST_TEST(server.requests() == 4);
+}
 BOOST_AUTO_TEST_SUITE_END()

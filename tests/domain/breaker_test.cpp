@@ -29,6 +29,12 @@ std::string live(const std::string& story, const BreakerSettings& settings = {})
       const auto ticket = ask(word == "fail" || word == "paid" ? CallKind::payment : CallKind::question);
       if (!ticket) return "refused " + word;
       word == "paid" || word == "answer" ? breaker.succeeded(*ticket, now) : breaker.failed(*ticket, now);
+    } else if (word == "restart") {
+      const auto before = breaker.state();
+      breaker = Breaker{settings};
+      breaker.resume(before, now);
+    } else if (word == "reset") {
+      breaker.reset();
     } else if (word == "pay") {
       const auto ticket = ask(CallKind::payment);
       if (!ticket) return "refused " + word;
@@ -126,4 +132,14 @@ BOOST_AUTO_TEST_CASE(an_open_breaker_says_since_when_and_when_it_asks_next) {
   BOOST_TEST((breaker.next_question() == start + 10s));
 }
 
+BOOST_AUTO_TEST_CASE(a_restart_keeps_it_open_until_the_bank_answers) {
+  BOOST_TEST(live("restart paid") == "CLOSED");
+  BOOST_TEST(live(opened + "restart no-pay") == "OPEN");
+  BOOST_TEST(live(opened + "restart answer pay no-pay") == "HALF_OPEN");
+}
+
+BOOST_AUTO_TEST_CASE(a_reset_forgets_all_failures) {
+  BOOST_TEST(live(opened + "reset fail fail fail fail") == "CLOSED");
+  BOOST_TEST(live(opened + "reset " + opened) == "OPEN");
+}
 BOOST_AUTO_TEST_SUITE_END()

@@ -332,6 +332,14 @@ BOOST_AUTO_TEST_CASE(ways_are_planned_for_payments_that_nobody_has_sent) {
   BOOST_TEST(choice.ways.at(*choice.chosen).connector == "telecel");
 }
 
+BOOST_AUTO_TEST_CASE(a_second_connector_to_an_operator_stands_by_while_the_first_works) {
+  rails = {{.connector = "second", .operators = {"MTN-GH"}, .priority = 2},
+           {.connector = "first", .operators = {"MTN-GH"}, .success = 900, .priority = 1}};
+  BOOST_TEST(collect(100)->connector == "first");
+  rails.back().working = false;
+  BOOST_TEST(collect(100)->connector == "second");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled

@@ -106,7 +106,8 @@ void SimProcess::start_rail() {
   const auto bank = std::static_pointer_cast<Connector>(settings_.bank);
   const auto connector_actor = caf::actor_cast<RailActor>(
       supervised("connector", [bank, now = world_.steady()](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(connector, bank, now));
+        return caf::actor_cast<caf::actor>(
+            self->spawn(connector, FindConnector([bank] { return ConnectorInUse{bank}; }), now));
       }));
   auto places = settings_.breaker;
   places.payments_max = static_cast<int>(settings_.calls_under_way_max);

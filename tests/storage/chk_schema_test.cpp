@@ -1,7 +1,7 @@
 // The contract `chk` from a checker's side: names and types are as agreed, a right history violates no
 // invariant, and each invariant finds what it is there for.
 #include "ledger/ledger_book.hpp"
-#include "storage/connector_registry.hpp"
+#include "storage/connectors/connector_registry.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
 #include "tests/storage/chk_invariants.hpp"

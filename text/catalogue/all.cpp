@@ -1,6 +1,7 @@
 #include "text/catalogue/all.hpp"
 
 #include "text/catalogue/bulk.hpp"
+#include "text/catalogue/connectors.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
@@ -19,10 +20,11 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 15> all{
-      catalogue,         payment_catalogue,   risk_catalogue,           bulk_catalogue,  hub_catalogue,
-      ctl_catalogue,     title_catalogue,     control_catalogue,        rail_catalogue,  file_catalogue,
-      install_catalogue, statement_catalogue, reconciliation_catalogue, proof_catalogue, secret_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 16> all{
+      catalogue,          payment_catalogue,   risk_catalogue,           bulk_catalogue,  hub_catalogue,
+      ctl_catalogue,      title_catalogue,     control_catalogue,        rail_catalogue,  file_catalogue,
+      install_catalogue,  statement_catalogue, reconciliation_catalogue, proof_catalogue, secret_catalogue,
+      connector_catalogue};
   return all;
 }
 

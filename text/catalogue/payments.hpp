@@ -154,6 +154,7 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"way_cannot_pay", "it only collects money", "ne fait qu'encaisser"},
     {"way_no_account", "we have no account there", "nous n'y avons pas de compte"},
     {"way_suspended", "suspended", "suspendu"},
+    {"way_standby", "it stands by for another connector", "est en réserve d'un autre connecteur"},
     {"way_refused_before", "it has refused this payment", "a refusé ce paiement"},
 
     // The daily report.

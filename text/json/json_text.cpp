@@ -92,4 +92,10 @@ JsonObject& JsonObject::raw(std::string_view name, std::string_view json) {
   out_ += json;
   return *this;
 }
+
+std::string json_string(std::string_view text) {
+  std::string json;
+  append_json_string(json, text);
+  return json;
+}
 }  // namespace settled

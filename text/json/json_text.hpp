@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace settled {
 
@@ -37,6 +38,11 @@ std::string json_array(const Items& items, Write write) {
   std::string json = "[";
   for (const auto& item : items) json += (json.size() > 1 ? "," : "") + write(item);
   return json + ']';
+}
+
+std::string json_string(std::string_view text);
+inline std::string json_strings(const std::vector<std::string>& texts) {
+  return json_array(texts, json_string);
 }
 
 /// Writes one JSON object, member by member.

@@ -100,7 +100,9 @@ Task timeline(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   const auto id = id_in_path<SettlementId>(call);
   if (!query || !id) return {};
-  const ReadPaymentTimeline question{*id, number_cursor_of(call, *query), limit_of(call, *query)};
+  const auto after = number_cursor_of(call, *query);
+  const ReadPaymentTimeline question{*id, after, limit_of(call, *query),
+                                     after == 0 && call.viewer().sees_exchanges()};
   return [question](Desk desk, const TicketPtr& ticket) {
     find_payment(desk, ticket, question.id, [=](const PaymentView&) {
       desk.ask<EventPage>(&FrontActors::reader, question, ticket, answer_timeline);
@@ -276,7 +278,8 @@ Resource payment_resource() {
            .pattern = "/api/v1/payments/{id}/timeline",
            .summary = "Everything that happened to a payment",
            .needs = Scope::transfers_read,
-           .answer = "[Event]",
+           .answer = "Timeline",
+           .parameters = {"limit", "cursor"},
            .refusals = {Errc::not_found},
            .read = timeline},
           {.method = "POST",

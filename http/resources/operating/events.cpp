@@ -4,6 +4,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/gate.hpp"
+#include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "http/server_sent_events.hpp"
@@ -36,16 +37,21 @@ Task stream(Call& call) {
 }  // namespace
 
 void answer_timeline(Ticket& ticket, const EventPage& page) {
-  answer_page(ticket, page.events, page.next > 0 ? event_id(0, page.next) : "",
-              [&](std::string& out, const EventView& event) {
-                append_event(out, ticket.viewer.of_the_house() ? event : for_partner(event));
-              });
+  answer_json(ticket, 200, [&](std::string& body) {
+    append_page(body, page.events, page.next > 0 ? event_id(0, page.next) : "",
+                [&](std::string& out, const EventView& event) {
+                  append_event(out, ticket.viewer.of_the_house() ? event : for_partner(event));
+                });
+    if (!page.exchanges.empty())
+      body.insert(body.size() - 1, ",\"exchanges\":" + json_array(page.exchanges, exchange_json));
+  });
 }
 
 Task ask_timeline(Call& call, const Query& query, Uuid subject) {
   ReadTimeline question{subject, number_cursor_of(call, query), limit_of(call, query)};
   only_own(call.viewer(), question);
   const bool from_start = question.after == 0;
+  question.with_exchanges = from_start && call.viewer().sees_exchanges();
   return ask<EventPage>(&FrontActors::reader, question, [from_start](Ticket& ticket, const EventPage& page) {
     // Everything that exists began with an event.
     if (page.events.empty() && from_start) return ticket.refuse(nothing_here(say("nothing_with_id")));
@@ -55,6 +61,10 @@ Task ask_timeline(Call& call, const Query& query, Uuid subject) {
 
 Resource event_resource() {
   return {.schemas = R"json({
+"Timeline": {"type": "object", "required": ["data", "next_cursor"], "properties": {
+  "data": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}, "next_cursor": {"type": ["string", "null"]},
+  "exchanges": {"type": "array", "items": {"$ref": "#/components/schemas/Exchange"},
+    "description": "On the first page, for the house: the first and the last 50 calls to banks, if there are any."}}},
 "Event": {"type": "object", "required": ["id", "kind", "subject", "at", "payload"], "properties": {
   "id": {"type": "string", "examples": ["0-17"]}, "kind": {"type": "string", "examples": ["settlement.completed"]},
   "subject": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}, "payload": {"type": "object"}}}

@@ -3,6 +3,7 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/rails/connector_record.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
@@ -120,10 +121,10 @@ Task show_record(Call& call) {
 }
 
 template <class Actor, class Question>
-Task ask_change(const Call& call, Actor FrontActors::*actor, Question question) {
+Task ask_change(Micros now, Actor FrontActors::*actor, Question question) {
   const auto kind = question.kind, name = question.name;
   return ask<RecordsFound>(actor, std::move(question),
-                           [kind, name, now = call.now](Ticket& ticket, const RecordsFound& found) {
+                           [kind, name, now](Ticket& ticket, const RecordsFound& found) {
                              if (!found.refusals.empty())
                                return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
                              answer_changed_record(ticket, found.records, kind, name, now);
@@ -165,14 +166,14 @@ Task put_record(Call& call) {
   change->caller = call.acting();
   change->kind = type->name;
   change->name = name;
-  return ask_change(call, &FrontActors::ledger, std::move(*change));
+  return ask_change(call.now, &FrontActors::ledger, std::move(*change));
 }
 
 Task drop_record(Call& call) {
   const RecordType* type = type_to_change(call);
   auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
-  return ask_change(call, &FrontActors::ledger,
+  return ask_change(call.now, &FrontActors::ledger,
                     ChangeRecord{.caller = call.acting(),
                                  .kind = std::string(type->name),
                                  .name = std::move(name),
@@ -226,6 +227,22 @@ Task approve_and_compare(const Call& call, const DecideRecord& decision) {
   };
 }
 
+/// The answer waits for the rail yard, so that the next order finds the connector. The approval holds without
+/// it.
+Task approve_connector(const Call& call, const DecideRecord& decision) {
+  return [=, now = call.now](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, decision, ticket, [=](Ticket& t, const RecordsFound& found) {
+      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+      const auto answer = [=] {
+        answer_changed_record(*ticket, found.records, decision.kind, decision.name, now);
+      };
+      const FrontState& front = desk.self->state;
+      desk.self->request(front.actors.rail_yard, front.limits.answer_max, FollowRecords{})
+          .then([answer](const YardAnswer&) { answer(); }, [answer](const caf::error&) { answer(); });
+    });
+  };
+}
+
 Task decide(Call& call, bool approve) {
   const RecordType* type = type_in_path(call, true);
   DecideRecord decision{
@@ -237,19 +254,21 @@ Task decide(Call& call, bool approve) {
   if (!call.errors.empty()) return {};
   decision.kind = type->name;
   if (approve && type->name == key_type.name) return approve_key(call, std::move(decision));
+  if (approve && type->name == connector_record_type.name) return approve_connector(call, decision);
   if (approve && type->name == notice_type.name) return approve_notice(call, decision);
   if (approve && (type->name == statement_acceptance_type.name || type->name == break_closing_type.name))
     return approve_and_compare(call, decision);
   // The intake judges each order by the rules, so it must learn of their changes.
-  if (is_rule(type->name)) return ask_change(call, &FrontActors::intake, std::move(decision));
-  return ask_change(call, &FrontActors::ledger, std::move(decision));
+  if (is_rule(type->name)) return ask_change(call.now, &FrontActors::intake, std::move(decision));
+  return ask_change(call.now, &FrontActors::ledger, std::move(decision));
 }
 Task approve_record(Call& call) { return decide(call, true); }
 Task reject(Call& call) { return decide(call, false); }
 
 const std::vector<Errc> decision_refusals{
-    Errc::not_found,          Errc::already_resolved,   Errc::same_person,      Errc::digest_mismatch,
-    Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists, Errc::hub_mismatch};
+    Errc::not_found,        Errc::already_resolved,   Errc::same_person,
+    Errc::digest_mismatch,  Errc::illegal_transition, Errc::insufficient_funds,
+    Errc::reference_exists, Errc::hub_mismatch,       Errc::connector_in_use};
 }  // namespace
 
 void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
@@ -258,6 +277,10 @@ void answer_changed_record(Ticket& ticket, const Records& records, std::string_v
   const auto at = std::max(now, records.history(kind, name).back().at);
   answer_json(ticket, records.proposed(kind, name) ? 202 : 200,
               [&](std::string& out) { append_story(out, records, kind, name, at); });
+}
+
+Task change_record(const ChangeRecord& change, Micros now) {
+  return ask_change(now, &FrontActors::ledger, change);
 }
 
 Resource record_resource() {

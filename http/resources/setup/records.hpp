@@ -3,12 +3,16 @@
 #include "domain/records/record.hpp"
 #include "http/routes.hpp"
 #include "http/ticket.hpp"
+#include "messages/records.hpp"
 
 namespace settled {
 
 /// Answers with the record and its history after a change: 202 if the change waits for a second person.
 void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
                            std::string_view name, Micros now);
+
+/// Asks the ledger writer, and answers in this way.
+Task change_record(const ChangeRecord& change, Micros now);
 
 inline Route::OtherAnswer waits_for_second_person() {
   return {202, "The change waits for a second person", "RecordStory"};

@@ -2,73 +2,11 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/resources.hpp"
 
 namespace settled {
 namespace {
-/// Null, or an object with what `append` writes.
-template <class Append>
-void append_object_or_null(std::string& out, std::string_view name, bool there, Append append) {
-  append_json_name(out, name);
-  if (!there) {
-    out += "null";
-    return;
-  }
-  out += '{';
-  append();
-  out += '}';
-}
-
-void append_bank_names(std::string& out, std::string_view name, const std::vector<std::string>& banks) {
-  append_json_name(out, name);
-  out += '[';
-  for (const auto& bank : banks) {
-    if (out.back() != '[') out += ',';
-    append_json_string(out, bank);
-  }
-  out += ']';
-}
-
-void append_connector(std::string& out, const ConnectorView& c, Lang lang) {
-  out += '{';
-  append_json_member(out, "name", c.name);
-  append_json_member(out, "type", c.type);
-  append_bank_names(out, "banks", c.banks);
-  append_json_member(out, "state", to_string(c.state));
-  append_bank_names(out, "unpaid_banks", c.rail.unpaid_banks);
-  append_json_time(out, "since", c.since);
-  append_json_member(out, "text", c.text.in(lang));
-  append_json_member(out, "breaker", to_string(c.rail.breaker));
-  append_json_time(out, "last_answer_at", c.rail.last_answer_at);
-  append_object_or_null(out, "last_error", c.rail.failed_at != 0, [&] {
-    append_json_time(out, "at", c.rail.failed_at);
-    append_json_member(out, "text", c.rail.failure);
-  });
-  append_json_time(out, "next_check_at", c.rail.next_check_at);
-  append_json_number(out, "in_progress", c.rail.in_progress);
-  append_json_number(out, "room", c.room);
-  append_object_or_null(out, "answer_ms", c.rail.answer_times.has_value(), [&] {
-    append_json_number(out, "p50", c.rail.answer_times->p50_ms);
-    append_json_number(out, "p95", c.rail.answer_times->p95_ms);
-  });
-  append_json_number(out, "failed_calls", c.rail.failed_calls);
-  append_json_name(out, "in_doubt");
-  append_sums(out, c.money.in_doubt);
-  append_json_time(out, "oldest_at", c.money.oldest_at);
-  out += '}';
-  append_json_name(out, "waiting");
-  append_sums(out, c.money.waiting);
-  append_json_time(out, "first_fails_at", c.first_fails_at);
-  out += '}';
-  append_object_or_null(out, "hold", c.hold.held(), [&] {
-    append_json_member(out, "by", c.hold.by);
-    append_json_member(out, "reason", c.hold.reason);
-    append_json_time(out, "at", c.hold.at);
-  });
-  append_json_nullable(out, "incident", c.incident ? c.incident.text() : "");
-  out += '}';
-}
-
 /// `Question` names one connector.
 template <class Question>
 Task ask_one(Question question, int status = 200) {
@@ -80,13 +18,17 @@ Task ask_one(Question question, int status = 200) {
       });
 }
 
-Task list_connectors(Call& call) {
-  query_of(call);
+Task ask_all() {
   return ask<ConnectorsFound>(
       &FrontActors::banks, ReadConnectors{}, [](Ticket& ticket, const ConnectorsFound& found) {
         answer_list(ticket, "data", found.connectors,
                     [&](std::string& out, const ConnectorView& c) { append_connector(out, c, ticket.lang); });
       });
+}
+
+Task list_connectors(Call& call) {
+  query_of(call);
+  return ask_all();
 }
 
 Task show_connector(Call& call) {
@@ -95,10 +37,23 @@ Task show_connector(Call& call) {
   return call.errors.empty() ? ask_one(ReadConnectors{std::move(name)}) : Task{};
 }
 
+template <bool all>
+Task reset_circuit(Call& call) {
+  const auto name = all ? "" : name_in_path(call);
+  const ResetCircuit request{call.acting(), name,
+                             body_of(call, parse_cancellation(call.request.body)).value_or("")};
+  return [request, show = all ? ask_all() : ask_one(ReadConnectors{name})](Desk desk,
+                                                                           const TicketPtr& ticket) {
+    desk.ask<YardAnswer>(&FrontActors::rail_yard, request, ticket, [=](Ticket& t, const YardAnswer& done) {
+      done.refusals.empty() ? show(desk, ticket) : t.decline(done.refusals.front());
+    });
+  };
+}
+
 Task check(Call& call) {
   auto name = name_in_path(call);
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
-  return call.errors.empty() ? ask_one(CheckConnector{std::move(name)}, 202) : Task{};
+  return call.errors.empty() ? ask_one(CheckConnector{std::move(name)}, call.route.status) : Task{};
 }
 
 template <bool hold>
@@ -113,7 +68,15 @@ Task change_hold(Call& call) {
 
 Resource connector_resource() {
   return {.schemas = R"json({
-"Connector": {"type": "object", "required": ["name", "type", "banks", "state", "since", "text", "breaker", "in_progress", "room", "failed_calls", "in_doubt", "waiting", "hold", "incident"], "properties": {
+"Connector": {"type": "object", "required": ["name", "type", "banks", "state", "since", "text", "breaker", "in_progress", "room", "failed_calls", "in_doubt", "waiting", "hold", "incident",
+    "id", "breakers", "source", "version", "status", "priority", "trouble", "settings", "secrets"], "properties": {
+  "id": {"type": "string", "description": "Its name."}, "breakers": {"$ref": "#/components/schemas/Breakers"},
+  "source": {"enum": ["file", "record", "sandbox"]}, "version": {"type": "integer", "description": "Of the record that it runs with; 0: it has none."},
+  "status": {"enum": ["active", "draining", "testing"]}, "priority": {"type": "integer"},
+  "trouble": {"type": ["string", "null"], "description": "Why its newest settings or secrets are not in use."},
+  "settings": {"type": "object", "description": "As PUT takes them."},
+  "secrets": {"type": "array", "items": {"type": "object", "required": ["setting", "reference", "rotated_at", "expires_at"], "properties": {
+    "setting": {"type": "string"}, "reference": {"type": "string"}, "rotated_at": {"$ref": "#/components/schemas/Time"}, "expires_at": {"$ref": "#/components/schemas/Time"}}}},
   "name": {"type": "string", "examples": ["DAKAR"]}, "type": {"type": "string"},
   "banks": {"type": "array", "items": {"type": "string", "examples": ["DAKRSNDA", "MTN-GH"]}, "description": "Who is paid over it: BICs of banks, or codes of operators. Empty: all others."},
   "state": {"enum": ["working", "silent", "recovering", "held", "not_paying", "locked_out"],
@@ -134,6 +97,7 @@ Resource connector_resource() {
   "hold": {"type": ["object", "null"], "required": ["by", "reason", "at"], "properties": {
     "by": {"type": "string"}, "reason": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}}},
   "incident": {"type": ["string", "null"], "description": "The open one, inc_…."}}},
+"Breakers": {"type": "object", "required": ["send", "inquiry"], "properties": {"send": {"enum": ["CLOSED", "OPEN", "HALF_OPEN"]}, "inquiry": {"enum": ["CLOSED", "OPEN"]}}},
 "Connectors": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/Connector"}}}}
 })json",
           .routes = {
@@ -160,6 +124,32 @@ Resource connector_resource() {
                .answer = "Connector",
                .refusals = {Errc::not_found},
                .read = check},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors/{name}/health",
+               .summary = "Check the bank's health now",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = Route::no_body,
+               .answer = "Connector",
+               .refusals = {Errc::not_found},
+               .read = check},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors/{name}/reset-circuit",
+               .summary = "Close the breakers of a connector",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = Route::cancellation,
+               .answer = "Connector",
+               .refusals = {Errc::not_found},
+               .read = reset_circuit<false>},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors/reset-circuit",
+               .summary = "Close the breakers of all connectors",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = Route::cancellation,
+               .answer = "Connectors",
+               .read = reset_circuit<true>},
               {.method = "POST",
                .pattern = "/api/v1/connectors/{name}/hold",
                .summary = "Send nothing over this connector, and let none of its orders expire",

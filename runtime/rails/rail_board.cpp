@@ -1,30 +1,58 @@
-#include "runtime/rail_board.hpp"
+#include "runtime/rails/rail_board.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace settled {
 
-void RailBoard::add(WalletRail rail) {
-  const std::lock_guard lock(mutex_);
-  entries_.push_back({.rail = std::move(rail)});
-}
-
-RailBoard::Entry* RailBoard::find(const std::string& connector) {
+RailBoard::Entry& RailBoard::entry_of(const std::string& connector) {
   const auto at = std::find_if(entries_.begin(), entries_.end(),
                                [&](const Entry& entry) { return entry.rail.connector == connector; });
-  return at == entries_.end() ? nullptr : &*at;
+  return at != entries_.end() ? *at : entries_.emplace_back(Entry{.rail = {.connector = connector}});
+}
+
+void RailBoard::offer(WalletRail rail) {
+  const std::lock_guard lock(mutex_);
+  WalletRail& known = entry_of(rail.connector).rail;
+  rail.success = known.success;
+  rail.answer_ms = known.answer_ms;
+  known = std::move(rail);
 }
 
 void RailBoard::breaker(const std::string& connector, BreakerState state) {
   const std::lock_guard lock(mutex_);
-  if (Entry* entry = find(connector)) entry->breaker = state;
+  entry_of(connector).breaker = state;
+}
+
+void RailBoard::reached(const std::string& connector, bool is) {
+  const std::lock_guard lock(mutex_);
+  entry_of(connector).reached = is;
+}
+
+BreakerState RailBoard::breaker_of(const std::string& connector) {
+  const std::lock_guard lock(mutex_);
+  return entry_of(connector).breaker;
+}
+
+bool RailBoard::works(const std::string& connector) {
+  const std::lock_guard lock(mutex_);
+  return works(entry_of(connector));
+}
+
+bool RailBoard::works(Entry& entry) {
+  if (held_(entry.rail.connector)) return false;
+  if (entry.breaker == BreakerState::CLOSED) return entry.reached || entry.rail.priority == 0;
+  const auto time = std::chrono::steady_clock::now();
+  const bool trial =
+      entry.breaker == BreakerState::HALF_OPEN && time - entry.tried >= std::chrono::seconds(1);
+  if (trial) entry.tried = time;
+  return trial;
 }
 
 void RailBoard::sent(const std::string& connector, bool clear_answer, std::chrono::milliseconds took) {
   const std::lock_guard lock(mutex_);
-  Entry* entry = find(connector);
-  if (!entry) return;
+  Entry* entry = &entry_of(connector);
+  if (entry->rail.operators.empty()) return;
   entry->last_send = std::chrono::steady_clock::now();
   entry->sends.emplace_back(clear_answer, static_cast<int>(std::min<std::int64_t>(took.count(), 1'000'000)));
   if (entry->sends.size() > remembered) entry->sends.pop_front();
@@ -44,6 +72,7 @@ std::vector<WalletRail> RailBoard::now() {
   const std::lock_guard lock(mutex_);
   rails.reserve(entries_.size());
   for (Entry& entry : entries_) {
+    if (entry.rail.operators.empty()) continue;
     // A connector with a bad record gets no payments, and so could never improve it.
     if (time - entry.last_send > std::chrono::minutes(10)) {
       entry.sends.clear();
@@ -51,10 +80,7 @@ std::vector<WalletRail> RailBoard::now() {
       entry.rail.answer_ms = 0;
     }
     rails.push_back(entry.rail);
-    const bool trial =
-        entry.breaker == BreakerState::HALF_OPEN && time - entry.tried >= std::chrono::seconds(1);
-    if (trial) entry.tried = time;
-    rails.back().working = (trial || entry.breaker == BreakerState::CLOSED) && !held_(entry.rail.connector);
+    rails.back().working = works(entry);
   }
   return rails;
 }

@@ -1,5 +1,5 @@
-// How the connectors to operators of wallets are doing. Connectors and circuit breakers report from their
-// threads; the ledger writer asks for each payment, and chooses its way by it (domain/wallets/way.hpp).
+// How the connectors are doing. They, their circuit breakers and the bank watch report from their threads.
+// The intake and the ledger writer ask for each payment, and choose its way by it.
 #pragma once
 #include "domain/rails/breaker.hpp"
 #include "domain/wallets/way.hpp"
@@ -18,13 +18,19 @@ class RailBoard {
   /// `held`: whether people hold this connector.
   explicit RailBoard(std::function<bool(const std::string& connector)> held) : held_(std::move(held)) {}
 
-  /// REQUIRES: all are added before the first question.
-  void add(WalletRail rail);
+  /// What a connector offers to wallets from now on. Without operators: nothing.
+  void offer(WalletRail rail);
   /// Only payments can show that an operator works again. So while its breaker is HALF_OPEN, it counts as
   /// working for one question a second.
   void breaker(const std::string& connector, BreakerState state);
   /// A send was answered, or it was not.
   void sent(const std::string& connector, bool clear_answer, std::chrono::milliseconds took);
+  /// Its last health check was answered, and the bank lets us in.
+  void reached(const std::string& connector, bool is);
+
+  BreakerState breaker_of(const std::string& connector);
+  bool works(const std::string& connector);
+  /// Those that reach wallets.
   std::vector<WalletRail> now();
 
  private:
@@ -33,10 +39,13 @@ class RailBoard {
   struct Entry {
     WalletRail rail;
     BreakerState breaker = BreakerState::CLOSED;
+    bool reached = true;
     std::chrono::steady_clock::time_point tried{}, last_send{};
     std::deque<std::pair<bool, int>> sends;  // clear answer, milliseconds
   };
-  Entry* find(const std::string& connector);
+  // REQUIRES: the caller holds the lock.
+  Entry& entry_of(const std::string& connector);
+  bool works(Entry& entry);
 
   std::function<bool(const std::string&)> held_;
   std::mutex mutex_;

@@ -1,0 +1,36 @@
+#include "domain/rails/connector_record.hpp"
+
+#include "domain/records/record_fields.hpp"
+
+namespace settled {
+namespace {
+void check_connector_record(const RecordCheck& check) {
+  RecordFields fields(check.value, "", {"type", "settings"}, check.problems);
+  fields.text("type", true);
+  fields.find("settings", true, JsonValue::Kind::object);
+}
+}  // namespace
+
+const RecordType connector_record_type{.name = "connector",
+                                       .purpose = "how a bank or an operator is reached",
+                                       .check = check_connector_record,
+                                       .two_people = true,
+                                       .at_once = true,
+                                       .changed_at = "/api/v1/connectors/{name}"};
+
+std::vector<ConnectorRecord> connector_records(const Records& records) {
+  std::vector<ConnectorRecord> all;
+  for (const auto name : records.names(connector_record_type.name)) {
+    ConnectorRecord newest;
+    for (const Record& one : records.history(connector_record_type.name, name)) {
+      if (one.state != RecordState::in_force) continue;
+      if (one.removed())
+        newest.removed = true;
+      else
+        newest = {one.name, one.version, one.value};
+    }
+    if (newest.version != 0) all.push_back(std::move(newest));
+  }
+  return all;
+}
+}  // namespace settled

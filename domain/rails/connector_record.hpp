@@ -1,0 +1,19 @@
+// A connector as a record: {"type": "rest_bank", "settings": {…}}. The rail yard checks the settings before
+// they are proposed, because that needs their secrets (runtime/rails/rail_yard.hpp).
+#pragma once
+#include "domain/records/record.hpp"
+
+namespace settled {
+
+extern const RecordType connector_record_type;
+
+struct ConnectorRecord {
+  std::string name;
+  std::int64_t version = 0;
+  std::string value;  // of a removed one: its last
+  bool removed = false;
+};
+
+/// All that were ever approved. The newest version counts, even if the clock was set back.
+std::vector<ConnectorRecord> connector_records(const Records& records);
+}  // namespace settled

@@ -1,0 +1,116 @@
+// Adding, changing and removing a connector. The rail yard checks the change, and the ledger keeps it for a
+// second person.
+#include "domain/rails/connector_record.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/connectors/connector_json.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/setup/records.hpp"
+
+namespace settled {
+namespace {
+using Wish = CheckConnectorChange::Wish;
+
+Task propose_connector(const Call& call, Wish wish, ChangeRecord change) {
+  change.caller = call.acting();
+  change.kind = connector_record_type.name;
+  return [check = CheckConnectorChange{wish, change.name, change.value},
+          propose = change_record(change, call.now)](Desk desk, const TicketPtr& ticket) {
+    desk.ask<YardAnswer>(
+        &FrontActors::rail_yard, check, ticket,
+        [=](Ticket& t, const YardAnswer& checked) {
+          checked.refusals.empty() ? propose(desk, ticket)
+                                   : t.refuse(problem_of(checked.refusals, MoneyState::untouched));
+        },
+        &FrontLimits::job_max);
+  };
+}
+
+template <Wish wish>
+Task set_connector(Call& call) {
+  const auto in_path = wish == Wish::add ? "" : name_in_path(call);
+  const auto read = [&](JsonFields& fields, const JsonTree& tree, auto&) {
+    ChangeRecord change{.name = fields.line("name", wish == Wish::add, 1, 64).value_or(in_path)};
+    if (wish != Wish::add && change.name != in_path)
+      fields.refuse("name",
+                    {Errc::invalid_value, "", say("not_the_name", excerpt(change.name)), verbatim(in_path)});
+    std::string settings;
+    if (const auto given = fields.find("settings", true)) append_json(settings, tree, *given);
+    change.value =
+        JsonObject{}.text("type", fields.text("type", true).value_or("")).raw("settings", settings).done();
+    change.reason = fields.line("reason", false, 1, 500).value_or("");
+    return change;
+  };
+  auto change = body_of(
+      call, parse_object<ChangeRecord>(call.request.body, {"name", "type", "settings", "reason"}, read));
+  return change ? propose_connector(call, wish, std::move(*change)) : Task{};
+}
+
+Task remove_connector(Call& call) {
+  return propose_connector(call, Wish::remove, {.name = name_in_path(call)});
+}
+
+Task list_connector_types(Call& call) {
+  query_of(call);
+  return ask<ConnectorDocument>(&FrontActors::rail_yard, ReadConnectorTypes{}, answer_document);
+}
+}  // namespace
+
+Resource connector_change_resource() {
+  return {.schemas = R"json({
+"ConnectorChange": {"type": "object", "additionalProperties": false, "required": ["type", "settings"], "properties": {
+  "name": {"type": "string", "maxLength": 64, "description": "A new connector needs it."}, "type": {"type": "string"},
+  "settings": {"type": "object", "description": "All of them: one that is left out has its default. GET /api/v1/connector-types lists them."},
+  "reason": {"$ref": "#/components/schemas/ReasonText"}},
+  "examples": [{"name": "dakar", "type": "rest_bank", "settings": {"banks": ["DAKRSNDA"], "url": "https://bank.example/api", "key_id": "settled", "secret": "vault:bank/dakar#hmac"}}]},
+"ConnectorSetting": {"type": "object", "required": ["name", "kind", "required", "common", "default", "choices", "allowed", "meaning"], "properties": {
+  "name": {"type": "string"}, "kind": {"enum": ["text", "number", "on_off", "list", "secret"]}, "required": {"type": "boolean"},
+  "common": {"type": "boolean", "description": "All types have it."}, "default": {}, "choices": {"type": "array", "items": {"type": "string"}},
+  "allowed": {"type": "string"}, "meaning": {"type": "string"}}},
+"ConnectorTypes": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"type": "object", "required": ["type", "settings"], "properties": {
+  "type": {"type": "string"}, "settings": {"type": "array", "items": {"$ref": "#/components/schemas/ConnectorSetting"}}}}}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/connector-types",
+               .summary = "The types of connector, with their settings",
+               .needs = Scope::operations_read,
+               .answer = "ConnectorTypes",
+               .read = list_connector_types},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors",
+               .summary = "Propose a new connector",
+               .needs = Scope::settings_write,
+               .control = Control::two_people,
+               .body = "ConnectorChange",
+               .status = 202,
+               .answer = "RecordStory",
+               .refusals = {Errc::connector_exists},
+               .read = set_connector<Wish::add>,
+               .by_person = true},
+              {.method = "PUT",
+               .pattern = "/api/v1/connectors/{name}",
+               .summary = "Propose other settings for a connector",
+               .needs = Scope::settings_write,
+               .control = Control::two_people,
+               .body = "ConnectorChange",
+               .status = 202,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found, Errc::connector_in_use},
+               .other_answers = {{200, "It has these settings already", "RecordStory"}},
+               .read = set_connector<Wish::replace>,
+               .by_person = true},
+              {.method = "DELETE",
+               .pattern = "/api/v1/connectors/{name}",
+               .summary = "Propose the removal of a connector that has no payment in flight",
+               .needs = Scope::settings_write,
+               .control = Control::two_people,
+               .status = 202,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found, Errc::connector_in_use},
+               .read = remove_connector,
+               .by_person = true},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,144 @@
+// What a connector has said to its bank: the log, its figures, and the certification.
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/connectors/connector_json.hpp"
+#include "http/resources/resources.hpp"
+
+namespace settled {
+namespace {
+Task list_exchanges(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  const ListExchanges question{name_in_path(call), number_cursor_of(call, *query), limit_of(call, *query)};
+  return ask<ExchangePage>(&FrontActors::exchanges, question, [](Ticket& ticket, const ExchangePage& page) {
+    if (refused(ticket, page.refusal)) return;
+    answer_page(ticket, page.exchanges, page.next > 0 ? std::to_string(page.next) : "",
+                [](std::string& out, const BankExchange& one) { out += exchange_json(one); });
+  });
+}
+
+void append_stats(std::string& out, const ConnectorView& c, const ExchangeSums& sums) {
+  out += '{';
+  append_json_member(out, "name", c.name);
+  append_json_member(out, "state", to_string(c.state));
+  append_breakers(out, c.rail);
+  append_json_number(out, "in_progress", c.rail.in_progress);
+  append_json_name(out, "operations");
+  out += json_array(sums.operations, [](const ExchangeSums::Operation& one) {
+    return JsonObject{}
+        .text("operation", one.name)
+        .text("since", rfc3339(one.since))
+        .number("calls", one.calls)
+        .number("failures", one.failures)
+        .number("p50_ms", (one.p50 + 999) / 1'000)
+        .number("p95_ms", (one.p95 + 999) / 1'000)
+        .done();
+  });
+  out += '}';
+}
+
+Task show_stats(Call& call) {
+  query_of(call);
+  return [name = name_in_path(call)](Desk desk, const TicketPtr& ticket) {
+    desk.ask<ConnectorsFound>(&FrontActors::banks, ReadConnectors{name}, ticket,
+                              [=](Ticket& t, const ConnectorsFound& found) {
+                                if (refused(t, found.refusal)) return;
+                                desk.ask<ExchangeSums>(&FrontActors::exchanges, SumExchanges{name}, ticket,
+                                                       [found](Ticket& last, const ExchangeSums& sums) {
+                                                         answer_json(last, 200, [&](std::string& out) {
+                                                           append_stats(out, found.connectors.at(0), sums);
+                                                         });
+                                                       });
+                              });
+  };
+}
+
+Task certify_connector(Call& call) {
+  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
+    const auto given = [&](std::string_view name) { return fields.line(name, false, 1, 40).value_or(""); };
+    return CertifyConnector{
+        call.acting(),  name_in_path(call), given("bank"),    read_bic(fields, "from_bank", false),
+        given("payee"), given("amount"),    given("currency")};
+  };
+  const auto wish =
+      body_of(call, parse_object<CertifyConnector>(
+                        call.request.body, {"bank", "from_bank", "payee", "amount", "currency"}, read));
+  return wish ? ask<ConnectorDocument>(&FrontActors::certifier, *wish, answer_document,
+                                       &FrontLimits::certification_max)
+              : Task{};
+}
+
+Task show_certification(Call& call) {
+  query_of(call);
+  return ask<ConnectorDocument>(&FrontActors::exchanges, ReadCertification{name_in_path(call)},
+                                answer_document);
+}
+}  // namespace
+
+Resource exchange_resource() {
+  return {.schemas = R"json({
+"Exchange": {"type": "object", "required": ["id", "at", "connector", "operation", "settlement", "trace_id", "duration_ms", "outcome", "code", "http_status", "request_line", "request", "response"], "properties": {
+  "id": {"type": "integer"}, "at": {"$ref": "#/components/schemas/Time"}, "connector": {"type": "string"},
+  "operation": {"type": "string", "examples": ["send", "inquiry", "quote", "health", "statement"]},
+  "settlement": {"type": ["string", "null"]}, "trace_id": {"type": ["string", "null"]}, "duration_ms": {"type": "integer"},
+  "outcome": {"enum": ["accepted", "completed", "rejected", "not_sent", "not_found", "unknown"]}, "code": {"type": ["string", "null"]},
+  "http_status": {"type": "integer", "description": "0: there was no answer."}, "request_line": {"type": "string"},
+  "request": {"type": "string", "description": "Redacted, and cut after 2 KiB."}, "response": {"type": "string"}}},
+"ConnectorStats": {"type": "object", "required": ["name", "state", "breakers", "in_progress", "operations"], "properties": {
+  "name": {"type": "string"}, "state": {"type": "string"}, "breakers": {"$ref": "#/components/schemas/Breakers"}, "in_progress": {"type": "integer"},
+  "operations": {"type": "array", "description": "Of the last day, and of at most the last 10,000 calls.", "items": {"type": "object",
+    "required": ["operation", "since", "calls", "failures", "p50_ms", "p95_ms"], "properties": {"operation": {"type": "string"}, "since": {"$ref": "#/components/schemas/Time"},
+    "calls": {"type": "integer"}, "failures": {"type": "integer", "description": "Calls without a clear answer."}, "p50_ms": {"type": "integer"}, "p95_ms": {"type": "integer"}}}}}},
+"TestPayment": {"type": "object", "additionalProperties": false, "properties": {
+  "bank": {"type": "string", "description": "The payee's bank or operator. Left out: the connector's first."}, "from_bank": {"$ref": "#/components/schemas/Bic"},
+  "payee": {"type": "string", "description": "A test number of the operator. Only the sandbox needs none."},
+  "amount": {"type": "string", "description": "Left out: 100."}, "currency": {"type": "string"}}},
+"Certification": {"type": "object", "required": ["passed", "truth", "cases", "capabilities", "connector", "type", "version", "address", "amount", "currency", "by", "at"], "properties": {
+  "passed": {"type": "boolean"}, "truth": {"enum": ["sandbox", "answers"], "description": "Who has counted the executions: the sandbox, or we from the bank's answers."},
+  "cases": {"type": "array", "items": {"type": "object", "required": ["name", "result", "sent"], "properties": {
+    "name": {"enum": ["payment", "refusal", "duplicate", "lost_answer", "not_found", "late_effect"]}, "result": {"enum": ["passed", "failed", "skipped"]},
+    "sent": {"type": "array", "items": {"type": "object", "required": ["call", "outcome", "code", "times"], "properties": {
+      "call": {"type": "string"}, "outcome": {"type": "string"}, "code": {"type": "string"}, "times": {"type": "integer"}}}},
+    "reference": {"type": "string"}, "believed": {"enum": ["paid", "not_paid", "in_doubt"]},
+    "executions": {"type": "integer", "description": "What is true: how often it was paid. Left out: not known."},
+    "finding": {"enum": ["paid_twice", "not_found_too_early", "no_not_found", "wrong_belief", "no_verdict", "not_paid"]}}}},
+  "capabilities": {"type": "array", "items": {"type": "object", "required": ["name", "declared", "holds"], "properties": {
+    "name": {"type": "string"}, "declared": {"type": "string"}, "holds": {"type": ["boolean", "null"], "description": "Null: no case has tried it."}}}},
+  "connector": {"type": "string"}, "type": {"type": "string"}, "version": {"type": "integer"}, "address": {"type": "string"},
+  "amount": {"type": "string"}, "currency": {"type": "string"}, "by": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/connectors/{name}/logs",
+               .summary = "The calls of a connector, newest first",
+               .needs = Scope::operations_read,
+               .answer = "[Exchange]",
+               .refusals = {Errc::not_found},
+               .read = list_exchanges},
+              {.method = "GET",
+               .pattern = "/api/v1/connectors/{name}/stats",
+               .summary = "Calls, failures and answer times of each operation",
+               .needs = Scope::operations_read,
+               .answer = "ConnectorStats",
+               .refusals = {Errc::not_found},
+               .read = show_stats},
+              {.method = "POST",
+               .pattern = "/api/v1/connectors/{name}/certification",
+               .summary = "Try a connector with test payments and faults",
+               .needs = Scope::operations_write,
+               .control = Control::free,
+               .body = "TestPayment",
+               .answer = "Certification",
+               .refusals = with_amount({Errc::not_found, Errc::connector_in_use, Errc::illegal_transition}),
+               .read = certify_connector},
+              {.method = "GET",
+               .pattern = "/api/v1/connectors/{name}/certification",
+               .summary = "The report of its last certification",
+               .needs = Scope::operations_read,
+               .answer = "Certification",
+               .refusals = {Errc::not_found},
+               .read = show_certification},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,117 @@
+#include "runtime/rails/certifier.hpp"
+
+#include "connectors/certification/certification.hpp"
+#include "domain/bank.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/written/written_amount.hpp"
+#include "domain/written/written_phone.hpp"
+#include "storage/connectors/connector_registry.hpp"
+#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/general.hpp"
+
+#include <caf/send.hpp>
+
+namespace settled {
+namespace {
+std::optional<Refusal> why_not_certified(const CertifierSettings& settings, const std::string& name,
+                                         const RailPtr& rail) {
+  if (!rail || rail->removed) return Refusal{Errc::not_found, "path:name", say("no_such_connector", name)};
+  if (!rail->connector)
+    return Refusal{Errc::illegal_transition, "path:name", say_connector("nothing_to_certify", name)};
+  if (rail->config.status != ConnectorStatus::testing && rail->setup.source != ConnectorSource::sandbox)
+    return Refusal{Errc::connector_in_use, "path:name", say_connector("not_for_testing", name),
+                   say_connector("a_test_connector")};
+  if (settings.real_money && was_live(settings.database, rail->address))
+    return Refusal{Errc::connector_in_use, "path:name", say_connector("address_was_live", name),
+                   say_connector("a_test_connector")};
+  if (!rail->setup.trouble.empty())
+    return Refusal{Errc::illegal_transition, "path:name", rail->setup.trouble};
+  return std::nullopt;
+}
+
+/// Only for the sandbox: anywhere else, a person may have this number.
+PhoneNumber invented_number(const Operator& one) {
+  auto digits = '+' + one.country + (one.prefixes.empty() ? "27" : one.prefixes.front());
+  for (const char digit : std::string_view("1234567812"))
+    if (const auto phone = phone_from(digits += digit)) return *phone;
+  return {};
+}
+
+Refusal about(const char* field, Refusal refusal) {
+  refusal.field = field;
+  return refusal;
+}
+
+Result<SettlementOrder> test_order(const CertifyConnector& wish, const RailRule& rule,
+                                   const std::vector<Operator>& operators, bool at_sandbox) {
+  SettlementOrder order{.obligation_id = "certification",
+                        .settlement_date = rfc3339(wall_time()).substr(0, 10)};
+  const std::string bank = !wish.bank.empty()          ? wish.bank
+                           : rule.banks.front() != "*" ? rule.banks.front()
+                                                       : "TESTSND0";
+  if (const auto known = bank_or_operator_from(bank); !known) return about("/bank", known.refusal());
+  const auto its =
+      std::find_if(operators.begin(), operators.end(), [&](const Operator& one) { return one.code == bank; });
+  const auto currency = currency_from(!wish.currency.empty()   ? wish.currency
+                                      : its != operators.end() ? its->currency.code()
+                                                               : "XOF");
+  if (!currency) return about("/currency", currency.refusal());
+  const auto amount = positive_amount(wish.amount.empty() ? "100" : wish.amount, *currency);
+  if (!amount) return about("/amount", amount.refusal());
+  order.amount = *amount;
+  if (!rule.wallets) {
+    order.payer.bank = wish.from_bank.empty() ? "TESTCIA0" : wish.from_bank;
+    order.payee.bank = bank;
+    if (!rule.methods.empty()) order.method = rule.methods.front();
+    return order;
+  }
+  order.flow = rule.pays ? Flow::disbursement : Flow::collection;
+  Party& wallet = outer_party(order);
+  wallet = {bank, wish.payee.empty() && at_sandbox && its != operators.end() ? invented_number(*its)
+                                                                             : any_phone_from(wish.payee)};
+  if (!wallet.phone)
+    return Refusal{Errc::invalid_value, "/payee", say_connector("no_test_payee", bank),
+                   verbatim("+233241234567")};
+  return order;
+}
+
+ConnectorDocument run_certification(const CertifierSettings& settings, const CertifyConnector& wish) {
+  const auto rail = settings.rails->find(wish.name);
+  if (auto refusal = why_not_certified(settings, wish.name, rail)) return {.refusal = std::move(*refusal)};
+  const TestSystem far_end(rail->http, rail->address);
+  const auto order = test_order(wish, rail->rule, settings.operators(), far_end.is_sandbox());
+  if (!order) return {.refusal = order.refusal()};
+
+  auto [passed, json] = certify({*rail->connector, far_end, *order, settings.ids, settings.keep_going});
+  json.text("connector", wish.name)
+      .text("type", rail->config.type)
+      .number("version", rail->setup.version)
+      .text("address", rail->address);
+  json.text("amount", format_amount(order->amount.minor, order->amount.currency))
+      .text("currency", order->amount.currency.code());
+  const auto report = json.text("by", wish.caller.client).text("at", rfc3339(wall_time())).done();
+  if (settings.keep_going()) keep_certification(settings.database, wish.name, report);
+  caf::anon_send(
+      settings.ledger,
+      NoteEvent{
+          .kind = "connector.certification_ran",
+          .payload = JsonObject{}.text("name", wish.name).raw("passed", passed ? "true" : "false").done(),
+          .caller = wish.caller});
+  return {report};
+}
+
+CertifierActor::behavior_type certifier(CertifierActor::pointer, const CertifierSettings& settings) {
+  return {[settings](const CertifyConnector& wish) -> caf::result<ConnectorDocument> {
+    try {
+      return run_certification(settings, wish);
+    } catch (const std::runtime_error& e) {
+      return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
+    }
+  }};
+}
+}  // namespace
+
+CertifierActor spawn_certifier(caf::actor_system& system, const CertifierSettings& settings) {
+  return system.spawn<caf::detached>(certifier, settings);
+}
+}  // namespace settled

@@ -1,0 +1,83 @@
+// RAIL YARD: keeps the rails as the configuration, the records and the secrets say.
+//
+// Spawned by   runtime/, one per process, on a thread of its own: it waits for Vault, the HSM and the
+// database. Starts       a connector actor and a circuit breaker for each new name. Replaces     only what is
+// behind these actors. Calls in progress end with the old settings, and each payment
+//              takes the new ones with its next step. What fails its checks does not replace a rail that
+//              works.
+// Drains       a removed rail: it takes no new order, and stops when the ledger has none left for it.
+// Records      the rails, their secrets' ages and their breakers in the registry.
+// On failure   the rails go on, and the next actor goes on with the same RailYard.
+#pragma once
+#include "messages/connectors.hpp"
+#include "runtime/rails/rail_board.hpp"
+#include "runtime/rails/rail_maker.hpp"
+#include "storage/connectors/connector_registry.hpp"
+
+#include <map>
+
+namespace settled {
+
+struct RailYardSettings {
+  RailMaker maker;
+  RailDirectory& directory;
+  RailBoard& board;
+  DatabaseUrl database;
+  LedgerActor ledger;
+  Clock clock, steady;
+  std::function<std::vector<ConnectorRecord>()> records;
+  /// What a rail's breaker and its settlements need of the process.
+  std::function<void(CircuitBreakerSettings&)> complete_breaker;
+  std::function<SettlementContext(const std::string& connector)> context_for;
+  std::function<caf::actor(ActorKind, const std::string& name,
+                           std::function<caf::actor(caf::event_based_actor*)>)>
+      supervise;
+  std::function<void(const std::string& name)> on_actor_stopped;
+  std::function<void(const Rail&)> on_rail_started;
+};
+
+/// Thread-safe. Its functions block.
+class RailYard {
+ public:
+  /// It and `start` throw if the database is away.
+  RailYard(caf::actor_system& system, RailYardSettings settings);
+  void start();
+
+  /// With `at_once`, what has failed is tried without its pause.
+  void look(bool at_once);
+  std::vector<Refusal> check(const CheckConnectorChange& change);
+  caf::expected<YardAnswer> reset(const ResetCircuit& request);
+  /// Stops all rails. Later calls do nothing.
+  void close();
+
+ private:
+  struct Replaced {
+    Micros calls_end_at = 0;
+    RailPtr rail;
+  };
+
+  // REQUIRES: the caller holds the lock.
+  void follow_all(bool at_start);
+  void follow(const std::string& name, std::int64_t version, const std::function<MadeRail()>& make);
+  void show_trouble(const Rail& rail, Text trouble);
+  void install(Rail rail);
+  void start_actors(Rail& rail, std::size_t place);
+  void drain(const Rail& rail);
+  void stop_actors(const Rail& rail);
+  bool may_have_payments(const std::string& name);
+  void write_registry();
+  const ConnectorConfig* in_file(const std::string& name) const;
+
+  caf::actor_system& system_;
+  RailYardSettings settings_;
+  std::mutex mutex_;
+  bool closed_ = false;
+  std::map<std::string, RegisteredConnector> known_;  // each name that has ever run, as it ran last
+  std::optional<std::vector<RegisteredConnector>> written_;
+  std::map<std::string, Micros> tries_at_, stops_at_;  // steady
+  std::vector<Replaced> replaced_;
+};
+
+/// rail_yard_actor.cpp
+RailYardActor spawn_rail_yard(caf::actor_system& system, const std::shared_ptr<RailYard>& yard);
+}  // namespace settled

@@ -1,0 +1,112 @@
+// What people ask of the rail yard.
+#include "config/connector_json.hpp"
+#include "connectors/registry.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "runtime/rails/rail_yard.hpp"
+#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
+
+#include <caf/scoped_actor.hpp>
+#include <caf/send.hpp>
+
+namespace settled {
+struct LookAtRails {};
+
+namespace {
+using RailYardWithTimer = RailYardActor::extend<caf::reacts_to<LookAtRails>>;
+
+/// Each has two actors, and its labels in the metrics.
+constexpr std::size_t connectors_max = 500;
+
+bool is_connector_name(const std::string& name) {
+  const auto allowed = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
+  return std::all_of(name.begin(), name.end(), allowed) && name != house_connector && name != "netting" &&
+         name != "hub" && name != "reset-circuit";
+}
+
+Refusal unknown_connector(const std::string& name) {
+  return {Errc::not_found, "path:name", say("no_such_connector", name)};
+}
+
+RailYardWithTimer::behavior_type rail_yard(RailYardWithTimer::pointer self,
+                                           const std::shared_ptr<RailYard>& yard) {
+  self->send(self, LookAtRails{});
+  return {
+      [=](const LookAtRails&) {
+        yard->look(false);
+        self->delayed_send(self, std::chrono::milliseconds(250), LookAtRails{});
+      },
+      [=](const FollowRecords&) {
+        yard->look(true);
+        return YardAnswer{};
+      },
+      [=](const CheckConnectorChange& change) { return YardAnswer{yard->check(change)}; },
+      [=](const ResetCircuit& request) -> caf::result<YardAnswer> { return yard->reset(request); },
+      [](const ReadConnectorTypes&) { return ConnectorDocument{connector_types_json(connector_schemas())}; },
+  };
+}
+}  // namespace
+
+std::vector<Refusal> RailYard::check(const CheckConnectorChange& change) {
+  using Wish = CheckConnectorChange::Wish;
+  const std::lock_guard lock(mutex_);
+  const std::string& name = change.name;
+  const auto rail = settings_.directory.find(name);
+  const bool exists = rail && !rail->removed;
+  if (change.wish == Wish::add) {
+    if (exists)
+      return {{Errc::connector_exists, "/name", say_connector("connector_is_there", name),
+               say_connector("change_or_rename")}};
+    if (!is_connector_name(name))
+      return {{Errc::invalid_value, "/name", say_connector("connector_name_wrong", excerpt(name)),
+               say_connector("connector_name_form")}};
+    if (settings_.directory.running().size() >= connectors_max)
+      return {{Errc::invalid_value, "/name", say_connector("too_many_connectors", connectors_max)}};
+  } else if (!exists) {
+    return {unknown_connector(name)};
+  } else if (rail->setup.source == ConnectorSource::sandbox) {
+    return {{Errc::connector_in_use, "path:name", say_connector("connector_of_sandbox", name),
+             say_connector("a_new_connector")}};
+  }
+  if (change.wish == Wish::remove) {
+    if (!in_file(name)) return {};
+    return {{Errc::connector_in_use, "path:name", say_connector("connector_in_file", name),
+             say_connector("remove_from_file")}};
+  }
+  auto made = settings_.maker.of_record({name, 0, change.value});
+  const std::string& type = made.rail.config.type;
+  if (const auto known = known_.find(name);
+      known != known_.end() && !type.empty() && known->second.type != type)
+    return {{Errc::invalid_value, "/type", say_connector("connector_keeps_type", name, known->second.type),
+             say_connector("a_new_connector")}};
+  return std::move(made.problems);
+}
+
+caf::expected<YardAnswer> RailYard::reset(const ResetCircuit& request) {
+  if (!request.name.empty() && !settings_.directory.find(request.name))
+    return YardAnswer{{unknown_connector(request.name)}};
+  const caf::scoped_actor self{system_};
+  for (const RailPtr& rail : settings_.directory.running()) {
+    if (!rail->breaker || (!request.name.empty() && request.name != rail->name())) continue;
+    const NoteEvent event{.kind = "connector.circuit_reset",
+                          .payload = JsonObject{}
+                                         .text("name", rail->name())
+                                         .text("before", to_string(settings_.board.breaker_of(rail->name())))
+                                         .text("reason", request.reason)
+                                         .done(),
+                          .caller = request.caller};
+    caf::error failure;
+    self->request(settings_.ledger, std::chrono::seconds(5), event)
+        .receive([](const EventNoted&) {}, [&](caf::error& why) { failure = std::move(why); });
+    if (failure) return failure;
+    caf::anon_send(rail->breaker, ResetBreaker{});
+  }
+  return YardAnswer{};
+}
+
+RailYardActor spawn_rail_yard(caf::actor_system& system, const std::shared_ptr<RailYard>& yard) {
+  return system.spawn<caf::detached>(rail_yard, yard);
+}
+}  // namespace settled
