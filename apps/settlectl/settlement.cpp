@@ -1,6 +1,7 @@
 // settlectl settlement list | show, timeline, status.
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/commands.hpp"
+#include "apps/settlectl/connectors/connector_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -135,7 +136,11 @@ int timeline(const Context& context, const std::string& id) {
     return exit_ok;
   }
   print_settlement_head(s);
+  const auto exchanges = fetch(client, path_of(id) + "/timeline?limit=1").value("exchanges", json::array());
+  auto exchange = exchanges.begin();
   for (const auto& e : events) {
+    for (; exchange != exchanges.end() && text(*exchange, "at") < text(e, "at"); ++exchange)
+      print_exchange(*exchange);
     std::string facts;
     if (const auto payload = e.find("payload"); payload != e.end() && payload->is_object())
       for (const auto& [name, value] : payload->items())
@@ -143,6 +148,7 @@ int timeline(const Context& context, const std::string& id) {
     std::printf("%s  %-8s %-24s%s\n", text(e, "at").c_str(), text(e, "id").c_str(), text(e, "kind").c_str(),
                 facts.c_str());
   }
+  std::for_each(exchange, exchanges.end(), print_exchange);
   return exit_ok;
 }
 }  // namespace settled::ctl

@@ -1,0 +1,165 @@
+# shellcheck shell=bash
+# Connectors that people add, change and remove while settled runs.
+
+start_with_bank() {
+  export SETTLED_SETTLEMENT_SEND_BEGINS_MAX_MS=4000 SETTLED_VAULT_REFRESH_S=1
+  start_development
+  run_bank dakar
+  open_accounts
+}
+
+test_a_connector_pays_after_its_approval_and_logs_its_calls() {
+  start_with_bank
+  settlectl secret put bank/dakar#hmac <hmac >said
+  ends_with 0 settlectl connector add dakar "url=$(url_of dakar)" key_id=settled secret=vault:bank/dakar#hmac banks=DAKRSNDA
+  pay BEFORE
+  paid_once_each 0 dakar
+  ends_with 0 approve connector dakar
+
+  fault dakar '{"kind":"pending","ms":100,"count":1}'
+  local id
+  id=$(order AFTER DAKRSNDA ',"purpose":"card 4111111111111111","metadata":{"creditor":"Awa Diop","creditor_account":"5555555555554444"}')
+  eventually shows "settlements/$id" 'it["status"] == "COMPLETED" and it["purpose"] == "card 411111******1111"'
+  paid_once_each 1 dakar
+  eventually shows "settlements/$id/timeline" '[e["outcome"] for e in it["exchanges"]] == ["accepted", "completed"]'
+  ends_with 0 settlectl timeline "$id"
+  said '"beneficiary":{"name":"A*** D***","account":"5555555555554444"}' "GET $(url_of dakar)/payments/bp_"
+  ends_with 0 settlectl connector health dakar
+  shows connectors/dakar/stats '{o["operation"]: o["calls"] for o in it["operations"]} == {"send": 1, "inquiry": 2, "health": 1}'
+  shows 'connectors/dakar/logs?limit=3' 'len(it["data"]) == 3'
+  shows "connectors/dakar/logs?cursor=$(member 'it["next_cursor"]' <report.json)" '[len(e["trace_id"]) for e in it["data"]] == [32]'
+  counts 1 "bank_connector_secrets where reference = 'vault:bank/dakar#hmac' and rotated_at > now() - interval '1 hour'"
+  eventually metric 'settled_secret_age_seconds{connector="dakar",setting="secret"}'
+
+  sql "update bank_connector_logs set created_at = now() - interval '91 days' where operation = 'send'" "$(database)"
+  kill_and_start
+  eventually counts 3 "bank_connector_logs where connector = 'dakar'"
+  pay RESTARTED
+  paid_once_each 2 dakar
+}
+
+test_wrong_settings_are_named_and_change_nothing() {
+  start_with_bank
+  add_bank dakar dakar
+  refused() { ends_with 65 settlectl connector "${@:2}" && said "$1"; }
+  refused 'no type of connector "telex"' add other --type telex banks=DAKRSNDA
+  refused settings/key_id set dakar key_id=
+  refused 'priority' set dakar priorty=1
+  refused 'a secret in plain text' set dakar secret=open-sesame
+  [[ $(cat said settled.log) != *open-sesame* ]]
+  refused 'no secret nowhere' set dakar secret=vault:nowhere
+  refused 'outside 100–300000' set dakar send_timeout_ms=5
+  refused 'a connector dakar already' add dakar banks=DAKRSNDA
+  refused 'belongs to the sandbox' remove sandbox
+  make_certificate ours
+  make_certificate other
+  refused 'does not fit the certificate CN=ours' set dakar client_certificate=file:ours.pem client_key=file:other.key
+  openssl x509 -in ours.pem -key ours.key -days -1 -out ended.pem
+  refused 'CN=ours has ended' set dakar client_certificate=file:ended.pem client_key=file:ours.key
+  [[ $(api PUT connectors/dakar '{"type":"on_us","settings":{"banks":["*"]}}') == *'has the type rest_bank'* ]]
+  shows proposals 'it["records"] == []'
+  pay STILL
+  paid_once_each 1 dakar
+}
+
+test_a_connector_is_removed_only_without_payments_in_flight() {
+  start_with_bank
+  add_bank dakar dakar
+  ends_with 0 settlectl connector remove dakar
+  api POST connectors/dakar/hold '{"reason":"to keep two payments in flight"}' >said
+  order ONE >said && order TWO >said
+  ends_with 65 approve connector dakar
+  api DELETE connectors/dakar >report.json
+  holds 'it["status"] == 409 and "payments in flight: 2" in it["detail"]'
+  agreed set dakar status=draining
+  pay ELSEWHERE
+  api POST connectors/dakar/release '{"reason":"to let them end"}' >said
+  eventually counts 3 "settlement_transactions where status = 'COMPLETED'"
+  agreed remove dakar
+  eventually shows actors '"breaker:dakar" not in [a["name"] for a in it["actors"]]'
+  add_bank dakar dakar
+  pay AGAIN
+  paid_once_each 3 dakar
+}
+
+test_new_orders_take_the_next_connector_and_one_in_doubt_stays() {
+  start_with_bank
+  run_bank spare
+  add_bank second spare priority=2
+  add_bank first dakar priority=1 failure_threshold=1
+  fault dakar '{"kind":"drop_answer","rate":1,"op":"ANY"}'
+  local id
+  id=$(order DOUBT)
+  eventually counts 1 "bank_connectors_registry where name = 'first' and circuit_breaker_state = 'OPEN'"
+  agreed set first failure_threshold=1000 # so that only its past can make it OPEN
+  kill_and_start
+  shows connectors/first 'it["breakers"] == {"send": "OPEN", "inquiry": "OPEN"}'
+  pay MEANWHILE
+  heal dakar
+  ends_with 0 settlectl connector reset --all --reason 'it is back'
+  shows connectors/first 'it["breaker"] == "CLOSED"'
+  ends_with 0 settlectl watch --kind connector.circuit_reset --after 0-0 --count 1 --json
+  said 'it is back'
+  eventually shows "settlements/$id" 'it["status"] == "COMPLETED" and it["connector"] == "first"'
+  pay BACK
+  paid_once_each 2 dakar
+  paid_once_each 1 spare
+}
+
+test_an_idle_bank_that_fails_its_check_gets_no_order() {
+  start_with_bank
+  run_bank spare
+  add_bank first dakar priority=1 health_every_s=1
+  add_bank second spare priority=2
+  kill "$(member 'it["pid"]' <dakar/sandbox.json)"
+  eventually shows connectors/first 'it["state"] == "silent"'
+  pay FIRST
+  paid_once_each 1 spare
+}
+
+test_not_found_at_a_new_address_proves_nothing() {
+  start_with_bank
+  run_bank elsewhere
+  add_bank dakar dakar not_found_final_after_ms=0 send_timeout_ms=1000
+  fault dakar '{"kind":"drop_answer","rate":1,"op":"ANY"}'
+  local id
+  id=$(order DOUBT)
+  eventually has_paid dakar 1
+  agreed set dakar "url=$(url_of elsewhere)"
+  asked() { (($(grep -c '"INQUIRY".*not_found' elsewhere/bank.jsonl) >= $1)); }
+  eventually asked 2
+  kill_and_start
+  eventually asked 10 # for longer than a send of the killed process could last
+  paid_once_each 0 elsewhere
+  heal dakar
+  agreed set dakar "url=$(url_of dakar)"
+  eventually shows "settlements/$id" 'it["status"] == "COMPLETED" and it["attempts"] == 1'
+}
+
+test_a_record_takes_over_a_connector_of_the_file_and_waits_for_its_secret() {
+  run_bank dakar
+  printf '[[connector]]\nname = "dakar"\nurl = "%s"\nkey_id = "settled"\nsecret = "file:hmac"\n' "$(url_of dakar)" >settled.toml
+  start_development
+  open_accounts
+  cp hmac copy
+  agreed set dakar secret=file:copy
+  shows connectors/dakar 'it["source"] == "record" and it["settings"]["sends_beneficiary"] == False'
+  rm copy
+  kill_and_start
+  order WAITS >said
+  eventually shows connectors/dakar 'it["state"] == "locked_out" and "the file copy is missing" in it["trouble"]'
+  cp hmac copy
+  eventually paid_once_each 1 dakar
+}
+
+test_a_profile_says_what_a_bank_takes() {
+  start_with_bank
+  ends_with 0 settlectl connector profile DAKRSNDA supported_rails=SWIFT currencies=XOF
+  pay BEFORE
+  ends_with 0 approve bank DAKRSNDA
+  api PUT banks/DAKRSNDAXXX '{"name":"Banque de Dakar","status":"active"}' >said
+  counts 1 "bank_profiles where name = 'Banque de Dakar' and supported_rails = '{SWIFT}'"
+  shows bank-profiles/DAKRSNDA 'it["connectors"] == ["sandbox"]'
+  ends_with 1 order BY-ACH
+  order BY-SWIFT DAKRSNDA ',"method":"SWIFT"' >said
+}
