@@ -1,0 +1,170 @@
+# shellcheck shell=bash
+# Secrets, certificates and logins of the database from a real Vault.
+# needs: build/tools/vault/bin/vault
+
+vault() { curl -sf -H 'X-Vault-Token: root' "$VAULT_ADDR/v1/$1" ${2:+-d "$2"}; } # path, body
+put() {                                                                          # path, then KEY=FILE
+  vault "secret/data/$1" "$(python3 -c 'import json, sys
+print(json.dumps({"data": {key: open(file).read() for key, file in (one.split("=") for one in sys.argv[1:])}}))' "${@:2}")" >/dev/null
+}
+seal() { vault sys/seal '{}'; }
+unseal() { vault sys/unseal "{\"key\":\"$(sed -n 's/^Unseal Key: //p' vault.out)\"}" >/dev/null; }
+
+start_vault() { # the seconds that a token lasts, and at most with its renewals
+  VAULT_ADDR=http://127.0.0.1:$(free_port)
+  export VAULT_ADDR
+  # Without these, its drivers for clouds would look for one.
+  SNOWFLAKE_DISABLE_PLATFORM_DETECTION=true AWS_EC2_METADATA_DISABLED=true "$SETTLED_SOURCE/build/tools/vault/bin/vault" server -dev \
+    -dev-no-store-token -dev-root-token-id=root "-dev-listen-address=${VAULT_ADDR#http://}" >vault.out 2>&1 &
+  children+=("$!")
+  eventually vault secret/config
+  vault sys/policies/acl/settled "$(blocks_of secrets.md '```hcl' | python3 -c 'import json, sys; print(json.dumps({"policy": sys.stdin.read()}))')"
+  vault sys/auth/approle '{"type":"approle"}'
+  vault auth/approle/role/settled "{\"role_id\":\"house\",\"token_policies\":\"settled\",\"token_ttl\":$1,\"token_max_ttl\":$2}" >/dev/null
+  vault auth/approle/role/settled/secret-id '{}' | member 'it["data"]["secret_id"]' >secret_id
+  printf '%s\n' '[vault]' 'auth = "approle"' 'role_id = "house"' 'secret_id = "file:secret_id"' 'refresh_s = 1' >settled.toml
+  echo first-key-of-the-bank >hmac
+  put bank/dakar hmac=hmac
+}
+
+logins_last() { # seconds, and at most with their renewals
+  vault database/roles/settled "$(blocks_of secrets.md '```sql' | python3 -c 'import json, sys
+print(json.dumps({"db_name": "pg", "default_ttl": sys.argv[1], "max_ttl": sys.argv[2], "creation_statements": [sys.stdin.read()]}))' "$@")"
+}
+logins_from_vault() {
+  start_postgres
+  books=$(new_database books)
+  vault sys/mounts/database '{"type":"database"}'
+  vault database/config/pg "{\"plugin_name\":\"postgresql-database-plugin\",\"allowed_roles\":\"settled\",\"connection_url\":\"${admin_url:?}\"}" >/dev/null
+  logins_last "$@"
+  printf '%s\n' 'database_credentials = "database/creds/settled"' '[database]' "url = 'postgresql://${books#*@}'" >>settled.toml
+}
+logged() { (($(grep -c "$1" settled.log) >= $2)); }
+
+test_keys_and_the_login_rotate_under_load_and_vault_is_sealed_for_a_minute() {
+  start_vault 600 600
+  logins_from_vault 12 12
+  make_certificate ca
+  make_certificate old 5 -CA ca.pem -CAkey ca.key
+  make_certificate new 90 -CA ca.pem -CAkey ca.key
+  put bank/tls certificate=old.pem key=old.key
+  cp hmac accepted
+  run_bank dakar --tls --client-ca ca.pem --bank-keys accepted
+  start_development
+  add_bank dakar dakar secret=vault:bank/dakar#hmac ca_file=dakar/certificate.pem
+  ends_with 1 settlectl connector health dakar # the bank demands a certificate
+  agreed set dakar client_certificate=vault:bank/tls#certificate client_key=vault:secret/bank/tls#key
+  eventually settlectl connector health dakar
+  api GET health/detailed >said
+  said 'client_certificate ends at'
+  begin_load DAKRSNDA
+  goes_on_paying dakar
+
+  echo second-key-of-the-bank | tee -a accepted >second
+  put bank/dakar hmac=second
+  eventually logged connector_replaced 2
+  goes_on_paying dakar
+  mv second accepted
+  put bank/tls certificate=new.pem key=old.key
+  eventually shows connectors/dakar '"does not fit" in it["trouble"]'
+  goes_on_paying dakar
+  put bank/tls certificate=new.pem key=new.key
+  eventually counts 1 "bank_connector_secrets where expires_at > now() + interval '80 days'"
+  eventually logged database_login_replaced 4 # by now Vault has dropped the first user
+  logins_last 600 600
+  eventually counts 0 "pg_roles where rolvaliduntil < now() + interval '5 minutes'"
+
+  seal
+  sleep 60
+  metric 'settled_secrets_readable 0'
+  goes_on_paying dakar
+  unseal
+  eventually metric 'settled_secrets_readable 1'
+  end_load dakar
+  ends_with 1 grep '"sig_ok":false' dakar/bank.jsonl
+  ends_with 1 grep actor_restarts settled.log
+  ends_with 0 settlectl verify --bank-log "sandbox=$(url_of settled-dev/sandbox)"
+
+  { pg_dump "$books" && settled config check && curl -s "${url:?}/metrics" && cat settled.log settled-dev/endpoint.json; } >all 2>&1
+  for path in connectors connectors/dakar/logs records/connector/dakar; do api GET "$path" >>all; done
+  grep -q vault:bank/dakar#hmac all
+  ends_with 1 grep -F -e key-of-the-bank -e "$(<secret_id)" -e hvs. -e "$(sed -n 3p old.key)" -e "$(sed -n 3p new.key)" -e "password=" all
+}
+
+test_a_token_and_a_lease_are_renewed_and_then_replaced() {
+  start_vault 9 15
+  logins_from_vault 9 600
+  start_development
+  open_accounts
+  local first
+  first=$(sql "select rolname from pg_roles where rolvaliduntil is not null order by oid limit 1")
+  eventually counts 0 "pg_roles where rolname = '$first'" # with its token
+  pay LATER
+  logged database_login_replaced 1
+  ends_with 1 grep secrets_not_read settled.log
+}
+
+test_payments_wait_when_vault_has_been_sealed_for_too_long() {
+  start_vault 600 600
+  run_bank dakar
+  SETTLED_VAULT_CACHE_MAX_S=3 start_development
+  open_accounts
+  add_bank dakar dakar secret=vault:bank/dakar
+  seal
+  eventually shows connectors/dakar '"has not confirmed this secret" in it["trouble"]'
+  order WAITS >said
+  eventually shows connectors/dakar 'it["state"] == "locked_out"'
+  SETTLED_HUB_TOKEN=vault:bank/dakar ends_with 69 settled config check
+  said 'Vault is sealed'
+  unseal
+  eventually paid_once_each 1 dakar
+}
+
+test_a_refused_login_is_not_repeated() {
+  start_vault 600 600
+  run_bank dakar
+  mv secret_id right
+  echo wrong >secret_id
+  start_development
+  for _ in {1..6}; do # five would lock the role out
+    ends_with 65 settlectl connector add dakar "url=$(url_of dakar)" key_id=settled secret=vault:bank/dakar banks=DAKRSNDA
+    said 'refused our login'
+  done
+  mv right secret_id
+  add_bank dakar dakar secret=vault:bank/dakar
+  ends_with 65 settlectl connector set dakar secret=vault:bank/dakar#other
+  said 'has the keys hmac'
+}
+
+# Vault is real. The Kubernetes API that it asks about the token is a stand-in.
+test_a_pod_signs_in_with_its_service_account() {
+  start_vault 600 600
+  local port
+  port=$(free_port)
+  python3 "$SETTLED_SOURCE/tests/install/token_review.py" "$port" jwt 2>review.log &
+  children+=("$!")
+  eventually test -s jwt
+  vault sys/auth/kubernetes '{"type":"kubernetes"}'
+  vault auth/kubernetes/config "{\"kubernetes_host\":\"http://127.0.0.1:$port\",\"disable_local_ca_jwt\":true}"
+  vault auth/kubernetes/role/pod '{"bound_service_account_names":"settled","bound_service_account_namespaces":"pay","token_policies":"settled"}' >/dev/null
+  printf '%s\n' 'hub.token = "vault:bank/dakar#hmac"' '[vault]' 'auth = "kubernetes"' 'role = "pod"' 'jwt_file = "jwt"' >settled.toml
+  ends_with 0 settled config check
+  SETTLED_VAULT_ROLE=other ends_with 78 settled config check
+  said 'refused our login'
+}
+
+test_stored_files_are_encrypted_under_a_key_that_transit_wraps() {
+  start_vault 600 600
+  vault sys/mounts/transit '{"type":"transit"}'
+  vault transit/keys/settled '{}' >/dev/null
+  SETTLED_STORAGE_ENCRYPT_FILES=true start_development
+  seal
+  settlectl account open --kind nostro --bank DAKRSNDA --currency XOF --external-id SBX-DAKRSNDA-XOF >said
+  curl -sf "$(url_of settled-dev/sandbox)/sandbox/statements?account=SBX-DAKRSNDA-XOF&faults=charge" >day.sta
+  settlectl statement import day.sta --json >report.json
+  counts 1 "bank_statement_bytes where position('vault:v1:' in bytes) > 0 and position('DAKRSNDA' in bytes) = 0"
+  unseal
+  vault transit/keys/settled/rotate '{}' >/dev/null
+  kill_and_start
+  settlectl statement file "$(member 'it["id"]' <report.json)" | cmp - day.sta
+}
