@@ -60,6 +60,10 @@ export type Proof = Shown<"Proof">;
 export type Match = Shown<"Match">;
 export type ComparedItem = Shown<"ComparedItem">;
 export type TimelineEvent = Shown<"Event">;
+export type Exchange = Shown<"Exchange">;
+export type Timeline = Page<TimelineEvent> & { exchanges?: Exchange[] };
+export type ConnectorSetting = Shown<"ConnectorSetting">;
+export type Certification = Schemas["Certification"];
 export type Session = Shown<"SignedIn">;
 export interface Page<T> {
   data: T[];
@@ -108,7 +112,7 @@ export async function call<T>(method: string, path: string, body?: unknown, head
         ...headers,
       },
       body: body === undefined ? undefined : form ? body : JSON.stringify(body),
-      signal: AbortSignal.timeout(form ? 180_000 : 15_000),
+      signal: AbortSignal.timeout(form || path.endsWith("/certification") ? 180_000 : 15_000),
     });
   } catch {
     throw new Refusal(0, "no_answer", "");

@@ -11,6 +11,7 @@ import { lang, speak, t, type TextId } from "./text";
 import { Banks } from "./views/banks";
 import { Books } from "./views/books";
 import { Breaks } from "./views/breaks";
+import { Connectors } from "./views/connectors/connectors";
 import { Doubt } from "./views/doubt";
 import { Failed } from "./views/failed";
 import { Files } from "./views/files";
@@ -41,11 +42,12 @@ const views = {
   hub: Hub,
   review: Review,
   statements: Statements,
+  connectors: Connectors,
 };
 type View = keyof typeof views;
 const names = Object.keys(views) as View[];
 /** The key of each view, in the same order. */
-const letters = "1234567890wfhrs";
+const letters = "1234567890wfhrsc";
 
 function Strip() {
   const all = banks.value;
@@ -205,7 +207,7 @@ function Keys({ close }: { close: () => void }) {
   const [on, setOn] = useState(localStorage.getItem("keys") !== "off");
   useEffect(() => dialog.current?.showModal(), []);
   const rows: [string, TextId][] = [
-    ["1 … 9, 0, w, f, h, r, s", "key_views"],
+    ["1 … 9, 0, w, f, h, r, s, c", "key_views"],
     ["/", "key_find"],
     ["↑ ↓  j k", "key_rows"],
     ["↵", "key_open"],

@@ -1,4 +1,5 @@
 // The texts: English, French. How {values} work: text.ts.
+import { connectorTexts } from "./texts_connectors";
 import { statementTexts } from "./texts_statements";
 
 type Pair = readonly [en: string, fr: string];
@@ -1198,4 +1199,5 @@ export const all = {
   row_COMPLETED: ["Paid", "Payé"],
   row_FAILED: ["Not paid", "Non payé"],
   ...statementTexts,
+  ...connectorTexts,
 } satisfies Record<string, Pair>;

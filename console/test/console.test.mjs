@@ -515,6 +515,51 @@ test("200,000 events leave no more data in the tab than 20,000, and cause few re
   await own.context().close();
 });
 
+test("two people add a connector with before and after, and it passes its certification", async () => {
+  const [first, second] = [await person(), await person(night.keys.second)];
+  const { url, key_id, secret } = (await night.bank("DAKAR")).settings;
+  const press = (own, name) => own.getByRole("button", { name, exact: true }).press("Enter");
+  const sign = async (row) => {
+    await first.waitForURL("**/signatures/*");
+    await second.goto(first.url());
+    await second.getByRole("row", { name: row }).waitFor();
+    const { digest } = (await night.ask("GET", "/api/v1/records/connector/thies")).proposal;
+    await second.locator(".approve input").fill(digest.slice(0, 8));
+    await Promise.all([second.waitForResponse("**/approve"), second.keyboard.press("Enter")]);
+  };
+  await night.answer();
+  await first.goto(`${night.url}/console/connectors`);
+  await press(first, "Add a connector…");
+  for (const [label, text] of Object.entries({ Name: "thies", url, key_id, secret: "in plain text", banks: "THIESNDA" }))
+    await first
+      .locator("dialog")
+      .getByLabel(new RegExp(`^${label}`))
+      .fill(text);
+  await first.getByLabel(/^status/).selectOption("testing");
+  await press(first, "Ask for approval");
+  await first
+    .getByRole("alert")
+    .getByText(/settings\/secret.*a secret in plain text/)
+    .waitFor();
+  await first.getByLabel(/^secret/).fill(secret);
+  await press(first, "Ask for approval");
+  await sign("banks – THIESNDA");
+
+  await first.goto(`${night.url}/console/connectors/thies`);
+  await press(first, "Change…");
+  await first.getByLabel(/^banks/).fill("THIESNDA, MBOUSNDA");
+  await press(first, "Ask for approval");
+  await sign("banks THIESNDA THIESNDA, MBOUSNDA");
+
+  await first.goto(`${night.url}/console/connectors/thies`);
+  await press(first, "Certify…");
+  await press(first, "Certify");
+  await first.getByText(`Passed at ${url}`).waitFor();
+  await first.locator("summary", { hasText: "send → completed" }).first().press("Enter");
+  await first.locator("details[open]", { hasText: `POST ${url}/payments` }).waitFor();
+  await Promise.all([first.context().close(), second.context().close()]);
+});
+
 test("a console that is cut off says so, and says when it is live again", async () => {
   await page.goto(`${night.url}/console`);
   await page.getByText("Live", { exact: true }).waitFor();

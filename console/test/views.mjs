@@ -15,4 +15,5 @@ export const views = [
   "hub",
   "review",
   "statements",
+  "connectors",
 ];

@@ -11,6 +11,7 @@ import {
   paymentsOf,
   post,
   type Settlement,
+  type Timeline,
   type TimelineEvent,
 } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
@@ -19,6 +20,7 @@ import { go, Link, to } from "../route";
 import { banks, lookAgain, useAsked } from "../store";
 import { known, t } from "../text";
 import { bankInWords, nextCheck } from "./banks";
+import { ExchangesOfPayment } from "./connectors/exchanges";
 import { Resolve } from "./doubt";
 import { Cancel } from "./waiting";
 
@@ -26,9 +28,7 @@ type Asking = "book" | "compensate" | "release" | "reject";
 
 export function Payment({ id }: { id: string }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
-  const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, [
-    "action.",
-  ]);
+  const timeline = useAsked<Timeline>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
   const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 60, ["action."]);
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
@@ -136,6 +136,7 @@ export function Payment({ id }: { id: string }) {
         <Story events={timeline.data?.data ?? []} payment={payment} />
         <Trouble refusal={timeline.refusal} />
       </Section>
+      <ExchangesOfPayment exchanges={timeline.data?.exchanges} />
       <Section title={t("references")}>
         <Facts
           rows={[

@@ -5,6 +5,7 @@ import { Facts, PaymentLink, Trouble, When } from "../parts";
 import { Link, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
+import { ProposedSettings } from "./connectors/changes";
 import { Decide, SignedText } from "./signing";
 
 /** "fee_schedule:XOF" names a record in an address. The id of an action has no colon. */
@@ -67,6 +68,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
           closing && !!closing.settlement && [t("payment"), <PaymentLink id={String(closing.settlement)} />],
         ]}
       />
+      {proposal && kind === "connector" && <ProposedSettings name={name} story={data} />}
       {proposal && <SignedText {...proposal} />}
       {proposal && (
         // The key: what was typed for one proposal does not approve a newer one.

@@ -1,18 +1,19 @@
 // One payment over operators: where its money went, why that way, and what happened.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Leg, type Page, post, type TimelineEvent, type WalletPayment, type WayChoice, wayTerms } from "../api";
+import { type Leg, post, type Timeline, type WalletPayment, type WayChoice, wayTerms } from "../api";
 import { add, at, grouped, money } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, Trouble } from "../parts";
 import { Link, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
+import { ExchangesOfPayment } from "./connectors/exchanges";
 import { Story } from "./payment";
 import { payeeOf, payerOf, WalletState } from "./wallets";
 
 export function OneWalletPayment({ id }: { id: string }) {
   const asked = useAsked<WalletPayment>(`/api/v1/payments/${id}`, 3);
-  const timeline = useAsked<Page<TimelineEvent>>(`/api/v1/payments/${id}/timeline?limit=200`, 3);
+  const timeline = useAsked<Timeline>(`/api/v1/payments/${id}/timeline?limit=200`, 3);
   const routing = useAsked<{ choices: WayChoice[] }>(`/api/v1/payments/${id}/routing`, 10);
   const [open, setOpen] = useState<"cancel" | "refund" | null>(null);
   const payment = asked.data && withOwnLegs(asked.data);
@@ -32,10 +33,14 @@ export function OneWalletPayment({ id }: { id: string }) {
       <div class="actions">
         <WalletState {...payment} />
         {["PENDING", "VALIDATING"].includes(payment.status) && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("cancel")}>{t("cancel_verb", { count: 1 })}…</button>
+          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("cancel")}>
+            {t("cancel_verb", { count: 1 })}…
+          </button>
         )}
         {refundable && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("refund")}>{t("refund_verb")}…</button>
+          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("refund")}>
+            {t("refund_verb")}…
+          </button>
         )}
       </div>
       <Section title={t("way_of_money")}>
@@ -52,6 +57,7 @@ export function OneWalletPayment({ id }: { id: string }) {
         </Section>
       ))}
       <Trouble refusal={timeline.refusal} />
+      <ExchangesOfPayment exchanges={timeline.data?.exchanges} />
       <Section title={t("references")}>
         <Facts
           rows={[
@@ -97,7 +103,10 @@ function Way({ payment }: { payment: WalletPayment }) {
       </p>
       <ol>
         {payment.legs.map((leg) => (
-          <li key={leg.id} class={`${goesBack(leg) ? "back" : leg.kind}${leg.status === "CONFIRMED" || leg.status === "REFUNDED" ? "" : " open"}`}>
+          <li
+            key={leg.id}
+            class={`${goesBack(leg) ? "back" : leg.kind}${leg.status === "CONFIRMED" || leg.status === "REFUNDED" ? "" : " open"}`}
+          >
             <div>
               <b>{leg.operator}</b> <Money amount={leg.amount} currency={leg.currency} /> <small>{t(`leg_${leg.kind}`)}</small>{" "}
               <WalletState status={leg.status} in_doubt={leg.in_doubt} />
@@ -118,7 +127,9 @@ function Choice({ choice }: { choice: WayChoice["choice"] }) {
           <tr>
             <th>{t("operator")}</th>
             {wayTerms.map((term) => (
-              <th key={term}>{t(`term_${term}`)} <small>{choice.weights[term]}</small></th>
+              <th key={term}>
+                {t(`term_${term}`)} <small>{choice.weights[term]}</small>
+              </th>
             ))}
             <th class="right">{t("score")}</th>
           </tr>
@@ -129,7 +140,8 @@ function Choice({ choice }: { choice: WayChoice["choice"] }) {
             return (
               <tr key={`${way.connector} ${way.operator}`} class={chosen ? "chosen" : ""}>
                 <td>
-                  <Mark tone={chosen ? "good" : way.working && !way.excluded ? "quiet" : "act"} /> {chosen ? <b>{way.operator}</b> : way.operator} <small>{way.connector}</small>
+                  <Mark tone={chosen ? "good" : way.working && !way.excluded ? "quiet" : "act"} />{" "}
+                  {chosen ? <b>{way.operator}</b> : way.operator} <small>{way.connector}</small>
                 </td>
                 {way.excluded ? (
                   <td colSpan={wayTerms.length + 1}>{known(`excluded_${way.excluded}`, way.excluded)}</td>
@@ -137,7 +149,11 @@ function Choice({ choice }: { choice: WayChoice["choice"] }) {
                   <>
                     {wayTerms.map((term) => (
                       <td key={term}>
-                        <span class="term" role="img" aria-label={t("term_in_words", { name: t(`term_${term}`), value: String(way.terms[term]) })}>
+                        <span
+                          class="term"
+                          role="img"
+                          aria-label={t("term_in_words", { name: t(`term_${term}`), value: String(way.terms[term]) })}
+                        >
                           <i style={{ width: `${way.terms[term] / 10}%` }} />
                         </span>
                       </td>
@@ -163,7 +179,11 @@ function Cancel({ payment, close, done }: ChangeProps) {
   const [reason, setReason] = useState("");
   return (
     <Dialog
-      title={t("cancel_payment_title")} verb={t("cancel_verb", { count: 1 })} danger close={close} effects={[t("cancel_payment_effect")]}
+      title={t("cancel_payment_title")}
+      verb={t("cancel_verb", { count: 1 })}
+      danger
+      close={close}
+      effects={[t("cancel_payment_effect")]}
       missing={reason.trim() ? undefined : t("reason_missing")}
       act={async () => {
         await post(`/api/v1/payments/${payment.id}/cancel`, { reason: reason.trim() }).finally(done);
@@ -181,11 +201,18 @@ function Refund({ payment, close, done }: ChangeProps) {
   const [key] = useState(`refund-${payment.id}-${payment.legs.filter((leg) => leg.kind === "repayment").length}`);
   return (
     <Dialog
-      title={t("refund_title", { phone: payment.payer_msisdn ?? "" })} verb={t("refund_verb")} close={close}
-      effects={[t("refund_effect", { account: payment.account ?? "" })]} missing={amount.trim() ? undefined : t("refund_missing")}
+      title={t("refund_title", { phone: payment.payer_msisdn ?? "" })}
+      verb={t("refund_verb")}
+      close={close}
+      effects={[t("refund_effect", { account: payment.account ?? "" })]}
+      missing={amount.trim() ? undefined : t("refund_missing")}
       act={async () => {
         const digits = amount.replace(/[\s\u202f]/g, "").replace(",", ".");
-        await post(`/api/v1/payments/${payment.id}/refund`, { amount: digits, currency: payment.currency }, { "Idempotency-Key": key }).finally(done);
+        await post(
+          `/api/v1/payments/${payment.id}/refund`,
+          { amount: digits, currency: payment.currency },
+          { "Idempotency-Key": key },
+        ).finally(done);
       }}
     >
       <Field label={t("refund_part", { most: `${grouped(left)} ${payment.currency}` })} value={amount} change={setAmount} focus />
