@@ -265,6 +265,44 @@ groups:
           console: "{{ $externalLabels.settled_url }}/console"
           runbook: docs/runbook.md#secrets
 
+      - alert: SettledSecretOld
+        expr: settled_secret_age_seconds >= 90 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.connector }}: {{ $labels.setting }} is 90 days old. Rotate it."
+          summary_fr: "{{ $labels.connector }} : {{ $labels.setting }} a 90 jours. Changez-le."
+          console: "{{ $externalLabels.settled_url }}/console/connectors"
+          runbook: docs/runbook.md#secrets
+
+      - alert: SettledConnectorCertificateEnds
+        expr: settled_connector_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.connector }}: {{ $labels.setting }} ends within 14 days. Renew it."
+          summary_fr: "{{ $labels.connector }} : {{ $labels.setting }} expire dans moins de 14 jours. Renouvelez-le."
+          console: "{{ $externalLabels.settled_url }}/console/connectors"
+          runbook: docs/runbook.md#secrets
+
+      - alert: SettledSecretsUnreadable
+        expr: settled_secrets_readable == 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "A secret cannot be read. Payments go on only while its copy in memory is valid."
+          summary_fr: "Un secret est illisible. Les paiements ne continuent que tant que sa copie en mémoire est valable."
+          console: "{{ $externalLabels.settled_url }}/console/connectors"
+          runbook: docs/runbook.md#secrets
+
+      - alert: SettledConnectorNotSetUp
+        expr: settled_connectors_not_set_up > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A connector cannot use its newest settings or secrets."
+          summary_fr: "Un connecteur ne peut pas utiliser ses derniers réglages ou secrets."
+          console: "{{ $externalLabels.settled_url }}/console/connectors"
+          runbook: docs/runbook.md#secrets
+
       - alert: SettledCommitsSlow
         expr: histogram_quantile(0.95, sum by (instance, le) (rate(settled_commit_seconds_bucket[5m]))) > 0.25
         for: 10m

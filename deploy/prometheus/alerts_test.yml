@@ -207,6 +207,26 @@ tests:
           - {labels: '{alertname="SettledCertificateEnds"}', value: 1}
           - {labels: '{alertname="SettledCertificateEndsNow"}', value: 1}
 
+  - name: The secrets of a connector grow old, and Vault is sealed for a minute and then for long
+    interval: 1m
+    input_series:
+      - {series: 'settled_secret_age_seconds{job="settled",connector="b",setting="secret"}', values: '7775400+60x20'}
+      - {series: 'settled_connector_certificate_expiry_timestamp_seconds{job="settled",connector="b"}', values: '1210200+0x20'}
+      - {series: 'settled_secrets_readable{job="settled"}', values: '1+0x3 0 0 1 0+0x13'}
+      - {series: 'settled_connectors_not_set_up{job="settled"}', values: '0+0x6 1+0x13'}
+      - {series: 'up{job="settled"}', values: '1+0x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="SettledSecretOld"}', value: 1}
+          - {labels: '{alertname="SettledConnectorCertificateEnds"}', value: 1}
+          - {labels: '{alertname="SettledSecretsUnreadable"}', value: 1}
+          - {labels: '{alertname="SettledConnectorNotSetUp"}', value: 1}
+
   - name: Too much work, and parts that fail
     interval: 1m
     input_series:
