@@ -12,6 +12,7 @@ std::vector<Result> sync_2ms(Lab& lab);
 std::vector<Result> two_phase(Lab& lab);
 std::vector<Result> latency(Lab& lab);
 std::vector<Result> sick_bank(Lab& lab);
+std::vector<Result> managed_connectors(Lab& lab);
 std::vector<Result> overload(Lab& lab);
 std::vector<Result> rollback(Lab& lab);
 std::vector<Result> recovery(Lab& lab);

@@ -22,6 +22,8 @@ const std::vector<Case>& all_cases() {
       {"two-phase", "a bank over HTTP that answers after 50 ms", false, two_phase},
       {"latency", "open loop at 10 % and 50 % of the most", true, latency},
       {"sick-bank", "5 of 50 banks hang: what the others notice", false, sick_bank},
+      {"connectors", "20 connectors are changed under load, and 5 of them are sick", false,
+       managed_connectors},
       {"overload", "5 times the most is offered", false, overload},
       {"rollback", "the bank refuses: until the money is free again", false, rollback},
       {"recovery", "kill -9 with 1,000, 10,000 and 100,000 in flight", true, recovery},
