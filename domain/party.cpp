@@ -1,5 +1,6 @@
 #include "domain/party.hpp"
 
+#include "domain/beneficiaries/bank_account.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
@@ -27,21 +28,6 @@ std::string letters_of(std::string_view text) {
   return letters;
 }
 
-/// ISO 7064, MOD 97-10.
-bool is_iban(std::string_view text) {
-  if (text.size() < 15 || text.size() > 34) return false;
-  int rest = 0;
-  const auto turned = std::string(text.substr(4)).append(text.substr(0, 4));
-  for (const char c : turned) {
-    if (c >= '0' && c <= '9')
-      rest = (rest * 10 + c - '0') % 97;
-    else if (c >= 'A' && c <= 'Z')
-      rest = (rest * 100 + c - 'A' + 10) % 97;
-    else
-      return false;
-  }
-  return rest == 1;
-}
 }  // namespace
 
 std::string_view to_string(IdType type) { return id_types.at(static_cast<std::size_t>(type)); }
@@ -79,9 +65,9 @@ Result<PartyId> party_id_from(IdType type, std::string_view id) {
   if (shortened_number(id)) return refuse(say("amount_shortened", excerpt(id)), say_file("text_format"));
   PartyId party{type, std::string(without_outer_blanks(id))};
   if (type == IdType::IBAN) {
-    party.id = with_plain_blanks(party.id);
-    std::erase(party.id, ' ');
-    if (!is_iban(party.id)) return refuse(say_file("no_iban", excerpt(id)), say_file("iban_form"));
+    auto iban = iban_from(id);
+    if (!iban) return std::move(iban.refusal());
+    party.id = std::move(iban->text);
   }
   // A script has taken it for a number, so its first zeros are lost, too.
   if (party.id.ends_with(".0") && all_digits(std::string_view(party.id).substr(0, party.id.size() - 2)))

@@ -1,5 +1,6 @@
 #include "text/catalogue/all.hpp"
 
+#include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/connectors.hpp"
 #include "text/catalogue/controls.hpp"
@@ -20,11 +21,23 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 16> all{
-      catalogue,          payment_catalogue,   risk_catalogue,           bulk_catalogue,  hub_catalogue,
-      ctl_catalogue,      title_catalogue,     control_catalogue,        rail_catalogue,  file_catalogue,
-      install_catalogue,  statement_catalogue, reconciliation_catalogue, proof_catalogue, secret_catalogue,
-      connector_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 17> all{catalogue,
+                                                               payment_catalogue,
+                                                               risk_catalogue,
+                                                               bulk_catalogue,
+                                                               hub_catalogue,
+                                                               ctl_catalogue,
+                                                               title_catalogue,
+                                                               control_catalogue,
+                                                               rail_catalogue,
+                                                               file_catalogue,
+                                                               install_catalogue,
+                                                               statement_catalogue,
+                                                               reconciliation_catalogue,
+                                                               proof_catalogue,
+                                                               secret_catalogue,
+                                                               beneficiary_catalogue,
+                                                               connector_catalogue};
   return all;
 }
 

@@ -146,9 +146,7 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "« {value} » a été enregistré comme un nombre, et les zéros qui le précèdent sont perdus."},
     {"text_format", "the whole id: give the column the format \"text\" and enter it again",
      "l'identifiant entier : donnez à la colonne le format « texte » et saisissez-le de nouveau"},
-    {"no_iban", "\"{value}\" is not an IBAN.", "« {value} » n'est pas un IBAN."},
-    {"iban_form", "an IBAN in capitals, with the right check digits",
-     "un IBAN en majuscules, avec la bonne clé de contrôle"},
+
     {"no_scheme",
      "A payee of the type {type} is paid over Mojaloop, and no such scheme is connected for {currency} in "
      "this country.",
