@@ -56,6 +56,7 @@ const std::vector<Resource>& resources() {
       connector_change_resource(),
       exchange_resource(),
       bank_profile_resource(),
+      bank_directory_resource(),
       incident_resource(),
       job_resource(),
       actor_resource(),

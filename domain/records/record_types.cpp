@@ -2,6 +2,7 @@
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/beneficiaries/bank_directory.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/rails/connector_hold.hpp"
 #include "domain/rails/connector_record.hpp"
@@ -43,7 +44,8 @@ std::span<const RecordType> record_types() {
                               reconciliation_rule_type,
                               statement_mapping_type,
                               statement_acceptance_type,
-                              connector_record_type};
+                              connector_record_type,
+                              bank_directory_type};
   return all;
 }
 

@@ -51,6 +51,7 @@ Json parameters() {
       {"record_kind", parameter("path", "kind", text, "The kind of record, such as client.", true)},
       {"proof", parameter("path", "proof", text, "Our reference at the operator, ST….", true)},
       {"bic", parameter("path", "bic", ref("Bic"), "The bank.", true)},
+      {"country_code", parameter("path", "country_code", text, "Two capital letters, such as SN.", true)},
       {"Idempotency-Key",
        parameter("header", "Idempotency-Key", {{"type", "string"}, {"minLength", 1}, {"maxLength", 255}},
                  "One per order. Store it before the call and send it again on every retry.", true)},

@@ -21,6 +21,7 @@ Resource connector_resource();
 Resource connector_change_resource();
 Resource exchange_resource();
 Resource bank_profile_resource();
+Resource bank_directory_resource();
 Resource incident_resource();
 Resource job_resource();
 Resource actor_resource();

@@ -91,6 +91,7 @@ std::string path_of(const Route& route) {
   for (int n = 0; !slot_name(route.pattern, n).empty(); ++n) {
     const std::string slot(slot_name(route.pattern, n));
     const std::string value = slot == "bic"                                   ? "ABIDCIAB"
+                              : slot == "country_code"                        ? "CI"
                               : slot == "kind"                                ? "client"
                               : slot == "name"                                ? "abidjan-erp"
                               : path.find("/accounts/") != std::string::npos  ? Running::abidjan_account
