@@ -84,10 +84,16 @@ std::optional<std::size_t> place_of(const TableColumn& column, const Heading& he
   return places(first).front();
 }
 
+/// Nothing also if the form has no such column.
+std::optional<std::size_t> place_of(TableColumn::Holds holds, const Heading& heading, const TableForm& form) {
+  const auto column = form.place(holds);
+  return column < form.columns.size() ? place_of(form.columns[column], heading, form) : std::nullopt;
+}
+
 /// True for a row below the titles that goes on with them: "Brut" and "Net" below "Salaire", or "(FCFA)".
 bool continues(const Heading& heading, const Titles& row, const TableForm& form) {
   const auto at = [&](TableColumn::Holds holds) {
-    const auto place = place_of(form.columns[form.place(holds)], heading, form).value_or(row.size());
+    const auto place = place_of(holds, heading, form).value_or(row.size());
     return place < row.size() ? row[place] : "";
   };
   const auto amount = at(TableColumn::Holds::amount);
@@ -223,7 +229,7 @@ Heading heading_of(Titles titles, const TableForm& form, const FileChoices& choi
   for (std::size_t i = 0; i < form.columns.size(); ++i)
     if (!choices.columns.contains(std::string(form.columns[i].field)))
       heading.places[i] = known_places(read, form.columns[i]);
-  if (const auto amount = place_of(form.columns[form.place(TableColumn::Holds::amount)], heading, form))
+  if (const auto amount = place_of(TableColumn::Holds::amount, heading, form))
     heading.unit = read[*amount].unit;
   return heading;
 }

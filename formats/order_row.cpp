@@ -14,11 +14,11 @@ std::string instalment(const SettlementOrder& order) {
 }
 }  // namespace
 
-std::string idempotency_key_of(const SettlementOrder& order) {
+std::string idempotency_key_of(const SettlementOrder& order, const std::string& payer_code) {
   constexpr char hex[] = "0123456789ABCDEF";
   const auto own = instalment(order);
   const std::size_t longest = 255 - own.size();
-  std::string key = "obl:" + order.payer.bank + ':';
+  std::string key = "obl:" + (payer_code.empty() ? order.payer.bank : payer_code) + ':';
   for (const char c : order.obligation_id) {
     const auto byte = static_cast<unsigned char>(c);
     // A '"' would make the key ambiguous in its header. '%' is our own escape character.

@@ -2,6 +2,7 @@
 // the creditor's agent. The reader accepts .001.03 to .12 and the German subsets. It looks at the elements
 // that are there, not at the version.
 #pragma once
+#include "domain/beneficiaries/bank_directory.hpp"
 #include "formats/decimal_sum.hpp"
 #include "formats/order_row.hpp"
 #include "formats/xml_stream.hpp"
@@ -27,7 +28,9 @@ struct Pain001Transfer {
 /// refusal; the others are read.
 class Pain001Stream {
  public:
-  explicit Pain001Stream(const FileBytes& content);
+  /// With `directories`, a bank without a BIC is found by its clearing number, or by the IBAN. They are asked
+  /// only then.
+  explicit Pain001Stream(const FileBytes& content, Directories directories = {});
   /// Returns nothing at the end. Only then do `refusal` and `warnings` speak for the whole file.
   std::optional<Pain001Transfer> next();
   /// The file is not well-formed, or it is another message.
@@ -40,7 +43,7 @@ class Pain001Stream {
   const std::string& message_id() const { return message_id_; }
 
  private:
-  explicit Pain001Stream(Result<Pieces> text);
+  Pain001Stream(Result<Pieces> text, Directories directories);
   bool take(const pugi::xml_node& element, std::size_t depth);
 
   struct Counted {
@@ -48,6 +51,7 @@ class Pain001Stream {
     DecimalSum sum;
   };
   XmlStream xml_;
+  Directories directories_;
   std::deque<Pain001Transfer> ready_;
   Counted block_, file_;
   std::vector<Text> warnings_;

@@ -135,18 +135,51 @@ std::optional<Refusal> no_transfer(const pugi::xml_node& block, const pugi::xml_
   return std::nullopt;
 }
 
-std::optional<Refusal> without_banks(const OrderText& order) {
-  if (order["from_bank"].empty())
-    return refuse(Errc::missing_field, "DbtrAgt", say("pain_no_debtor_bic"),
-                  verbatim("DbtrAgt/FinInstnId/BICFI"));
-  if (order["to_bank"].empty())
-    return refuse(Errc::missing_field, "CdtrAgt", say("pain_no_creditor_bic"),
-                  verbatim("CdtrAgt/FinInstnId/BICFI"));
-  return std::nullopt;
+/// The bank of a debtor or a creditor.
+struct Agent {
+  std::string bic = {};
+  std::string found_by = {};  // the IBAN or clearing number that the directory was asked for
+  std::optional<Refusal> refusal = {};
+};
+
+/// The code of a clearing system, such as GBDSC, begins with its country.
+std::string country_of_clearing(const pugi::xml_node& institution, const std::string& number) {
+  for (const std::string& country : {text(institution, "ClrSysMmbId", "ClrSysId", "Cd").substr(0, 2),
+                                     text(institution, "PstlAdr", "Ctry"), number.substr(0, 2)})
+    if (!check_country_code(country)) return country;
+  return {};
 }
 
-Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node& transfer,
-                              std::size_t place) {
+/// `side` is "Dbtr" or "Cdtr".
+Agent agent_of(const pugi::xml_node& parent, const std::string& side, const Directories& directories) {
+  const auto element = child(parent, side + "Agt");
+  if (auto named = bic(element); provided(named)) return {std::move(named)};
+
+  const auto refused = [&](const char* part, Refusal why) {
+    why.field = side + part;
+    return Agent{.refusal = std::move(why)};
+  };
+  const auto listed_for = [&](const std::string& country, std::string_view number, std::string found_by) {
+    auto bank = directories(country).bank_of(number);
+    return bank ? Agent{bank->bic, std::move(found_by)} : refused("Agt", std::move(bank.refusal()));
+  };
+  if (const auto number = account(child(parent, side + "Acct")); directories && looks_like_iban(number)) {
+    const auto iban = iban_from(number);
+    return iban ? listed_for(iban->country(), iban->from_bank_code(), iban->text)
+                : refused("Acct", iban.refusal());
+  }
+  const auto institution = child(element, "FinInstnId");
+  const auto member = compact_number(text(institution, "ClrSysMmbId", "MmbId"));
+  if (const auto country = country_of_clearing(institution, member);
+      directories && !member.empty() && !country.empty())
+    return listed_for(country, member, country + '/' + member);
+  return refused("Agt", refuse(Errc::missing_field, "",
+                               side == "Dbtr" ? say("pain_no_debtor_bic") : say("pain_no_creditor_bic"),
+                               verbatim(side + "Agt/FinInstnId/BICFI")));
+}
+
+Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node& transfer, std::size_t place,
+                              const Directories& directories) {
   Pain001Transfer out;
   const auto ids = child(transfer, "PmtId");
   out.payment_information_id = text(block, "PmtInfId");
@@ -163,8 +196,10 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
 
   OrderText order;
   order["obligation_id"] = provided(out.end_to_end_id) ? out.end_to_end_id : derived_id(out, place);
-  order["from_bank"] = bic(child(block, "DbtrAgt"));
-  order["to_bank"] = bic(child(transfer, "CdtrAgt"));
+  const Agent payer = agent_of(block, "Dbtr", directories), payee = agent_of(transfer, "Cdtr", directories);
+  order["from_bank"] = payer.bic;
+  order["to_bank"] = payee.bic;
+  out.row.payer_code = payer.found_by;
   // In XML the point is the decimal sign, so "150.000" is 150.
   const auto written = written_amount(out.amount);
   order["amount"] = written ? written->decided(DecimalSign::point).value_or("") : out.amount;
@@ -184,7 +219,7 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
 
   out.row.obligation_id = order["obligation_id"];
   out.no_transfer = no_transfer(block, transfer);
-  out.row.refusal = out.no_transfer ? out.no_transfer : without_banks(order);
+  out.row.refusal = out.no_transfer ? out.no_transfer : payer.refusal ? payer.refusal : payee.refusal;
   if (out.row.refusal) return out;
   auto checked = order.order();
   if (!checked) {
@@ -193,7 +228,7 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
   }
   out.row.order = std::move(*checked);
   // Earlier versions sent the same key with a shorter purpose.
-  if (out.remittance != text(transfer, "RmtInf", "Ustrd"))
+  if (payer.found_by.empty() && payee.found_by.empty() && out.remittance != text(transfer, "RmtInf", "Ustrd"))
     out.row.former_key = idempotency_key_of(out.row.order);
   return out;
 }
@@ -248,9 +283,11 @@ std::optional<Refusal> other_message(const pugi::xml_node& root) {
 }
 }  // namespace
 
-Pain001Stream::Pain001Stream(const FileBytes& content) : Pain001Stream(xml_text(content)) {}
-Pain001Stream::Pain001Stream(Result<Pieces> text)
-    : xml_(text ? std::move(*text) : Pieces(), std::bind_front(&Pain001Stream::take, this)) {
+Pain001Stream::Pain001Stream(const FileBytes& content, Directories directories)
+    : Pain001Stream(xml_text(content), std::move(directories)) {}
+Pain001Stream::Pain001Stream(Result<Pieces> text, Directories directories)
+    : xml_(text ? std::move(*text) : Pieces(), std::bind_front(&Pain001Stream::take, this)),
+      directories_(std::move(directories)) {
   if (!text) xml_.refuse(std::move(text.refusal()));
 }
 
@@ -269,7 +306,8 @@ bool Pain001Stream::take(const pugi::xml_node& element, std::size_t depth) {
     if (auto other = other_message(element.root().first_child())) xml_.refuse(std::move(*other));
   const auto name = local_name(element);
   if (depth == 4 && name == "CdtTrfTxInf" && local_name(element.parent()) == "PmtInf") {
-    auto& transfer = ready_.emplace_back(read_transfer(element.parent(), element, ++block_.transfers));
+    auto& transfer =
+        ready_.emplace_back(read_transfer(element.parent(), element, ++block_.transfers, directories_));
     transfer.row.number = ++file_.transfers;
     block_.sum.add(transfer.amount);
     file_.sum.add(transfer.amount);

@@ -39,7 +39,7 @@ struct TableColumn {
   std::array<std::string_view, 2> or_else = {};
 };
 
-/// One kind of table, such as a payroll. REQUIRES: one column has the amount, and one the payee.
+/// One kind of table, such as a payroll. A TableReader needs a column for the amount, and one for the payee.
 struct TableForm {
   std::span<const TableColumn> columns;
   std::span<const Title> titles;  // the first one that fits counts

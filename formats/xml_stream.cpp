@@ -76,6 +76,7 @@ Result<Pieces> xml_text(const FileBytes& whole) {
 struct XmlStream::Parser {
   Pieces text;
   OnElement on_element;
+  std::exception_ptr thrown;  // by `on_element`; it must not pass through libxml2
   std::unique_ptr<xmlParserCtxt, decltype(&xmlFreeParserCtxt)> context{nullptr, xmlFreeParserCtxt};
   pugi::xml_document tree;
   pugi::xml_node open = tree;
@@ -125,13 +126,22 @@ struct XmlStream::Parser {
     }
   }
 
+  bool hand_over(const pugi::xml_node& element) {
+    try {
+      return !thrown && on_element(element, kept_before.size());
+    } catch (...) {
+      thrown = std::current_exception();
+      return false;
+    }
+  }
+
   static void end_element(void* self, const xmlChar*, const xmlChar*, const xmlChar*) {
     Parser& p = of(self);
     if (p.refusal) return;
     const auto element = p.open;
     p.open = element.parent();
     p.has_children = true;
-    if (p.on_element(element, p.kept_before.size())) {
+    if (p.hand_over(element)) {
       p.open.remove_child(element);
       p.kept = p.kept_before.back();
     }
@@ -187,6 +197,7 @@ bool XmlStream::read_on() {
   p.ended = piece.empty();
   if (piece.find('\0') != piece.npos) p.refuse(say("xml_not_utf8"));
   xmlParseChunk(p.context.get(), piece.data(), static_cast<int>(piece.size()), p.ended);
+  if (p.thrown) std::rethrow_exception(p.thrown);
   if (p.at - p.last_element_at > kept_bytes_max || xmlDictSize(p.context->dict) > names_max) p.refuse_size();
   if (p.ended && !p.kept_before.empty()) p.refuse(say("xml_open_element"));
   return !p.refusal;

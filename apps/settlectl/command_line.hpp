@@ -29,6 +29,7 @@ void add_breaks(CLI::App& app, Line& line);   // breaks, locks
 void add_outages(CLI::App& app, Line& line);  // bank, incidents, resolve
 void add_actors(CLI::App& app, Line& line);
 void add_connectors(CLI::App& app, Line& line);
+void add_directory(CLI::App& app, Line& line);
 void add_checks(CLI::App& app, Line& line);          // invariants, jobs, recovery
 void add_rules(CLI::App& app, Line& line);           // windows, calendars, banks
 void add_records(CLI::App& app, Line& line);         // participant, client, key, record

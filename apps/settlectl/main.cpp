@@ -380,6 +380,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_outages(app, line);
   add_checks(app, line);
   add_connectors(app, line);
+  add_directory(app, line);
   add_actors(app, line);
   add_desk(app, line);
   add_statements(app, line);

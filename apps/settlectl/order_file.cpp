@@ -8,6 +8,7 @@
 #include "formats/file_kind.hpp"
 #include "formats/order_sheet.hpp"
 #include "formats/pain001.hpp"
+#include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
@@ -84,7 +85,7 @@ class Rows {
     if (!read.refusal) read.refusal = check_metadata(read.order.metadata);
     if (read.refusal) return refuse(row, to_string(read.refusal->code), problems_of(read, layout));
     row.amount = read.order.amount;
-    row.key = idempotency_key_of(read.order);
+    row.key = idempotency_key_of(read.order, read.payer_code);
     row.body = body_of(read.order, row.key, past_goes_today_);
     // Duplicates are found here and not by the server, so that the first row of the file counts, whichever
     // is sent first.
@@ -199,17 +200,29 @@ void check_whole(const Pain001Stream& transfers, bool ignore_totals) {
   if (!why.empty() && !ignore_totals) throw Stop(exit_data, say_ctl("ctl_wrong_totals", why));
 }
 
-OrderFile read_xml(const std::string& path, const FileBytes& content, bool ignore_totals) {
+/// With its BIC the order can go, so this is only a warning.
+std::optional<Refusal> doubt_about_account(const Pain001Transfer& transfer) {
+  if (transfer.row.refusal || !(transfer.has_iban || looks_like_iban(transfer.creditor_account)))
+    return std::nullopt;
+  const auto iban = iban_from(transfer.creditor_account);
+  return iban ? check_country(iban->country(), transfer.row.order.payee.bank) : iban.refusal();
+}
+
+OrderFile read_xml(const std::string& path, const FileBytes& content, bool ignore_totals,
+                   const Directories& directories) {
   OrderFile file;
   // Banks take the requested execution date as the earliest one, so a date in the past means today. The date
   // itself is sent as the file has it. So the same file is the same request on every day.
   Rows rows(true);
   const auto today = today_utc();
-  std::size_t late = 0, with_account = 0;
-  Pain001Stream transfers(content);
+  std::size_t late = 0, with_account = 0, doubtful = 0;
+  std::pair<std::size_t, Text> first_doubt;
+  Pain001Stream transfers(content, directories);
   while (auto transfer = transfers.next()) {
     if (const auto& date = transfer->row.order.settlement_date; !date.empty() && date < today) ++late;
     if (!transfer->row.refusal && !transfer->creditor_account.empty()) ++with_account;
+    if (const auto doubt = doubt_about_account(*transfer); doubt && ++doubtful == 1)
+      first_doubt = {transfer->row.number, doubt->detail};
     transfer->row.order.metadata = metadata_of(*transfer, transfers.message_id());
     rows.add(std::move(transfer->row));
     rows.count_if_large(
@@ -222,16 +235,20 @@ OrderFile read_xml(const std::string& path, const FileBytes& content, bool ignor
   for (const Text& warning : transfers.warnings()) file.warnings.push_back(in_own(warning));
   if (late > 0) file.warnings.push_back(in_own(say_file("pain_past", late, today)));
   if (with_account > 0) file.warnings.push_back(in_own(say_file("pain_accounts", with_account)));
+  if (doubtful > 0)
+    file.warnings.push_back(
+        in_own(say_beneficiary("doubtful_accounts", doubtful, first_doubt.first, first_doubt.second)));
   return file;
 }
 }  // namespace
 
 bool Row::settled() const { return failed() || status == "COMPLETED" || status == "DUPLICATE"; }
 
-OrderFile read_order_file(const std::string& path, const FileChoices& choices, bool ignore_totals) {
+OrderFile read_order_file(const std::string& path, const FileChoices& choices, bool ignore_totals,
+                          const Directories& directories) {
   const auto content = open_input(path);
   const auto kind = kind_of_file(content);
-  auto file = kind && *kind == FileKind::xml ? read_xml(path, content, ignore_totals)
+  auto file = kind && *kind == FileKind::xml ? read_xml(path, content, ignore_totals, directories)
                                              : read_sheet(path, content, choices);
   if (file.rows.empty()) throw Stop(exit_data, say_ctl("ctl_no_orders", path));
   return file;

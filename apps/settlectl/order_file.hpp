@@ -1,5 +1,6 @@
 // Reads a file of orders, a sheet or pain.001, into rows for `settlectl settle`.
 #pragma once
+#include "domain/beneficiaries/bank_directory.hpp"
 #include "domain/bulk/file_choices.hpp"
 #include "formats/order_row.hpp"
 
@@ -33,7 +34,8 @@ struct OrderFile {
 
 /// Throws Stop if nothing in the file can be read. Also throws if the totals in a pain.001 do not match its
 /// transfers; with `ignore_totals`, this is only a warning.
-OrderFile read_order_file(const std::string& path, const FileChoices& choices, bool ignore_totals);
+OrderFile read_order_file(const std::string& path, const FileChoices& choices, bool ignore_totals,
+                          const Directories& directories);
 
 /// One row per input row: row, obligation_id, id, status, bank_reference, code, detail. It is written to a
 /// second file, which is renamed at the end. So a program that reads the result never finds half of it.

@@ -1,6 +1,7 @@
 // settlectl settle FILE.
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/commands.hpp"
+#include "apps/settlectl/directory.hpp"
 #include "apps/settlectl/settle_rows.hpp"
 #include "apps/settlectl/settle_run.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -137,7 +138,8 @@ void print_preview(const OrderFile& file) {
 }  // namespace
 
 int settle(const Context& context, const SettleOptions& options) {
-  auto file = read_order_file(options.file, choices_of(options.reading, order_form()), options.ignore_totals);
+  auto file = read_order_file(options.file, choices_of(options.reading, order_form()), options.ignore_totals,
+                              directories_of(context));
   for (const auto& warning : file.warnings) print_err(say_ctl("ctl_warning", warning));
   const bool asks = is_terminal(0) && !options.yes;
   if (options.dry_run || asks) print_preview(file);
