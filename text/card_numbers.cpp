@@ -56,7 +56,11 @@ bool is_card(const std::string& digits) {
 }
 
 /// In small letters: "creditorAccount no." has three.
-std::vector<std::string> latin_words(std::string_view text) {
+std::vector<std::string> latin_words(std::string_view written) {
+  std::string text(written);
+  for (const auto& [accented, plain] : {std::pair("é", "e"), {"É", "E"}})
+    for (auto at = text.find(accented); at != std::string::npos; at = text.find(accented, at))
+      text.replace(at, 2, plain);
   std::vector<std::string> words;
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (!is_latin(text[i])) continue;
@@ -81,7 +85,7 @@ bool is_word_for_id(const std::string& word) {
 bool announces_an_id(std::string_view before) {
   before.remove_prefix(before.find_last_of("0123456789") + 1);
   auto words = latin_words(before);
-  if (!words.empty() && is_listed(words.back(), {"n", "no", "nr", "number"})) words.pop_back();
+  if (!words.empty() && is_listed(words.back(), {"n", "no", "nr", "number", "numero"})) words.pop_back();
   return !words.empty() && is_word_for_id(words.back());
 }
 

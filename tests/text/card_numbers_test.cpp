@@ -17,8 +17,11 @@ BOOST_AUTO_TEST_CASE(an_account_number_or_an_id_stays) {
   for (const std::string text :
        {"4111111111111112", "9111111111111110", "41111111111111110000", "+2250701020304",
         "OB-4111111111111111", "4111111111111111-7", "set_4111111111111111", "DE89 4111 1111 1111 1111 00",
-        "account no. 4111111111111111", "Compte n° 4111 1111 1111 1111"})
+        "account no. 4111111111111111", "Compte n° 4111 1111 1111 1111", "Réf. 4111111111111111"})
     BOOST_TEST(without_card_numbers(text) == text);
+  BOOST_TEST(json_without_card_numbers(
+                 R"({"account":{"number":"4111111111111111"},"card":{"number":"4111111111111111"}})") ==
+             R"({"account":{"number":"4111111111111111"},"card":{"number":"411111******1111"}})");
 }
 
 BOOST_AUTO_TEST_CASE(the_name_of_a_member_says_whether_it_is_an_id) {

@@ -5,6 +5,10 @@
 
 namespace settled {
 namespace {
+bool says_nothing(std::string_view key) {
+  return key == "number" || key == "no" || key == "numero" || key == "value";
+}
+
 void append_rewritten(std::string& out, const JsonTree& tree, std::uint32_t at, std::string_view name,
                       const ChangeJsonValue& change) {
   const JsonNode& node = tree[at];
@@ -22,7 +26,8 @@ void append_rewritten(std::string& out, const JsonTree& tree, std::uint32_t at, 
       append_json_string(out, tree[child].key);
       out += ':';
     }
-    append_rewritten(out, tree, child, object ? tree[child].key : name, change);
+    append_rewritten(out, tree, child, object && !says_nothing(tree[child].key) ? tree[child].key : name,
+                     change);
   }
   out += object ? '}' : ']';
 }
