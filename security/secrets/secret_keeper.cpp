@@ -60,6 +60,21 @@ SecretVersion SecretKeeper::read(const std::string& reference) const {
   return version;
 }
 
+SecretVersion SecretKeeper::read_unless_away(const std::string& reference) {
+  const auto began = std::chrono::steady_clock::now();
+  if (const std::lock_guard lock(mutex_); began < away_until_ && reference.starts_with(store_scheme))
+    throw SecretsAway(away_because_);
+  try {
+    return read(reference);
+  } catch (const SecretsAway& away) {
+    const auto waited = std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - began);
+    const std::lock_guard lock(mutex_);
+    away_until_ = began + 10 * waited;
+    away_because_ = away.text;
+    throw;
+  }
+}
+
 Secret SecretKeeper::open(const std::string& reference) {
   std::shared_ptr<SecretCell> cell;
   {
@@ -69,7 +84,7 @@ Secret SecretKeeper::open(const std::string& reference) {
     if (!cell) known = cell = std::make_shared<SecretCell>();
   }
   try {
-    cell->set(read(reference));
+    cell->set(read_unless_away(reference));
   } catch (const SecretsAway&) {
     if (cell->get().value.empty()) throw;
   }

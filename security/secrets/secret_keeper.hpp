@@ -38,10 +38,15 @@ class SecretKeeper {
 
  private:
   SecretVersion read(const std::string& reference) const;
+  /// A store that has kept us waiting is not asked for ten times as long, so that many secrets wait only
+  /// once.
+  SecretVersion read_unless_away(const std::string& reference);
 
   const std::shared_ptr<SecretStore> store_;
   const std::chrono::seconds cache_max_;
   std::mutex mutex_;
   std::map<std::string, std::weak_ptr<SecretCell>> cells_;  // by reference
+  std::chrono::steady_clock::time_point away_until_;
+  Text away_because_;
 };
 }  // namespace settled

@@ -7,6 +7,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <fstream>
+#include <thread>
 
 BOOST_AUTO_TEST_SUITE(secrets_test)
 using namespace settled;
@@ -52,6 +53,23 @@ BOOST_FIXTURE_TEST_CASE(a_file_that_is_being_replaced_leaves_the_secret_as_it_wa
   std::ofstream(file).flush();
   BOOST_TEST(keeper->refresh().size() == 1U);
   BOOST_TEST(handle.latest().reveal() == "first");
+}
+
+BOOST_AUTO_TEST_CASE(a_silent_store_keeps_only_the_first_secret_waiting) {
+  struct SilentStore final : SecretStore {
+    int reads = 0;
+    SecretVersion read(const SecretName&) override {
+      ++reads;
+      std::this_thread::sleep_for(std::chrono::seconds(1));
+      throw SecretsAway(verbatim("no answer"));
+    }
+    std::string wrap(const std::string&) override { return read({}).value; }
+    std::string unwrap(const std::string&) override { return read({}).value; }
+  };
+  const auto store = std::make_shared<SilentStore>();
+  SecretKeeper keeper(store, std::chrono::seconds(60));
+  for (const char* reference : {"vault:a", "vault:b"}) BOOST_CHECK_THROW(keeper.open(reference), SecretsAway);
+  BOOST_TEST(store->reads == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_name_cannot_leave_its_mount) {
