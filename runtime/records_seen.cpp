@@ -107,6 +107,11 @@ std::vector<std::string> RecordsSeen::lost() const {
   return sentences;
 }
 
+bool RecordsSeen::has_lost(std::string_view kind) const {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::any_of(lost_, [&](const Change& one) { return one.kind == kind; });
+}
+
 std::vector<std::string> RecordsSeen::keys_that_came_back(const Records& records) const {
   const std::lock_guard lock(mutex_);
   std::vector<std::string> ids;

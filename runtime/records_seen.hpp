@@ -22,6 +22,7 @@ class RecordsSeen {
   void saw(const Records& records);
   /// A sentence for each change that the restore has lost. Keys and clients come first.
   std::vector<std::string> lost() const;
+  bool has_lost(std::string_view kind) const;
   /// The ids of the keys that were revoked, and that are valid in these records.
   std::vector<std::string> keys_that_came_back(const Records& records) const;
 

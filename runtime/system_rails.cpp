@@ -67,19 +67,23 @@ void System::Impl::hold_rails_after_restore() {
   if (!books.quarantined()) return;
   caf::scoped_actor self{*actors};
   const auto all = rails.running();
+  const bool lost_a_change = books.records_seen().has_lost(connector_record_type.name);
   for (const RailPtr& rail : all) {
     const auto& name = rail->name();
-    const bool has_twin = std::ranges::any_of(
-        all, [&](const RailPtr& other) { return stand_in_for_each_other(rail->rule, other->rule); });
-    if ((!rail->capability.names_payments_itself && !has_twin) || holds.of(name).held()) continue;
+    const bool went_elsewhere =
+        (lost_a_change && rail->breaker) || std::ranges::any_of(all, [&](const RailPtr& other) {
+          return stand_in_for_each_other(rail->rule, other->rule);
+        });
+    if ((!rail->capability.names_payments_itself && !went_elsewhere) || holds.of(name).held()) continue;
     const ChangeRecord hold{
         .caller = "settled",
         .kind = std::string(connector_hold_type.name),
         .name = name,
         .value = "{}",
-        .reason = has_twin ? "restored backup: a lost order may have gone over another connector of this "
-                             "bank; compare with its statement first"
-                           : "restored backup: compare the open payments with the scheme's report first"};
+        .reason = went_elsewhere
+                      ? "restored backup: a lost order may have gone over another connector of this "
+                        "bank; compare with its statement first"
+                      : "restored backup: compare the open payments with the scheme's report first"};
     self->request(ledger, 60s, hold).receive([](const RecordsFound&) {}, [](const caf::error&) {});
     if (!holds.of(name).held()) throw StartFailure(EX_UNAVAILABLE, name + " cannot be held.");
   }
