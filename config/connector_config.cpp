@@ -6,6 +6,7 @@
 #include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 namespace settled {
 namespace {
@@ -156,6 +157,9 @@ std::vector<std::string> problems_of_connector(const ConnectorConfig& c,
   if (c.client_certificate.empty() != c.client_key.empty())
     add("client_certificate and client_key belong together. Set both.");
   try {
+    // A pipe would keep us waiting.
+    if (std::error_code none; std::filesystem::is_other(c.ca_file, none))
+      throw WrongTlsFile(c.ca_file + " is a pipe or a device. Name a file.");
     if (!c.ca_file.empty()) certificates_in(c.ca_file);
     if (out.empty() && !c.client_key.empty())
       certificate_with_key(c.client_certificate.reveal(), c.client_key.reveal());

@@ -116,6 +116,10 @@ Count watch(IntakeSelf self, const WatchEnded& ended) {
                     self, pause,
                     WatchAgain{{{s}, needs_verdict ? std::set{s.id} : std::set<SettlementId>()}});
               }
+              // The system at a new address may never have seen it.
+              if (answer.outcome == Outcome::not_found && s.last_sent_at != 0 &&
+                  s.last_sent_at < context->moved_at())
+                return;
               hide_numbers(answer, s.order);
               const bool paid = s.status == Status::COMPLETED;
               const bool denied = answer.outcome == Outcome::rejected || answer.outcome == Outcome::not_found;

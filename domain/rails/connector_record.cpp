@@ -1,5 +1,6 @@
 #include "domain/rails/connector_record.hpp"
 
+#include "domain/rails/connector_setup.hpp"
 #include "domain/records/record_fields.hpp"
 
 namespace settled {
@@ -17,6 +18,12 @@ const RecordType connector_record_type{.name = "connector",
                                        .two_people = true,
                                        .at_once = true,
                                        .changed_at = "/api/v1/connectors/{name}"};
+
+bool leaves_its_bank(const std::string& value) {
+  const auto record = json_value_from(value).value_or(JsonValue{});
+  const JsonValue* settings = record.member("settings");
+  return !settings || text_of(*settings, "status") == to_string(ConnectorStatus::testing);
+}
 
 std::vector<ConnectorRecord> connector_records(const Records& records) {
   std::vector<ConnectorRecord> all;

@@ -14,6 +14,9 @@ struct ConnectorRecord {
   bool removed = false;
 };
 
+/// True for the value of a removal, and of a change to a test system.
+bool leaves_its_bank(const std::string& value);
+
 /// All that were ever approved. The newest version counts, even if the clock was set back.
 std::vector<ConnectorRecord> connector_records(const Records& records);
 }  // namespace settled

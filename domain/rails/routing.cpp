@@ -34,18 +34,23 @@ std::optional<std::size_t> route(const std::vector<RailRule>& rails, const Settl
             std::find(rail.methods.begin(), rail.methods.end(), order.method) != rail.methods.end());
   };
   if (stays_inside(order)) return std::nullopt;
+  const auto turn = [&](std::size_t i) {
+    return std::tuple(rails[i].rank, std::string_view(rails[i].tie), i);
+  };
   const auto first_behind = [&](std::optional<std::size_t> tried) {
     std::optional<std::size_t> best;
     for (std::size_t i = 0; i < rails.size(); ++i) {
       const RailRule& rail = rails[i];
-      if (tried && (!rail.stands_in || std::pair(rail.rank, i) <= std::pair(rails[*tried].rank, *tried)))
-        continue;
-      if (best && rails[*best].rank <= rail.rank) continue;
+      if (tried && (!rail.stands_in || turn(i) <= turn(*tried))) continue;
+      if (best && turn(*best) < turn(i)) continue;
       if (at_operators(order) ? may_carry(rail, order) : rail.open && !rail.wallets && serves(rail)) best = i;
     }
     return best;
   };
   const auto first = first_behind(std::nullopt);
+  if (!first && reverses(order))
+    for (std::size_t i = 0; i < rails.size(); ++i)
+      if (rails[i].drains && !rails[i].wallets && serves(rails[i])) return i;
   if (!first || !works || !rails[*first].stands_in) return first;
   for (auto one = first; one; one = first_behind(one))
     if (works(rails[*one].connector)) return one;

@@ -21,7 +21,9 @@ struct RailRule {
   bool pays = true;        // with `wallets`: can it pay to a wallet?
   bool any_party = false;  // with `wallets`: also to one that is named by another id than its number
   bool open = true;        // it takes new orders
-  int rank = 0;            // the lowest comes first; of equal ones, the first in the list
+  bool drains = false;     // it is not open, but gives back money for which there is no other rail
+  int rank = 0;            // the lowest comes first
+  std::string tie = {};    // decides between equal ranks; after that, the place in the list does
   /// People have given it a priority. Only such rails stand in for each other.
   bool stands_in = false;
 };

@@ -24,6 +24,7 @@ struct WalletRail {
   bool pays = true;                    // can it pay to a wallet?
   bool any_party = false;              // also to one that is named by another id than its number
   int priority = 0;                    // among the connectors to one operator; 0: none
+  bool drains = false;                 // it only gives back money that is in transit
 };
 
 /// A candidate. The facts come first, then what follows from them.

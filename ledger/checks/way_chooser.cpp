@@ -108,7 +108,8 @@ Result<std::string> WayChooser::choose_way(Settlement& s, std::span<const std::s
                    .collects = collects(s.order),
                    .weights = way_weights(records_.records(), s.order.amount.currency, settings_.clock())};
   auto rails = settings_.wallet_rails();
-  for (WalletRail& rail : rails) rail.working = rail.working && !full(rail.connector);
+  if (!reverses(s.order)) std::erase_if(rails, [](const WalletRail& rail) { return rail.drains; });
+  for (WalletRail& rail : rails) rail.working = rail.working && !rail.drains && !full(rail.connector);
   for (const WalletRail& rail : rails)
     for (const std::string& code : rail.operators) {
       if (!wished.empty() && code != wished) continue;

@@ -60,9 +60,10 @@ Result<RuleChange> change_of(const Rules& rules, const Records& records, const C
   return change_holiday(rules, records, request);
 }
 
-/// Only its own connector can say what became of a payment.
-std::vector<Refusal> check_removal(const std::string& kind, const std::string& name, const OpenOrders& open) {
-  if (kind != connector_record_type.name) return {};
+/// Only its own bank can make a payment, or say what became of it. `change` has `kind`, `name` and `value`.
+std::vector<Refusal> check_open_payments(const auto& change, const OpenOrders& open) {
+  if (change.kind != connector_record_type.name || !leaves_its_bank(change.value)) return {};
+  const std::string& name = change.name;
   const auto count = std::count_if(open.all().begin(), open.all().end(),
                                    [&](const auto& one) { return one.second->connector == name; });
   if (count == 0) return {};
@@ -78,9 +79,8 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 }  // namespace
 
 RecordsFound RuleDesk::change_record(const ChangeRecord& request, LedgerBatch& batch) {
-  if (request.value.empty())
-    if (auto refusals = check_removal(request.kind, request.name, open_); !refusals.empty())
-      return {{}, std::move(refusals)};
+  if (auto refusals = check_open_payments(request, open_); !refusals.empty())
+    return {{}, std::move(refusals)};
   const Micros now = settings_.clock();
   auto changed = records_.change(request, now, core_, batch);
   if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
@@ -89,8 +89,8 @@ RecordsFound RuleDesk::change_record(const ChangeRecord& request, LedgerBatch& b
 
 RecordsFound RuleDesk::decide_record(const DecideRecord& request, LedgerBatch& batch) {
   if (const Record* proposal = records_.records().proposed(request.kind, request.name);
-      request.approve && proposal && proposal->removed())
-    if (auto refusals = check_removal(request.kind, request.name, open_); !refusals.empty())
+      request.approve && proposal)
+    if (auto refusals = check_open_payments(*proposal, open_); !refusals.empty())
       return {{}, std::move(refusals)};
   const Micros now = settings_.clock();
   risk_.rules_may_change();

@@ -22,8 +22,9 @@ RailPtr RailDirectory::at(std::size_t place) const {
 std::vector<RailPtr> RailDirectory::running() const {
   auto rails = now()->all;
   std::erase_if(rails, [](const RailPtr& rail) { return !rail->context; });
-  std::stable_sort(rails.begin(), rails.end(),
-                   [](const RailPtr& a, const RailPtr& b) { return a->rule.rank < b->rule.rank; });
+  std::stable_sort(rails.begin(), rails.end(), [](const RailPtr& a, const RailPtr& b) {
+    return std::tie(a->rule.rank, a->rule.tie) < std::tie(b->rule.rank, b->rule.tie);
+  });
   return rails;
 }
 

@@ -6,6 +6,8 @@
 #include "text/catalogue/connectors.hpp"
 #include "text/json/json_tree.hpp"
 
+#include <fstream>
+
 namespace settled {
 namespace {
 using namespace std::chrono_literals;
@@ -79,7 +81,9 @@ RailRule rule_of(const ConnectorConfig& c, ConnectorSource source) {
                 .pays = services.pays,
                 .any_party = services.any_party,
                 .open = c.status == ConnectorStatus::active,
+                .drains = c.status == ConnectorStatus::draining,
                 .rank = rank_of(c, source),
+                .tie = source == ConnectorSource::record ? c.name : "",
                 .stands_in = c.priority > 0 && type.make};
   for (const auto& method : c.methods)
     if (const auto known = method_from(method)) rule.methods.push_back(*known);
@@ -116,6 +120,23 @@ RailMaker::Secrets take_secrets(MadeRail& made) {
     }
   }
   return values;
+}
+
+/// A connector sends its secrets to its address. People who may change a record must not get at these.
+bool has_secret_of_process(const std::string& value, const Config& config) {
+  std::vector<std::string> own{config.database.url};
+  for (const Secret* one :
+       {&config.database.source, &config.vault.token, &config.vault.secret_id, &config.hsm.pin,
+        &config.security.api_key, &config.security.approver_key, &config.security.secret_key})
+    own.push_back(one->latest().reveal());
+  if (const auto password = config.variables.find("PGPASSWORD"); password != config.variables.end())
+    own.push_back(password->second);
+  if (std::ifstream token(config.vault.jwt_file); config.vault.auth == VaultAuth::kubernetes)
+    token >> own.emplace_back();
+  constexpr std::size_t not_by_chance = 12;
+  return std::ranges::any_of(own, [&](const std::string& one) {
+    return one.size() < not_by_chance ? value == one : value.find(one) != std::string::npos;
+  });
 }
 
 std::shared_ptr<HttpClient> client_for(const ConnectorConfig& c, std::shared_ptr<HttpClient> common) {
@@ -199,6 +220,9 @@ MadeRail RailMaker::of_record(const ConnectorRecord& record) const {
   made.rail.config = connector_from(record.name, record.value, connector_schemas(),
                                     {config.variables, *config.secrets}, made.problems);
   if (made.rail.config.type.empty()) return made;
+  for (const auto& [name, secret] : secrets_of(made.rail.config))
+    if (has_secret_of_process(secret->reveal(), config))
+      made.problems.push_back({Errc::invalid_value, "/settings/" + name, say_connector("secret_of_process")});
   made.rail.setup = {
       .source = ConnectorSource::record, .version = record.version, .settings = settings_in(record.value)};
   return completed(*this, std::move(made));

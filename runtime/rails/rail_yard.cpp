@@ -13,16 +13,15 @@ namespace {
 /// Between two tries of settings that have failed.
 constexpr Micros yard_pause = 2 * one_second;
 
-std::string setting_of(const Refusal& problem) { return problem.field.substr(problem.field.rfind('/') + 1); }
-
 WalletRail offer_of(const Rail& rail) {
   const RailRule& rule = rail.rule;
   return {.connector = rule.connector,
-          .operators = rule.wallets && rule.open ? rule.banks : std::vector<std::string>(),
+          .operators = rule.wallets && (rule.open || rule.drains) ? rule.banks : std::vector<std::string>(),
           .collects = rule.collects,
           .pays = rule.pays,
           .any_party = rule.any_party,
-          .priority = rail.config.priority};
+          .priority = rail.config.priority,
+          .drains = rule.drains};
 }
 
 RegisteredConnector registered(const Rail& rail, BreakerState breaker) {
@@ -40,6 +39,8 @@ RegisteredConnector registered(const Rail& rail, BreakerState breaker) {
           rail.moved_at};
 }
 }  // namespace
+
+std::string setting_of(const Refusal& problem) { return problem.field.substr(problem.field.rfind('/') + 1); }
 
 RailYard::RailYard(caf::actor_system& system, RailYardSettings settings)
     : system_(system), settings_(std::move(settings)) {
@@ -116,12 +117,29 @@ void RailYard::follow(const std::string& name, std::int64_t version, const std::
 
   tries_at_[name] = settings_.steady() + yard_pause;
   const Refusal& problem = made->problems.front();
-  if (works && !has_lapsed_secret(*running))
-    return show_trouble(*running,
-                        say_connector("connector_not_replaced", setting_of(problem), problem.detail));
+  if (works && !has_lapsed_secret(*running)) return keep_running(*running, *made);
   if (!running || works || running->setup.version != version) install(std::move(made->rail));
   show_trouble(*settings_.directory.find(name),
                say_connector("connector_unusable", setting_of(problem), problem.detail));
+}
+
+// Settings that cannot be used must not keep the old ones from rotating, or from draining.
+void RailYard::keep_running(const Rail& rail, const MadeRail& failed) {
+  const auto now = [&] { return settings_.directory.find(rail.name()); };
+  if (failed.rail.setup.version != rail.setup.version)
+    if (auto fresh = settings_.maker.rotated(rail); fresh && fresh->problems.empty())
+      install(std::move(fresh->rail));
+  if (rail.rule.open && !failed.rail.rule.open) close_to_orders(*now());
+  const Refusal& problem = failed.problems.front();
+  show_trouble(*now(), say_connector("connector_not_replaced", setting_of(problem), problem.detail));
+}
+
+void RailYard::close_to_orders(Rail rail) {
+  rail.config.status = rail.setup.status = ConnectorStatus::draining;
+  rail.rule.open = false;
+  rail.rule.drains = !rail.removed;
+  settings_.board.offer(offer_of(rail));
+  settings_.directory.put(std::move(rail));
 }
 
 void RailYard::show_trouble(const Rail& rail, Text trouble) {
@@ -146,6 +164,9 @@ void RailYard::install(Rail rail) {
   rail.moved_at = known.moved_at;
   rail.breaker_settings = settings_.maker.breaker_settings(rail);
   settings_.complete_breaker(rail.breaker_settings);
+  // An order may have come a moment after the approval, or before settled.toml was changed.
+  if (rail.config.status == ConnectorStatus::testing)
+    rail.breaker_settings.sends_stopped = [] { return std::string("it leads to a test system"); };
   if (before && before->breaker) {
     rail.connector_actor = before->connector_actor;
     rail.breaker = before->breaker;
@@ -176,6 +197,10 @@ void RailYard::install(Rail rail) {
   const auto installed = directory->at(place);
   known = registered(*installed, BreakerState::CLOSED);
   settings_.board.offer(offer_of(*installed));
+  if (!installed->usable) {  // its breaker must know it before an order comes
+    settings_.board.reached(name, false);
+    caf::anon_send(installed->breaker, CheckRail{no_payment()});
+  }
   if (!before) return settings_.on_rail_started(*installed);
   if (installed->usable && (!before->usable || moves)) caf::anon_send(installed->breaker, ResetBreaker{});
   log_info("connector_replaced", {{"connector", name}, {"version", installed->setup.version}});
@@ -212,10 +237,7 @@ void RailYard::drain(const Rail& rail) {
   if (!rail.removed) {
     Rail closed = rail;
     closed.removed = true;
-    closed.rule.open = false;
-    closed.setup.status = ConnectorStatus::draining;
-    settings_.board.offer(offer_of(closed));
-    return settings_.directory.put(std::move(closed));
+    return close_to_orders(std::move(closed));
   }
   if (may_have_payments(rail.name())) return;
   replaced_.push_back({now, settings_.directory.find(rail.name())});

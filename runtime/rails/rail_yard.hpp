@@ -1,10 +1,9 @@
 // RAIL YARD: keeps the rails as the configuration, the records and the secrets say.
 //
-// Spawned by   runtime/, one per process, on a thread of its own: it waits for Vault, the HSM and the
-// database. Starts       a connector actor and a circuit breaker for each new name. Replaces     only what is
-// behind these actors. Calls in progress end with the old settings, and each payment
-//              takes the new ones with its next step. What fails its checks does not replace a rail that
-//              works.
+// Spawned by   runtime/, one per process. It waits for Vault and the HSM, so it has a thread of its own.
+// Starts       a connector actor and a circuit breaker for each new name.
+// Replaces     only what is behind these actors. Calls in progress end with the old settings, and each
+//              payment takes the new ones with its next step. What fails its checks replaces nothing.
 // Drains       a removed rail: it takes no new order, and stops when the ledger has none left for it.
 // Records      the rails, their secrets' ages and their breakers in the registry.
 // On failure   the rails go on, and the next actor goes on with the same RailYard.
@@ -36,6 +35,9 @@ struct RailYardSettings {
   std::function<void(const Rail&)> on_rail_started;
 };
 
+/// The name of the setting that a problem is about.
+std::string setting_of(const Refusal& problem);
+
 /// Thread-safe. Its functions block.
 class RailYard {
  public:
@@ -59,6 +61,8 @@ class RailYard {
   // REQUIRES: the caller holds the lock.
   void follow_all(bool at_start);
   void follow(const std::string& name, std::int64_t version, const std::function<MadeRail()>& make);
+  void keep_running(const Rail& rail, const MadeRail& failed);
+  void close_to_orders(Rail rail);
   void show_trouble(const Rail& rail, Text trouble);
   void install(Rail rail);
   void start_actors(Rail& rail, std::size_t place);

@@ -1,6 +1,7 @@
 // What people ask of the rail yard.
 #include "config/connector_json.hpp"
 #include "connectors/registry.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "runtime/rails/rail_yard.hpp"
 #include "text/catalogue/connectors.hpp"
@@ -24,6 +25,17 @@ bool is_connector_name(const std::string& name) {
   const auto allowed = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
   return std::all_of(name.begin(), name.end(), allowed) && name != house_connector && name != "netting" &&
          name != "hub" && name != "reset-circuit";
+}
+
+/// True if the change drains the rail, and its problems are with secrets that the rail has already.
+bool only_drains(const Rail& rail, const MadeRail& change) {
+  const auto before = json_value_from(rail.setup.settings).value_or(JsonValue{}),
+             after = json_value_from(change.rail.setup.settings).value_or(JsonValue{});
+  return change.rail.config.status == ConnectorStatus::draining && change.rail.address == rail.address &&
+         std::ranges::all_of(change.problems, [&](const Refusal& problem) {
+           const auto written = text_of(after, setting_of(problem));
+           return !written.empty() && written == text_of(before, setting_of(problem));
+         });
 }
 
 Refusal unknown_connector(const std::string& name) {
@@ -81,6 +93,7 @@ std::vector<Refusal> RailYard::check(const CheckConnectorChange& change) {
       known != known_.end() && !type.empty() && known->second.type != type)
     return {{Errc::invalid_value, "/type", say_connector("connector_keeps_type", name, known->second.type),
              say_connector("a_new_connector")}};
+  if (exists && only_drains(*rail, made)) return {};
   return std::move(made.problems);
 }
 

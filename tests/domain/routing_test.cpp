@@ -38,5 +38,15 @@ BOOST_AUTO_TEST_CASE(a_rail_that_is_not_open_takes_no_order) {
   BOOST_TEST(taken({draining, to_dakar("b", 2)}, {"b"}) == "b");
 }
 
+BOOST_AUTO_TEST_CASE(money_goes_back_over_a_draining_rail_if_there_is_no_other) {
+  auto draining = to_dakar("a", 1);
+  draining.open = false;
+  draining.drains = true;
+  const SettlementOrder back{.payee = {.bank = "DAKRSNDA"}, .flow = Flow::bank_reversal};
+  BOOST_TEST(taken({draining}) == "none");
+  BOOST_CHECK(route({draining}, back) == 0U);
+  BOOST_CHECK(route({draining, to_dakar("b", 2)}, back) == 1U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled

@@ -39,7 +39,7 @@ test_a_connector_pays_after_its_approval_and_logs_its_calls() {
 }
 
 test_wrong_settings_are_named_and_change_nothing() {
-  start_with_bank
+  SECRET_KEY=$(openssl rand -hex 32) start_with_bank
   add_bank dakar dakar
   refused() { ends_with 65 settlectl connector "${@:2}" && said "$1"; }
   refused 'no type of connector "telex"' add other --type telex banks=DAKRSNDA
@@ -51,6 +51,9 @@ test_wrong_settings_are_named_and_change_nothing() {
   refused 'outside 100–300000' set dakar send_timeout_ms=5
   refused 'a connector dakar already' add dakar banks=DAKRSNDA
   refused 'belongs to the sandbox' remove sandbox
+  refused 'secrets of settled itself' set dakar bearer_token=env:SECRET_KEY
+  mkfifo pipe
+  refused 'a pipe or a device' set dakar ca_file=pipe
   make_certificate ours
   make_certificate other
   refused 'does not fit the certificate CN=ours' set dakar client_certificate=file:ours.pem client_key=file:other.key
@@ -71,6 +74,8 @@ test_a_connector_is_removed_only_without_payments_in_flight() {
   ends_with 65 approve connector dakar
   api DELETE connectors/dakar >report.json
   holds 'it["status"] == 409 and "payments in flight: 2" in it["detail"]'
+  ends_with 65 settlectl connector set dakar status=testing
+  said 'payments in flight: 2'
   agreed set dakar status=draining
   pay ELSEWHERE
   api POST connectors/dakar/release '{"reason":"to let them end"}' >said
@@ -117,6 +122,8 @@ test_an_idle_bank_that_fails_its_check_gets_no_order() {
   paid_once_each 1 spare
 }
 
+asked() { (($(grep -c '"INQUIRY".*not_found' elsewhere/bank.jsonl) >= $1)); }
+
 test_not_found_at_a_new_address_proves_nothing() {
   start_with_bank
   run_bank elsewhere
@@ -126,7 +133,6 @@ test_not_found_at_a_new_address_proves_nothing() {
   id=$(order DOUBT)
   eventually has_paid dakar 1
   agreed set dakar "url=$(url_of elsewhere)"
-  asked() { (($(grep -c '"INQUIRY".*not_found' elsewhere/bank.jsonl) >= $1)); }
   eventually asked 2
   kill_and_start
   eventually asked 10 # for longer than a send of the killed process could last
@@ -162,4 +168,49 @@ test_a_profile_says_what_a_bank_takes() {
   shows bank-profiles/DAKRSNDA 'it["connectors"] == ["sandbox"]'
   ends_with 1 order BY-ACH
   order BY-SWIFT DAKRSNDA ',"method":"SWIFT"' >said
+}
+
+test_a_connector_without_its_secret_gives_way_and_can_be_drained() {
+  start_with_bank
+  run_bank spare
+  cp hmac copy
+  add_bank b spare
+  add_bank a dakar secret=file:copy
+  pay BY-NAME
+  rm copy
+  agreed set a status=draining
+  pay DRAINED
+  cp hmac copy
+  agreed set a status=active
+  rm copy
+  kill_and_start
+  eventually shows connectors/a 'it["state"] == "locked_out"'
+  pay AROUND
+  paid_once_each 1 dakar
+  paid_once_each 2 spare
+}
+
+test_a_key_rotates_while_newer_settings_cannot_be_used() {
+  start_with_bank
+  echo not-yet-the-key >copy && echo token >bearer
+  add_bank dakar dakar secret=file:copy
+  ends_with 0 settlectl connector set dakar bearer_token=file:bearer
+  rm bearer
+  ends_with 0 approve connector dakar
+  cp hmac copy
+  order ROTATED >said
+  eventually paid_once_each 1 dakar
+  shows connectors/dakar '"the file bearer is missing" in it["trouble"]'
+}
+
+test_a_restore_that_has_lost_a_connector_holds_the_others() {
+  start_with_bank
+  ends_with 0 settlectl backup before.dump
+  add_bank dakar dakar
+  pay LOST
+  stop_settled
+  rm -r settled-dev/postgres
+  ends_with 0 settlectl restore before.dump
+  start_development
+  shows connectors/sandbox '"another connector" in it["hold"]["reason"]'
 }

@@ -332,6 +332,15 @@ BOOST_AUTO_TEST_CASE(ways_are_planned_for_payments_that_nobody_has_sent) {
   BOOST_TEST(choice.ways.at(*choice.chosen).connector == "telecel");
 }
 
+BOOST_AUTO_TEST_CASE(a_draining_connector_gives_back_what_it_has_collected) {
+  const auto collection = transfer(100);
+  rails.front().drains = true;
+  const auto reversal = ends(ends(collection, true), false);
+  BOOST_TEST(reversal->connector == "mtn");
+  BOOST_CHECK(reversal->status == Status::EXECUTING);
+  BOOST_TEST(collect(100)->connector == "telecel");
+}
+
 BOOST_AUTO_TEST_CASE(a_second_connector_to_an_operator_stands_by_while_the_first_works) {
   rails = {{.connector = "second", .operators = {"MTN-GH"}, .priority = 2},
            {.connector = "first", .operators = {"MTN-GH"}, .success = 900, .priority = 1}};
