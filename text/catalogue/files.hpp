@@ -176,12 +176,10 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "Virements demandés pour un jour passé : {count}. Ce qui n'a pas déjà été envoyé part aujourd'hui, le "
      "{day}."},
     {"pain_accounts",
-     "Transfers that name the creditor's account: {count}. The bank is told the creditor's bank and the "
-     "purpose. "
-     "The account and the name stay in the metadata of the order.",
-     "Virements qui nomment le compte du créancier : {count}. La banque reçoit la banque du créancier et le "
-     "motif. "
-     "Le compte et le nom restent dans les métadonnées de l'ordre."},
+     "Transfers that name the creditor's account: {count}. Account and name are kept in the order's "
+     "metadata. The bank is told them only if its connector has sends_beneficiary.",
+     "Virements qui nomment le compte du créancier : {count}. Le compte et le nom sont gardés dans les "
+     "métadonnées de l'ordre. La banque ne les reçoit que si son connecteur a sends_beneficiary."},
 
     // The template and the result.
     {"template_file", "payroll", "paie"},

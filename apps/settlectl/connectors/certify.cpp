@@ -49,6 +49,7 @@ void print_certification(const json& report) {
     for (const json& one : report.at("cases"))
       if (one.contains("reference")) print_line("  " + text(one, "reference") + "  " + text(one, "name"));
   }
+  print(say_connector("certification_of", text(report, "address"), moment(report, "at")));
   if (report.at("passed") == true)
     print(say_connector("certification_passed", text(report, "connector")), Colour::green);
   else

@@ -55,10 +55,21 @@ std::string change_body(ApiClient& client, const ChangeFlags& o, const std::stri
 void print_change(const Context& context, const ApiClient& client, const Answer& answer) {
   const auto story = parsed(answer, client.url());
   if (context.json) return print(verbatim(dumped(story)));
-  story.at("proposal").is_null() ? print(say_connector("connector_unchanged")) : print_proposal(story);
+  if (story.at("proposal").is_null()) return print(say_connector("connector_unchanged"));
+  if (const json& history = story.at("history");
+      history.size() > 1 && text(history[1], "state") == "proposed")
+    print_err(say_connector("proposal_replaced"));
+  print_proposal(story);
 }
 
-void add_connector(const Context& context, ApiClient& client, const ChangeFlags& o) {
+void add_connector(const Context& context, ApiClient& client, ChangeFlags o) {
+  // As in settled.toml, the type may stand among the settings.
+  const auto type =
+      std::ranges::find_if(o.settings, [](const auto& word) { return word.starts_with("type="); });
+  if (type != o.settings.end()) {
+    o.type = type->substr(type->find('=') + 1);
+    o.settings.erase(type);
+  }
   print_change(context, client,
                client.post("/api/v1/connectors",
                            change_body(client, o, o.type.empty() ? "rest_bank" : o.type, json::object())));

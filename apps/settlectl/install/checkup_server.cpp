@@ -104,8 +104,9 @@ void examine_server(const Context& context, Checkup& found) {
   try {
     ApiClient client(context);
     const bool ready = examine_health(client, found);
-    const auto connectors = fetch(client, "/api/v1/connectors").at("data");
-    // The list has none of the type on_us, with which a server is ready.
+    std::vector<json> connectors = fetch(client, "/api/v1/connectors").at("data");
+    // These have no bank and need no nostro. With one of them, a server is ready.
+    std::erase_if(connectors, [](const json& one) { return text(one, "type") == "on_us"; });
     if (connectors.empty() && !ready) found.fail("connectors", say_install("connectors_none"));
     examine_connectors(client, connectors, found);
     const auto nostros = open_accounts(client, "nostro", 10'000);
