@@ -3,6 +3,7 @@
 //
 // Of a block "```sh", each line is a command. "```sh no-test" is left out, and a block with another name is
 // run by tests/install/backup_test.sh. "```csv first.csv" is written to that file.
+#include "apps/tools/sandbox/server.hpp"
 #include "tests/e2e/load.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -11,6 +12,7 @@
 #include <cstdlib>
 #include <fstream>
 #include <functional>
+#include <list>
 #include <map>
 #include <regex>
 #include <sstream>
@@ -137,12 +139,30 @@ class Duty {
     return id;
   }
 
+  /// Starts a bank that knows the secret which the runbook has made.
+  std::string new_bank(const char* name) {
+    std::string key;
+    std::ifstream(desk_ / "dakar.secret") >> key;
+    return banks_.emplace_back(sandbox::Settings{.data_dir = desk_ / name, .key_id = "our-key", .key = key})
+        .url();
+  }
+
+  std::string digest_for(const std::string& command) {
+    const bool of_connector = command.find("approve connector") != std::string::npos;
+    return (of_connector ? ask("/api/v1/records/connector/dakar").at("proposal")
+                         : ask("/api/v1/actions").at("data").at(0))
+        .at("digest");
+  }
+
   std::string with_values(std::string command) {
     const std::map<std::string, std::function<std::string()>> values{
         {"BANK", [] { return "sandbox"; }},
         {"INCIDENT", [&] { return ask("/api/v1/connectors/sandbox").at("incident").get<std::string>(); }},
         {"ACTION", [&] { return ask("/api/v1/actions").at("data").at(0).at("id").get<std::string>(); }},
-        {"DIGEST", [&] { return ask("/api/v1/actions").at("data").at(0).at("digest").get<std::string>(); }},
+        {"DIGEST", [&] { return digest_for(command); }},
+        {"TEST_URL", [&] { return new_bank("test"); }},
+        {"LIVE_URL", [&] { return new_bank("live"); }},
+        {"PROMISE", [] { return "2000"; }},
         {"ACCOUNT", [&] { return nostro_; }},
         {"UNPAID", [&] { return unpaid_; }},
         {"PAID", [&] { return paid_; }},
@@ -157,6 +177,7 @@ class Duty {
   Settled settled_;
   const std::filesystem::path desk_ = settled_.folder() / "desk";  // where the commands run
   std::string nostro_, unpaid_, paid_;
+  std::list<sandbox::Server> banks_;
 };
 }  // namespace
 
