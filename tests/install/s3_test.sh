@@ -47,3 +47,11 @@ test_a_bucket_without_a_lock_imports_nothing() {
   ends_with 0 settlectl statement list
   said 'No statement yet'
 }
+
+test_the_bucket_gets_only_the_encrypted_file() {
+  SETTLED_STORAGE_ENCRYPT_FILES=true start_with_bucket -H 'x-amz-bucket-object-lock-enabled: true'
+  settlectl statement import day.sta --json >report.json
+  [[ $(s3 "$(member 'it["object"].split("/", 3)[3]' <report.json)") == 200 ]]
+  ends_with 1 grep DAKRSNDA answer
+  settlectl statement file "$(member 'it["id"]' <report.json)" | cmp - day.sta
+}

@@ -168,3 +168,23 @@ test_stored_files_are_encrypted_under_a_key_that_transit_wraps() {
   kill_and_start
   settlectl statement file "$(member 'it["id"]' <report.json)" | cmp - day.sta
 }
+
+test_an_encrypted_upload_is_checked_after_a_crash() {
+  start_vault 600 600
+  vault sys/mounts/transit '{"type":"transit"}'
+  vault transit/keys/settled '{}' >/dev/null
+  SETTLED_STORAGE_ENCRYPT_FILES=true start_development
+  local account
+  account=$(settlectl account open --kind wallet --msisdn +221771234567 --currency XOF --json | member 'it["id"]')
+  printf '%s\n' msisdn,amount +221771234568,100 +221771234569,200 >salaries.csv
+  # The first check gets stuck at its rows.
+  sql "create function stall() returns trigger language plpgsql as 'begin
+         perform pg_sleep(100) from bulk_jobs where checks < 2; return null; end';
+       create trigger stall before insert on bulk_rows execute function stall()" "$(database)"
+  curl -sf "$url/api/v1/bulk?account=$account" -H "X-API-Key: $(<settled-dev/api_key)" -H 'Prefer: respond-async' \
+    --data-binary @salaries.csv >said
+  counts 1 "bulk_files where position('vault:v1:' in bytes) > 0 and position('+22177' in bytes) = 0"
+  kill_and_start
+  sql "select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'" "$(database)" >said
+  eventually counts 2 bulk_rows
+}
