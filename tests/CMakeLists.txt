@@ -127,6 +127,8 @@ foreach(suite ${install_suites})
   set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} LABELS "e2e"
                        ENVIRONMENT "${test_environment}")
 endforeach()
+# These start a server for each of many tests, and Vault is sealed for a minute.
+set_tests_properties(install_connectors install_vault PROPERTIES TIMEOUT ${sweep_time_limit})
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
