@@ -31,6 +31,6 @@ bool TestSystem::plan_fault(const std::string& reference, JsonObject fault) cons
 
 std::optional<int> TestSystem::executions_of(const std::string& reference) const {
   const auto count = text_of(call("/sandbox/executions/" + reference), "executions");
-  return whole_number_in<int>(count);
+  return whole_number_in<int>(std::string_view(count));
 }
 }  // namespace settled

@@ -25,7 +25,7 @@ test_a_file_without_bics_is_paid_once_whatever_the_directory_says_later() {
   ends_with 69 settlectl settle orders.xml --dry-run
   start_development
   open_accounts
-  listed CI 'CI008;ABIDCIAB;Banque d’Abidjan'
+  listed CI 'CI008;ABIDCIAB;Banque de la Lagune'
   ends_with 0 load SN 'sn 010;DAKR SN DA XXX;Banque de Dakar' 'SN099;;Caisse'
   said 'left out: 1'
   ends_with 1 settlectl settle orders.xml --dry-run
