@@ -91,6 +91,12 @@ struct Refusal {
   Text allowed = {};     // the allowed values or their form; may be empty
 };
 
+/// The same refusal, about this field.
+inline Refusal about_field(std::string field, Refusal refusal) {
+  refusal.field = std::move(field);
+  return refusal;
+}
+
 /// A value, or the refusal that explains why there is none.
 template <class T>
 class [[nodiscard]] Result {

@@ -15,11 +15,6 @@ namespace {
 constexpr std::size_t bank_code_max = 12;
 constexpr std::string_view capitals_and_digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
-Refusal about_field(const char* field, Refusal refusal) {
-  refusal.field = field;
-  return refusal;
-}
-
 Refusal wrong_size() {
   return {Errc::invalid_value, "code", say_beneficiary("directory_size", directory_codes_max),
           say_beneficiary("only_banks_you_pay")};

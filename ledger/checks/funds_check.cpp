@@ -9,12 +9,6 @@
 #include <algorithm>
 
 namespace settled {
-namespace {
-Refusal about(const char* field, Refusal refusal) {
-  refusal.field = field;
-  return refusal;
-}
-}  // namespace
 
 std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
   const SettlementOrder& order = s.order;
@@ -96,7 +90,7 @@ std::optional<Refusal> FundsCheck::beyond_receivers_tier(const Settlement& s, co
   const auto limits = wallet_limits(records_.records(), amount.currency, receiver.tier(), settings_.clock());
   auto full = holds_too_much(limits, receiver.tier(), receiver.balance + open_.incoming_to(receiver.id),
                              amount.minor);
-  return full ? std::optional(about(field, std::move(*full))) : std::nullopt;
+  return full ? std::optional(about_field(field, std::move(*full))) : std::nullopt;
 }
 
 std::optional<Refusal> FundsCheck::cannot_receive(const Settlement& s) {
@@ -106,7 +100,7 @@ std::optional<Refusal> FundsCheck::cannot_receive(const Settlement& s) {
     constexpr auto field = "/receiver_msisdn";
     const bool foreign = !order.owner.empty() && order.owner != order.payee_owner && !order.job;
     if (foreign && full_wallets_.closed_to(order.owner, receiver.id, settings_.clock()))
-      return about(field, wallet_is_full(receiver.tier()));
+      return about_field(field, wallet_is_full(receiver.tier()));
     if (auto refusal = beyond_receivers_tier(s, field)) {
       if (foreign) full_wallets_.refused(order.owner, receiver.id, settings_.clock());
       return refusal;

@@ -37,11 +37,6 @@ PhoneNumber invented_number(const Operator& one) {
   return {};
 }
 
-Refusal about(const char* field, Refusal refusal) {
-  refusal.field = field;
-  return refusal;
-}
-
 Result<SettlementOrder> test_order(const CertifyConnector& wish, const RailRule& rule,
                                    const std::vector<Operator>& operators, bool at_sandbox) {
   SettlementOrder order{.obligation_id = "certification",
@@ -49,15 +44,15 @@ Result<SettlementOrder> test_order(const CertifyConnector& wish, const RailRule&
   const std::string bank = !wish.bank.empty()          ? wish.bank
                            : rule.banks.front() != "*" ? rule.banks.front()
                                                        : "TESTSND0";
-  if (const auto known = bank_or_operator_from(bank); !known) return about("/bank", known.refusal());
+  if (const auto known = bank_or_operator_from(bank); !known) return about_field("/bank", known.refusal());
   const auto its =
       std::find_if(operators.begin(), operators.end(), [&](const Operator& one) { return one.code == bank; });
   const auto currency = currency_from(!wish.currency.empty()   ? wish.currency
                                       : its != operators.end() ? its->currency.code()
                                                                : "XOF");
-  if (!currency) return about("/currency", currency.refusal());
+  if (!currency) return about_field("/currency", currency.refusal());
   const auto amount = positive_amount(wish.amount.empty() ? "100" : wish.amount, *currency);
-  if (!amount) return about("/amount", amount.refusal());
+  if (!amount) return about_field("/amount", amount.refusal());
   order.amount = *amount;
   if (!rule.wallets) {
     order.payer.bank = wish.from_bank.empty() ? "TESTCIA0" : wish.from_bank;
