@@ -29,6 +29,7 @@ void copy_rows(pg_conn* db, std::span<const PgColumn<Row>> columns, const std::s
   Row row;
   copy_out(db, "select " + column_names(columns) + ' ' + from, [&](std::span<const PgText> values) {
     ensure(values.size() == columns.size(), "a row has its columns");
+    row = {};  // some columns leave their member alone if they are null
     for (std::size_t i = 0; i < columns.size(); ++i) columns[i].read(row, values[i]);
     f(std::as_const(row));
   });

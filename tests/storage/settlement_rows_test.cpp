@@ -1,6 +1,7 @@
 // What a batch writes of its settlements is what is read again, whichever values its rows have in common.
 #include "ledger/state/event_chain.hpp"
 #include "storage/pg/pg_batch_statements.hpp"
+#include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
@@ -57,6 +58,9 @@ const std::vector<Change> changes{
     [](Settlement& s, Draw& d) { s.order.method = d.one_of(Method::MOCK); },
     [](Settlement& s, Draw& d) { s.order.metadata = d.text(); },
     [](Settlement& s, Draw& d) { s.order.purpose = d.text(); },
+    [](Settlement& s, Draw& d) {
+      s.order.payout = {{d.id()}, d.number(), d.text(), d.text()};
+    },
     [](Settlement& s, Draw& d) { s.order.parent = {d.id()}; },
     [](Settlement& s, Draw& d) { s.order.named_operator = d.no(); },
     [](Settlement& s, Draw& d) { s.order.tried = d.text(); },
@@ -290,6 +294,14 @@ BOOST_FIXTURE_TEST_CASE(the_database_refuses_an_account_that_breaks_a_rule, test
     BOOST_TEST_INFO(change);
     BOOST_CHECK_THROW(execute("update accounts set " + change), pqxx::check_violation);
   }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_copied_row_has_nothing_of_the_row_before, tests::DatabaseFixture) {
+  const std::array columns{column::phone<Party, &Party::phone>("msisdn")};
+  std::vector<bool> has_phone;
+  copy_rows<Party>(pg_connect(url)->handle(), columns, "from (values (221771234567), (null)) t(msisdn)",
+                   [&](const Party& one) { has_phone.push_back(static_cast<bool>(one.phone)); });
+  BOOST_TEST((has_phone == std::vector{true, false}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
