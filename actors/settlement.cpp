@@ -1,10 +1,12 @@
 #include "actors/settlement.hpp"
 
+#include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/catalogue/rails.hpp"
 #include "text/time.hpp"
 
@@ -165,6 +167,7 @@ Text refusal_text(const RailAnswer& answer) {
       return say_payment("declined_too_late", answer.code);
     case Decline::operator_closed:
       return say_payment("declined_closed", answer.code);
+    case Decline::compliance:
     case Decline::none:
       break;
   }
@@ -174,13 +177,22 @@ Text refusal_text(const RailAnswer& answer) {
                              : say("bank_refused_with_because", answer.code, answer.detail);
 }
 
-void reject(AdvanceSettlement& step, const RailAnswer& refusal) {
+void reject(AdvanceSettlement& step, const SettlementState& state, const RailAnswer& refusal) {
   step.path.push_back(Event::reject);
   step.decline = refusal.decline;
   step.failure_code =
       to_string(step.decline == Decline::not_approved_in_time ? Errc::expired : Errc::bank_refused);
   step.failure_detail = refusal_text(refusal);
   step.attempt.answer.try_elsewhere = refusal.try_elsewhere;
+  if (refusal.withdrawn) {
+    step.failure_code = to_string(refusal.withdrawn->code);
+    step.failure_detail = refusal.withdrawn->detail;
+  } else if (is_slice(state.settlement->order) || state.context->capability.takes_files) {
+    const ReasonClass reason = class_of_reason(refusal.code);
+    if (reason == ReasonClass::compliance) step.decline = Decline::compliance;
+    step.failure_detail = say_payout("bank_has_refused", reason_in_words(refusal.code));
+    step.attempt.answer.try_elsewhere = reason == ReasonClass::this_bank;
+  }
 }
 
 /// The operator still waits for its customer.
@@ -220,7 +232,7 @@ bool attempts_spent(const SettlementState& state, int absences) {
 
 /// The bank never had the payment. It is sent again, unless it has had its tries or its time.
 void after_absence(AdvanceSettlement& step, const SettlementState& state) {
-  if (state.refusal) return reject(step, *state.refusal);
+  if (state.refusal) return reject(step, state, *state.refusal);
   step.path.push_back(Event::absent);
   const auto hold = state.context->hold();
   const int absences = state.absences + 1;
@@ -273,7 +285,13 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
       }
       break;
     case Outcome::rejected:
-      reject(step, attempt.answer);
+      if (is_slice(state.settlement->order) &&
+          class_of_reason(attempt.answer.code) == ReasonClass::duplicate) {
+        step.attempt.answer.outcome = Outcome::accepted;
+        step.path.push_back(Event::accept);
+      } else {
+        reject(step, state, attempt.answer);
+      }
       break;
     case Outcome::not_sent:
       step.path.push_back(attempt.kind == Attempt::Kind::send ? Event::not_sent : Event::doubt);

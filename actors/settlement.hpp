@@ -90,6 +90,9 @@ struct SettlementContext {
   std::function<std::shared_ptr<const SettlementContext>()> newest = [] { return nullptr; };
   /// When the connector got another address; 0: never.
   Clock moved_at = [] { return Micros(0); };
+  /// Asks the connector to leave an accepted payment out of its next file. False: it is too late.
+  std::function<bool(const SettlementPtr&, const Refusal& why)> withdraw =
+      [](const SettlementPtr&, const Refusal&) { return false; };
 };
 
 enum class Start : std::uint8_t { fresh, recovered };

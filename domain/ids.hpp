@@ -69,6 +69,13 @@ struct BreakTag {
 struct BulkTag {
   static constexpr std::string_view prefix = "blk";
 };
+struct PayoutTag {
+  static constexpr std::string_view prefix = "out";
+};
+struct BankFileTag {
+  static constexpr std::string_view prefix = "fil";
+};
+
 using SettlementId = Id<SettlementTag>;
 using AccountId = Id<AccountTag>;
 /// A journal: the entries that are posted together. A settlement's journal has the settlement's uuid.
@@ -79,6 +86,10 @@ using ActionId = Id<ActionTag>;
 using BreakId = Id<BreakTag>;
 /// A file of payments.
 using BulkId = Id<BulkTag>;
+/// A payout to a bank account. It has the uuid of its first slice.
+using PayoutId = Id<PayoutTag>;
+/// A file that we send to a bank, or get from it.
+using BankFileId = Id<BankFileTag>;
 
 /// Our reference for a bank: "ST" and 128 bits in base 32, 28 characters. ISO 20022 allows 35.
 /// ledger/bank_reference.hpp decides what the bits are.

@@ -15,6 +15,7 @@
 #include "ledger/operations/netting_desk.hpp"
 #include "ledger/operations/order_opener.hpp"
 #include "ledger/operations/order_queue.hpp"
+#include "ledger/operations/return_desk.hpp"
 #include "ledger/operations/rule_desk.hpp"
 #include "ledger/operations/statement_desk.hpp"
 #include "ledger/operations/two_people.hpp"
@@ -46,7 +47,8 @@ class LedgerBook {
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_, screener_};
   WayChooser ways{settings_, core_, records_, rules_};
-  const PlanFacts facts{settings_, core_, records_, open_, funds_, ways};
+  const Slicer slicer{settings_, core_, records_, rules_, open_};
+  const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
 
   SettlementSteps steps{settings_, core_,      records_, open_,     actions_, breaks_,
                         transit_,  incidents_, risk_,    screener_, funds_,   facts};
@@ -56,6 +58,7 @@ class LedgerBook {
                        transit_,  incidents_, screener_, funds_, steps};
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, break_desk};
   StatementDesk statements{settings_, core_, records_, breaks_, funds_, steps, break_desk};
+  ReturnDesk returns{settings_, core_, breaks_, steps};
   NettingDesk netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
   AccountDesk accounts{settings_, core_, records_, open_, sums_};
   RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways, open_};

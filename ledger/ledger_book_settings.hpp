@@ -1,10 +1,12 @@
 // What LedgerBook needs besides the recorded ledger: the time, new ids, and rules that are not its own.
 #pragma once
 #include "domain/clock.hpp"
+#include "domain/rails/routing.hpp"
 #include "domain/wallets/way.hpp"
 #include "ledger/commit/ledger_store.hpp"
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -39,6 +41,19 @@ struct LedgerBookSettings {
   std::function<std::string(const SettlementOrder&)> connector_for = [](const SettlementOrder&) {
     return std::string();
   };
+  /// All connectors as they are now, and whether one works. The ledger cuts each payout over them.
+  std::function<std::shared_ptr<const std::vector<RailRule>>()> rails = [] {
+    return std::make_shared<const std::vector<RailRule>>();
+  };
+  RailWorks works = [](const std::string&) { return true; };
+
+  /// Those of a connector that is gone offer nothing.
+  std::shared_ptr<const RailTerms> terms_of(const std::string& connector) const {
+    const auto all = rails();
+    for (const RailRule& rail : *all)
+      if (rail.connector == connector) return {all, &rail.terms};
+    return std::make_shared<const RailTerms>();
+  }
 };
 
 }  // namespace settled

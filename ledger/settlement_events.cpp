@@ -30,6 +30,7 @@ std::string opened_payload(const Settlement& s) {
       .text("currency", s.order.amount.currency.code());
   if (s.order.flow != Flow::between_banks) json.text("kind", to_string(s.order.kind()));
   if (s.order.parent) json.text("parent", s.order.parent.text());
+  if (s.order.payout.id) json.text("payout", s.order.payout.id.text());
   for (const auto& [name, side] : {std::pair("payer", &s.order.payer), {"payee", &s.order.payee}}) {
     if (side->phone && !stays_inside(s.order)) json.text(name, side->phone.masked());
     if (side->id) json.text(name, side->id.masked());

@@ -1,6 +1,7 @@
 // What actors/statements/reconciler asks of the ledger after a comparison. Each request is about one account
 // of ours at a bank, and changes nothing when it comes again.
 #pragma once
+#include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/differences.hpp"
 #include "messages/local.hpp"
 
@@ -29,6 +30,12 @@ struct ReportDifferences {
   AccountId account;
   std::vector<BreakId> gone = {};
   std::vector<StatementBreak> found = {};
+};
+
+/// Books what a bank has sent back to the payers. Sent by a courier to actors/intake/intake, which passes it
+/// on to the ledger writer. Answered with ActionAnswered: a part for each.
+struct BookReturns {
+  std::vector<ReturnedPayment> payments;  // each settlement once
 };
 
 }  // namespace settled

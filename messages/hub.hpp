@@ -71,6 +71,12 @@ struct NoteEvent {
   /// A notice that contradicts an earlier one with the same reference. It opens a break.
   std::optional<HubNotice> conflict = {};
   Caller caller = {};  // none: the runtime
+  /// A bank's file that cannot be used. It opens a break.
+  struct FaultyFile {
+    BankFileId id;
+    std::string connector, bank, why;
+  };
+  std::optional<FaultyFile> faulty_file = {};
 };
 struct EventNoted {};
 

@@ -40,6 +40,7 @@ struct Submission {
   Kind kind = Kind::refused;
   SettlementPtr settlement;
   Refusal refusal;
+  std::vector<SettlementPtr> other_slices = {};  // of a payout that was accepted
 };
 inline std::string to_string(Submission::Kind kind) {
   return kind == Submission::Kind::accepted   ? "accepted"

@@ -52,6 +52,7 @@ void System::Impl::start_ledger() {
                          .keep_waiting = [this] { return !ending.load(); },
                          // Another process writes to the ledger now, so our state in memory may be wrong.
                          .on_fenced = [this](const std::string& why) { books.lose(why); }};
+  metrics.slices_pending(Currency().code(), 0);
   const bool production = has_production_rules(config.environment);
   house_policy = std::make_shared<const Policy>(policy_of(config));
   LedgerWriterSettings settings{
@@ -78,7 +79,13 @@ void System::Impl::start_ledger() {
                      const auto rail = route(now->rules, order,
                                              [this](const std::string& name) { return board.works(name); });
                      return rail ? now->rules[*rail].connector : std::string();
-                   }},
+                   },
+               .rails =
+                   [this] {
+                     const auto now = rails.now();
+                     return std::shared_ptr<const std::vector<RailRule>>(now, &now->rules);
+                   },
+               .works = [this](const std::string& name) { return board.works(name); }},
       .on_take_over = [this](const LedgerSnapshot& taken) { books.took_over(taken); },
       .prove_every = 1s,
       .beside_commit = true,
@@ -90,6 +97,8 @@ void System::Impl::start_ledger() {
             records.set(all);
           },
       .on_breaks = [this](std::string_view kind, std::size_t open) { metrics.open_breaks(kind, open); },
+      .on_slices = [this](Currency currency,
+                          std::int64_t open) { metrics.slices_pending(currency.code(), open); },
       .on_refused =
           [](const std::string& why) {
             log_warning("request_refused_by_database", {{"why", why}});

@@ -215,6 +215,8 @@ struct Metrics::Impl {
       gauges("settled_statement_unmatched_ratio", "Those lines as a share of the lines of the last 31 days"),
       {"bank_profile"}};
   Gauges<1> open_breaks{gauges("settled_open_breaks", "Breaks that wait for people"), {"kind"}};
+  Gauges<1> slices_pending{gauges("molam_payout_slices_pending", "Slices of payouts that have not ended"),
+                           {"currency"}};
   Gauges<1> invariants{gauges("settled_invariant_violations", "What the last check of the books found"),
                        {"name"}};
   prometheus::Gauge& sends_stopped =
@@ -359,6 +361,9 @@ void Metrics::held(std::string_view rail, bool is) { impl_->held({rail}).Set(is 
 
 void Metrics::open_breaks(std::string_view kind, std::size_t count) {
   impl_->open_breaks({kind}).Set(static_cast<double>(count));
+}
+void Metrics::slices_pending(std::string_view currency, std::int64_t count) {
+  impl_->slices_pending({currency}).Set(static_cast<double>(count));
 }
 void Metrics::invariant(std::string_view name, std::int64_t violations) {
   impl_->invariants({name}).Set(static_cast<double>(violations));

@@ -59,6 +59,7 @@ class Metrics {
 
   /// How many violations of one ledger rule there are, and whether sends are stopped because of them.
   void open_breaks(std::string_view kind, std::size_t count);
+  void slices_pending(std::string_view currency, std::int64_t count);
   void invariant(std::string_view name, std::int64_t violations);
   void sends_stopped(bool is);
   /// A check of the books has ended at `at` (seconds since 1970). It took `seconds`.

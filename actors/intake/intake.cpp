@@ -15,12 +15,13 @@ Refusal bank_is_full(const IntakeState& state, std::size_t rail) {
               rail < rules.size() ? verbatim(rules[rail].connector) : say("the_ledger"))};
 }
 
-/// The ledger will choose the way of a payment over operators. Until then it takes a place where most are
-/// free.
+/// The ledger will choose the way of a payment over operators, and of a payout. Until then it takes a place
+/// where most are free.
 std::size_t rail_for(const IntakeState& state, const SettlementOrder& order) {
   const auto& rules = state.settings.rules;
   std::size_t best = rules.size();
-  if (!at_operators(order)) return route(rules, order, state.settings.works).value_or(best);
+  if (!at_operators(order) && !is_slice(order))
+    return route(rules, order, state.settings.works).value_or(best);
   for (std::size_t i = 0; i < rules.size(); ++i)
     if (may_carry(rules[i], order) && (best == rules.size() || room_on(state, i) > room_on(state, best)))
       best = i;
@@ -40,6 +41,7 @@ std::vector<std::string> full_wallet_rails(const IntakeState& state, std::size_t
 void take_over(IntakeSelf self, const Submissions& answer) {
   auto& state = self->state;
   for (const Submission& one : answer.results) {
+    for (const SettlementPtr& slice : one.other_slices) take_up_next(self, slice);
     if (one.kind == Submission::Kind::accepted && final_status(one.settlement->status))
       state.settings.on_ended(one.settlement);
     if (one.kind == Submission::Kind::refused || final_status(one.settlement->status)) continue;
@@ -75,6 +77,9 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
     const auto rail = rail_for(state, order.order);
     auto admission =
         state.judge(order.order, state.rules, *state.settings.policy, now, state.settings.zone_offset);
+    if (among_banks(order.order) && rail < rules.size() && rules[rail].terms.objection &&
+        admission.refusal.code == Errc::ok)
+      admission.refusal = rules[rail].terms.objection(order.order).value_or(Refusal{});
     // An order that waits for its window holds nothing, and takes no place.
     if (admission.waiting == Waiting::no) {
       if (room_on(state, rail) == 0) {
@@ -177,6 +182,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const ApproveAction& request) { return approve(self, request); },
       [=](const CancelSettlement& request) { return cancel(self, request); },
       [=](const ProveByStatement& request) { return prove(self, request); },
+      [=](const BookReturns& request) { return book_returns(self, request); },
       [=](const ChangeRules& request) { return change_rules(self, request); },
       [=](const DecideRecord& request) { return decide_rule(self, request); },
       [=](const ReadWindow& question) { return read_window(self->state, question); },

@@ -29,7 +29,7 @@ std::shared_ptr<const SettlementContext> context_of(const IntakeState& state, co
 }
 
 const std::string& sharer_of(const SettlementOrder& order) {
-  return has_window(order) ? order.payer.bank : order.owner;
+  return among_banks(order) ? order.payer.bank : order.owner;
 }
 
 std::size_t room_on(const IntakeState& state, std::size_t rail) {

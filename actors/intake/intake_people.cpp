@@ -1,5 +1,6 @@
 #include "actors/intake/intake_parts.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "text/catalogue/general.hpp"
 
 #include <algorithm>
 
@@ -21,6 +22,29 @@ void moved_by_people(IntakeSelf self, const SettlementPtr& row, bool waited) {
   if (waited && final_status(s.status)) state.waiting -= std::min<std::int64_t>(state.waiting, 1);
 }
 
+/// The ledger cancels nothing that a rail has accepted. But a rail of files may not have written it yet.
+void withdraw(IntakeSelf self, const CancelSettlement& request, const ActionAnswered& refused,
+              caf::typed_response_promise<ActionAnswered> promise) {
+  constexpr std::chrono::seconds patience{5};
+  const auto context = context_of(self->state, refused.settlement);
+  const auto actor = self->state.in_flight.actor_of(request.id);
+  const Refusal why{Errc::cancelled, "", say("cancelled_by", request.caller.client, request.reason)};
+  if (!context || !actor || context->quarantined() || !context->withdraw(refused.settlement, why)) {
+    promise.deliver(refused);
+    return;
+  }
+  self->request(actor, 2 * patience, AwaitSettlement{request.id, patience})
+      .then(
+          [=](const SettlementFound& now) mutable {
+            const bool cancelled = now.settlement->failure_code == to_string(Errc::cancelled);
+            if (!final_status(now.settlement->status))
+              promise.deliver(caf::make_error(caf::sec::request_timeout));  // it may still happen
+            else
+              promise.deliver(cancelled ? ActionAnswered{.settlement = now.settlement} : refused);
+          },
+          [=](caf::error& failure) mutable { promise.deliver(std::move(failure)); });
+}
+
 /// Asks the ledger writer. `tell(answer)` is called if it has carried the request out.
 template <class Request, class Tell>
 caf::result<ActionAnswered> ask_ledger(IntakeSelf self, const Request& request, Tell tell) {
@@ -28,6 +52,9 @@ caf::result<ActionAnswered> ask_ledger(IntakeSelf self, const Request& request, 
   self->request(self->state.settings.ledger, caf::infinite, request)
       .then(
           [=](ActionAnswered& answer) mutable {
+            if constexpr (std::is_same_v<Request, CancelSettlement>)
+              if (answer.refusal.code == Errc::illegal_transition)
+                return withdraw(self, request, answer, promise);
             if (answer.refusal.code == Errc::ok) tell(answer);
             for (const SettlementPtr& next : answer.successors) take_up_next(self, next);
             promise.deliver(std::move(answer));
@@ -39,6 +66,7 @@ caf::result<ActionAnswered> ask_ledger(IntakeSelf self, const Request& request, 
 
 caf::result<ActionAnswered> approve(IntakeSelf self, const ApproveAction& request) {
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
+    if (answer.action.kind == ActionKind::recall) return;
     const bool waited = answer.action.kind == ActionKind::decide;
     if (answer.parts.empty()) return moved_by_people(self, answer.settlement, waited);
     for (const auto& part : answer.parts)
@@ -55,6 +83,13 @@ caf::result<ActionAnswered> cancel(IntakeSelf self, const CancelSettlement& requ
 caf::result<ActionAnswered> prove(IntakeSelf self, const ProveByStatement& request) {
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
     for (const auto& part : answer.parts) moved_by_people(self, part.settlement, false);
+  });
+}
+
+caf::result<ActionAnswered> book_returns(IntakeSelf self, const BookReturns& request) {
+  return ask_ledger(self, request, [=](const ActionAnswered& answer) {
+    for (const auto& part : answer.parts)
+      if (part.refusal.code == Errc::ok) moved_by_people(self, part.settlement, false);
   });
 }
 

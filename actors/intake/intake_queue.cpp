@@ -89,6 +89,9 @@ void look_at_queue(IntakeSelf self) {
       request.rooms.push_back(
           {state.settings.rules[i].connector,
            static_cast<std::int64_t>(std::min(room_on(state, i), state.settings.rails[i]->payments_max))});
+    } else if (state.settings.rules[i].terms.takes_files) {  // its load waits for verdicts
+      request.rooms.push_back(
+          {state.settings.rules[i].connector, static_cast<std::int64_t>(room_on(state, i))});
     } else if (!state.settings.rules[i].on_us) {
       const auto most = static_cast<std::int64_t>(2 * state.settings.rails[i]->payments_max);
       request.rooms.push_back(

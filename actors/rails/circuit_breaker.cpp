@@ -264,6 +264,7 @@ void ask_about(BreakerSelf self, BreakerTicket ticket, const SettlementPtr& paym
 void hear(BreakerSelf self, BreakerTicket ticket, const Settlement& payment, const RailAnswer& answer,
           Micros took) {
   auto& state = self->state;
+  if (answer.remembered) return hand_over(state, payment, answer);
   note(state, answer, ticket.kind, took);
   note_access(state, answer, ticket.kind, payment);
   if (answer.pause_s > 0) state.next_inquiry = state.settings.clock() + answer.pause_s * one_second;

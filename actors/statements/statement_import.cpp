@@ -83,9 +83,8 @@ class Import {
     const auto mapping = [&](std::string_view name) {
       return statement_mapping(records, name, settings_.clock());
     };
-    auto found = !request.mapping.empty() ? mapping(request.mapping)
-                 : named                  ? mapping(named->bank)
-                                          : std::nullopt;
+    auto found =
+        !request.mapping.empty() ? mapping(request.mapping) : mapping(named ? named->bank : request.of_bank);
     if (!found && !request.mapping.empty())
       throw FileRefused({Errc::not_found, "mapping",
                          say("no_such_record", statement_mapping_type.name, excerpt(request.mapping)),
@@ -104,6 +103,10 @@ class Import {
   void read(const FileBytes& content, const ImportStatement& request, StatementWriter& writer,
             ImportedFile& file) {
     const Account* named = account(request.account);
+    auto candidates = ours_;
+    std::erase_if(candidates, [&](const Account& one) {
+      return !request.of_bank.empty() && !one_bank(one.bank, request.of_bank);
+    });
     const auto take_entry = [&](const BankEntry& entry) {
       if (!settings_.keep_going()) throw std::runtime_error("settled stops");
       writer.add(entry);
@@ -112,7 +115,7 @@ class Import {
     const auto take_statement = [&](const BankStatement& statement) {
       // The reader's own refusal says more about a file that is cut.
       if (no_account) throw FileRefused(*no_account);
-      auto found = account_of(statement, ours_, named);
+      auto found = account_of(statement, candidates, named);
       if (!found) {
         no_account = std::move(found.refusal());
         return;
@@ -148,7 +151,7 @@ class Import {
 StatementImported import_statement(const ReconcilerSettings& settings, StatementStore& store,
                                    const ImportStatement& request) try {
   Import import(settings, store);
-  return import.run(request, "", [&] {
+  return import.run(request, request.fetched_from, [&] {
     if (!request.read_by_bank) return request.content;
     constexpr std::size_t bytes_max = 16U << 20U;
     const auto bank = import.source_of(import.account(request.account));

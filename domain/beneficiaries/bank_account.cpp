@@ -93,6 +93,17 @@ std::string compact_number(std::string_view written) {
 
 bool in_uemoa(std::string_view country) { return is_among(country, "BF BJ CI GW ML NE SN TG"); }
 
+bool in_sepa(std::string_view country) {
+  return is_among(country,
+                  "AD AL AT BE BG CH CY CZ DE DK EE ES FI FR GB GI GR HR HU IE IS IT LI LT LU LV MC MD ME MK "
+                  "MT NL NO PL PT RO RS SE SI SK SM VA");
+}
+
+bool is_local(std::string_view currency, std::string_view country) {
+  if (currency == "XAF") return is_among(country, "CF CG CM GA GQ TD");
+  return currency == "XOF" ? in_uemoa(country) : currency.starts_with(country);
+}
+
 bool looks_like_iban(std::string_view written) {
   const auto number = compact_number(written);
   return number.size() >= iban_size_min && is_capital(number[0]) && is_capital(number[1]) &&

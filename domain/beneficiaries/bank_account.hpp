@@ -22,6 +22,10 @@ std::string compact_number(std::string_view written);
 
 /// True for the eight countries of the West African monetary union.
 bool in_uemoa(std::string_view country);
+/// True for the countries whose IBANs SEPA reaches.
+bool in_sepa(std::string_view country);
+/// True if this is the country's own money.
+bool is_local(std::string_view currency, std::string_view country);
 
 /// True if it begins like an IBAN or a RIB. Other account numbers cannot be checked.
 bool looks_like_iban(std::string_view written);

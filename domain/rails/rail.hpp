@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -52,6 +53,10 @@ struct RailAnswer {
   bool about_us = false;
   /// The circuit breaker has heard this verdict while the settlement waited in its line.
   bool overheard = false;
+  /// It repeats what was known. It says nothing about the bank's health.
+  bool remembered = false;
+  /// With `rejected`: why we have taken the payment back ourselves, before it left.
+  std::shared_ptr<const Refusal> withdrawn = {};
 
   /// We did not ask, because the bank has had as many inquiries as it takes.
   bool not_asked() const { return reached == Reached::held_back && pause_s > 0; }
@@ -76,6 +81,9 @@ struct Capability {
   bool names_payments_itself = false;
   /// It never says "paid" in its answer to a send. So each payment needs an inquiry.
   bool answers_later = false;
+  /// `accepted` says that the payment will go into a file. The verdict may take days, and wakes its
+  /// settlement.
+  bool takes_files = false;
 
   bool operator==(const Capability&) const = default;
 };

@@ -6,7 +6,19 @@
 #include <algorithm>
 
 namespace settled {
+bool serves(const RailRule& rail, const SettlementOrder& order) {
+  const auto& other = outer_party(order).bank;
+  const auto allows = [](const auto& all, auto one) {
+    return all.empty() || std::ranges::count(all, one) > 0;
+  };
+  return std::ranges::any_of(rail.banks,
+                             [&](const std::string& b) { return b == "*" || one_bank(b, other); }) &&
+         (!rail.on_us || order.flow == Flow::between_banks) && allows(rail.methods, order.method) &&
+         allows(rail.terms.flows, order.flow);
+}
+
 bool may_carry(const RailRule& rail, const SettlementOrder& order) {
+  if (is_slice(order)) return rail.open && !rail.terms.payouts.bank.empty();
   const bool in = collects(order);
   const auto& wished = outer_party(order).bank;
   return rail.open && rail.wallets && (in ? rail.collects : rail.pays) &&
@@ -25,14 +37,6 @@ bool stand_in_for_each_other(const RailRule& a, const RailRule& b) {
 
 std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order,
                                  const RailWorks& works) {
-  const auto& other = outer_party(order).bank;
-  const auto serves = [&](const RailRule& rail) {
-    const bool bank = std::any_of(rail.banks.begin(), rail.banks.end(),
-                                  [&](const std::string& b) { return b == "*" || one_bank(b, other); });
-    return bank && (!rail.on_us || order.flow == Flow::between_banks) &&
-           (rail.methods.empty() ||
-            std::find(rail.methods.begin(), rail.methods.end(), order.method) != rail.methods.end());
-  };
   if (stays_inside(order)) return std::nullopt;
   const auto turn = [&](std::size_t i) {
     return std::tuple(rails[i].rank, std::string_view(rails[i].tie), i);
@@ -43,14 +47,15 @@ std::optional<std::size_t> route(const std::vector<RailRule>& rails, const Settl
       const RailRule& rail = rails[i];
       if (tried && (!rail.stands_in || turn(i) <= turn(*tried))) continue;
       if (best && turn(*best) < turn(i)) continue;
-      if (at_operators(order) ? may_carry(rail, order) : rail.open && !rail.wallets && serves(rail)) best = i;
+      if (at_operators(order) ? may_carry(rail, order) : rail.open && !rail.wallets && serves(rail, order))
+        best = i;
     }
     return best;
   };
   const auto first = first_behind(std::nullopt);
   if (!first && reverses(order))
     for (std::size_t i = 0; i < rails.size(); ++i)
-      if (rails[i].drains && !rails[i].wallets && serves(rails[i])) return i;
+      if (rails[i].drains && !rails[i].wallets && serves(rails[i], order)) return i;
   if (!first || !works || !rails[*first].stands_in) return first;
   for (auto one = first; one; one = first_behind(one))
     if (works(rails[*one].connector)) return one;

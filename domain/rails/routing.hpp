@@ -3,10 +3,28 @@
 #include "domain/settlements/settlement.hpp"
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
 namespace settled {
+
+/// What a connector offers to payouts.
+struct PayoutOffer {
+  std::string bank = {};  // it pays from our treasury accounts there; empty: it takes no payouts
+  std::map<Currency, std::int64_t> slice_max = {};  // in minor units
+  std::size_t in_flight_max = 5'000, per_account_max = 5'000;
+};
+
+/// What a connector can do beside paying.
+struct RailTerms {
+  PayoutOffer payouts = {};
+  /// Empty: all flows between banks.
+  std::vector<Flow> flows = {};
+  bool takes_files = false, recalls = false;
+  /// Why its format or its scheme cannot carry an order. Any thread may ask. May be empty.
+  std::function<std::optional<Refusal>(const SettlementOrder&)> objection = {};
+};
 
 struct RailRule {
   std::string connector;
@@ -26,6 +44,7 @@ struct RailRule {
   std::string tie = {};    // decides between equal ranks; after that, the place in the list does
   /// People have given it a priority. Only such rails stand in for each other.
   bool stands_in = false;
+  RailTerms terms = {};
 };
 
 using RailWorks = std::function<bool(const std::string& connector)>;
@@ -33,7 +52,10 @@ using RailWorks = std::function<bool(const std::string& connector)>;
 /// True if an order may go to the one or the other, as their health is.
 bool stand_in_for_each_other(const RailRule& a, const RailRule& b);
 
-/// Could this rail take a payment over operators? The ledger chooses among those that can.
+/// True if the order's bank, method and flow are among those of the rail.
+bool serves(const RailRule& rail, const SettlementOrder& order);
+
+/// Could this rail take a payment over operators, or a payout? The ledger chooses among those that can.
 bool may_carry(const RailRule& rail, const SettlementOrder& order);
 
 /// Returns the index of the rail, or nullopt if no rail serves this bank with this method. For a collection,

@@ -38,7 +38,9 @@ std::uint64_t asker_of(std::string_view owner);
 /// The payment as this state of its settlement lets it count.
 RiskPayment as_counted(RiskPayment payment, const Settlement& s);
 /// True if the rules apply to this order and count it. Money that goes on or back was assessed before.
-inline bool has_risk(const SettlementOrder& order) { return !order.parent && !has_window(order); }
+inline bool has_risk(const SettlementOrder& order) {
+  return is_slice(order) || (!order.parent && !among_banks(order));
+}
 /// `owner`: the phone number of the payer's account, if that is a wallet. Then the money that it pays is its
 /// owner's. REQUIRES: has_risk(order), or it was opened after such an order.
 RiskPayment risk_payment(const SettlementOrder& order, Micros at, PhoneNumber owner);
@@ -134,7 +136,7 @@ Micros decide_within(const RiskVerdict& verdict);
 
 /// True if a rule against fraud holds this payment. It fails if nobody decides before its `next_cut_off`.
 inline bool held_by_rule(const Settlement& s) {
-  return s.waiting == Waiting::compliance && s.next_cut_off != 0 && !has_window(s.order);
+  return s.waiting == Waiting::compliance && s.next_cut_off != 0 && !among_banks(s.order);
 }
 
 /// Who pays whom.

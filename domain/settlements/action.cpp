@@ -1,16 +1,18 @@
 #include "domain/settlements/action.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace settled {
 namespace {
 struct KindRow {
-  std::string_view name, yes, no, allowed;
+  std::string_view name, allowed;
 };
-constexpr std::array<KindRow, 3> action_kinds{{
-    {"resolve", "executed", "not_executed", "executed, not_executed"},
-    {"compensate", "", "", ""},
-    {"decide", "release", "reject", "release, reject"},
+constexpr std::array<KindRow, 4> action_kinds{{
+    {"resolve", "executed, not_executed"},
+    {"compensate", ""},
+    {"decide", "release, reject"},
+    {"recall", "CUST, DUPL, TECH, FRAD, AC03, AM09"},
 }};
 constexpr std::array<std::string_view, 4> states{"pending", "approved", "superseded", "rejected"};
 const KindRow& row(ActionKind kind) { return action_kinds.at(static_cast<std::size_t>(kind)); }
@@ -20,6 +22,14 @@ std::string_view to_string(ActionKind kind) { return row(kind).name; }
 std::string_view to_string(ActionState state) { return states.at(static_cast<std::size_t>(state)); }
 std::string_view allowed_verdicts(ActionKind kind) { return row(kind).allowed; }
 bool verdict_allowed(ActionKind kind, std::string_view verdict) {
-  return verdict == row(kind).yes || verdict == row(kind).no;
+  const auto framed = [](std::string_view words) { return ' ' + std::string(words) + ','; };
+  return verdict.find(',') == verdict.npos &&
+         framed(row(kind).allowed).find(framed(verdict)) != std::string::npos;
+}
+
+std::optional<ActionKind> action_kind_from(std::string_view text) {
+  const auto* const at = std::ranges::find(action_kinds, text, &KindRow::name);
+  if (at == action_kinds.end()) return std::nullopt;
+  return static_cast<ActionKind>(at - action_kinds.begin());
 }
 }  // namespace settled

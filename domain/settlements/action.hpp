@@ -16,8 +16,10 @@ enum class ActionKind : std::uint8_t {
   resolve,     // did the bank pay? for a payment in doubt, or one that the bank does not finish
   compensate,  // gives the money of a completed settlement back
   decide,      // release or reject an order that is held for compliance
+  recall,      // asks the bank to send a payment back; the verdict is the reason's code in ISO 20022
 };
 std::string_view to_string(ActionKind kind);
+std::optional<ActionKind> action_kind_from(std::string_view text);
 
 enum class ActionState : std::uint8_t { pending, approved, superseded, rejected };
 std::string_view to_string(ActionState state);

@@ -3,6 +3,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/payouts.hpp"
 
 namespace settled {
 
@@ -34,6 +35,16 @@ std::optional<Refusal> cannot_retry(const Settlement& s) {
                  say("ended_unpaid")};
 }
 
+std::optional<Refusal> given_back_before(const Settlement& s) {
+  if (s.compensated_by)
+    return Refusal{Errc::already_resolved, "path:id",
+                   say("compensated_already", s.id.text(), s.compensated_by.text())};
+  if (s.returned == 0) return std::nullopt;
+  return Refusal{
+      Errc::already_resolved, "path:id",
+      say_payout("came_back_already", format_for_people(s.returned, s.order.amount.currency), s.id.text())};
+}
+
 std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, const Settlement& s,
                                      const Aftermath& after) {
   const auto id = s.id.text();
@@ -56,9 +67,7 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
           ((collects(s.order) || s.order.flow == Flow::repayment) && !after.may_be_unpaid))
         return Refusal{Errc::illegal_transition, "path:id",
                        say("not_for_kind", id, to_string(s.order.kind())), say("refund_of_transfer")};
-      if (s.compensated_by)
-        return Refusal{Errc::already_resolved, "path:id",
-                       say("compensated_already", id, s.compensated_by.text())};
+      if (auto refusal = given_back_before(s)) return refusal;
       if (s.status != Status::COMPLETED)
         return Refusal{Errc::illegal_transition, "path:id", say("not_paid", id, status),
                        say("a_completed_one")};
@@ -66,6 +75,10 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
         return Refusal{Errc::illegal_transition, "path:id", say_control("money_has_moved_on", id),
                        say_control("close_with_difference")};
       return std::nullopt;
+    case ActionKind::recall:
+      if (s.status == Status::COMPLETED || s.status == Status::CONFIRMING) return given_back_before(s);
+      return Refusal{Errc::illegal_transition, "path:id", say_payout("nothing_to_recall", id, status),
+                     say_payout("a_sent_payment")};
     case ActionKind::decide:
       if (final_status(s.status))
         return Refusal{Errc::already_resolved, "path:id", say("settlement_is", id, status)};

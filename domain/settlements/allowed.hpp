@@ -20,6 +20,9 @@ bool has_aftermath(const Settlement& s);
 std::optional<Refusal> cannot_cancel(const Settlement& s);
 /// The ledger also refuses the new order if the obligation has another payment.
 std::optional<Refusal> cannot_retry(const Settlement& s);
+/// Refuses a payment whose payer has its money again, by a compensation or by a return.
+std::optional<Refusal> given_back_before(const Settlement& s);
+
 /// Why two people cannot decide this about the settlement.
 std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, const Settlement& s,
                                      const Aftermath& after);

@@ -28,6 +28,7 @@ enum class Flow : std::uint8_t {
   operator_collection,  // the first leg of a payment between two wallets at operators: into transit
   operator_payout,      // its second leg
   operator_reversal,    // gives back to a wallet at an operator what is in transit
+  payout_slice,         // from an account of this ledger to an account at a bank: a payout, or a part of one
 };
 
 /// What the API and the events call a settlement. Several flows share one kind.
@@ -38,6 +39,7 @@ enum class Carrier : std::uint8_t {
   ledger,     // one commit settles it
   banks,      // in settlement windows, over the first connector that fits
   operators,  // day and night; the ledger chooses operator and connector (domain/wallets/way.hpp)
+  treasury,   // in settlement windows; the ledger chooses our bank and account (ledger/checks/slicer.hpp)
 };
 
 /// What a settlement does with the transit account.
@@ -143,6 +145,11 @@ inline constexpr auto flow_rows = std::array{
             .transit = ViaTransit::out,
             .tries_elsewhere = true,
             .if_unpaid = Flow::operator_reversal},
+    FlowRow{.flow = Flow::payout_slice,
+            .name = "payout_slice",
+            .kind = OrderKind::payout,
+            .carrier = Carrier::treasury,
+            .tries_elsewhere = true},
 };
 
 constexpr const FlowRow& row_of(Flow flow) { return flow_rows.at(static_cast<std::size_t>(flow)); }

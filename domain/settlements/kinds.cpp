@@ -31,7 +31,7 @@ SettlementOrder next_try_of(const Settlement& s) {
   auto order = s.order;
   order.parent = s.id;
   order.tried.append(s.connector).append(1, ' ');
-  if (!order.named_operator) outer_party(order).bank.clear();
+  if (at_operators(order) && !order.named_operator) outer_party(order).bank.clear();
   return order;
 }
 

@@ -13,7 +13,9 @@ namespace settled {
 inline bool stays_inside(const SettlementOrder& order) {
   return row_of(order.flow).carrier == Carrier::ledger;
 }
-inline bool has_window(const SettlementOrder& order) { return row_of(order.flow).carrier == Carrier::banks; }
+inline bool among_banks(const SettlementOrder& order) { return row_of(order.flow).carrier == Carrier::banks; }
+inline bool is_slice(const SettlementOrder& order) { return row_of(order.flow).carrier == Carrier::treasury; }
+inline bool has_window(const SettlementOrder& order) { return among_banks(order) || is_slice(order); }
 inline bool at_operators(const SettlementOrder& order) {
   return row_of(order.flow).carrier == Carrier::operators;
 }

@@ -13,14 +13,15 @@ constexpr std::array<std::string_view, status_count> status_names{
     "PENDING", "VALIDATING", "FUNDS_LOCKED", "EXECUTING", "CONFIRMING", "COMPLETED", "FAILED", "ROLLED_BACK"};
 constexpr std::array<std::string_view, 3> wish_names{"", "queue", "refuse"};
 constexpr std::array<std::string_view, 5> waitings{"", "window", "liquidity", "compliance", "bank"};
-constexpr std::array<std::string_view, 8> declines{"",
+constexpr std::array<std::string_view, 9> declines{"",
                                                    "no_funds",
                                                    "wrong_pin",
                                                    "limit",
                                                    "no_wallet",
                                                    "refused_by_customer",
                                                    "not_approved_in_time",
-                                                   "operator_closed"};
+                                                   "operator_closed",
+                                                   "compliance"};
 constexpr std::array<std::string_view, 5> checkpoints{"Validation", "Lock", "Transfer", "Confirm",
                                                       "Finalize"};
 

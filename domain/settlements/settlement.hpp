@@ -31,6 +31,14 @@ std::string_view to_string(Otherwise wish);
 /// Reads "queue" or "refuse".
 std::optional<Otherwise> otherwise_from(std::string_view text);
 
+/// What a slice knows of its payout.
+struct PayoutTerms {
+  PayoutId id = {};
+  std::int64_t amount = 0;           // of all slices that were cut together with this one
+  std::string address = {};          // of the beneficiary: PostalAddress::stored
+  std::string clearing_number = {};  // of the beneficiary's bank; may be empty
+};
+
 /// An order to move money from a payer to a payee. The form of every field has been checked.
 struct SettlementOrder {
   std::string obligation_id;  // the client's name of the obligation, 1–64 characters
@@ -59,6 +67,8 @@ struct SettlementOrder {
   /// notes the account's owner.
   std::string owner = {};
   std::string payee_owner = {};  // of the wallet that gets a transfer
+
+  PayoutTerms payout = {};
 
   OrderKind kind() const { return row_of(flow).kind; }
 };
@@ -171,6 +181,7 @@ enum class Decline : std::uint8_t {
   refused_by_customer,
   not_approved_in_time,
   operator_closed,
+  compliance,  // of a bank
 };
 std::string_view to_string(Decline decline);
 std::optional<Decline> decline_from(std::string_view text);
@@ -218,6 +229,9 @@ struct Settlement {
          unknown_since = 0;
   /// When its rail first said that it has the payment. From then on "not found" is no proof.
   Micros accepted_at = 0;
+  /// What its bank has sent back after it was paid, in minor units, and the bank's code for the reason.
+  std::int64_t returned = 0;
+  std::string return_reason = {};
 };
 
 /// Sets why it waits, or why it failed. The English words are recorded as they are now: a receipt is repeated

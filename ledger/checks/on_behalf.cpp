@@ -22,7 +22,7 @@ std::string OnBehalf::in_whose_name(const Caller& caller, const Settlement& s) c
   if (!payer) return {};
   if (payer->kind == AccountKind::wallet) return std::string(core_.accounts().owner(payer));
   // Between banks, the house is the only way in for a bank that has no clients of its own.
-  if (has_window(order)) return participant_with(order.payer.bank) ? order.payer.bank : std::string();
+  if (among_banks(order)) return participant_with(order.payer.bank) ? order.payer.bank : std::string();
   return payer->kind == AccountKind::vostro ? payer->bank() : std::string();
 }
 

@@ -31,11 +31,14 @@ Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_di
   if (first_digest == order.request_digest)
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
   const auto date = rfc3339(s.created_at).substr(0, 10), time = clock_time(s.created_at);
-  const auto amount = format_for_people(s.order.amount.minor, s.order.amount.currency);
-  auto why = at_operators(order.order) && at_operators(s.order)
-                 ? say_payment("key_of_payment", date, time, amount, s.id.text())
-                 : say("key_of_order", date, time, s.id.text(), amount, bank_field(s.order, s.order.payer),
-                       bank_field(s.order, s.order.payee), order_difference(s.order, order.order));
+  const bool payout = is_slice(s.order);
+  const auto amount =
+      format_for_people(payout ? s.order.payout.amount : s.order.amount.minor, s.order.amount.currency);
+  auto why =
+      payout || (at_operators(order.order) && at_operators(s.order))
+          ? say_payment("key_of_payment", date, time, amount, payout ? s.order.payout.id.text() : s.id.text())
+          : say("key_of_order", date, time, s.id.text(), amount, bank_field(s.order, s.order.payer),
+                bank_field(s.order, s.order.payee), order_difference(s.order, order.order));
   return {.kind = Submission::Kind::refused,
           .settlement = first,
           .refusal = {Errc::idempotency_mismatch, "", std::move(why), say("same_order")}};
@@ -193,6 +196,7 @@ std::optional<SettlementPtr> Decider::transfer(const std::string& client, Settle
 
 Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item,
                          const SettlementPtr& original) {
+  if (is_slice(item.order.order) && item.order.order.parent) return replay(caller, item, original);
   const ClientKey key{caller.client, item.order.idempotency_key};
   if (!mutant("no_unique_idempotency")) {
     const auto& former_key = item.order.former_key;
@@ -214,7 +218,7 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
     return {.refusal = {Errc::not_found, "path:id", say("no_transfer")}};
   auto result = book_.orders.open(caller, item, batch_.rows, original);
   if (result.kind != Submission::Kind::accepted) return result;
-  const auto place = batch_.rows.opened.size() - 1;
+  const auto place = batch_.rows.opened.size() - 1 - result.other_slices.size();
   batch_.opened.emplace(key, place);
   const Settlement& s = result.settlement;
   if (has_transfer_id(s.order)) transfers_.emplace(s.order.obligation_id, result.settlement);
@@ -305,11 +309,18 @@ std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) 
   return with_successors(batch_.rows, [&] { return book_.queue.release_waiting(request, batch_.rows); });
 }
 
-std::optional<OrdersTried> Decider::try_orders(const TryOrders& request) {
+std::optional<OrdersTried> Decider::try_orders(const TryOrders& asked) {
+  auto request = asked;
   std::vector<RiskPair> pairs;
-  for (const SettlementOrder& order : request.orders)
+  std::vector<std::optional<Refusal>> unpayable;
+  for (SettlementOrder& order : request.orders) {
+    unpayable.push_back(is_slice(order) ? book_.slicer.try_row(order) : std::nullopt);
     if (const auto pair = book_.risk_check.perhaps_new_pair(order)) pairs.push_back(*pair);
-  return book_.risk_check.try_orders(request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
+  }
+  auto tried = book_.risk_check.try_orders(request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
+  for (std::size_t i = 0; i < unpayable.size(); ++i)
+    if (unpayable[i]) tried.verdicts[i].refusal = std::move(*unpayable[i]);
+  return tried;
 }
 
 std::optional<std::vector<SettlementPtr>> Decider::recorded(const std::vector<SettlementId>& list) {

@@ -43,6 +43,7 @@ class Decider {
   std::optional<ActionAnswered> close_break(const CloseBreak& request);
   std::optional<Count> escalate_unknowns(const EscalateUnknowns& request);
   std::optional<ActionAnswered> prove(const ProveByStatement& request);
+  std::optional<ActionAnswered> book_returns(const BookReturns& request);
   std::optional<Count> fund_by_statement(const FundByStatement& request);
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
@@ -51,6 +52,8 @@ class Decider {
 
  private:
   Submission open(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
+  /// Sends a dead letter again, once.
+  Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
   /// The transfer that a refund gives back, by its id or by the client's own.
   std::optional<SettlementPtr> transfer(const std::string& client, SettlementId id);
   /// As this batch leaves it: another refund of the same request may have changed it.

@@ -30,6 +30,7 @@ struct BreakHistory {
   bool may_be_unpaid = false;  // late_refusal
   /// The difference of its late_success, or of its late_refusal, is in the suspense account.
   bool paid_to_suspense = false, unpaid_to_suspense = false;
+  bool return_booked = false;  // people have closed a break of the kind `returned`
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {

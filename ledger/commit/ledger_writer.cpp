@@ -53,6 +53,11 @@ auto operation(Self self, std::optional<Answer> (Decider::*function)(const Reque
 
 // Deciding and answering.
 
+void report_slices(LedgerWriterState& state) {
+  for (const auto& [currency, open] : state.book->open_orders().slices().by_currency())
+    state.settings.on_slices(currency, open);
+}
+
 void report_breaks(LedgerWriterState& state) {
   for (const auto kind : Breaks::kinds) state.settings.on_breaks(kind, state.book->breaks().count(kind));
 }
@@ -73,6 +78,7 @@ void load(Self self) {
   state.book = std::make_shared<LedgerBook>(std::move(snapshot), state.settings.book);
   state.settings.on_records(state.book->records().records());
   report_breaks(state);
+  report_slices(state);
 }
 
 /// Why `step` failed; nothing if it did not. Fenced passes: a writer that was replaced must not try anything
@@ -105,6 +111,7 @@ void report(LedgerWriterState& state, const RequestBatch& batch) {
   state.idle = false;
   if (!batch.rows.records.empty()) state.settings.on_records(state.book->records().records());
   if (!batch.rows.breaks.empty()) report_breaks(state);
+  report_slices(state);
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - batch.started;
   const std::chrono::duration<double> waited = batch.started - batch.oldest;
   const auto& events = batch.rows.events;
@@ -376,6 +383,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::people, &TwoPeople::reject_action),
       operation(self, &LedgerBook::break_desk, &BreakDesk::note_break),
       operation(self, &Decider::prove),
+      operation(self, &Decider::book_returns),
       operation(self, &Decider::fund_by_statement),
       operation(self, &LedgerBook::statements, &StatementDesk::report),
       operation(self, &Decider::book_netting),

@@ -53,6 +53,8 @@ struct LedgerWriterSettings {
   std::function<void(const Records&)> on_records = [](const Records&) {};
   /// Called for each kind of break with the number of open ones, whenever one may have changed.
   std::function<void(std::string_view, std::size_t)> on_breaks = [](std::string_view, std::size_t) {};
+  /// The same for each currency, with the number of slices that have not ended.
+  std::function<void(Currency, std::int64_t)> on_slices = [](Currency, std::int64_t) {};
   /// Called for each request that cannot be recorded, with the reason.
   std::function<void(const std::string&)> on_refused = [](const std::string&) {};
   /// Called on the writer's thread after each commit.

@@ -32,6 +32,8 @@ Objection plan(const PlanFacts& facts, Draft& draft) {
       return plan_operator_payout(facts, draft);
     case Flow::operator_reversal:
       return plan_operator_reversal(facts, draft);
+    case Flow::payout_slice:
+      return plan_payout_slice(facts, draft);
   }
   ensure(false, "each flow has its plan");
   return std::nullopt;

@@ -2,6 +2,7 @@
 // flow has a file in this folder. A plan changes nothing in the ledger.
 #pragma once
 #include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/slicer.hpp"
 #include "ledger/checks/way_chooser.hpp"
 
 #include <span>
@@ -16,6 +17,7 @@ struct PlanFacts {
   const OpenOrders& open;
   const FundsCheck& funds;
   const WayChooser& ways;
+  const Slicer& slicer;
 };
 
 /// A settlement that is being planned.
@@ -25,6 +27,7 @@ struct Draft {
   bool on_us = false;                            // its connector settles in this ledger
   std::span<const std::string> full_rails = {};  // connectors that have no room for it
   std::string way = {};                          // the choice of its way with the reasons, for an event
+  std::vector<SliceCut> slices = {};             // of a payout
 };
 
 using Objection = std::optional<Refusal>;
@@ -47,6 +50,7 @@ Objection plan_disbursement(const PlanFacts& facts, Draft& draft);
 Objection plan_operator_collection(const PlanFacts& facts, Draft& draft);
 Objection plan_operator_payout(const PlanFacts& facts, Draft& draft);
 Objection plan_operator_reversal(const PlanFacts& facts, Draft& draft);
+Objection plan_payout_slice(const PlanFacts& facts, Draft& draft);
 
 /// Why a repayment that had failed cannot be booked after all: others have taken its place.
 Objection cannot_repay_late(const PlanFacts& facts, const Settlement& repayment,

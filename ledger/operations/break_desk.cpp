@@ -18,6 +18,10 @@ bool is_verdict(Outcome outcome, const Settlement& s) {
 EventNoted BreakDesk::note_event(const NoteEvent& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   core_.event(batch, now, request.kind, Uuid{}, request.payload);
+  if (const auto& file = request.faulty_file)
+    breaks_.open({settings_.ids()}, Breaks::faulty_file,
+                 {BreakSubject::Kind::bank_file, file->id.uuid, file->bank, file->id.text(), file->connector},
+                 file->why, now, core_, batch);
   const auto& notice = request.conflict;
   if (!notice || breaks_.has_conflict(notice->participant, notice->reference)) return {};
   const Uuid id = settings_.ids();
@@ -48,7 +52,7 @@ SettlementPtr BreakDesk::compare_late_answer(
     if (!told_before(kind, detail))
       breaks_.open(id, kind, subject_of(s), std::move(detail), now, core_, batch);
   };
-  const bool charged = s.status == Status::COMPLETED && !s.compensated_by;
+  const bool charged = s.status == Status::COMPLETED && !s.compensated_by && s.returned == 0;
   if (answer.outcome == Outcome::completed && s.status != Status::COMPLETED)
     open(Breaks::late_success, "the bank says that it executed " + words + ", which ended here as " +
                                    std::string(to_string(s.status)) + ". No money was moved in the books.");
@@ -77,9 +81,13 @@ std::int64_t BreakDesk::escalate_unknowns(const EscalateUnknowns& request,
   const auto since = [](const Settlement& s) {
     return s.unknown_since != 0 ? s.unknown_since : s.last_sent_at;
   };
+  // A bank of files may take days. Its connector says when that has become a doubt.
+  const auto has_time = [&](const Settlement& s) {
+    return s.unknown_since == 0 && settings_.terms_of(s.connector)->takes_files;
+  };
   std::vector<SettlementPtr> late;
   for (const auto& [id, s] : open_.all())
-    if (s->status == Status::CONFIRMING && since(s) < request.unknown_before &&
+    if (s->status == Status::CONFIRMING && since(s) < request.unknown_before && !has_time(s) &&
         !incidents_.open_for(s->connector) && !breaks_.find(Breaks::unknown_outcome, id) &&
         !breaks_.find(Breaks::contradiction, id))
       late.push_back(s);

@@ -7,6 +7,7 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
@@ -44,7 +45,7 @@ Settlement new_settlement(const std::string& caller, const OpenSettlements::Item
 
 std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& item, Draft& draft) const {
   Settlement& s = draft.s;
-  if (item.connector.empty() && !at_operators(s.order)) return no_connector(s.order);
+  if (item.connector.empty() && !at_operators(s.order) && !is_slice(s.order)) return no_connector(s.order);
   if (auto refusal = plan(facts_, draft)) return refusal;
   const AccountTable& accounts = core_.accounts();
   if (stays_inside(s.order)) s.order.payee_owner = accounts.owner(accounts.find(s.credit_account));
@@ -74,6 +75,8 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Settlem
     admission.waiting = Waiting::compliance;
     admission.waiting_detail = std::move(why);
   }
+  // A slice under review has a time limit only if a rule sets one. It gets a cut-off when it is released.
+  if (is_slice(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;
   found.risk = risk_check_.assess_risk(s, admission);
   if (found.risk && found.risk->admission) admission = *found.risk->admission;
   return std::nullopt;
@@ -82,7 +85,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Settlem
 std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us, Checked& found) {
   const Waiting waiting = found.admission.waiting;
   const AccountRow* lacking =
-      waiting == Waiting::no ? funds_.account_to_wait_for(s, open_.awaited()) : nullptr;
+      waiting == Waiting::no && !is_slice(s.order) ? funds_.account_to_wait_for(s, open_.awaited()) : nullptr;
   found.lacking = lacking;
   found.waits = waiting != Waiting::no || (lacking && (s.queue_if_short || settings_.quarantined()));
   // A refund counts on its transfer in the commit that opens it, so it is paid now or not at all.
@@ -93,7 +96,7 @@ std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us,
       why = verbatim(std::string(to_string(lacking ? Waiting::liquidity : waiting)));
     return Refusal{Errc::illegal_transition, "", say("refund_would_wait", why), say("refund_later")};
   }
-  if (found.waits) return open_.waiting().no_room_for(s.caller);
+  if (found.waits || is_slice(s.order)) return open_.waiting().no_room_for(s.caller);
   return on_us && !lacking && !(found.risk && found.risk->refusal) ? funds_.cannot_receive(s) : std::nullopt;
 }
 
@@ -106,6 +109,8 @@ void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch)
     s.waiting = admission.waiting;
     set_waiting_detail(s, admission.waiting_detail);
     s.release_at = admission.release_at;
+  } else if (is_slice(s.order)) {
+    steps_.send_or_queue_slice(s, batch);
   } else if (!found.lacking) {
     steps_.lock_and_send(s, s.created_at, batch);
   } else if (found.waits) {
@@ -117,11 +122,36 @@ void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch)
   }
 }
 
+SettlementPtr OrderOpener::record(Settlement s, std::string key, const Digest& digest, LedgerBatch& batch) {
+  s.opened_as = s.status;
+  s.opened_note = s.waiting == Waiting::no ? "" : opened_note(s);
+  core_.event(batch, s.created_at, event_kind(s.status), s.id.uuid, opened_payload(s));
+  SettlementPtr row(std::move(s));
+  if (!final_status(row->status)) open_.keep(row);
+  batch.opened.push_back({.settlement = row, .idempotency_key = std::move(key), .request_digest = digest});
+  return row;
+}
+
+void OrderOpener::count(const Caller& caller, const Settlement& s, const Money& amount, const Checked& found,
+                        LedgerBatch& batch) {
+  const auto& risk = found.risk;
+  if (risk && !risk->event.empty()) core_.event(batch, s.created_at, assessed_event, s.id.uuid, risk->event);
+  if (s.status == Status::FAILED) return;
+  if (risk) risk_.note(as_counted(risk->payment, s));
+  // What two people have to release is not the work of one.
+  if (!found.whose.empty() && s.waiting != Waiting::compliance)
+    on_behalf_.count_on_behalf(caller, amount, batch);
+}
+
 Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                              const SettlementPtr& original) {
   Settlement s = new_settlement(caller.client, item, settings_.clock());
   Draft draft{s, original, item.on_us, item.full_rails};
   Checked found{item.admission};
+  if (is_slice(s.order) && original->id && failed_for_compliance(original)) {
+    found.admission.waiting = Waiting::compliance;
+    found.admission.waiting_detail = say_payout("replay_after_compliance", original->id.text());
+  }
   auto refusal = check_accounts(item, draft);
   if (!refusal) refusal = check_controls(caller, s, found);
   if (!refusal) refusal = check_funds(s, item.on_us, found);
@@ -129,27 +159,22 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
 
   // From here on it cannot fail.
   steps_.open_house_accounts(s, batch);
+  if (is_slice(s.order)) {
+    auto opened = open_slices(draft, item, found, batch);
+    count(caller, opened.settlement, s.order.amount, found, batch);
+    return opened;
+  }
   begin(s, found, batch);
-  const auto& risk = found.risk;
-  s.opened_as = s.status;
-  s.opened_note = s.waiting == Waiting::no ? "" : opened_note(s);
-  core_.event(batch, s.created_at, event_kind(s.status), s.id.uuid, opened_payload(s));
-  if (!draft.way.empty()) core_.event(batch, s.created_at, routed_event, s.id.uuid, std::move(draft.way));
-  if (risk && !risk->event.empty()) core_.event(batch, s.created_at, assessed_event, s.id.uuid, risk->event);
-  if (risk && s.status != Status::FAILED) risk_.note(as_counted(risk->payment, s));
-  // What two people have to release is not the work of one.
-  if (!found.whose.empty() && s.status != Status::FAILED && s.waiting != Waiting::compliance)
-    on_behalf_.count_on_behalf(caller, s.order.amount, batch);
-  const SettlementPtr row(std::move(s));
-  if (!final_status(row->status)) open_.keep(row);
+  const auto row = record(std::move(s), item.order.idempotency_key, item.order.request_digest, batch);
+  if (!draft.way.empty())
+    core_.event(batch, row->created_at, routed_event, row->id.uuid, std::move(draft.way));
+  count(caller, row, row->order.amount, found, batch);
   if (row->order.flow == Flow::refund && row->status == Status::COMPLETED) {
     Settlement given_back = original;
     given_back.refunded += row->order.amount.minor;
     batch.change_again(std::move(given_back), Status::COMPLETED);
   }
-  batch.opened.push_back({.settlement = row,
-                          .idempotency_key = item.order.idempotency_key,
-                          .request_digest = item.order.request_digest});
+
   return {.kind = Submission::Kind::accepted, .settlement = row, .refusal = {}};
 }
 }  // namespace settled

@@ -30,8 +30,8 @@ class OrderOpener {
         steps_(steps) {}
 
   /// Records a new order: with its hold and the intent to send, as waiting, or as FAILED. A refusal records
-  /// nothing. `original`: the recorded transfer that a refund gives back.
-  /// REQUIRES: the order's idempotency key is new.
+  /// nothing. `original`: the recorded transfer that a refund gives back, or the dead letter that a payout
+  /// replays. REQUIRES: the order's idempotency key is new.
   Submission open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                   const SettlementPtr& original = {});
 
@@ -48,6 +48,14 @@ class OrderOpener {
   /// Screening, daily sums and the rules against fraud: each may hold the order for two people.
   std::optional<Refusal> check_controls(const Caller& caller, Settlement& s, Checked& found);
   std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
+  /// Records the slices of a payout that has passed its checks as a whole (payout_opener.cpp).
+  Submission open_slices(const Draft& whole, const OpenSettlements::Item& item, const Checked& found,
+                         LedgerBatch& batch);
+  /// Records an order in its first state.
+  SettlementPtr record(Settlement s, std::string key, const Digest& digest, LedgerBatch& batch);
+  /// Counts it for the rules against fraud, and for the daily sum of its client.
+  void count(const Caller& caller, const Settlement& s, const Money& amount, const Checked& found,
+             LedgerBatch& batch);
   /// Gives the order its first state, and its hold if it leaves.
   void begin(Settlement& s, const Checked& found, LedgerBatch& batch);
 

@@ -53,12 +53,16 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   const bool quarantined = settings_.quarantined();
   AwaitedAccounts awaited;  // by orders that have had their turn in this call
   Rooms rooms(request);
+  const auto is_full = [&](const Settlement& s) {
+    return rooms.full(s.connector) ||
+           (is_slice(s.order) && open_.slices().is_full(s, settings_.terms_of(s.connector)->payouts));
+  };
   for (const SettlementId id : open_.waiting().in_turn()) {
     const SettlementPtr& waits = open_.at(id);
     // Most orders end here. So the row is copied only afterwards.
     if (waits->release_at > now) continue;
     const auto* gate = gate_of(request, waits->order);
-    if (waits->waiting == Waiting::bank && (!gate || gate->open) && rooms.full(waits->connector)) {
+    if (waits->waiting == Waiting::bank && (!gate || gate->open) && is_full(waits)) {
       out.bank_is_full = true;
       continue;
     }
@@ -76,7 +80,7 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       s.value_date = gate->value_date;
       if (!gate->open) s.release_at = gate->opens_at;
     }
-    Turn turn = turn_of(s, gate, rooms.full(s.connector), awaited);
+    Turn turn = turn_of(s, gate, is_full(s), awaited);
     switch (turn.next) {
       case Turn::Next::go: {
         rooms.take(s.connector);
@@ -162,6 +166,7 @@ void OrderQueue::wait_on(Settlement s, const Turn& turn, Micros now, LedgerBatch
 void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& batch) {
   s.status = *next(s.status, Event::validate);
   s.waiting = Waiting::compliance;
+  if (is_slice(s.order)) s.next_cut_off = 0;  // see held_by_rule
   set_waiting_detail(s, why);
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
   const SettlementPtr row(std::move(s));
@@ -182,7 +187,7 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     gates.emplace(Kind{one.currency, one.method, one.settlement_date}, &one);
   for (const SettlementId id : waiting) {
     Settlement s = open_.at(id);
-    if (!has_window(s.order)) continue;
+    if (!has_window(s.order) || (is_slice(s.order) && s.waiting == Waiting::compliance)) continue;
     if (s.release_at <= now) continue;  // release_waiting tries it each time, with the windows of that moment
     const auto at = gates.find(Kind{s.order.amount.currency, s.order.method, s.order.settlement_date});
     if (at == gates.end()) continue;

@@ -118,6 +118,10 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
                  now, core_, batch);
   if (!final_status(row->status)) return SettlementFound{true, row, true};
   end_doubt(row, batch);
+  if (row->status == Status::ROLLED_BACK && is_slice(row->order) &&
+      (step.attempt.answer.try_elsewhere ||
+       (step.path.back() == Event::expire && row->last_outcome != to_string(Outcome::rejected))))
+    return SettlementFound{true, row, true, take_next_bank(row, batch)};
   if (row->status == Status::ROLLED_BACK && step.attempt.answer.try_elsewhere &&
       row_of(row->order.flow).tries_elsewhere)
     if (auto other = try_elsewhere(row, batch); other->id)
@@ -163,6 +167,14 @@ void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch
   if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
   transit_.holds(s.id, s.credit_account);
   if (!needs_approval(s.order)) funds_.count_share(s, 1);
+}
+
+void SettlementSteps::send_or_queue_slice(Settlement& s, LedgerBatch& batch) {
+  const SliceLoad& load = open_.slices();
+  if (!load.has_line(s.connector) && !load.is_full(s, settings_.terms_of(s.connector)->payouts))
+    return lock_and_send(s, s.created_at, batch);
+  s.waiting = Waiting::bank;
+  set_waiting_detail(s, say("waits_for_room", s.connector));
 }
 
 // No other bank takes part, so there is no intent to record before and no outcome to wait for. The money
@@ -220,7 +232,10 @@ SettlementPtr SettlementSteps::end_waiting(const Settlement& waiting, const Refu
 
 void SettlementSteps::end_doubt(const Settlement& s, LedgerBatch& batch) {
   const Micros now = settings_.clock();
-  if (const OperatorAction* pending = actions_.of(s.id)) actions_.supersede(*pending, now, core_, batch);
+  // What was paid can still be recalled.
+  if (const OperatorAction* pending = actions_.of(s.id);
+      pending && (pending->kind != ActionKind::recall || s.status != Status::COMPLETED || s.returned != 0))
+    actions_.supersede(*pending, now, core_, batch);
   for (const char* kind : {Breaks::unknown_outcome, Breaks::contradiction, Breaks::failure_ahead})
     if (breaks_.find(kind, s.id))
       end_break(kind, s.id.uuid, std::string(runtime_client),

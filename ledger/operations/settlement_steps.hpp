@@ -43,6 +43,8 @@ class SettlementSteps {
 
   /// Holds the funds and records the intent to send. An order on us is settled at once.
   void lock_and_send(Settlement& s, Micros at, LedgerBatch& batch);
+  /// The same for a new slice. If its bank or its account has no room, it waits without a hold.
+  void send_or_queue_slice(Settlement& s, LedgerBatch& batch);
   /// Takes an order on us through all states, without its entries.
   static void walk_on_us(Settlement& s, Micros at);
   void record_failed(Settlement& s, const Refusal& refusal);
@@ -79,6 +81,10 @@ class SettlementSteps {
   void end_lists_without_doubt(LedgerBatch& batch);
   /// An operator has provably not paid it, and another one may. Empty: there is no other.
   SettlementPtr try_elsewhere(const SettlementPtr& s, LedgerBatch& batch);
+  /// The same for a slice. Empty: it is a dead letter.
+  SettlementPtr take_next_bank(const SettlementPtr& ended, LedgerBatch& batch);
+  /// PENDING, and not planned yet.
+  Settlement follower_of(const Settlement& ended, SettlementOrder order) const;
   /// Opens this order as the settlement that follows `ended`.
   SettlementPtr open_after(const SettlementPtr& ended, SettlementOrder order, LedgerBatch& batch);
 

@@ -5,6 +5,7 @@
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -23,6 +24,42 @@ void SettlementSteps::end_transit(SettlementId leg, LedgerBatch& batch) {
               "the money has arrived", batch);
 }
 
+Settlement SettlementSteps::follower_of(const Settlement& ended, SettlementOrder order) const {
+  return {.id = {settings_.ids()},
+          .caller = ended.caller,
+          .order = std::move(order),
+          .reference = bank_reference_of(ended.caller, successor_key(ended)),
+          .trace_id = ended.trace_id,
+          .value_date = ended.value_date,
+          .next_cut_off = ended.next_cut_off,
+          .created_at = settings_.clock()};
+}
+
+SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, LedgerBatch& batch) {
+  Settlement s = follower_of(ended, next_try_of(ended));
+  s.order.payout.amount = s.order.amount.minor;
+  s.debit_account = ended->debit_account;
+  s.fee = ended->fee;
+  s.fee_account = ended->fee_account;
+  const auto cut = facts_.slicer.cut(s.order, 1);
+  if (!cut || screener_.suspended_party(s)) return {};
+
+  // From here on it cannot fail.
+  facts_.slicer.apply(cut->front(), s);
+  if (s.next_cut_off == 0 || s.created_at < s.next_cut_off) {
+    send_or_queue_slice(s, batch);
+  } else {
+    s.waiting = Waiting::window;
+    set_waiting_detail(s, say_payout("waits_for_next_session"));
+  }
+  s.opened_as = s.status;
+  core_.event(batch, s.created_at, event_kind(s.status), s.id.uuid, opened_payload(s));
+  SettlementPtr row(std::move(s));
+  batch.opened.push_back({.settlement = row, .idempotency_key = successor_key(ended), .request_digest = {}});
+  open_.keep(row);
+  return row;
+}
+
 SettlementPtr SettlementSteps::try_elsewhere(const SettlementPtr& ended, LedgerBatch& batch) {
   auto order = next_try_of(ended);
   Settlement probe;
@@ -34,17 +71,9 @@ SettlementPtr SettlementSteps::try_elsewhere(const SettlementPtr& ended, LedgerB
 // out.
 SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, SettlementOrder order,
                                           LedgerBatch& batch) {
-  const Micros now = settings_.clock();
   const std::string key = successor_key(ended);
-  Settlement s;
-  s.id = {settings_.ids()};
-  s.caller = ended->caller;
-  s.order = std::move(order);
-  s.reference = bank_reference_of(s.caller, key);
-  s.trace_id = ended->trace_id;
-  s.value_date = ended->value_date;
-  s.next_cut_off = ended->next_cut_off;
-  s.created_at = now;
+  Settlement s = follower_of(ended, std::move(order));
+  const Micros now = s.created_at;
   if (out_of_transit(s.order)) {
     const AccountId came_to = collects(ended->order) ? ended->debit_account : ended->credit_account;
     transit_.add(s.id,

@@ -7,13 +7,14 @@
 #include "security/digest.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
 namespace {
 /// A bank, a customer's wallet with its operator, or the account of our client.
 std::string party(const SettlementOrder& order, const Party& side) {
-  if (side.id) return side.id.masked() + " at " + side.bank;
+  if (side.id && !side.account) return side.id.masked() + " at " + side.bank;
   if (side.phone && !stays_inside(order))
     return side.phone.masked() + (side.bank.empty() ? "" : " at " + side.bank);
   const auto named = bank_field(order, side);
@@ -29,8 +30,15 @@ std::string shown_text(const OperatorAction& a, const Settlement& s) {
   text += "\n" + format_amount(s.order.amount.minor, s.order.amount.currency) + ' ' +
           std::string(s.order.amount.currency.code()) + " from " + party(s.order, s.order.payer) + " to " +
           party(s.order, s.order.payee);
-  text += "\nstatus " + std::string(to_string(s.status)) + ", sent " + std::to_string(s.attempts) +
-          (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
+  if (a.kind == ActionKind::decide && is_slice(s.order))
+    text += "\nfor all slices of " + s.order.payout.id.text() + " that are under review with it: up to " +
+            format_for_people(s.order.payout.amount, s.order.amount.currency);
+  // The bank may pay it while its recall waits for the second person.
+  if (a.kind == ActionKind::recall)
+    text += "\nreference " + s.reference;
+  else
+    text += "\nstatus " + std::string(to_string(s.status)) + ", sent " + std::to_string(s.attempts) +
+            (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
   if (!s.waiting_detail.empty()) text += "\n" + s.waiting_detail;
   if (!a.bank_reference.empty()) text += "\nbank reference " + a.bank_reference;
   text += "\nreason: " + a.reason + "\nasked for by " + a.requested_by;
@@ -44,6 +52,9 @@ ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Ref
 
 std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const Settlement& s,
                                                const BreakHistory& past) const {
+  if (a.kind == ActionKind::recall && !settings_.terms_of(s.connector)->recalls)
+    return Refusal{Errc::illegal_transition, "path:id", say_payout("cannot_recall", s.connector),
+                   say_payout("ask_the_bank_yourself")};
   return cannot_decide(a.kind, a.verdict, s,
                        {.may_be_paid = past.may_be_paid || breaks_.find(Breaks::late_success, s.id),
                         .may_be_unpaid = past.may_be_unpaid || breaks_.find(Breaks::late_refusal, s.id),
@@ -97,6 +108,8 @@ ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& reques
   switch (a.kind) {
     case ActionKind::compensate:
       return compensate(journal, a, request.caller.client, settlement, past.unpaid_to_suspense, batch);
+    case ActionKind::recall:
+      return recall(a, request.caller.client, settlement, batch);
     case ActionKind::decide:
       return a.verdict == "reject" ? reject_reviewed(a, request.caller.client, settlement, batch)
                                    : release_reviewed(a, request.caller.client, settlement, batch);
@@ -169,9 +182,10 @@ ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& a
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
   const bool on_behalf = s->phrase.starts_with(R"({"phrase":"beyond_daily_sum")");
   const auto code = held_by_rule(s) || on_behalf ? Errc::risk_refused : Errc::blocked_party;
-  auto failed =
-      steps_.fail_waiting(s, {code, "", say("rejected_for_compliance", std::move(why), a.reason)}, batch);
-  return {.action = std::move(a), .settlement = std::move(failed)};
+  const Refusal rejected{code, "", say("rejected_for_compliance", std::move(why), a.reason)};
+  auto all = open_.reviewed_with(s);
+  for (SettlementPtr& one : all) one = steps_.fail_waiting(one, rejected, batch);
+  return {.action = std::move(a), .settlement = all.front()};
 }
 
 // The order is in order: it gets its turn with the next look at the queue.
@@ -179,18 +193,36 @@ ActionAnswered TwoPeople::release_reviewed(OperatorAction a, const std::string& 
                                            const SettlementPtr& s, LedgerBatch& batch) {
   // There is nothing to check but what `approve` has checked. From here on it cannot fail.
   record_approval(a, approver, batch);
+  auto all = open_.reviewed_with(s);
+  for (SettlementPtr& one : all) one = release(a, one, batch);
+  return {.action = std::move(a), .settlement = all.front()};
+}
+
+SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s, LedgerBatch& batch) {
+  if (const OperatorAction* other = actions_.of(s->id))
+    actions_.supersede(*other, a.approved_at, core_, batch);
   Settlement released = s;
   released.status = *next(s->status, Event::postpone);
   released.waiting = Waiting::window;
   if (held_by_rule(s)) released.next_cut_off = 0;
   set_waiting_detail(released, say("released_by", a.requested_by, a.approved_by, a.reason));
-  const SettlementPtr row(std::move(released));
+  SettlementPtr row(std::move(released));
   core_.event(batch, a.approved_at, event_kind(row->status), row->id.uuid,
               JsonObject{}.text("status", to_string(row->status)).raw("steps", R"(["PENDING"])").done());
   batch.change_again(row, s->status);
   open_.keep(row);
   open_.note_released(row->id);
-  return {.action = std::move(a), .settlement = row};
+  return row;
+}
+
+/// The connector's courier finds the approved action, and asks the bank. No money moves until it comes back.
+ActionAnswered TwoPeople::recall(OperatorAction a, const std::string& approver, const SettlementPtr& s,
+                                 LedgerBatch& batch) {
+  // There is nothing to check but what `approve` has checked. From here on it cannot fail.
+  record_approval(a, approver, batch);
+  core_.event(batch, a.approved_at, "settlement.recalled", s->id.uuid,
+              JsonObject{}.text("code", a.verdict).text("reason", a.reason).done());
+  return {.action = std::move(a), .settlement = s};
 }
 
 // Two people know whether the bank has paid a payment in doubt.

@@ -55,6 +55,9 @@ class TwoPeople {
                                  LedgerBatch& batch);
   ActionAnswered release_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
                                   LedgerBatch& batch);
+  SettlementPtr release(const OperatorAction& action, const SettlementPtr& s, LedgerBatch& batch);
+  ActionAnswered recall(OperatorAction action, const std::string& approver, const SettlementPtr& s,
+                        LedgerBatch& batch);
   ActionAnswered resolve_doubt(OperatorAction action, const std::string& approver, const SettlementPtr& s,
                                LedgerBatch& batch);
   /// Ends a payment in doubt as two people have decided.

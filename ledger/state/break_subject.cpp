@@ -6,7 +6,7 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 3> subject_kinds{"settlement", "hub_notice", "statement"};
+constexpr std::array<std::string_view, 4> subject_kinds{"settlement", "hub_notice", "statement", "bank_file"};
 }  // namespace
 
 BreakSubject subject_of(const Settlement& s) {

@@ -1,4 +1,5 @@
-// What a break is about: a settlement, a notice to the hub, or a difference that a statement shows.
+// What a break is about: a settlement, a notice to the hub, a bank's file, or a difference that a statement
+// shows.
 #pragma once
 #include "domain/settlements/settlement.hpp"
 
@@ -10,7 +11,7 @@
 namespace settled {
 
 struct BreakSubject {
-  enum class Kind : std::uint8_t { settlement, hub_notice, statement };
+  enum class Kind : std::uint8_t { settlement, hub_notice, statement, bank_file };
   Kind kind = Kind::settlement;
   Uuid id = {};  // the events of the break belong to it
 

@@ -27,7 +27,8 @@ class Breaks {
   /// Two amounts under one reference at the hub. A notice has no id: that of the break stands for it.
   static constexpr const char* notice_conflict = "notice_conflict";
 
-  static constexpr std::array<std::string_view, 15> kinds{unknown_outcome,
+  static constexpr const char* faulty_file = "faulty_file";  // a file of a bank is in quarantine
+  static constexpr std::array<std::string_view, 16> kinds{unknown_outcome,
                                                           late_success,
                                                           late_refusal,
                                                           failure_ahead,
@@ -35,6 +36,7 @@ class Breaks {
                                                           stuck_in_transit,
                                                           no_verdict,
                                                           notice_conflict,
+                                                          faulty_file,
                                                           difference::unknown_to_us,
                                                           difference::not_at_bank,
                                                           difference::amount_differs,

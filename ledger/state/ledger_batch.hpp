@@ -74,7 +74,7 @@ struct FundingRow {
   Money amount;
   Micros at = 0;
   std::string reference = {}, value_date = {};
-  std::string kind = "funding";  // or "adjustment": the difference of a break
+  std::string kind = "funding";  // or "adjustment", the difference of a break; or "return"
 };
 
 struct CompensationRow {
@@ -185,6 +185,7 @@ struct LedgerBatch {
   std::vector<BookedLateRow> booked_late;     // among `changed` as well
   std::vector<PaidTooLateRow> paid_too_late;  // among `changed` as well
   std::vector<RepaidRow> repaid;
+  std::vector<SettlementPtr> returned;       // with what has come back; their journals are among `fundings`
   std::vector<Record> records;               // new versions
   std::map<IncidentId, Incident> incidents;  // new, or changed
   DailySumRows daily_sums;

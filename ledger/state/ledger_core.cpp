@@ -49,6 +49,7 @@ std::int64_t LedgerCore::owned_by_others(const std::string& owner, Currency curr
 
 void LedgerCore::index(const AccountRow& a) {
   if (of_a_customer(a.kind)) return;
+  if (a.kind == AccountKind::treasury) treasury_.push_back(a.id);
   if (a.kind == AccountKind::nostro) {
     nostros_[{std::string(short_bic(a.bank_text())), a.currency}].push_back(a.id);
     if (a.is_default) default_nostros_[a.currency.index()] = a.id;

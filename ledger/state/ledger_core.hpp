@@ -29,6 +29,8 @@ class LedgerCore {
   /// Our accounts at a bank, the oldest first; empty: we have none there.
   std::span<const AccountId> nostros(const std::string& bank, Currency currency) const;
   std::optional<AccountId> default_nostro(Currency currency) const;
+  /// The oldest first.
+  const std::vector<AccountId>& treasury_accounts() const { return treasury_; }
   /// The house's own account of this kind: `clearing` is the outside world, the other side of a funding;
   /// `fee` gets the fees; `transit` has the money that is on its way on; `suspense` has the differences of
   /// closed breaks. Nothing: it was never needed.
@@ -96,6 +98,7 @@ class LedgerCore {
   AccountTable accounts_;
   EventChain chain_;
   std::unordered_map<BankCurrency, std::vector<AccountId>, BankCurrencyHash> nostros_;
+  std::vector<AccountId> treasury_;
   std::unordered_map<std::uint8_t, AccountId> default_nostros_;  // by currency
   std::map<std::pair<AccountKind, std::uint8_t>, AccountId> house_accounts_;
   std::map<std::pair<std::string, Currency>, std::int64_t> owned_;  // by participant; by "": of all of them

@@ -1,5 +1,7 @@
 #include "ledger/state/open_orders.hpp"
 
+#include "domain/settlements/kinds.hpp"
+
 #include <algorithm>
 
 namespace settled {
@@ -37,7 +39,20 @@ __extension__ __int128 OpenOrders::incoming_to(AccountId wallet) const {
   return at == incoming_.end() ? 0 : at->second;
 }
 
+std::vector<SettlementPtr> OpenOrders::reviewed_with(const SettlementPtr& s) const {
+  std::vector<SettlementPtr> all{s};
+  if (!is_slice(s->order) || s->order.payout.amount == s->order.amount.minor) return all;
+  for (const SettlementId id : waiting_.under_review())
+    if (const SettlementPtr& other = at(id);
+        id != s->id && other->order.payout.id == s->order.payout.id && other->order.parent == s->order.parent)
+      all.push_back(other);
+  std::sort(all.begin() + 1, all.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
+  return all;
+}
+
 void OpenOrders::keep(const SettlementPtr& s) {
+  if (const SettlementPtr* before = is_slice(s->order) ? find(s->id) : nullptr) slices_.count(*before, -1);
+  slices_.count(s, 1);
   waiting_.remove(s);
   const bool is_new = open_.insert_or_assign(s->id, s).second;
   if (is_new && comes_to_a_wallet(s->order)) incoming_[s->credit_account] += s->order.amount.minor;
@@ -46,6 +61,7 @@ void OpenOrders::keep(const SettlementPtr& s) {
 
 void OpenOrders::drop(SettlementId id) {
   const auto dropped = open_.extract(id);
+  if (dropped) slices_.count(dropped.mapped(), -1);
   if (!dropped || !comes_to_a_wallet(dropped.mapped()->order)) return;
   const Settlement& s = dropped.mapped();
   if ((incoming_.at(s.credit_account) -= s.order.amount.minor) == 0) incoming_.erase(s.credit_account);

@@ -1,6 +1,7 @@
 // The settlements that are not final, and among them the orders that wait without a hold.
 #pragma once
 #include "ledger/state/awaited_accounts.hpp"
+#include "ledger/state/slice_load.hpp"
 #include "ledger/state/waiting_orders.hpp"
 
 #include <unordered_map>
@@ -34,6 +35,10 @@ class OpenOrders {
   /// An order that waited has ended, or has left.
   void forget_waiting(const Settlement& s);
 
+  const SliceLoad& slices() const { return slices_; }
+  /// An order under review, and the slices that were cut together with it and are under review, too. It comes
+  /// first.
+  std::vector<SettlementPtr> reviewed_with(const SettlementPtr& s) const;
   const WaitingOrders& waiting() const { return waiting_; }
   /// The accounts for whose funds PENDING orders wait.
   AwaitedAccounts& awaited() { return awaited_; }
@@ -44,6 +49,7 @@ class OpenOrders {
   std::unordered_map<SettlementId, SettlementPtr> open_;
   __extension__ std::unordered_map<AccountId, __int128> incoming_;
   WaitingOrders waiting_;
+  SliceLoad slices_;
   AwaitedAccounts awaited_;
   std::unordered_set<SettlementId> released_;
 };

@@ -207,7 +207,7 @@ constexpr SqlCheck checks[] = {
                         (array_agg(kind order by stream desc, seq desc))[1] as last
                  from events where kind like 'settlement.%' and kind not in
                    ('settlement.inquired', 'settlement.waiting', 'settlement.compensated', 'settlement.routed',
-                    'settlement.assessed')
+                    'settlement.assessed', 'settlement.recalled', 'settlement.returned')
                  group by subject) e on e.subject = s.id
       where e.first is null or e.first not in ('settlement.executing', 'settlement.failed', 'settlement.pending',
                                                     'settlement.validating', 'settlement.completed')

@@ -22,4 +22,7 @@ inline constexpr const char* for_whole_tables = "set enable_nestloop = off";
 /// Replaces each "acc:0192f0c1-…" by "acc_01j9…".
 std::string with_type_ids(std::string text);
 
+/// The audits of payouts, returns and files. A database from before schema 44 lacks their columns.
+std::span<const SqlCheck> sql_payout_audits();
+
 }  // namespace settled

@@ -289,6 +289,8 @@ Verdict verify(const VerifyInput& input) {
     for (const auto& check : sql_checks()) run(tx, check, verdict);
     if (has_column(tx, "settlement_transactions", "allow_repeat"))
       for (const auto& audit : sql_audits()) run(tx, audit, verdict);
+    if (has_column(tx, "settlement_transactions", "payout"))
+      for (const auto& audit : sql_payout_audits()) run(tx, audit, verdict);
     if (has_column(tx, "installation", "quarantine"))
       verdict.quarantine = tx.exec1("select quarantine from installation")[0].c_str();
     verdict.orphan_holds =

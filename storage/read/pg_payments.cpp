@@ -64,7 +64,7 @@ PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
   const auto rows = tx.exec_params(
       R"(
       select id from settlement_transactions p
-      where parent is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
+      where parent is null and payout is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
         and ($1::uuid is null or id < $1::uuid)
         and ($2::bigint = 0 or payer_msisdn = $2::bigint) and ($3::bigint = 0 or payee_msisdn = $3::bigint)
         and ($4::bigint = 0 or $4::bigint in (payer_msisdn, payee_msisdn))
@@ -117,7 +117,7 @@ WaysFound read_ways(pqxx::transaction_base& tx, const ReadWays& q) {
     rows = tx.exec_params(R"(
       select s.id, e.payload
       from (select id from settlement_transactions
-            where parent is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
+            where parent is null and payout is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
             order by id desc limit $1) s
       join events e on e.subject = s.id and e.kind = $2
       order by s.id desc)",

@@ -165,6 +165,12 @@ const std::array settlements{
     column::time<S, &S::unknown_since>("unknown_since", always),
     column::time<S, &S::accepted_at>("accepted_at", always),
     column::of<S, &S::order, &O::allow_repeat>("allow_repeat"),
+    column::optional_id<S, &S::order, &O::payout, &PayoutTerms::id>("payout"),
+    column::of<S, &S::order, &O::payout, &PayoutTerms::amount>("payout_amount"),
+    column::of<S, &S::order, &O::payout, &PayoutTerms::address>("payee_address"),
+    column::of<S, &S::order, &O::payout, &PayoutTerms::clearing_number>("clearing_number"),
+    column::of<S, &S::returned>("returned", never),
+    column::of<S, &S::return_reason>("return_reason", never),
 };
 
 using A = Account;

@@ -25,9 +25,7 @@ OperatorAction action_from(const pqxx::row& row) {
   OperatorAction a;
   a.id = {known(uuid_from(row[0].c_str()), "a recorded id is a uuid")};
   const std::string_view kind = row[1].c_str();
-  a.kind = kind == "resolve"      ? ActionKind::resolve
-           : kind == "compensate" ? ActionKind::compensate
-                                  : ActionKind::decide;
+  a.kind = known(action_kind_from(kind), "a recorded action is of a kind that we know");
   if (!row[2].is_null()) a.settlement = {known(uuid_from(row[2].c_str()), "a recorded id is a uuid")};
   auto list = row[10].as_array();
   for (auto item = list.get_next(); item.first != pqxx::array_parser::done; item = list.get_next())
@@ -96,11 +94,12 @@ BreakHistory read_break_history(pqxx::transaction_base& tx, SettlementId settlem
       select exists (select from breaks where settlement_id = $1 and kind in ('late_success','no_verdict')),
              exists (select from breaks where settlement_id = $1 and kind = 'late_refusal'),
              exists (select from journal_entries where caller = $2 and idem_key = $3),
-             exists (select from journal_entries where caller = $2 and idem_key = $4))",
+             exists (select from journal_entries where caller = $2 and idem_key = $4),
+           exists (select from breaks where settlement_id = $1 and kind = 'returned' and closed_by not in ('', $2)))",
                                    to_string(settlement.uuid), std::string(runtime_client),
                                    adjustment_key(Breaks::late_success, settlement),
                                    adjustment_key(Breaks::late_refusal, settlement));
-  return {row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(), row[3].as<bool>()};
+  return {row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(), row[3].as<bool>(), row[4].as<bool>()};
 }
 
 std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
@@ -185,6 +184,11 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
   for (const auto& row : tx.exec(R"(
          select s.id
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id
+         where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved' and s.status = 'PENDING'
+         union
+         select s.id
+         from operator_actions a join settlement_transactions named on named.id = a.settlement_id
+         join settlement_transactions s on s.payout = named.payout and s.parent is not distinct from named.parent
          where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved' and s.status = 'PENDING')"))
     snapshot.released.push_back({known(uuid_from(row[0].c_str()), "a recorded id is a uuid")});
   for (const auto& row : tx.exec("select client, purpose, day, total, currency from daily_sums"))

@@ -105,6 +105,14 @@ void count_repayment(pqxx::transaction_base& tx, const RepaidRow& row) {
   ensure(changed.affected_rows() == 1, "what is repaid was collected");
 }
 
+void note_return(pqxx::transaction_base& tx, const Settlement& s) {
+  const auto changed = tx.exec_params(
+      "update settlement_transactions set returned = $2, return_reason = $3 where id = $1 and status = "
+      "'COMPLETED' and returned = 0 and compensated_by is null",
+      to_string(s.id.uuid), s.returned, s.return_reason);
+  ensure(changed.affected_rows() == 1, "a payment comes back once");
+}
+
 std::string obligations_json(const std::vector<Obligation>& obligations) {
   std::string json = "[";
   for (const Obligation& o : obligations) {
@@ -177,8 +185,9 @@ void insert_record(pqxx::transaction_base& tx, const Record& r) {
 
 bool has_decisions(const LedgerBatch& b) {
   return !(b.ended_actions.empty() && b.new_actions.empty() && b.compensations.empty() && b.breaks.empty() &&
-           b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.nettings.empty() &&
-           b.netted.empty() && b.records.empty() && b.incidents.empty() && b.daily_sums.empty());
+           b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.returned.empty() &&
+           b.nettings.empty() && b.netted.empty() && b.records.empty() && b.incidents.empty() &&
+           b.daily_sums.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
@@ -189,6 +198,7 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   for (const BookedLateRow& b : batch.booked_late) post_ended_hold(tx, b);
   for (const PaidTooLateRow& row : batch.paid_too_late) send_back(tx, row);
   for (const RepaidRow& row : batch.repaid) count_repayment(tx, row);
+  for (const SettlementPtr& s : batch.returned) note_return(tx, s);
   for (const NettingRow& n : batch.nettings) insert_netting(tx, n);
   change_netted(tx, batch.netted);
   for (const Record& record : batch.records) insert_record(tx, record);

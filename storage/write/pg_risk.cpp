@@ -35,11 +35,13 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
       make_uuid_v7(std::max<std::int64_t>(0, unix_ms_of(last.value()) - day_ms - in_queue_ms), 0, 0);
   return R"(
     select s.created_at, s.flow, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
-           case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end, s.amount, s.currency,
+           case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end,
+           greatest(s.amount, s.payout_amount), s.currency,
            s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party
     from settlement_transactions s left join accounts own on own.id = s.own_account
     where s.id > ')" +
-         to_string(since) + R"(' and s.parent is null and s.opened_as <> 'FAILED'
+         to_string(since) +
+         R"(' and s.parent is null and coalesce(s.payout, s.id) = s.id and s.opened_as <> 'FAILED'
       and )" +
          flow_where([](const FlowRow& row) { return row.carrier != Carrier::banks; }) + R"(
     order by s.id desc limit )" +

@@ -1,5 +1,7 @@
 #include "text/catalogue/all.hpp"
 
+#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/bank_reasons.hpp"
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/connectors.hpp"
@@ -10,6 +12,7 @@
 #include "text/catalogue/hub.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/catalogue/proof.hpp"
 #include "text/catalogue/rails.hpp"
 #include "text/catalogue/reconciliation.hpp"
@@ -21,7 +24,7 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 17> all{catalogue,
+  static constexpr std::array<std::span<const Phrase>, 20> all{catalogue,
                                                                payment_catalogue,
                                                                risk_catalogue,
                                                                bulk_catalogue,
@@ -37,7 +40,10 @@ std::span<const std::span<const Phrase>> catalogues() {
                                                                proof_catalogue,
                                                                secret_catalogue,
                                                                beneficiary_catalogue,
-                                                               connector_catalogue};
+                                                               connector_catalogue,
+                                                               payout_catalogue,
+                                                               bank_file_catalogue,
+                                                               reason_catalogue};
   return all;
 }
 

@@ -1,0 +1,23 @@
+// The reason codes of ISO 20022: what each says, and what may follow from it.
+#pragma once
+#include "text/text.hpp"
+
+#include <cstdint>
+#include <string_view>
+
+namespace settled {
+
+enum class ReasonClass : std::uint8_t {
+  for_people,  // it is about the beneficiary, or is not known. A bank may hide its suspicion behind such a
+               // code
+  this_bank,   // another bank may pay
+  compliance,
+  duplicate,     // no refusal: the first one has arrived
+  not_received,  // no refusal: it may still arrive
+};
+
+ReasonClass class_of_reason(std::string_view code);
+
+/// "the account is closed (AC04)". A code that we do not know stays as it is.
+Text reason_in_words(std::string_view code);
+}  // namespace settled

@@ -1,0 +1,129 @@
+#include "ledger/checks/slicer.hpp"
+
+#include "domain/bank.hpp"
+#include "domain/beneficiaries/bank_account.hpp"
+#include "domain/payouts/beneficiary.hpp"
+#include "text/catalogue/beneficiaries.hpp"
+#include "text/catalogue/payouts.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace settled {
+
+const BankDirectory* Slicer::directory_of(const std::string& country) const {
+  const Record* record = records_.records().in_force(bank_directory_type.name, country, settings_.clock());
+  if (!record) return nullptr;
+  auto known = directories_.find(country);
+  if (known == directories_.end() || known->second.first != record->version) {
+    std::vector<Refusal> none;
+    known = directories_
+                .insert_or_assign(
+                    country, std::pair(record->version,
+                                       BankDirectory(country, json_value_from(record->value).value(), none)))
+                .first;
+  }
+  return &known->second.second;
+}
+
+std::optional<Refusal> Slicer::find_bank(SettlementOrder& order) const {
+  constexpr auto field = "/beneficiary/bank";
+  constexpr std::size_t institution = 6;  // of a BIC: the bank and its country
+  std::string& bic = order.payee.bank;
+  const auto country = country_of_account(order);
+  const auto code = order.payee.id.type == IdType::IBAN
+                        ? std::string(Iban{order.payee.id.id}.from_bank_code())
+                        : order.payout.clearing_number;
+  if (bic.empty() && (code.empty() || country.empty()))
+    return Refusal{Errc::missing_field, field, say_payout("bank_unknown"), say_payout("bic_or_clearing")};
+  if (auto wrong = bic.empty() ? std::nullopt : check_country(country, bic))
+    return about_field(field, std::move(*wrong));
+
+  if (const BankDirectory* directory = directory_of(country); directory || bic.empty()) {
+    const auto listed = directory ? directory->bank_of(code) : BankDirectory(country).bank_of(code);
+    if (bic.empty() && !listed)
+      return Refusal{Errc::unknown_bank, field, listed.refusal().detail, listed.refusal().allowed};
+    if (bic.empty()) bic = listed->bic;
+    if (listed && listed->bic.substr(0, institution) != bic.substr(0, institution))
+      return Refusal{Errc::invalid_value, field, say_payout("account_of_other_bank", listed->bic, bic),
+                     say_beneficiary("bic_of_that_country")};
+  }
+  auto refusal = check_banks(order, rules_);
+  if (refusal && refusal->code == Errc::bank_suspended) refusal->field = field;
+  return refusal;
+}
+
+PartyId Slicer::number_of(AccountId treasury) const {
+  const auto& numbers = core_.accounts().external_ids();
+  const auto at = numbers.find(treasury);
+  if (at == numbers.end()) return {};
+  if (looks_like_iban(at->second))
+    if (auto iban = iban_from(at->second)) return {IdType::IBAN, std::move(iban->text)};
+  return {IdType::ACCOUNT_ID, at->second};
+}
+
+Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) const {
+  const auto all = settings_.rails();
+  std::vector<const RailRule*> rails;
+  for (const RailRule& rail : *all)
+    if (may_carry(rail, order) && serves(rail, order) && !suspended(rules_, rail.terms.payouts.bank) &&
+        (' ' + order.tried).find(' ' + rail.connector + ' ') == std::string::npos)
+      rails.push_back(&rail);
+  if (rails.empty())
+    return Refusal{Errc::no_rail, "/method",
+                   say_payout("no_paying_bank", order.payee.bank, to_string(order.method)),
+                   say_payout("a_paying_bank")};
+  std::stable_sort(rails.begin(), rails.end(), [](const auto* a, const auto* b) {
+    return std::tie(a->rank, a->tie) < std::tie(b->rank, b->tie);
+  });
+
+  const Money whole = order.amount;
+  std::vector<PayoutSource> sources;
+  std::optional<Refusal> first_objection;
+  for (const RailRule* rail : rails) {
+    const PayoutOffer& offer = rail->terms.payouts;
+    const auto limit =
+        offer.slice_max.contains(whole.currency) ? offer.slice_max.at(whole.currency) : largest_balance;
+    for (const AccountId id : core_.treasury_accounts()) {
+      const AccountRow& account = core_.accounts().at(id);
+      if (account.currency != whole.currency || account.status != AccountStatus::open ||
+          !one_bank(account.bank_text(), offer.bank))
+        continue;
+      order.payer.id = number_of(id);
+      order.amount.minor = std::min(whole.minor, limit);
+      if (!order.payer.id) continue;
+      auto objection = rail->terms.objection ? rail->terms.objection(order) : std::nullopt;
+      if (!objection)
+        sources.push_back({rail->connector, id, available(account) - open_.slices().promised(id), limit,
+                           settings_.works(rail->connector)});
+      else if (!first_objection)
+        first_objection = std::move(objection);
+    }
+  }
+  if (!sources.empty()) return sources;
+  const auto& bank = rails.front()->terms.payouts.bank;
+  return first_objection.value_or(Refusal{Errc::no_rail, "/currency",
+                                          say_payout("no_treasury", whole.currency.code(), bank),
+                                          say_payout("open_treasury", bank, whole.currency.code())});
+}
+
+Result<std::vector<SliceCut>> Slicer::cut(const SettlementOrder& order, std::size_t most) const {
+  auto sources = sources_for(order);
+  if (!sources) return std::move(sources.refusal());
+  return cut_into_slices(order.amount, std::move(*sources), most);
+}
+
+void Slicer::apply(const SliceCut& cut, Settlement& slice) const {
+  slice.connector = cut.connector;
+  slice.credit_account = cut.account;
+  slice.order.payer.id = number_of(cut.account);
+  slice.order.amount.minor = cut.amount;
+}
+
+std::optional<Refusal> Slicer::try_row(SettlementOrder& order) const {
+  if (auto refusal = find_bank(order)) return refusal;
+  const auto slices = cut(order, 1);
+  if (slices || slices.refusal().code == Errc::operator_funds) return std::nullopt;
+  return slices.refusal();
+}
+}  // namespace settled

@@ -1,0 +1,41 @@
+// What the decider looks up for dead letters and returns.
+#include "ledger/commit/decider.hpp"
+#include "text/catalogue/payouts.hpp"
+
+#include <algorithm>
+
+namespace settled {
+
+Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& item,
+                           const SettlementPtr& dead) {
+  if (auto refusal = cannot_replay(dead)) return {.refusal = std::move(*refusal)};
+  const auto key = successor_key(dead);
+  const std::string_view keys[] = {key};
+  if (const auto known = store_.find_keys(dead->caller, keys); !known.empty()) {
+    const KnownSettlement& next = known.front();
+    if (next.request_digest == item.order.request_digest)
+      return {.kind = Submission::Kind::replayed, .settlement = next.settlement};
+    return {.refusal = {Errc::already_resolved, "path:id",
+                        say_payout("slice_followed", dead->id.text(), next.settlement->id.text())}};
+  }
+  if (breaks_of(dead).may_be_paid)
+    return {.refusal = {Errc::illegal_transition, "path:id", say_payout("slice_may_be_paid", dead->id.text()),
+                        say_payout("look_at_its_break")}};
+  return book_.orders.open(caller, item, batch_.rows, dead);
+}
+
+std::optional<ActionAnswered> Decider::book_returns(const BookReturns& request) {
+  // This batch may have booked the same money by a break, and the database does not show that yet.
+  if (!batch_.rows.breaks.empty()) return std::nullopt;
+  std::vector<SettlementId> ids(request.payments.size());
+  std::transform(request.payments.begin(), request.payments.end(), ids.begin(),
+                 [](const ReturnedPayment& one) { return one.settlement; });
+  const auto rows = recorded(ids);
+  if (!rows) return std::nullopt;
+  ActionAnswered answer;
+  for (std::size_t i = 0; i < ids.size(); ++i)
+    answer.parts.push_back(
+        book_.returns.book(request.payments[i], (*rows)[i], breaks_of((*rows)[i]), batch_.rows));
+  return answer;
+}
+}  // namespace settled

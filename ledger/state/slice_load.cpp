@@ -1,0 +1,41 @@
+#include "ledger/state/slice_load.hpp"
+
+#include "domain/settlements/kinds.hpp"
+
+#include <utility>
+
+namespace settled {
+namespace {
+
+void add_to(auto& sums, const auto& key, std::int64_t change) {
+  if ((sums[key] += change) == 0) sums.erase(key);
+}
+
+std::int64_t sum_at(const auto& sums, const auto& key) {
+  const auto at = sums.find(key);
+  return at == sums.end() ? 0 : at->second;
+}
+
+}  // namespace
+
+void SliceLoad::count(const Settlement& s, int sign) {
+  if (!is_slice(s.order)) return;
+  open_[s.order.amount.currency] += sign;
+  if (!holds_nothing(s.status)) {
+    add_to(at_connector_, s.connector, sign);
+    return add_to(on_account_, s.credit_account, sign);
+  }
+  add_to(promised_, s.credit_account, sign * s.order.amount.minor);
+  add_to(promised_, s.debit_account, sign * (s.order.amount.minor + s.fee));
+  if (s.waiting == Waiting::bank) add_to(in_line_, s.connector, sign);
+}
+
+bool SliceLoad::is_full(const Settlement& slice, const PayoutOffer& offer) const {
+  return std::cmp_greater_equal(sum_at(at_connector_, slice.connector), offer.in_flight_max) ||
+         std::cmp_greater_equal(sum_at(on_account_, slice.credit_account), offer.per_account_max);
+}
+
+bool SliceLoad::has_line(const std::string& connector) const { return in_line_.contains(connector); }
+
+std::int64_t SliceLoad::promised(AccountId account) const { return sum_at(promised_, account); }
+}  // namespace settled

@@ -1,0 +1,73 @@
+// Texts about the files that we exchange with banks. text/catalogue/general.hpp says how one is written.
+#pragma once
+#include "text/say.hpp"
+
+#include <array>
+
+namespace settled {
+
+inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
+    // What a format or a scheme cannot carry.
+    {"cannot_carry", "{scheme} cannot carry the character \"{character}\"",
+     "{scheme} ne peut pas transmettre le caractère « {character} »"},
+    {"latin_letters", "Latin letters, digits, blanks and / - ? : ( ) . , ' +",
+     "des lettres latines, des chiffres, des espaces et / - ? : ( ) . , ' +"},
+    {"too_long_for", "{scheme} has room for {most} characters here, and this has {count}",
+     "{scheme} admet ici {most} caractères, et il y en a {count}"},
+    {"shorter_text", "a shorter one", "une valeur plus courte"},
+    {"sepa_only_euros", "SEPA carries only euros", "SEPA ne transmet que des euros"},
+    {"sepa_needs_iban", "SEPA needs an IBAN of one of its countries",
+     "SEPA exige un IBAN de l'un de ses pays"},
+    {"sepa_from_iban", "SEPA pays only from an IBAN, and our account at {bank} has none",
+     "SEPA ne paie que depuis un IBAN, et notre compte chez {bank} n'en a pas"},
+    {"another_method", "another method, such as SWIFT", "une autre méthode, comme SWIFT"},
+    {"amount_beyond_scheme", "the amount is more than {scheme} can carry",
+     "le montant dépasse ce que {scheme} peut transmettre"},
+    {"smaller_or_slices", "a smaller amount; or the house sets slice_max",
+     "un montant plus petit ; ou la maison définit slice_max"},
+    {"needs_address", "{scheme} needs the beneficiary's town and country",
+     "{scheme} exige la ville et le pays du bénéficiaire"},
+    {"town_and_country", "both town and country", "la ville (town) et le pays (country)"},
+    {"layout_needs_value", "the bank's file needs {value}", "le fichier de la banque exige {value}"},
+    {"no_layout", "there is no record file_layout with the name {name}",
+     "il n'existe pas d'enregistrement file_layout nommé {name}"},
+    {"against_schema", "the bank's schema refuses it: {why}", "le schéma de la banque le refuse : {why}"},
+    {"as_the_bank_wants", "what the bank's guide allows", "ce que le guide de la banque permet"},
+
+    // Layouts.
+    {"value_or_text", "a field has either a value or a text",
+     "un champ a soit une valeur (value), soit un texte (text)"},
+    {"layout_lacks", "a row must have {value}", "une ligne doit contenir {value}"},
+    {"one_sign", "one sign that no name can have, such as ; or a tab",
+     "un signe absent des noms, comme ; ou une tabulation"},
+
+    // Files that we send.
+    {"not_delivered", "{connector} could not be reached, and its file has never left: {why}",
+     "{connector} était injoignable, et son fichier n'est jamais parti : {why}"},
+    {"not_certifiable",
+     "{name} takes files, and certification covers only banks that answer each call. Try it in a staging "
+     "installation.",
+     "{name} reçoit des fichiers, et la certification ne couvre que les banques qui répondent à chaque "
+     "appel. Essayez-le dans une installation de recette."},
+
+    // Files that we get.
+    {"unknown_message", "it is about the message \"{id}\", which this connector has not sent",
+     "il concerne le message « {id} », que ce connecteur n'a pas envoyé"},
+    {"unknown_payment", "it is about the payment \"{reference}\", which was not in that file of ours",
+     "il concerne le paiement « {reference} », absent de ce fichier"},
+    {"other_amount", "it names {named} for {reference}, and we have sent {sent}",
+     "il indique {named} pour {reference}, et nous avons envoyé {sent}"},
+    {"names_no_payment", "it names no payment", "il ne désigne aucun paiement"},
+    {"paid_and_refused", "the bank has both paid and refused {reference}",
+     "la banque a à la fois payé et refusé {reference}"},
+    {"bank_file_too_large", "it has more than {megabytes} MB: import it by hand",
+     "il dépasse {megabytes} Mo : importez-le à la main"},
+    {"statement_has_errors", "its statement {id} has errors", "son relevé {id} contient des erreurs"},
+    {"no_such_bank_file", "There is no such file.", "Ce fichier n'existe pas."},
+    {"bytes_not_kept", "The bytes of this file are not kept here. A statement has them under its own id.",
+     "Le contenu de ce fichier n'est pas conservé ici. Un relevé le garde sous son propre identifiant."},
+});
+
+/// say_bank_file("id", values…)
+inline constexpr Says<bank_file_catalogue> say_bank_file{};
+}  // namespace settled
