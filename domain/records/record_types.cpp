@@ -2,6 +2,7 @@
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/bank_files/file_layout.hpp"
 #include "domain/beneficiaries/bank_directory.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/rails/connector_hold.hpp"
@@ -45,7 +46,8 @@ std::span<const RecordType> record_types() {
                               statement_mapping_type,
                               statement_acceptance_type,
                               connector_record_type,
-                              bank_directory_type};
+                              bank_directory_type,
+                              file_layout_type};
   return all;
 }
 

@@ -25,8 +25,9 @@ class Signer {
   virtual ~Signer() = default;
   /// PKCS#1 v1.5, or DER for ECDSA: what `openssl dgst -verify` reads.
   virtual std::string sign(std::string_view bytes) = 0;
-  /// The document with an enveloped signature as the last child of its root. The signature shows
-  /// `certificate` (PEM), unless that is empty.
+  /// The document with an enveloped signature in its empty element Sgntr or Envlp, where ISO 20022 allows
+  /// one, or else as the last child of its root. The signature shows `certificate` (PEM), unless that is
+  /// empty.
   virtual std::string sign_xml(std::string_view document, const std::string& certificate) = 0;
 };
 

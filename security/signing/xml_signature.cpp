@@ -64,6 +64,19 @@ std::vector<xmlNode*> all_below(xmlNode* parent, const xmlChar* name) {
   return found;
 }
 
+bool is_named(const xmlNode* node, const char* name) {
+  return node && xmlStrEqual(node->name, xml_text(name)) != 0;
+}
+
+/// The end of a business header, or of the supplementary data of a message. Otherwise the root.
+xmlNode* place_in(xmlNode* root) {
+  xmlNode* last = xmlLastElementChild(xmlFirstElementChild(root));
+  if (is_named(last, "Sgntr")) return last;
+  return is_named(last, "SplmtryData") && is_named(xmlLastElementChild(last), "Envlp")
+             ? xmlLastElementChild(last)
+             : root;
+}
+
 /// Anything else would let an attacker put a signed part beside a forged one.
 xmlNode* only_signature(xmlNode* root) {
   const auto signatures = all_below(root, xmlSecNodeSignature),
@@ -71,7 +84,8 @@ xmlNode* only_signature(xmlNode* root) {
   if (signatures.empty()) throw SecurityError(say_secret("xml_unsigned"));
   const xmlAttr* uri = references.size() == 1 ? xmlHasProp(references[0], xmlSecAttrURI) : nullptr;
   const bool whole = uri && (!uri->children || xmlStrlen(uri->children->content) == 0);
-  if (!whole || signatures.size() > 1 || signatures[0]->parent != root ||
+  if (!whole || signatures.size() > 1 ||
+      (signatures[0]->parent != root && signatures[0]->parent != place_in(root)) ||
       !all_below(root, xmlSecNodeObject).empty())
     throw SecurityError(say_secret("xml_wrapped"));
   return signatures[0];
@@ -116,10 +130,11 @@ std::string signed_xml(std::string_view document, const NssKey& key, SignatureAl
   const auto tree = parsed_document(document);
   xmlNode* root = xmlDocGetRootElement(tree.get());
   if (!all_below(root, xmlSecNodeSignature).empty()) throw SecurityError(say_secret("xml_signed_already"));
-  xmlNode* signature = xmlAddChild(
-      root, xmlSecTmplSignatureCreateNsPref(tree.get(), xmlSecTransformExclC14NId,
-                                            signature_methods().at(static_cast<std::size_t>(algorithm)),
-                                            nullptr, xml_text("ds")));
+  xmlNode* signature =
+      xmlAddChild(place_in(root)->children ? root : place_in(root),
+                  xmlSecTmplSignatureCreateNsPref(tree.get(), xmlSecTransformExclC14NId,
+                                                  signature_methods().at(static_cast<std::size_t>(algorithm)),
+                                                  nullptr, xml_text("ds")));
   const auto* digest =
       algorithm == SignatureAlgorithm::rsa_sha512 ? xmlSecNssTransformSha512Id : xmlSecNssTransformSha256Id;
   xmlNode* reference = xmlSecTmplSignatureAddReference(signature, digest, nullptr, xml_text(""), nullptr);

@@ -38,8 +38,6 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
     {"value_or_text", "a field has either a value or a text",
      "un champ a soit une valeur (value), soit un texte (text)"},
     {"layout_lacks", "a row must have {value}", "une ligne doit contenir {value}"},
-    {"one_sign", "one sign that no name can have, such as ; or a tab",
-     "un signe absent des noms, comme ; ou une tabulation"},
 
     // Files that we send.
     {"not_delivered", "{connector} could not be reached, and its file has never left: {why}",
@@ -66,6 +64,8 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
     {"no_such_bank_file", "There is no such file.", "Ce fichier n'existe pas."},
     {"bytes_not_kept", "The bytes of this file are not kept here. A statement has them under its own id.",
      "Le contenu de ce fichier n'est pas conservé ici. Un relevé le garde sous son propre identifiant."},
+    {"several_messages", "it has several messages, and we read one in a file",
+     "il contient plusieurs messages, et nous en lisons un par fichier"},
 });
 
 /// say_bank_file("id", values…)

@@ -81,4 +81,6 @@ std::vector<std::string> folded_words(std::string_view text) {
   return words;
 }
 
+bool is_capital_letter(char32_t c) { return category_of(c) == UTF8PROC_CATEGORY_LU; }
+
 }  // namespace settled

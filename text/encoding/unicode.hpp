@@ -15,4 +15,6 @@ bool append_folded(std::string& out, char32_t code_point);
 /// The folded words of a text: "Date d'exécution " as "date", "d", "execution". None if it is not UTF-8.
 std::vector<std::string> folded_words(std::string_view text);
 
+bool is_capital_letter(char32_t code_point);
+
 }  // namespace settled

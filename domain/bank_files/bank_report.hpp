@@ -1,0 +1,59 @@
+// What a bank says about our payments in a status report, a return or its answer to a recall.
+#pragma once
+#include "domain/bank_files/bank_file_store.hpp"
+#include "domain/payouts/payout.hpp"
+
+#include <string>
+#include <vector>
+
+namespace settled {
+
+/// All texts are as written, and may be empty.
+struct ReportedStatus {
+  std::string status = {};  // "ACSC", "RJCT"
+  std::vector<std::string> reasons = {};
+  std::string words = {};
+};
+
+struct ReportedAmount {
+  std::string value = {}, currency = {};
+};
+
+struct ReportedPayment {
+  std::string message_id = {};  // of our file
+  std::string end_to_end = {}, instruction = {}, uetr = {};
+  ReportedStatus said = {};
+  std::string bank_reference = {};
+  ReportedAmount amount = {}, returned = {};
+};
+
+/// What holds for a whole file of ours, or for a batch in it.
+struct ReportedGroup {
+  std::string message_id = {}, batch_id = {};
+  ReportedStatus said = {};
+  std::string count = {}, control_sum = {};
+};
+
+struct BankReport {
+  enum class Kind : std::uint8_t { status, returns, recall_answer };
+  Kind kind = Kind::status;
+  std::string format = {};  // "pain.002"
+  std::string message_id = {};
+  std::vector<ReportedGroup> groups = {};  // a file comes before its batches
+  std::vector<ReportedPayment> payments = {};
+};
+
+struct ReportFindings {
+  std::vector<BankFileId> about;
+  std::vector<FiledPayment> changed;
+  std::vector<ReturnedPayment> returns;
+  Text contradiction;  // it says the opposite of an earlier report
+};
+
+/// Compares the report with what we have sent, and only reads the store. Reports may come twice and in any
+/// order. Refuses the whole report if a message, a payment or an amount in it is not ours.
+Result<ReportFindings> findings_of(const BankReport& report, BankFileStore& store);
+
+/// Nothing: it is no exact amount of a currency.
+std::optional<Money> money_of(const ReportedAmount& amount);
+}  // namespace settled

@@ -1,0 +1,145 @@
+// What we write for banks, and how we read their status reports.
+#include "formats/payments/iso_format.hpp"
+#include "formats/payments/iso_report.hpp"
+#include "tests/shared_files.hpp"
+
+#include <boost/test/unit_test.hpp>
+#include <nlohmann/json.hpp>
+
+using namespace settled;
+
+BOOST_AUTO_TEST_SUITE(payment_files_test)
+namespace {
+const AccountHolder house{"La Maison", "Dakar", "SN", "SETLSNDA", "PARIFRPP"};
+const FileHead head{"SF1", 1'795'175'000'000'000};
+
+Settlement slice(Method method, Priority priority = Priority::NORMAL) {
+  Settlement s{.reference = "ST0123456789ABCDEFGHJKMNPQRS"};
+  SettlementOrder& order = s.order;
+  order.flow = Flow::payout_slice;
+  order.method = method;
+  order.priority = priority;
+  order.amount = {123'456, *currency_from("EUR")};
+  order.purpose = "Facture <17> & août";
+  order.payer = {
+      .bank = "ABIDCIAB", .id = {IdType::IBAN, "FR1420041010050500013M02606"}, .name = "Cacao du Bandama"};
+  order.payee = {.bank = "COBADEFF", .id = {IdType::IBAN, "DE89370400440532013000"}, .name = "Jürgen Weiß"};
+  order.payout = {.address = "Domplatz 1\n50667\nKöln\nDE", .clearing_number = "37040044"};
+  return s;
+}
+
+XmlSchema schema_of(const std::string& message) {
+  return XmlSchema(tests::shared_path("specs/iso20022/" + message + ".xsd"));
+}
+
+void validate(const WrittenFile& file, std::set<std::string>& seen) {
+  for (const auto& [root, message] :
+       {std::pair<std::string, std::string>("Document", file.format), {"AppHdr", "head.001.001.02"}}) {
+    const auto from = file.bytes.find('<' + root), to = file.bytes.rfind(root) + root.size() + 1;
+    if (from == std::string::npos || message.starts_with("camt.055")) continue;
+    BOOST_TEST(schema_of(message).fault_in(file.bytes.substr(from, to - from)) == "", file.bytes);
+    seen.insert(message);
+  }
+}
+
+std::string objected(const PaymentFormat& format, const Settlement& s) {
+  return format.objection(s.order).value_or(Refusal{.field = "none"}).field;
+}
+
+void compare(const ReportedStatus& said, const nlohmann::json& status, const nlohmann::json& reasons) {
+  std::vector<std::string> codes;
+  for (const auto& one : reasons)
+    if (!one.is_null()) codes.push_back(one);
+  BOOST_TEST(said.status == (status.is_null() ? "" : status.get<std::string>()));
+  BOOST_TEST(said.reasons == codes);
+}
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(each_message_is_valid_by_its_official_schema, *tests::needs_shared("specs/iso20022")) {
+  std::set<std::string> seen;
+  for (const IsoMessage message : iso_messages)
+    for (const Method method : {Method::SEPA, Method::SWIFT, Method::LOCAL_ACH})
+      for (const Priority priority : {Priority::NORMAL, Priority::URGENT}) {
+        const IsoFormat format(house, {.message = message, .any_characters = true});
+        Settlement s = slice(method, priority);
+        if (message == IsoMessage::pacs008 && priority == Priority::URGENT)
+          s.order.flow = Flow::between_banks;
+        const std::vector<SettlementPtr> payments(format.goes_alone(s.order) ? 1 : 2, s);
+        const auto file = *format.write(head, payments);
+        const BankFile sent{.format = file.format, .message_id = head.message_id, .created_at = head.at};
+        for (const auto& one :
+             {file, format.question(head, sent, payments), format.recall(head, sent, s, "DUPL")})
+          validate(one, seen);
+      }
+  BOOST_TEST(seen.size() == 7U);
+}
+
+BOOST_AUTO_TEST_CASE(a_banks_own_schema_refuses_an_order_when_it_is_given,
+                     *tests::needs_shared("specs/iso20022")) {
+  const IsoFormat swiss(house, {.message = IsoMessage::pain001_03,
+                                .any_characters = true,
+                                .schema = schema_of("pain.001.001.03.ch.02")});
+  Settlement s = slice(Method::LOCAL_ACH);
+  BOOST_TEST(objected(swiss, s) == "none");
+  s.order.payee.name = "Ɛsi Ɔfori";
+  BOOST_TEST(swiss.objection(s.order).value().detail.in(Lang::en).find("Nm") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_rule_of_a_scheme_names_its_field) {
+  const IsoFormat format(house, {});
+  const auto with = [&](Method method, void (*change)(SettlementOrder&)) {
+    Settlement s = slice(method);
+    change(s.order);
+    return objected(format, s);
+  };
+  BOOST_TEST(with(Method::SEPA, [](auto& o) { o.payee.name.assign(70, 'a'); }) == "none");
+  BOOST_TEST(with(Method::SEPA, [](auto& o) { o.payee.name.assign(71, 'a'); }) == "/beneficiary/name");
+  BOOST_TEST(with(Method::SEPA, [](auto& o) { o.payee.name = "محمد"; }) == "/beneficiary/name");
+  BOOST_TEST(with(Method::SEPA, [](auto& o) { o.payee.id.id = "SN08SN0100152000048500003035"; }) ==
+             "/beneficiary/iban");
+  BOOST_TEST(with(Method::SEPA, [](auto& o) { o.amount.minor = 100'000'000'000; }) == "/amount");
+  BOOST_TEST(with(Method::SWIFT, [](auto& o) { o.payout.address.clear(); }) == "/beneficiary/town");
+}
+
+BOOST_AUTO_TEST_CASE(a_purpose_cannot_add_a_field_to_an_mt103) {
+  Settlement s = slice(Method::SWIFT);
+  s.order.purpose = ":32A:261120EUR9,";
+  const auto bytes = mt_format(house, false)->write(head, std::vector<SettlementPtr>{s})->bytes;
+  BOOST_TEST(bytes ==
+             "{1:F01SETLSNDAAXXX0000000000}{2:I103PARIFRPPXXXXN}{3:{121:" + uetr_of(s.reference) +
+                 "}}{4:\r\n"
+                 ":20:ST0123456789ABCD\r\n:23B:CRED\r\n:32A:261120EUR1234,56\r\n:33B:EUR1234,56\r\n"
+                 ":50F:/FR1420041010050500013M02606\r\n1/La Maison\r\n3/SN/Dakar\r\n"
+                 ":53B:/FR1420041010050500013M02606\r\n:57A:COBADEFF\r\n"
+                 ":59F:/DE89370400440532013000\r\n1/Jurgen Weiss\r\n2/Domplatz 1\r\n3/DE/Koln,50667\r\n"
+                 ":70:/ROC/ST0123456789ABCDEFGHJKMNPQRS\r\n.32A:261120EUR9,\r\n:71A:SHA\r\n-}");
+}
+
+BOOST_AUTO_TEST_CASE(each_sample_report_is_read_as_its_summary_says,
+                     *tests::needs_shared("samples/pain001")) {
+  int reports = 0;
+  for (const auto& entry : std::filesystem::directory_iterator(tests::shared_path("samples/pain001"))) {
+    if (entry.path().extension() != ".xml") continue;
+    BOOST_TEST_INFO_SCOPE(entry.path());
+    const auto summary = nlohmann::json::parse(tests::file_text(entry.path().string() + ".summary.json"));
+    if (summary.value("kind", "") != "CstmrPmtStsRpt") continue;
+    ++reports;
+    const BankReport report = read_bank_report(FileBytes(tests::file_text(entry.path())))->value();
+    BOOST_TEST(report.message_id == summary.value("message_id", ""));
+    BOOST_TEST(report.groups.at(0).message_id == summary.value("original_message_id", ""));
+    compare(report.groups.at(0).said, summary.at("group_status"), summary.at("group_reasons"));
+    std::size_t groups = 1, payments = 0;
+    for (const auto& batch : summary.at("payments")) {
+      BOOST_TEST(report.groups.at(groups).batch_id == batch.value("original_pmt_inf_id", ""));
+      compare(report.groups.at(groups++).said, batch.at("status"), batch.at("reasons"));
+      for (const auto& line : batch.at("transactions")) {
+        BOOST_TEST(report.payments.at(payments).end_to_end == line.value("original_end_to_end_id", ""));
+        compare(report.payments.at(payments++).said, line.at("status"), line.at("reasons"));
+      }
+    }
+    BOOST_TEST((report.groups.size() == groups && report.payments.size() == payments));
+  }
+  BOOST_TEST(reports >= 6);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
