@@ -17,6 +17,7 @@ find_package(Boost 1.81 REQUIRED COMPONENTS unit_test_framework)
 pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx libpq)
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(ZIP REQUIRED IMPORTED_TARGET libzip)
+pkg_check_modules(SSH REQUIRED IMPORTED_TARGET libssh)
 pkg_check_modules(XMLSEC REQUIRED IMPORTED_TARGET xmlsec1-nss)
 pkg_check_modules(HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
 
