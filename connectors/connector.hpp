@@ -32,6 +32,8 @@ struct CallRecord {
 
 class StatementSource;  // connectors/statement_source.hpp
 
+struct FileChannel;  // connectors/bank_files/file_connector.hpp
+
 class Connector {
  public:
   /// Called exactly once per call, from any thread.
@@ -56,6 +58,8 @@ class Connector {
 
   /// Null: its bank gives no statements this way. It lives as long as the connector.
   virtual StatementSource* statements() { return nullptr; }
+  /// Null: its bank takes no files. It lives as long as the connector.
+  virtual const FileChannel* files() const { return nullptr; }
 };
 
 }  // namespace settled

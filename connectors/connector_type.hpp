@@ -4,6 +4,7 @@
 #include "config/connector_schema.hpp"
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
+#include "domain/rails/routing.hpp"
 #include "security/signing/signer.hpp"
 
 #include <any>
@@ -13,6 +14,16 @@
 #include <string>
 
 namespace settled {
+
+class FileTray;  // connectors/bank_files/file_tray.hpp
+class Records;   // domain/records/record.hpp
+
+/// A setting that turns out to be wrong while its connector is made.
+struct WrongSetting : SecurityError {
+  WrongSetting(std::string name, const std::string& why)
+      : SecurityError(verbatim(why)), setting(std::move(name)) {}
+  std::string setting;
+};
 
 /// What a connector gets beside its own settings: the settings that all types have, and what the process
 /// shares with its connectors.
@@ -25,7 +36,10 @@ struct ConnectorContext {
   /// Our address for call-backs, as far as this process knows it: only the sandbox can reach it. Empty while
   /// the port is closed. No function: there is no such address.
   std::function<std::string()> callback_url = {};
-  const Signers* signers = nullptr;  // valid while the connector is made
+  const Signers* signers = nullptr;     // valid while the connector is made
+  std::shared_ptr<FileTray> tray = {};  // if it takes files; the same for all its versions
+  /// As they are now. Valid until the thread asks again.
+  std::function<const Records&()> records = {};
 };
 
 /// What a connector to wallets can do.
@@ -43,6 +57,8 @@ struct ConnectorType {
   bool wallets = false;
   /// With `wallets`: what a connector with these settings can do. `own` is a value like `schema.defaults`.
   WalletServices (*services)(const std::any& own) = [](const std::any&) { return WalletServices{}; };
+  /// Without the objection, which its format has.
+  RailTerms (*terms)(const std::any& own) = [](const std::any&) { return RailTerms{}; };
   /// `own` is a value like `schema.defaults`. Called once for each version of the settings and secrets, so
   /// that what a connector remembers, such as an access token, survives a restart of its actor. May block,
   /// and throws SecurityError. Without this function no message leaves, and the ledger settles the order at

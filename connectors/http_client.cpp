@@ -17,7 +17,6 @@
 
 namespace settled {
 namespace {
-using Clock = HttpCall::Clock;
 using Kind = HttpResponse::Kind;
 
 struct UrlFree {
@@ -88,12 +87,12 @@ class HttpClient::Loop {
   };
 
   void run() {
-    auto next_look = Clock::now();
+    auto next_look = HttpCall::Clock::now();
     while (!stopping_) {
       take_incoming();
       events_.turn(CurlEvents::Clock::now() + std::chrono::milliseconds(waiting_ > 0 ? 100 : 1'000));
       events_.collect([this](CURL* easy, CURLcode result) { ended(easy, result); });
-      const auto now = Clock::now();
+      const auto now = HttpCall::Clock::now();
       if (waiting_ > 0 && now >= next_look) {
         expire_waiting(now);
         next_look = now + std::chrono::milliseconds(100);
@@ -148,7 +147,8 @@ class HttpClient::Loop {
   void start(Host& host, std::unique_ptr<HttpCall> call) {
     const auto handed_over = std::min(call->asked, call->request.handed_over_by);
     call->begin_before = handed_over + settings_.queue_max + settings_.connect_max;
-    if (const auto now = Clock::now(); now - call->asked >= settings_.queue_max || now > call->begin_before)
+    if (const auto now = HttpCall::Clock::now();
+        now - call->asked >= settings_.queue_max || now > call->begin_before)
       return expire(*call);
     CURL* easy = handle();
     attach(easy, *call, settings_);
@@ -185,7 +185,7 @@ class HttpClient::Loop {
     call->done(std::move(out));
   }
 
-  void expire_waiting(Clock::time_point now) {
+  void expire_waiting(HttpCall::Clock::time_point now) {
     for (auto& [origin, host] : hosts_) {
       // In the order of their arrival, and all have the same limit: the oldest stand in front.
       while (!host.waiting.empty() && now - host.waiting.front()->asked >= settings_.queue_max) {

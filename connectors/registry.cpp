@@ -1,6 +1,7 @@
 #include "connectors/registry.hpp"
 
 #include "connectors/at_money/at_money.hpp"
+#include "connectors/bank_files/file_types.hpp"
 #include "connectors/mojaloop_sdk/mojaloop_sdk.hpp"
 #include "connectors/mtn_momo/mtn_momo.hpp"
 #include "connectors/on_us/on_us.hpp"
@@ -14,8 +15,8 @@ namespace settled {
 
 const std::vector<ConnectorType>& connector_types() {
   static const std::vector<ConnectorType> all{
-      rest_bank_type(), on_us_type(),    mojaloop_sdk_type(),
-      mtn_momo_type(),  at_money_type(), telecel_cash_type(),
+      rest_bank_type(),    on_us_type(),    mojaloop_sdk_type(), mtn_momo_type(), at_money_type(),
+      telecel_cash_type(), iso20022_type(), swift_mt_type(),     ach_file_type(),
   };
   return all;
 }

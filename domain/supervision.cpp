@@ -3,10 +3,10 @@
 namespace settled {
 namespace {
 constexpr std::array<std::string_view, actor_kind_count> actor_kinds{
-    "front",     "intake",     "settlement",   "ledger_writer", "reader",       "connector",
-    "breaker",   "bank_watch", "scheduler",    "keeper",        "health",       "figures",
-    "bulk_desk", "bulk_job",   "bulk_store",   "bulk_recorder", "hub_desk",     "hub_settlement",
-    "hub_books", "reconciler", "secret_watch", "rail_yard",     "exchange_log", "certifier"};
+    "front",      "intake",        "settlement", "ledger_writer",  "reader",    "connector",  "breaker",
+    "bank_watch", "scheduler",     "keeper",     "health",         "figures",   "bulk_desk",  "bulk_job",
+    "bulk_store", "bulk_recorder", "hub_desk",   "hub_settlement", "hub_books", "reconciler", "secret_watch",
+    "rail_yard",  "exchange_log",  "certifier",  "courier"};
 }  // namespace
 
 std::string_view to_string(ActorKind kind) { return actor_kinds.at(static_cast<std::size_t>(kind)); }

@@ -35,9 +35,10 @@ enum class ActorKind : std::uint8_t {
   secret_watch,
   rail_yard,
   exchange_log,
-  certifier
+  certifier,
+  courier
 };
-inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::certifier) + 1;
+inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::courier) + 1;
 std::string_view to_string(ActorKind kind);
 
 /// What happens to an actor that has failed too often.

@@ -174,6 +174,13 @@ struct System::Impl {
   /// About.
   std::int64_t payments_per_second(const WalletRail& rail) const;
 
+  // Banks that take files.
+
+  /// Null: it takes none, or cannot be used now.
+  std::shared_ptr<const FileChannel> channel_of(const std::string& connector) const;
+  std::shared_ptr<FileTray> tray_of(const std::string& connector) const;
+  caf::actor start_courier(const std::string& connector);
+
   // The statements of banks.
   void start_statements();
 

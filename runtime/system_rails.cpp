@@ -1,5 +1,6 @@
 #include "actors/intake/intake.hpp"
 #include "actors/rails/circuit_breaker.hpp"
+#include "connectors/bank_files/file_connector.hpp"
 #include "connectors/registry.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "runtime/system_impl.hpp"
@@ -40,7 +41,9 @@ void System::Impl::start_rails() {
     log_exchange(call, secrets);
   };
   yard = std::make_shared<RailYard>(
-      *actors, RailYardSettings{.maker = {config, signers, http_client, on_call, own_callback_url()},
+      *actors, RailYardSettings{.maker = {config, signers, http_client, on_call, own_callback_url(),
+                                          std::bind_front(&Impl::tray_of, this),
+                                          [this]() -> const Records& { return records.get(); }},
                                 .directory = rails,
                                 .board = board,
                                 .database = database_url,
@@ -59,7 +62,8 @@ void System::Impl::start_rails() {
                                                         as_metric(board.breaker_of(rail.name())));
                                       // Payments may be parked because this name was gone.
                                       if (intake_actor) caf::anon_send(intake_actor, RetryParked{});
-                                    }});
+                                    },
+                                .start_courier = std::bind_front(&Impl::start_courier, this)});
   yard->start();
 }
 
@@ -70,10 +74,11 @@ void System::Impl::hold_rails_after_restore() {
   const bool lost_a_change = books.records_seen().has_lost(connector_record_type.name);
   for (const RailPtr& rail : all) {
     const auto& name = rail->name();
-    const bool went_elsewhere =
-        (lost_a_change && rail->breaker) || std::ranges::any_of(all, [&](const RailPtr& other) {
-          return stand_in_for_each_other(rail->rule, other->rule);
-        });
+    const bool went_elsewhere = (lost_a_change && rail->breaker) ||
+                                (!rail->rule.terms.payouts.bank.empty() && !rail->capability.takes_files) ||
+                                std::ranges::any_of(all, [&](const RailPtr& other) {
+                                  return stand_in_for_each_other(rail->rule, other->rule);
+                                });
     if ((!rail->capability.names_payments_itself && !went_elsewhere) || holds.of(name).held()) continue;
     const ChangeRecord hold{
         .caller = "settled",
@@ -126,6 +131,11 @@ SettlementContext System::Impl::context_for(const std::string& connector) {
                 metrics.failure_ahead(s.connector);
                 log_warning("settlement_will_fail",
                             {{"settlement", s.id.text()}, {"connector", s.connector}, {"why", warning}});
+              },
+          .withdraw =
+              [this, connector](const SettlementPtr& s, const Refusal& why) {
+                const auto channel = channel_of(connector);
+                return channel && channel->tray->withdraw(s, why);
               }};
 }
 

@@ -11,7 +11,7 @@
 
 namespace settled {
 namespace {
-constexpr std::array<FailpointPlace, 22> places{{
+constexpr std::array<FailpointPlace, 32> places{{
     {"migration_step_k", "migration k has run and is not committed"},
     {"takeover_between_take_and_recover", "the books are taken over, no settlement has its actor again"},
     {"after_parse", "an order is read and nobody was asked to write it down"},
@@ -35,6 +35,16 @@ constexpr std::array<FailpointPlace, 22> places{{
     {"in_statement_matching", "the matches of an account are written, COMMIT is not sent"},
     {"after_statement_matching",
      "the matches are durable, the ledger knows nothing of what follows from them"},
+    {"before_file_commit", "a file of payments is written and signed in memory"},
+    {"in_file_commit", "the file and its payments are written, COMMIT is not sent"},
+    {"after_file_commit", "the file is durable, nothing of it has left"},
+    {"in_file_upload", "a part of the file is at the bank, under its hidden name"},
+    {"after_file_staged", "the whole file is there under its hidden name"},
+    {"before_file_publish", "the file is recorded as in doubt, and not renamed"},
+    {"after_file_publish", "the bank can take the file, and that is not recorded"},
+    {"before_answer_commit", "a report of the bank is read and not recorded"},
+    {"after_answer_commit", "the report is durable, the ledger knows nothing of it"},
+    {"before_file_archive", "all that follows from a bank's file is durable, and it is still in the inbox"},
 }};
 
 enum class Action : std::uint8_t { kill, raise, stop, delay, sqlstate };

@@ -34,8 +34,8 @@ struct FailpointPlace {
   std::string_view where;  // one line
   bool of_order = false;   // knows its order, so that ~OBLIGATION works here
 };
-/// In the order of a settlement's life, then those of statements. A name that ends in _k stands for one place
-/// per number.
+/// In the order of a settlement's life, then those of statements and of files. A name that ends in _k stands
+/// for one place per number.
 std::span<const FailpointPlace> failpoints();
 
 /// Returns what is wrong with the text of FAILPOINT, or an empty text.

@@ -27,7 +27,9 @@ void explain_payout(RailAnswer& answer) {
     case Decline::none:
     case Decline::limit:
     case Decline::no_wallet:
+
     case Decline::operator_closed:
+    case Decline::compliance:
       return;
   }
 }

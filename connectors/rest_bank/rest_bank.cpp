@@ -137,12 +137,13 @@ std::string_view RestBank::name() const { return line_->settings.name; }
 Capability RestBank::capability() const { return line_->settings.capability; }
 
 void RestBank::send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) {
-  HttpRequest request{.method = "POST",
-                      .headers = {std::string(idempotency_header) + ": " + settlement->reference,
-                                  "Content-Type: application/json"},
-                      .body = encode_order(settlement, line_->settings.sends_beneficiary),
-                      .total_max = line_->settings.send_max,
-                      .handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after))};
+  HttpRequest request{
+      .method = "POST",
+      .headers = {std::string(idempotency_header) + ": " + settlement->reference,
+                  "Content-Type: application/json"},
+      .body = encode_order(settlement, line_->settings.sends_beneficiary, line_->settings.payouts.bank),
+      .total_max = line_->settings.send_max,
+      .handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after))};
   line_->perform(
       line_->signed_call({"send", settlement, attempt, std::move(request)}, "/payments",
                          settlement->reference),
@@ -173,7 +174,8 @@ void RestBank::check(const SettlementPtr& settlement, Done done) {
       });
 }
 
-std::string RestBank::encode_order(const Settlement& settlement, bool with_beneficiary) {
+std::string RestBank::encode_order(const Settlement& settlement, bool with_beneficiary,
+                                   const std::string& paying_bank) {
   const SettlementOrder& order = settlement.order;
   std::string json;
   json.reserve(256);
@@ -181,13 +183,14 @@ std::string RestBank::encode_order(const Settlement& settlement, bool with_benef
   append_json_member(json, "reference", settlement.reference);
   append_json_member(json, "amount", format_amount(order.amount.minor, order.amount.currency));
   append_json_member(json, "currency", order.amount.currency.code());
-  append_json_member(json, "debtor_bank", order.payer.bank);
+  append_json_member(json, "debtor_bank", is_slice(order) ? paying_bank : order.payer.bank);
+  if (is_slice(order)) append_json_member(json, "debtor_account", order.payer.id.id);
   append_json_member(json, "creditor_bank", order.payee.bank);
   append_json_member(json, "settlement_date", order.settlement_date);
   append_json_member(json, "method", to_string(order.method));
   if (!order.purpose.empty()) append_json_member(json, "purpose", order.purpose);
   if (collects(order)) append_json_member(json, "direction", "COLLECT");
-  if (with_beneficiary) append_beneficiary(json, order);
+  if (with_beneficiary || is_slice(order)) append_beneficiary(json, order);
   return json.append(1, '}');
 }
 

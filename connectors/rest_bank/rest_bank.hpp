@@ -15,6 +15,7 @@
 #include "connectors/connector_type.hpp"
 #include "connectors/http_client.hpp"
 #include "connectors/statement_source.hpp"
+#include "domain/rails/routing.hpp"
 #include "security/secret.hpp"
 
 #include <chrono>
@@ -38,6 +39,7 @@ struct RestBankSettings {
   std::shared_ptr<Signer> signer;  // of that key
   Secret bank_certificate;         // empty: the bank does not sign its answers
   bool sends_beneficiary = false;
+  PayoutOffer payouts = {};
   std::chrono::milliseconds send_max{15'000};
   std::chrono::milliseconds inquiry_max{5'000};
   Capability capability{true, true, std::chrono::milliseconds(30'000)};
@@ -63,7 +65,8 @@ class RestBank final : public Connector, private StatementSource {
   StatementSource* statements() override { return this; }
 
   /// The exact bytes of the body of a send, for the ledger's digest: a function of the order alone.
-  static std::string encode_order(const Settlement& settlement, bool with_beneficiary = false);
+  static std::string encode_order(const Settlement& settlement, bool with_beneficiary = false,
+                                  const std::string& paying_bank = {});
   /// What an answer to a send or an inquiry means. Pure functions, public for the tests.
   static RailAnswer read_send(const HttpResponse& response, const Settlement& settlement, int attempt);
   static RailAnswer read_inquiry(const HttpResponse& response, const Settlement& settlement);

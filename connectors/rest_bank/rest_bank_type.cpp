@@ -1,5 +1,6 @@
 // What operators can set of a rest_bank, and how it is made of that.
 #include "connectors/bank_url.hpp"
+#include "connectors/payout_settings.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
 
 namespace settled {
@@ -10,7 +11,7 @@ std::vector<Setting<RestBankSettings>> settings() {
   auto url = setting::text<S>("url", &S::base_url, "https://… (http:// in development, to this machine)");
   // An address with an @ is refused, but the table of settings is printed all the same.
   url.show = [](const S& s) { return shown_bank_url(s.base_url); };
-  return {
+  std::vector all{
       std::move(url).needed().means("where the bank's API begins; its paths are put behind this address"),
       setting::text<S>("key_id", &S::key_id, "the name of our key at the bank")
           .needed()
@@ -28,6 +29,8 @@ std::vector<Setting<RestBankSettings>> settings() {
       setting::on_off<S>("sends_beneficiary", &S::sends_beneficiary)
           .means("an order tells the bank its payee's name and account. In a record the default is true"),
   };
+  for (const auto& one : payout_settings()) all.push_back(setting::inside<S>(one, &S::payouts));
+  return all;
 }
 
 std::vector<std::string> problems(const RestBankSettings& settings, const std::string& who,
@@ -56,9 +59,12 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
 ConnectorType rest_bank_type() {
   auto schema = connector_schema<RestBankSettings>("rest_bank", settings(), problems);
   schema.for_records = [](std::any& own) { std::any_cast<RestBankSettings&>(own).sends_beneficiary = true; };
-  return {.schema = std::move(schema),
-          .capability = {.idempotent_by_reference = true, .status_by_reference = true},
-          .make = make};
+  return {
+      .schema = std::move(schema),
+      .capability = {.idempotent_by_reference = true, .status_by_reference = true},
+      .terms =
+          [](const std::any& own) { return RailTerms{std::any_cast<const RestBankSettings&>(own).payouts}; },
+      .make = make};
 }
 
 }  // namespace settled

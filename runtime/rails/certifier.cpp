@@ -6,6 +6,7 @@
 #include "domain/written/written_amount.hpp"
 #include "domain/written/written_phone.hpp"
 #include "storage/connectors/connector_registry.hpp"
+#include "text/catalogue/bank_files.hpp"
 #include "text/catalogue/connectors.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -18,6 +19,8 @@ std::optional<Refusal> why_not_certified(const CertifierSettings& settings, cons
   if (!rail || rail->removed) return Refusal{Errc::not_found, "path:name", say("no_such_connector", name)};
   if (!rail->connector)
     return Refusal{Errc::illegal_transition, "path:name", say_connector("nothing_to_certify", name)};
+  if (rail->capability.takes_files)
+    return Refusal{Errc::illegal_transition, "path:name", say_bank_file("not_certifiable", name)};
   if (rail->config.status != ConnectorStatus::testing && rail->setup.source != ConnectorSource::sandbox)
     return Refusal{Errc::connector_in_use, "path:name", say_connector("not_for_testing", name),
                    say_connector("a_test_connector")};

@@ -1,6 +1,7 @@
 #include "runtime/rails/rail_maker.hpp"
 
 #include "config/connector_json.hpp"
+#include "connectors/bank_files/file_connector.hpp"
 #include "connectors/registry.hpp"
 #include "security/tls.hpp"
 #include "text/catalogue/connectors.hpp"
@@ -84,7 +85,8 @@ RailRule rule_of(const ConnectorConfig& c, ConnectorSource source) {
                 .drains = c.status == ConnectorStatus::draining,
                 .rank = rank_of(c, source),
                 .tie = source == ConnectorSource::record ? c.name : "",
-                .stands_in = c.priority > 0 && type.make};
+                .stands_in = c.priority > 0 && type.make,
+                .terms = type.terms(c.own)};
   for (const auto& method : c.methods)
     if (const auto known = method_from(method)) rule.methods.push_back(*known);
   return rule;
@@ -176,7 +178,11 @@ MadeRail completed(const RailMaker& maker, MadeRail made) {
                   .on_call = [tell = maker.on_call, secrets](const CallRecord& call) { tell(call, secrets); },
                   .callback_url =
                       rail.setup.source == ConnectorSource::sandbox ? maker.sandbox_callback_url : nullptr,
-                  .signers = &maker.signers});
+                  .signers = &maker.signers,
+                  .tray = type.capability.takes_files ? maker.tray_of(c.name) : nullptr,
+                  .records = maker.records});
+  } catch (const WrongSetting& wrong) {
+    made.problems.push_back({Errc::invalid_value, "/settings/" + wrong.setting, wrong.text});
   } catch (const SecurityError& wrong) {
     made.problems.push_back({Errc::invalid_value, "/settings/signing_key", wrong.text});
   }
@@ -185,6 +191,8 @@ MadeRail completed(const RailMaker& maker, MadeRail made) {
     rail.connector = std::make_shared<UnusableConnector>(c.name, rail.capability,
                                                          made.problems.front().detail.in(Lang::en));
   rail.capability = rail.connector->capability();
+  if (const FileChannel* files = rail.connector->files())
+    rail.rule.terms.objection = std::bind_front(&PaymentFormat::objection, files->format);
   return made;
 }
 
@@ -275,6 +283,8 @@ SettlementSettings RailMaker::settlement_settings(const Rail& rail) const {
   const ConnectorConfig& c = rail.config;
   const SettlementConfig& all = config.settlement;
   const SettlementSettings usual;
+  // A verdict in a file wakes its settlement, so inquiries only make up for a lost message.
+  const bool is_woken = rail.capability.takes_files;
   return {.transaction_timeout = all.transaction_timeout,
           .refusals_max = own_or(c.max_attempts, usual.refusals_max),
           .absences_max = own_or(c.max_attempts, usual.absences_max),
@@ -284,7 +294,8 @@ SettlementSettings RailMaker::settlement_settings(const Rail& rail) const {
           .send_lasts_max = c.send_timeout,
           .approval_max = all.transaction_timeout,
           .resend = {c.initial_delay, c.backoff_multiplier, c.max_delay, c.jitter_percent},
-          .inquiry = {own_or(c.inquiry_initial_delay, all.inquiry_first), c.backoff_multiplier,
-                      own_or(c.inquiry_max_delay, all.inquiry_max), c.jitter_percent}};
+          .inquiry = {own_or(c.inquiry_initial_delay, is_woken ? 10'000ms : all.inquiry_first),
+                      c.backoff_multiplier,
+                      own_or(c.inquiry_max_delay, is_woken ? 60'000ms : all.inquiry_max), c.jitter_percent}};
 }
 }  // namespace settled

@@ -58,6 +58,9 @@ void RailYard::look(bool at_once) {
   if (closed_) return;
   if (at_once) tries_at_.clear();
   follow_all(false);
+  for (const RailPtr& rail : settings_.directory.running())
+    if (rail->capability.takes_files && !couriers_.contains(rail->name()))
+      couriers_[rail->name()] = settings_.start_courier(rail->name());
   std::erase_if(replaced_,
                 [now = settings_.steady()](const Replaced& one) { return one.calls_end_at < now; });
   try {
@@ -250,14 +253,17 @@ void RailYard::drain(const Rail& rail) {
 }
 
 void RailYard::stop_actors(const Rail& rail) {
+  if (const auto courier = couriers_.extract(rail.name())) stop("courier:" + rail.name(), courier.mapped());
   if (!rail.breaker) return;
+  stop("breaker:" + rail.name(), rail.breaker);
+  stop("connector:" + rail.name(), rail.connector_actor);
+}
+
+void RailYard::stop(const std::string& name, const caf::actor& slot) {
   const caf::scoped_actor self{system_};
-  for (const auto& [kind, slot] :
-       {std::pair("breaker:", rail.breaker), {"connector:", rail.connector_actor}}) {
-    self->send_exit(slot, caf::exit_reason::user_shutdown);
-    self->wait_for(slot);
-    settings_.on_actor_stopped(kind + rail.name());
-  }
+  self->send_exit(slot, caf::exit_reason::user_shutdown);
+  self->wait_for(slot);
+  settings_.on_actor_stopped(name);
 }
 
 bool RailYard::may_have_payments(const std::string& name) {

@@ -1,7 +1,7 @@
 // RAIL YARD: keeps the rails as the configuration, the records and the secrets say.
 //
 // Spawned by   runtime/, one per process. It waits for Vault and the HSM, so it has a thread of its own.
-// Starts       a connector actor and a circuit breaker for each new name.
+// Starts       a connector actor and a circuit breaker for each new name, and a courier for files.
 // Replaces     only what is behind these actors. Calls in progress end with the old settings, and each
 //              payment takes the new ones with its next step. What fails its checks replaces nothing.
 // Drains       a removed rail: it takes no new order, and stops when the ledger has none left for it.
@@ -33,6 +33,8 @@ struct RailYardSettings {
       supervise;
   std::function<void(const std::string& name)> on_actor_stopped;
   std::function<void(const Rail&)> on_rail_started;
+  /// Is called only by `look`, when the other actors run.
+  std::function<caf::actor(const std::string& connector)> start_courier;
 };
 
 /// The name of the setting that a problem is about.
@@ -68,6 +70,7 @@ class RailYard {
   void start_actors(Rail& rail, std::size_t place);
   void drain(const Rail& rail);
   void stop_actors(const Rail& rail);
+  void stop(const std::string& name, const caf::actor& slot);
   bool may_have_payments(const std::string& name);
   void write_registry();
   const ConnectorConfig* in_file(const std::string& name) const;
@@ -80,6 +83,7 @@ class RailYard {
   std::optional<std::vector<RegisteredConnector>> written_;
   std::map<std::string, Micros> tries_at_, stops_at_;  // steady
   std::vector<Replaced> replaced_;
+  std::map<std::string, caf::actor> couriers_;
 };
 
 /// rail_yard_actor.cpp

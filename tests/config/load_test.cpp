@@ -567,7 +567,8 @@ BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that
   BOOST_TEST(
       shown ==
       "name=b1 type=rest_bank url= key_id= secret= bearer_token= signing_key= signing_algorithm=RSA-SHA256 "
-      "bank_certificate= sends_beneficiary=false banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK status=active "
+      "bank_certificate= sends_beneficiary=false paying_bank= slice_max= slices_in_flight_max=5000 "
+      "slices_per_account_max=5000 banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK status=active "
       "priority=0 send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 "
       "in_flight_max=256 inquiries_per_s=0 health_every_s=60 proxy= ca_file= client_certificate= client_key= "
       "failure_threshold=0 success_threshold=0 timeout_ms=0 half_open_max_calls=0 "

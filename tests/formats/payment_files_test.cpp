@@ -80,7 +80,9 @@ BOOST_AUTO_TEST_CASE(a_banks_own_schema_refuses_an_order_when_it_is_given,
                                 .any_characters = true,
                                 .schema = schema_of("pain.001.001.03.ch.02")});
   Settlement s = slice(Method::LOCAL_ACH);
-  BOOST_TEST(objected(swiss, s) == "none");
+  s.order.payee.name = "Esi Ofori";
+  s.order.purpose = s.order.payout.address = "";
+  BOOST_TEST(swiss.objection(s.order).value_or(Refusal{}).detail.in(Lang::en) == "");
   s.order.payee.name = "Ɛsi Ɔfori";
   BOOST_TEST(swiss.objection(s.order).value().detail.in(Lang::en).find("Nm") != std::string::npos);
 }

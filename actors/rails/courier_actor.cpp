@@ -1,0 +1,107 @@
+#include "actors/rails/courier_actor.hpp"
+
+#include "text/catalogue/bank_files.hpp"
+#include "text/json/json_text.hpp"
+
+#include <caf/all.hpp>
+
+namespace settled {
+
+struct CourierRound {};
+
+namespace {
+
+/// The other actors, as a courier asks them. Each function blocks, and throws without an answer.
+class CourierCalls {
+ public:
+  CourierCalls(caf::actor_system& system, CourierSettings settings)
+      : system_(system), settings_(std::move(settings)) {}
+
+  void wake(const std::vector<FiledPayment>& payments) const {
+    WatchEnded news;
+    news.settlements.reserve(payments.size());
+    for (const FiledPayment& one : payments) news.settlements.push_back(one.settlement);
+    caf::anon_send(settings_.intake, std::move(news));
+  }
+
+  Text book_returns(std::span<const ReturnedPayment> returns) const {
+    constexpr std::size_t portion = 100;  // in one commit, which payments wait for
+    Text why;
+    for (std::size_t at = 0; at < returns.size(); at += portion) {
+      const auto some = returns.subspan(at, std::min(portion, returns.size() - at));
+      for (const auto& part :
+           ask<ActionAnswered>(settings_.intake, BookReturns{{some.begin(), some.end()}}).parts)
+        if (why.empty()) why = part.refusal.detail;
+    }
+    caf::anon_send(settings_.reconciler, Reconcile{});
+    return why;
+  }
+
+  Result<Uuid> import_statement(const FileChannel& from, const std::string& name, const std::string& bytes,
+                                bool is_evidence) const {
+    auto done = ask<StatementImported>(settings_.reconciler,
+                                       ImportStatement{.content = FileBytes(bytes),
+                                                       .file_name = name,
+                                                       .of_bank = from.bank,
+                                                       .fetched_from = is_evidence ? from.connector : ""});
+    if (done.refusal.code == Errc::peer_unavailable)
+      throw std::runtime_error(done.refusal.detail.in(Lang::en));
+    if (done.refusal.code != Errc::ok) return std::move(done.refusal);
+    if (done.file.errors > 0)
+      return Refusal{Errc::file_refused, "", say_bank_file("statement_has_errors", done.file.id.text())};
+    return done.file.id.uuid;
+  }
+
+  void announce(const FileChannel& from, const BankFile& file) const {
+    NoteEvent note{.kind = "bank_file." + std::string(to_string(file.state)),
+                   .payload = JsonObject{}
+                                  .text("file", file.id.text())
+                                  .text("connector", file.connector)
+                                  .text("format", file.format)
+                                  .text("sha256", file.sha256)
+                                  .done()};
+    if (file.state == FileState::quarantined)
+      note.faulty_file = {file.id, file.connector, from.bank,
+                          file.name + " is in quarantine: " + file.problem.in(Lang::en)};
+    ask<EventNoted>(settings_.ledger, std::move(note));
+  }
+
+ private:
+  template <class Answer>
+  Answer ask(const auto& whom, auto question) const {
+    std::optional<Answer> answer;
+    std::string failure;
+    const caf::scoped_actor self(system_);
+    self->request(whom, std::chrono::minutes(2), std::move(question))
+        .receive([&](Answer& given) { answer = std::move(given); },
+                 [&](const caf::error& why) { failure = system_.render(why); });
+    if (!answer) throw std::runtime_error(failure);
+    return std::move(*answer);
+  }
+
+  caf::actor_system& system_;
+  const CourierSettings settings_;
+};
+
+caf::behavior courier_actor(caf::event_based_actor* self, const CourierSettings& settings) {
+  const auto calls = std::make_shared<CourierCalls>(self->system(), settings);
+  CourierLinks links = settings.links;
+  links.wake = std::bind_front(&CourierCalls::wake, calls);
+  links.book_returns = std::bind_front(&CourierCalls::book_returns, calls);
+  links.import_statement = std::bind_front(&CourierCalls::import_statement, calls);
+  links.announce = std::bind_front(&CourierCalls::announce, calls);
+  self->send(self, CourierRound{});
+  return {
+      [self, channel = settings.channel,
+       courier = std::make_shared<Courier>(settings.open_store(), std::move(links))](const CourierRound&) {
+        self->delayed_send(self, std::chrono::milliseconds(50), CourierRound{});
+        if (const auto now = channel()) courier->round(now);
+      }};
+}
+
+}  // namespace
+
+caf::actor spawn_courier(caf::actor_system& system, const CourierSettings& settings) {
+  return system.spawn<caf::detached>(courier_actor, settings);
+}
+}  // namespace settled

@@ -1,0 +1,62 @@
+// A bank that takes files: a format, a transport, and what the bank promises. The connector only puts
+// payments into its tray, and answers from there. Its courier (connectors/bank_files/courier.hpp) does the
+// rest.
+#pragma once
+#include "connectors/bank_files/file_tray.hpp"
+#include "connectors/transports/file_transport.hpp"
+#include "formats/payments/payment_format.hpp"
+
+namespace settled {
+
+/// connectors/bank_files/file_settings.cpp says what each value means.
+struct FileRules {
+  Gathering gathering = {};
+  bool refuses_duplicates = false, atomic_rename = false;
+  std::chrono::seconds give_up_after{3'600}, ask_after{0}, verdict_within = std::chrono::days(4);
+  std::chrono::seconds poll_every{60};
+  std::chrono::milliseconds stable_for{5'000};
+  std::string poll_hours = {}, calendar = {};
+};
+
+/// One version of a connector's settings, ready for its courier.
+struct FileChannel {
+  std::string connector, bank, address;
+  FileRules rules;
+  std::shared_ptr<FileTray> tray;
+  std::shared_ptr<const PaymentFormat> format;
+  std::shared_ptr<FileTransport> transport;
+  /// Each may be empty, and throws SecurityError. `verified` returns what the bank's signature covers.
+  std::function<std::string(const std::string&xml)> sign = {}, verified = {};
+  std::function<void(const CallRecord&)> on_call = [](const CallRecord&) {};
+};
+
+class FileConnector final : public Connector {
+ public:
+  FileConnector(FileChannel channel, Capability capability)
+      : channel_(std::move(channel)), capability_(capability) {}
+
+  std::string_view name() const override { return channel_.connector; }
+  Capability capability() const override { return capability_; }
+  const FileChannel* files() const override { return &channel_; }
+
+  void send(const SettlementPtr& payment, int, std::int64_t, Done done) override {
+    done(channel_.tray->take(payment));
+  }
+  void check(const SettlementPtr&, Done done) override { channel_.tray->check(std::move(done)); }
+  void inquire(const SettlementPtr& payment, Done done) override {
+    if (payment->id)
+      channel_.tray->inquire(payment, std::move(done));
+    else
+      channel_.tray->check(std::move(done));
+  }
+
+ private:
+  const FileChannel channel_;
+  const Capability capability_;
+};
+
+/// "Not found" comes from our own store: the payment is in no file. A restored backup may have lost that
+/// file.
+inline constexpr Capability file_capability{
+    .status_by_reference = true, .names_payments_itself = true, .answers_later = true, .takes_files = true};
+}  // namespace settled

@@ -1,0 +1,58 @@
+// Banks that take files: their trays and their couriers.
+#include "actors/rails/courier_actor.hpp"
+#include "domain/rules/rule_records.hpp"
+#include "runtime/system_impl.hpp"
+#include "storage/bank_files/pg_bank_file_store.hpp"
+
+namespace settled {
+namespace {
+
+bool is_closed_day(const Records& records, const std::string& name, Micros at) {
+  using namespace std::chrono;
+  if (name.empty()) return false;
+  const auto day = floor<days>(sys_time<microseconds>(microseconds(at)));
+  const auto calendars = rules_from(records).calendars;
+  const Calendar* calendar = find_calendar(calendars, name);
+  return weekday(day) == Saturday || weekday(day) == Sunday || (calendar && holiday_on(*calendar, day));
+}
+
+}  // namespace
+
+std::shared_ptr<const FileChannel> System::Impl::channel_of(const std::string& connector) const {
+  const auto rail = rails.find(connector);
+  if (!rail || !rail->connector) return nullptr;
+  return {rail->connector, rail->connector->files()};
+}
+
+std::shared_ptr<FileTray> System::Impl::tray_of(const std::string& connector) const {
+  const auto before = channel_of(connector);
+  return before ? before->tray : std::make_shared<FileTray>(clock, steady);
+}
+
+caf::actor System::Impl::start_courier(const std::string& connector) {
+  const auto testing = [this, connector] {
+    const auto rail = rails.find(connector);
+    return !rail || rail->config.status == ConnectorStatus::testing;
+  };
+  const auto sends_stopped = [=, this] {
+    return testing() || !books.sends_held().empty() || !holds.why_held(connector).empty();
+  };
+  const CourierSettings settings{
+      .channel = [=, this] { return channel_of(connector); },
+      .open_store = [=, this] { return pg_bank_file_store(database_url, owner, connector, cipher); },
+      .links = {.clock = clock,
+                .steady = steady,
+                .ids = system_ids(),
+                .sends_stopped = sends_stopped,
+                .quarantined = [this] { return books.quarantined(); },
+                .testing = testing,
+                .is_closed = [this](const std::string& calendar,
+                                    Micros at) { return is_closed_day(records.get(), calendar, at); }},
+      .ledger = ledger,
+      .intake = intake_actor,
+      .reconciler = reconciler_actor};
+  return new_slot(ActorKind::courier, "courier:" + connector, [settings](caf::event_based_actor* self) {
+    return spawn_courier(self->system(), settings);
+  });
+}
+}  // namespace settled
