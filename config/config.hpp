@@ -84,8 +84,8 @@ struct SandboxConfig {
 };
 
 /// While the sandbox runs, these connectors lead to it. No other one can have their names.
-inline constexpr std::array<std::string_view, 4> sandbox_connector_names{"sandbox", "mtn_momo", "at_money",
-                                                                         "telecel_cash"};
+inline constexpr std::array<std::string_view, 5> sandbox_connector_names{"sandbox", "mtn_momo", "at_money",
+                                                                         "telecel_cash", "sandbox_files"};
 constexpr bool is_sandbox_connector(std::string_view name) {
   return std::find(sandbox_connector_names.begin(), sandbox_connector_names.end(), name) !=
          sandbox_connector_names.end();

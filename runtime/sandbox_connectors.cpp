@@ -1,6 +1,7 @@
 #include "runtime/sandbox_connectors.hpp"
 
 #include "connectors/at_money/at_money.hpp"
+#include "connectors/bank_files/file_types.hpp"
 #include "connectors/mtn_momo/mtn_momo.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
 #include "connectors/telecel_cash/telecel_cash.hpp"
@@ -44,10 +45,18 @@ std::vector<ConnectorConfig> sandbox_connectors(const std::string& url, const st
   telecel.api_key = secret;
   telecel.service_provider_code = user;
 
+  FileBankSettings files;
+  files.transport.url = url + "/files";
+  files.payouts.bank = "SANDSNDA";
+  files.holder = {.name = "Settled Sandbox", .town = "Dakar", .country = "SN"};
+  files.rules = {
+      .gathering = {.wait = 500ms}, .refuses_duplicates = true, .ask_after = 30s, .poll_every = 2s};
+
   // MTN-SE has MTN's test numbers. It is used only if a record of the type `operator` describes it.
   return {sandbox_connector("sandbox", "rest_bank", {"*"}, bank),
           sandbox_connector("mtn_momo", "mtn_momo", {"MTN-GH", "MTN-CI", "MTN-SE"}, mtn),
           sandbox_connector("at_money", "at_money", {"AT-GH"}, at),
-          sandbox_connector("telecel_cash", "telecel_cash", {"TELECEL-GH"}, telecel)};
+          sandbox_connector("telecel_cash", "telecel_cash", {"TELECEL-GH"}, telecel),
+          sandbox_connector("sandbox_files", "iso20022", {"*"}, files)};
 }
 }  // namespace settled

@@ -66,6 +66,8 @@ int main(int argc, char** argv) {
            "the bank demands requests that this certificate's key has signed");
   add_file("--signing-key", settings.signing_key, "the bank signs its answers with this RSA key");
   add_file("--bearer-token", settings.bearer_token_file, "the bank demands the token in this file");
+  app.add_flag("--pay-duplicates", settings.pays_duplicates,
+               "the bank pays a file each time it comes, and answers no question");
   app.set_version_flag("--version", settled::version_line("settled-sandbox"));
   app.add_flag("--exit-with-parent", exit_with_parent, "end when the process that started this one ends");
   const auto parent = ::getppid();

@@ -117,6 +117,7 @@ void Bank::write(const Line& line) {
     if (p->due_ms != 0) out.number("due_ms", p->due_ms);
     if (p->hidden) out.raw("hidden", "true");
     if (!p->wallet.empty()) out.text("wallet", p->wallet);
+    if (!p->account.empty()) out.text("account", p->account);
   }
   log_.append(out.done());
   if (line.effect && line.reference.starts_with(certification_prefix))
@@ -144,6 +145,7 @@ void Bank::restore(std::string_view line) {
   if (!currency || p.reference.empty() || in["amount"].get(p.amount.minor) || in["effect"].get(effect))
     fail("a field is missing");
   p.amount.currency = *currency;
+  p.account = text("account");
   if (in["due_ms"].get(p.due_ms)) p.due_ms = 0;
   if (in["hidden"].get(p.hidden)) p.hidden = false;
   if (effect) move(p.creditor_bank, p.amount);
@@ -211,6 +213,7 @@ Verdict Bank::submit(const Order& order, const Treatment& treatment) {
                 0,
                 order.wallet,
                 order.callback};
+  asked.account = order.account;
   Verdict verdict;
   {
     const std::lock_guard lock(mutex_);

@@ -47,6 +47,7 @@ struct Order {
   std::string id{};           // the client's own id of the request, if the operator knows payments by that
   std::string callback{};     // where the client wants to be told of the end
   std::string beneficiary{};  // of a payment to a bank: name and account
+  std::string account{};      // of a payout: ours, which pays it
 
   /// The bank whose account the order changes, and by how much.
   const std::string& other_bank() const { return collects ? debtor_bank : creditor_bank; }
@@ -75,6 +76,7 @@ struct Payment {
   std::string wallet{}, callback{};
   bool hidden = false;  // an inquiry does not find it while it is PENDING
   Micros executed_at = 0;
+  std::string account{};  // as in Order
 };
 /// The bank's answer about a payment, as JSON.
 std::string to_json(const Payment& payment);

@@ -34,10 +34,11 @@ Refusal at_field(std::string_view name, Refusal refusal) {
 }
 
 Result<Order> order_from(std::string_view body) {
-  const auto in = JsonFields::parse(body,
-                                    {"reference", "amount", "currency", "debtor_bank", "creditor_bank",
-                                     "settlement_date", "method", "purpose", "direction", "beneficiary"},
-                                    "beneficiary");
+  const auto in =
+      JsonFields::parse(body,
+                        {"reference", "amount", "currency", "debtor_bank", "creditor_bank", "settlement_date",
+                         "method", "purpose", "direction", "beneficiary", "debtor_account"},
+                        "beneficiary");
   if (!in) return in.refusal();
   const auto reference = in->text("reference", 35), amount = in->text("amount", 40),
              code = in->text("currency", 3), debtor = in->text("debtor_bank", 11),
@@ -70,6 +71,11 @@ Result<Order> order_from(std::string_view body) {
   if (in->has("beneficiary")) {
     const auto whole = json_value_from(body).value_or(JsonValue{});
     order.beneficiary = text_at(whole, "beneficiary.name") + '\n' + text_at(whole, "beneficiary.account");
+  }
+  if (in->has("debtor_account")) {
+    const auto account = in->text("debtor_account", 70);
+    if (!account) return account.refusal();
+    order.account = *account;
   }
   if (in->has("direction")) {
     const auto direction = in->text("direction", 10);

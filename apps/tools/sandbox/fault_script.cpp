@@ -16,24 +16,26 @@ struct Kind {
   std::string_view name;
   std::string_view fields;
   std::int64_t ms;
-  bool inquiries;          // also possible for an inquiry
-  bool callbacks = false;  // and for a call-back
+  std::string_view operations;  // to which it can happen; the first is its default
 };
 constexpr auto kinds = std::to_array<Kind>({
-    {FaultKind::delay, "delay", "ms", 0, true, true},
-    {FaultKind::error, "error", "status when", 0, true},
-    {FaultKind::refuse, "refuse", "code reason", 0, false},
-    {FaultKind::drop_answer, "drop_answer", "", 0, true},
-    {FaultKind::hang, "hang", "ms when", 60'000, true},
-    {FaultKind::duplicate, "duplicate", "", 0, false, true},
-    {FaultKind::drop_before, "drop_before", "", 0, true, true},
-    {FaultKind::pending, "pending", "ms", 1'000, false},
-    {FaultKind::late_effect, "late_effect", "ms", 1'000, false},
-    {FaultKind::hide, "hide", "ms", 60'000, false},
-    {FaultKind::poison, "poison", "status", 0, false},
-    {FaultKind::pay_twice, "pay_twice", "", 0, false},
+    {FaultKind::delay, "delay", "ms", 0, "SEND, INQUIRY, ANY, CALLBACK"},
+    {FaultKind::error, "error", "status when", 0, "SEND, INQUIRY, ANY, UPLOAD"},
+    {FaultKind::refuse, "refuse", "code reason", 0, "SEND, FILE"},
+    {FaultKind::drop_answer, "drop_answer", "", 0, "SEND, INQUIRY, ANY, UPLOAD"},
+    {FaultKind::hang, "hang", "ms when", 60'000, "SEND, INQUIRY, ANY"},
+    {FaultKind::duplicate, "duplicate", "", 0, "SEND, CALLBACK, FILE"},
+    {FaultKind::drop_before, "drop_before", "", 0, "SEND, INQUIRY, ANY, CALLBACK, UPLOAD, FILE"},
+    {FaultKind::pending, "pending", "ms", 1'000, "SEND, FILE"},
+    {FaultKind::late_effect, "late_effect", "ms", 1'000, "SEND"},
+    {FaultKind::hide, "hide", "ms", 60'000, "SEND"},
+    {FaultKind::poison, "poison", "status", 0, "SEND"},
+    {FaultKind::pay_twice, "pay_twice", "", 0, "SEND"},
+    {FaultKind::silent, "silent", "", 0, "FILE"},
+    {FaultKind::out_of_order, "out_of_order", "", 0, "FILE"},
+    {FaultKind::give_back, "return", "ms code reason", 172'800'000, "FILE"},
 });
-constexpr std::array<std::string_view, 4> operations{"SEND", "INQUIRY", "ANY", "CALLBACK"};
+constexpr std::array<std::string_view, 6> operations{"SEND", "INQUIRY", "ANY", "CALLBACK", "UPLOAD", "FILE"};
 std::optional<Operation> operation_from(std::string_view name) {
   const auto at = std::find(operations.begin(), operations.end(), name);
   if (at == operations.end()) return std::nullopt;
@@ -78,7 +80,7 @@ std::optional<Refusal> read_fault(const JsonFields& in, const Kind& kind, Fault&
   out.kind = kind.kind;
   out.time = std::chrono::milliseconds(kind.ms);
   if (in.has("ms") || kind.kind == FaultKind::delay) {
-    const auto ms = in.whole("ms", 1, an_hour);
+    const auto ms = in.whole("ms", 1, std::max(an_hour, kind.ms));
     if (!ms) return ms.refusal();
     out.time = std::chrono::milliseconds(*ms);
   }
@@ -130,17 +132,18 @@ std::optional<Refusal> read_aim(const JsonFields& in, const Kind& kind, FaultScr
     out.seed = *seed;
   }
   out.chance.seed(out.seed);
+  if (kind.operations == "FILE") out.op = Operation::FILE;
   if (in.has("op")) {
     const auto op = in.text("op", 10);
     if (!op) return op.refusal();
     const auto known = operation_from(*op);
-    if (!known) return refused("/op", "there is no operation \"" + *op + '"', "SEND, INQUIRY, CALLBACK, ANY");
+    if (!known)
+      return refused("/op", "there is no operation \"" + *op + '"',
+                     "SEND, INQUIRY, CALLBACK, UPLOAD, FILE, ANY");
     out.op = *known;
-    const bool possible =
-        out.op == Operation::SEND || (out.op == Operation::CALLBACK ? kind.callbacks : kind.inquiries);
-    if (!possible)
+    if (kind.operations.find(*op) == std::string_view::npos)
       return refused("/op", std::string(kind.name) + " cannot happen to this operation",
-                     kind.callbacks ? "SEND, CALLBACK" : "SEND");
+                     std::string(kind.operations));
   }
   if (in.has("bank")) {
     const auto text = in.text("bank", 11);
@@ -195,7 +198,7 @@ FaultDecision FaultBook::decide(Operation op, std::string_view creditor, std::st
   const std::lock_guard lock(mutex_);
   FaultDecision decision;
   for (FaultScript& s : scripts_) {
-    const bool meant = s.op == op || (s.op == Operation::ANY && op != Operation::CALLBACK);
+    const bool meant = s.op == op || (s.op == Operation::ANY && op < Operation::ANY);
     if (!meant || (!s.bank.empty() && s.bank != creditor)) continue;
     if (!s.reference.empty() && s.reference != reference) continue;
     ++s.matched;

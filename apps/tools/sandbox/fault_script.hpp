@@ -17,23 +17,27 @@
 namespace settled::sandbox {
 
 enum class FaultKind : std::uint8_t {
-  delay,        // wait `ms`, then continue normally
-  error,        // answer `status`, before or after executing (`when`)
-  refuse,       // a verdict: REJECTED with `code` and `reason`
-  drop_answer,  // execute, then reset the connection
-  hang,         // do not answer for `ms`, before or after executing; then reset the connection
-  duplicate,    // deliver the request twice; it is executed once. Of a call-back: it comes twice
-  drop_before,  // reset the connection, nothing executed. Of a call-back: it never comes
-  pending,      // accept now, execute after `ms`
-  late_effect,  // answer 504, do not find it in inquiries for `ms`, then execute it
-  hide,         // accept now, do not find it in inquiries for `ms`, then execute it
-  poison,       // answer `status` without executing, and the same to each later send of this payment
-  pay_twice,    // execute it, even if its reference was executed before
+  delay,         // wait `ms`, then continue normally
+  error,         // answer `status`, before or after executing (`when`)
+  refuse,        // a verdict: REJECTED with `code` and `reason`
+  drop_answer,   // execute, then reset the connection
+  hang,          // do not answer for `ms`, before or after executing; then reset the connection
+  duplicate,     // deliver the request twice; it is executed once. Of a call-back: it comes twice
+  drop_before,   // reset the connection, nothing executed. Of a call-back: it never comes
+  pending,       // accept now, execute after `ms`
+  late_effect,   // answer 504, do not find it in inquiries for `ms`, then execute it
+  hide,          // accept now, do not find it in inquiries for `ms`, then execute it
+  poison,        // answer `status` without executing, and the same to each later send of this payment
+  pay_twice,     // execute it, even if its reference was executed before
+  silent,        // pay a file, and say nothing
+  out_of_order,  // tell the verdicts of a file, and then that it has arrived
+  give_back,     // pay a file, and return its first payment after `ms`
 };
 std::string_view to_string(FaultKind kind);
 
 /// ANY: SEND or INQUIRY. CALLBACK: an operator of wallets tells its client of the end of a payment.
-enum class Operation : std::uint8_t { SEND, INQUIRY, ANY, CALLBACK };
+/// UPLOAD: a file comes over HTTP. FILE: the bank works on a file, however it has come.
+enum class Operation : std::uint8_t { SEND, INQUIRY, ANY, CALLBACK, UPLOAD, FILE };
 std::string_view to_string(Operation op);
 
 /// What a script does when it fires.

@@ -227,7 +227,7 @@ struct HttpServer::Impl {
     auto& stream = wire.plain;
     beast::error_code error;
     Parser parser;
-    parser.body_limit(settings.body_max);
+    parser.body_limit(settings.file_max);
     idle.insert(&stream);
     stream.expires_after(settings.idle_max);
     co_await http::async_read_header(wire, buffer, parser, asio::redirect_error(asio::use_awaitable, error));
@@ -236,6 +236,9 @@ struct HttpServer::Impl {
       last = true;
       co_return problem(411, "plain_content_length_only");
     }
+    if (!error && parser.content_length().value_or(0) > settings.body_max &&
+        !parser.get().target().starts_with("/files/"))
+      error = http::error::body_limit;
     if (!error) {
       stream.expires_after(settings.io_max);
       co_await http::async_read(wire, buffer, parser, asio::redirect_error(asio::use_awaitable, error));

@@ -43,6 +43,7 @@ Answer problem(int status, std::string_view code, std::string_view detail = "", 
 struct HttpServerSettings {
   int port = 0;  // 0: any free port
   std::size_t body_max = 64 * 1024;
+  std::size_t file_max = 32U << 20U;   // of a body below /files/
   std::chrono::seconds idle_max{300};  // wait for the head of the next request
   std::chrono::seconds io_max{30};     // for reading a body, and for sending an answer
   std::shared_ptr<ssl_ctx_st> tls{};   // null: plain HTTP

@@ -60,11 +60,14 @@ Server::Server(Settings settings)
       bank_({.data_dir = settings_.data_dir,
              .name = settings_.name,
              .on_end = [this](const Payment& payment) { tell_end(payment); }}),
+      files_(settings_.data_dir / "files", !settings_.pays_duplicates, access_to_bank(settings_), bank_,
+             statements_, faults_),
       hub_(settings_.data_dir),
       http_({.port = settings_.port, .tls = tls_of(settings_)}) {
   const auto of_bank = access_to_bank(settings_);
   add_bank_routes(http_, bank_, faults_, of_bank);
   add_statement_routes(http_, bank_, statements_, of_bank);
+  files_.add_routes(http_);
   const OperatorAccess access{settings_.key_id, settings_.key, settings_.response_delay,
                               settings_.token_lasts};
   add_mtn_routes(http_, bank_, faults_, access);

@@ -4,6 +4,7 @@
 #include "apps/tools/sandbox/bank.hpp"
 #include "apps/tools/sandbox/callbacks.hpp"
 #include "apps/tools/sandbox/fault_script.hpp"
+#include "apps/tools/sandbox/files/file_bank.hpp"
 #include "apps/tools/sandbox/http_server.hpp"
 #include "apps/tools/sandbox/hub_routes.hpp"
 #include "apps/tools/sandbox/statements/statement_book.hpp"
@@ -31,6 +32,7 @@ struct Settings {
   std::string client_signer = {};  // the certificate whose key signs the requests
   std::string signing_key = {};    // an RSA key that signs the bank's answers
   std::string bearer_token_file = {};
+  bool pays_duplicates = false;  // of files
 };
 
 class Server {
@@ -54,6 +56,7 @@ class Server {
   Callbacks callbacks_{faults_};
   Bank bank_;
   StatementBook statements_{settings_.data_dir, bank_};
+  FileBank files_;
   HubSite hub_;
   HttpServer http_;  // last: it stops before the members that its routes use
 };

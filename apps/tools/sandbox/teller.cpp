@@ -34,8 +34,11 @@ Answer Teller::send(const Order& order, const Treatment& usual, const ShowVerdic
 Answer Teller::send_with(const Fault& fault, const Order& order, const Treatment& usual,
                          const ShowVerdict& show) const {
   switch (fault.kind) {
+    case FaultKind::silent:
+    case FaultKind::out_of_order:
+    case FaultKind::give_back:
     case FaultKind::delay:
-      break;  // never comes here: FaultBook::decide adds up the delays
+      break;  // never come here: three are of files, and FaultBook::decide adds up the delays
     case FaultKind::error:
     case FaultKind::poison:
       if (fault.after)

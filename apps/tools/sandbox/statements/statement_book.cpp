@@ -1,6 +1,7 @@
 #include "apps/tools/sandbox/statements/statement_book.hpp"
 
 #include "apps/tools/sandbox/json_fields.hpp"
+#include "domain/beneficiaries/bank_account.hpp"
 #include "domain/written/written_amount.hpp"
 #include "security/hmac.hpp"
 #include "text/json/json_text.hpp"
@@ -24,6 +25,8 @@ struct SandboxAccount {
 
 Result<SandboxAccount> account_from(std::string_view number) {
   constexpr std::string_view prefix = "SBX-";
+  if (const auto iban = iban_from(number))
+    return SandboxAccount{iban->text, *currency_from(in_uemoa(iban->country()) ? "XOF" : "EUR")};
   const auto dash = number.rfind('-');
   if (number.starts_with(prefix) && dash > prefix.size())
     if (const auto currency = currency_from(number.substr(dash + 1)))
@@ -100,6 +103,7 @@ std::optional<Refusal> StatementBook::add(std::string_view json, Date today) {
   if (!added) return added.refusal();
   auto dated = nlohmann::json::parse(json);
   dated["date"] = settled::to_string(added->day);
+  const std::lock_guard lock(mutex_);
   if (remember(*added)) log_.append(dated.dump());
   return std::nullopt;
 }
@@ -107,13 +111,16 @@ std::optional<Refusal> StatementBook::add(std::string_view json, Date today) {
 Result<DayStatement> StatementBook::statement_of(const std::string& number, Date day) const {
   const auto account = account_from(number);
   if (!account) return account.refusal();
+  const std::lock_guard lock(mutex_);
   DayStatement statement{number, account->currency, day};
   const auto book = [&](Date booked, BookedLine line) {
     if (booked < day) statement.opening = must_add(statement.opening, line.amount);
     if (booked == day) statement.lines.push_back(std::move(line));
   };
   for (auto [at, end] = added_.equal_range(number); at != end; ++at) book(at->second.day, at->second.line);
-  for (const Payment& payment : bank_.executed([&](const Payment& one) { return account->has(one); })) {
+  for (const Payment& payment : bank_.executed([&](const Payment& one) {
+         return one.account.empty() ? account->has(one) : one.account == number;
+       })) {
     using namespace std::chrono;
     book(floor<days>(sys_time<microseconds>(microseconds(payment.executed_at))),
          {.amount = -payment.amount.minor,

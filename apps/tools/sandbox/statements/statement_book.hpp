@@ -1,16 +1,18 @@
 // Our accounts at the sandbox's banks and operators. SBX-DAKRSNDA-XOF has the payments in francs to and from
-// that bank, SBX-MTN-GH-GHS those of an operator, and SBX-ALL-XOF all in that currency. Each begins with
-// nothing.
+// that bank, SBX-MTN-GH-GHS those of an operator, and SBX-ALL-XOF all in that currency. A payout is on the
+// account that it names, which may also be an IBAN: in francs in the UEMOA, and in euros elsewhere. Each
+// begins with nothing.
 #pragma once
 #include "apps/tools/sandbox/bank.hpp"
 #include "apps/tools/sandbox/statements/day_statement.hpp"
 
 #include <map>
+#include <mutex>
 #include <set>
 
 namespace settled::sandbox {
 
-/// For the server's thread only.
+/// Thread-safe.
 class StatementBook {
  public:
   /// Restores the added lines from statement-lines.jsonl in this folder. REQUIRES: `bank` lives longer.
@@ -31,6 +33,7 @@ class StatementBook {
   bool remember(Added added);
 
   const Bank& bank_;
+  mutable std::mutex mutex_;
   std::multimap<std::string, Added> added_;  // by account
   std::set<std::string> ids_;
   BankLog log_;  // after the members that its constructor fills
