@@ -18,7 +18,7 @@ struct Pain001Transfer {
   OrderRow row;
   std::string payment_information_id, instruction_id, end_to_end_id;
   std::string amount, currency, date;  // as written, also if the row is refused
-  std::string debtor, creditor, creditor_account;
+  std::string debtor, creditor, creditor_account, creditor_bic;
   bool has_iban = false;               // creditor_account is one
   std::string remittance;              // all of RmtInf
   std::optional<Refusal> no_transfer;  // why no reader may pay it, such as a cheque

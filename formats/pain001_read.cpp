@@ -191,6 +191,8 @@ Pain001Transfer read_transfer(const pugi::xml_node& block, const pugi::xml_node&
   out.debtor = text(block, "Dbtr", "Nm");
   out.creditor = text(transfer, "Cdtr", "Nm");
   out.creditor_account = account(child(transfer, "CdtrAcct"));
+  for (const char* name : {"BICFI", "BIC"})
+    out.creditor_bic += child(child(child(transfer, "CdtrAgt"), "FinInstnId"), name).child_value();
   out.has_iban = !text(transfer, "CdtrAcct", "Id", "IBAN").empty();
   append_remittance(out.remittance, child(transfer, "RmtInf"));
 

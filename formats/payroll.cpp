@@ -16,15 +16,27 @@ namespace settled {
 namespace {
 using Holds = TableColumn::Holds;
 
-enum Place : std::uint8_t { payee, amount, id_type, currency, reference, purpose, name };
+enum Place : std::uint8_t {
+  payee,
+  amount,
+  id_type,
+  currency,
+  reference,
+  purpose,
+  name,
+  bank_account,
+  its_bank
+};
 constexpr auto payroll_columns = std::to_array<TableColumn>({
-    {.field = "msisdn", .holds = Holds::payee, .required = true},
+    {.field = "msisdn", .holds = Holds::payee, .required = true, .or_else = {"bank_account"}},
     {.field = "amount", .holds = Holds::amount, .required = true},
     {.field = "id_type", .decides = true},
     {.field = "currency", .holds = Holds::currency, .decides = true},
     {.field = "reference", .holds = Holds::id},
     {.field = "purpose"},
     {.field = "name", .holds = Holds::name},
+    {.field = "bank_account", .holds = Holds::id, .decides = true},
+    {.field = "bic"},
 });
 
 // No list of the payee has "payer" or "sender", and none has "account" alone: that may be at a bank.
@@ -43,7 +55,15 @@ constexpr std::string_view of_name =
     "agent "
     "worker client customer full first last middle other given family complet famille account holder "
     "titulaire";
+constexpr std::string_view of_bank_account =
+    "payee recipient beneficiary beneficiaire employee employe salarie n no nr num numero number code "
+    "account compte bank banque bancaire rib";
+
 constexpr auto payroll_titles = std::to_array<Title>({
+    {"bank_account", "iban", "", of_bank_account},
+    {"bank_account", "rib", "", of_bank_account, true},
+    {"bank_account", "account compte", "bank bancaire", of_bank_account, true},
+    {"bic", "bic swift", "", of_bank_account},
     {"id_type", "type", "id identifier identifiant", of_payee},
     {"id_type", "idtype partyidtype"},
     {"msisdn", "msisdn phone telephone tel mobile momo cell cellphone cellulaire portable gsm", "",
@@ -117,7 +137,9 @@ std::optional<BulkCells> PayrollFile::next_row() {
                   .purpose = in_one_line(std::move(row->cells[purpose])),
                   .name = in_one_line(std::move(row->cells[name])),
                   .unit = table_->unit(),
-                  .decimal = row->decimal};
+                  .decimal = row->decimal,
+                  .bank_account = std::move(row->cells[bank_account]),
+                  .bank = std::move(row->cells[its_bank])};
   if (table_->layout().titles.contains("id_type")) cells.id_type = std::move(row->cells[id_type]);
   if (row->problem) cells.errors.push_back(cell_error("", "", *row->problem));
   return cells;
@@ -141,7 +163,8 @@ std::optional<BulkCells> PayrollFile::next_transfer() {
                   .reference = std::move(transfer->row.obligation_id),
                   .purpose = shortened(transfer->remittance),
                   .name = shortened(transfer->creditor),
-                  .decimal = DecimalSign::point};
+                  .decimal = DecimalSign::point,
+                  .bank = std::move(transfer->creditor_bic)};
   if (transfer->has_iban) cells.id_type = to_string(IdType::IBAN);
   if (transfer->no_transfer) cells.errors.push_back(cell_error("", "", *transfer->no_transfer));
   return cells;

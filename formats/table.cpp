@@ -101,6 +101,11 @@ std::optional<TableRow> TableReader::next() {
   return std::nullopt;
 }
 
+const std::string& TableReader::payee_of(const TableRow& row) const {
+  const auto other = form_.columns[payee_].or_else.front();
+  return row.cells[row.cells[payee_].empty() && !other.empty() ? form_.place(other) : payee_];
+}
+
 /// A row that may be meant as a payment is one, with its problem.
 bool TableReader::is_payment(TableRow& row) {
   refusal_ = hides_rows(row.written);
@@ -111,7 +116,7 @@ bool TableReader::is_payment(TableRow& row) {
   const auto number = amount ? amount->decided(row.decimal) : std::nullopt;
   const bool total = is_total(row, number);
   if (total) check_total(row, amount);
-  const bool only_words = !amount && (row.cells[payee_].empty() || is_prose(row.cells[payee_]));
+  const bool only_words = !amount && (payee_of(row).empty() || is_prose(payee_of(row)));
   if (total || (only_words && (is_title_row(row.written) || is_remark(row)))) {
     if (layout_.rows_left_out.size() < rows_left_out_max)
       layout_.rows_left_out.push_back(static_cast<std::int64_t>(row.number));
@@ -161,7 +166,7 @@ bool TableReader::is_empty(const TableRow& row) const {
 }
 
 bool TableReader::is_total(const TableRow& row, const std::optional<std::string>& amount) const {
-  const std::string& payee = row.cells[payee_];
+  const std::string& payee = payee_of(row);
   constexpr std::size_t count_digits_max = 6;
   const bool has_payee = all_digits(payee) ? payee.size() > count_digits_max
                                            : !payee.empty() && (payee[0] == '+' || !is_total_label(payee));
@@ -247,7 +252,8 @@ std::optional<Refusal> TableReader::wrong_shape(const SheetRow& row) {
     for (std::size_t place = titles.size(); place < row.cells.size(); ++place)
       harmless &= cell(place).empty();
     for (std::size_t i = 0; i < form_.columns.size(); ++i)
-      harmless &= !form_.columns[i].required || heading_.places[i].front() < row.cells.size();
+      harmless &= !form_.columns[i].required || heading_.places[i].empty() ||
+                  heading_.places[i].front() < row.cells.size();
     if (!harmless)
       return Refusal{
           Errc::malformed_body, "", say_file("row_width", titles.size(), row.cells.size()),

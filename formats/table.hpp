@@ -55,6 +55,8 @@ class TableReader {
   bool is_payment(TableRow& row);
   std::optional<Refusal> hides_rows(const SheetRow& row) const;
   std::optional<Refusal> without_value(const SheetRow& row) const;
+  /// Its cell, or else that of the column which can stand for it.
+  const std::string& payee_of(const TableRow& row) const;
   bool is_empty(const TableRow& row) const;
   bool is_total(const TableRow& row, const std::optional<std::string>& amount) const;
   bool is_remark(const TableRow& row) const;

@@ -1,6 +1,7 @@
 #include "actors/bulk/bulk_job.hpp"
 
 #include "domain/bulk/bulk_check.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/catalogue/bulk.hpp"
 
 #include <algorithm>
@@ -68,7 +69,7 @@ void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, c
     const Submission& one = answer.results.at(i);
     const Settlement& payment = one.settlement;
     if (one.kind != Submission::Kind::refused) {
-      if (!final_status(payment.status)) {
+      if (!final_status(payment.status) && !is_slice(payment.order)) {
         ++state.open;
         ++state.opened;
       }
@@ -175,7 +176,7 @@ bool all_sent(const BulkJobState& s) {
 }
 
 void take_counts(BulkJobState& s, const BulkCounts& counts) {
-  s.open = counts.open;
+  s.open = counts.open - counts.at_banks;  // a bank may take days, and has a limit of its own
   if (s.job.policy != BulkPolicy::go_on && s.trouble.empty() && counts.failed > s.job.failures_seen)
     s.trouble = say_bulk("bulk_more_failed", counts.failed - s.job.failures_seen);
 }

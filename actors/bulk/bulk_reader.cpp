@@ -101,7 +101,11 @@ void find_payees(ReaderSelf self, std::vector<BulkRow> rows) {
 BulkCells cells_of(const BulkRow& row, Currency currency) {
   BulkCells cells;
   cells.number = row.number;
-  cells.payee = row.party ? row.party.text() : row.payee.text();
+  if (row.operator_code == at_a_bank)
+    cells.bank_account = row.party.id;
+  else
+    cells.payee = row.party ? row.party.text() : row.payee.text();
+  cells.bank = row.bank;
   cells.amount = format_amount(row.amount, currency);
   cells.reference = row.reference;
   cells.purpose = row.purpose;

@@ -1,6 +1,7 @@
 #include "domain/bulk/bulk.hpp"
 
 #include "domain/account.hpp"
+#include "domain/payouts/beneficiary.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/json/json_text.hpp"
 #include "text/words.hpp"
@@ -85,7 +86,8 @@ BulkItemStatus item_status(const BulkRow& row, const Settlement* payment) {
     if (row.errors.empty()) return BulkItemStatus::VALIDATED;
     return row.refused ? BulkItemStatus::FAILED : BulkItemStatus::REJECTED;
   }
-  if (payment->status == Status::COMPLETED && !payment->compensated_by) return BulkItemStatus::COMPLETED;
+  if (payment->status == Status::COMPLETED && !payment->compensated_by && payment->returned == 0)
+    return BulkItemStatus::COMPLETED;
   if (final_status(payment->status)) return BulkItemStatus::FAILED;
   return payment->unknown_since != 0 ? BulkItemStatus::UNKNOWN : BulkItemStatus::SUBMITTED;
 }
@@ -118,6 +120,13 @@ SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
   order.payee.phone = row.payee;
   if (row.operator_code == in_house) {
     order.flow = Flow::transfer;
+  } else if (row.operator_code == at_a_bank) {
+    order.flow = Flow::payout_slice;
+    order.payee.bank = row.bank;
+    order.payee.id = row.party;
+    order.payee.name = row.name;
+    order.obligation_id = row.reference;
+    order.method = usual_method(order);
   } else {
     order.flow = Flow::disbursement;
     order.payee.id = row.party;

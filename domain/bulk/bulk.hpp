@@ -1,4 +1,5 @@
-// Files of payments, such as salaries: one account of this ledger pays one wallet for each row.
+// Files of payments, such as salaries: one account of this ledger pays one wallet or bank account for each
+// row.
 //
 // The file is a job. Each row that is sent is a settlement, whose idempotency key is made of the job and the
 // row. So a row is paid once, whatever happens, and what became of it stands in one place: its settlement.
@@ -80,6 +81,8 @@ struct BulkError {
 
 /// Stands for our own ledger where others have the code of an operator.
 inline constexpr std::string_view in_house = "house";
+/// The same for a row that is a payout to a bank account.
+inline constexpr std::string_view at_a_bank = "bank";
 
 struct BulkRow {
   std::int64_t number = 0;                // as a spreadsheet counts
@@ -94,8 +97,9 @@ struct BulkRow {
   std::vector<BulkError> errors;
   /// True: the errors are the ledger's, which refused the row after a person had approved the file.
   bool refused = false;
-  BulkId rerun_in;     // the job that sends it again
-  PartyId party = {};  // in place of `payee`, if the file names the payee by another id
+  BulkId rerun_in;        // the job that sends it again
+  PartyId party = {};     // in place of `payee`, if the file names the payee by another id
+  std::string bank = {};  // the BIC that the file gives; may be empty
 
   /// Tells payees apart; 0: the payee could not be read.
   std::uint64_t payee_number() const { return party ? party.number() : payee.digits(); }
@@ -182,6 +186,7 @@ struct BulkCounts {
   std::int64_t cancelled = 0;             // of the failed ones
   std::int64_t had_left = 0;              // of all: paid in this ledger, or handed to an operator
   std::int64_t paid_amount = 0, fee = 0;  // minor units
+  std::int64_t at_banks = 0;              // of the open ones: payouts
   std::int64_t all() const { return open + paid + failed; }
   friend bool operator==(const BulkCounts&, const BulkCounts&) = default;
 };

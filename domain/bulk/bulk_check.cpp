@@ -1,12 +1,16 @@
 #include "domain/bulk/bulk_check.hpp"
 
 #include "domain/account.hpp"
+#include "domain/bank.hpp"
+#include "domain/beneficiaries/bank_account.hpp"
+#include "domain/payouts/beneficiary.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/card_numbers.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -40,6 +44,20 @@ std::string checked_text(std::string_view column, std::string text, std::size_t 
   return text;
 }
 
+void read_bank_account(const std::string& number, const BulkCells& cells, BulkRow& row) {
+  row.operator_code = at_a_bank;
+  if (auto account = bank_account_from(number))
+    row.party = std::move(*account);
+  else
+    refuse(row, "bank_account", number, account.refusal());
+  if (const auto bic = bic_from(compact_number(cells.bank)))
+    row.bank = *bic;
+  else if (!cells.bank.empty())
+    refuse(row, "bic", cells.bank, bic.refusal());
+  if (cells.name.empty())
+    refuse(row, "name", "", {Errc::missing_field, "", say_file("cell_empty"), say_payout("name_for_bank")});
+}
+
 std::int64_t fee_on_top(const std::optional<FeeSchedule>& schedule, std::int64_t amount) {
   return schedule && !schedule->payee_pays ? fee_of(*schedule, amount) : 0;
 }
@@ -55,6 +73,7 @@ BulkError cell_error(std::string_view column, std::string_view value, const Refu
 
 void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
   const std::string& cell = cells.payee;
+  if (cell.empty() && !cells.bank_account.empty()) return read_bank_account(cells.bank_account, cells, row);
   if (cell.empty())
     return refuse(row, "msisdn", "", {Errc::missing_field, "", say_file("cell_empty"), say("phone_form")});
   // Our own result names a party with its type.
@@ -68,6 +87,9 @@ void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
     auto party = party_id_from(named.type, named.id);
     if (!party) return refuse(row, "msisdn", cell, party.refusal());
     row.party = std::move(*party);
+    if (named.type == IdType::IBAN &&
+        std::ranges::none_of(facts_.operators, std::bind_front(&BulkCheck::is_scheme_for_ids, this)))
+      read_bank_account(named.id, cells, row);
     return;
   }
   auto phone = phone_from(cell, facts_.plans, {facts_.country, facts_.currency.code()});
@@ -130,7 +152,8 @@ BulkRow BulkCheck::read(BulkCells cells) const {
   row.purpose = checked_text("purpose", without_card_numbers(std::move(cells.purpose)), 140, row);
   row.name = checked_text("name", std::move(cells.name), 140, row);
   if (unreadable) row.errors.resize(errors);
-  if (row.payee_number() == 0) row.given_payee = excerpt(cells.payee);
+  if (row.payee_number() == 0)
+    row.given_payee = excerpt(cells.payee.empty() ? cells.bank_account : cells.payee);
   if (row.amount == 0) row.given_amount = excerpt(cells.amount);
   return row;
 }
@@ -178,14 +201,19 @@ const Operator* BulkCheck::operator_of_number(BulkRow& row) const {
   return chosen;
 }
 
+bool BulkCheck::is_scheme_for_ids(const ReachedOperator& reached) const {
+  const Operator& one = reached.one;
+  return reached.any_party && one.currency == facts_.currency &&
+         (facts_.country.empty() || one.country.empty() || one.country == facts_.country);
+}
+
 /// Null: the row is refused. An id does not say its country, so only one scheme may be meant.
 const Operator* BulkCheck::scheme_of_party(BulkRow& row) const {
   const Operator* chosen = nullptr;
   const auto type = to_string(row.party.type);
   for (const ReachedOperator& reached : facts_.operators) {
     const Operator& one = reached.one;
-    const bool elsewhere = !facts_.country.empty() && !one.country.empty() && one.country != facts_.country;
-    if (!reached.any_party || one.currency != facts_.currency || elsewhere) continue;
+    if (!is_scheme_for_ids(reached)) continue;
     if (chosen && chosen->code != one.code) {
       refuse(row, "id_type", type,
              {Errc::no_operator, "", say_file("schemes_compete", type, chosen->code, one.code),
@@ -209,7 +237,7 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
   } else if (row.payee && payee.wallet == PayeeWallet::here) {
     row.operator_code = in_house;
     check_payee_tier(row, payee);
-  } else if (row.payee_number() != 0) {
+  } else if (row.payee_number() != 0 && row.operator_code != at_a_bank) {
     const Operator* chosen = row.party ? scheme_of_party(row) : operator_of_number(row);
     if (chosen) row.operator_code = chosen->code;
     if (chosen && row.amount > 0 && (row.amount < chosen->min || row.amount > chosen->max)) {

@@ -24,7 +24,8 @@ struct BulkCells {
   std::optional<std::string> id_type = {};  // nothing: the file has no such column
   std::string unit = {};                    // the currency in the title of the amount
   DecimalSign decimal = DecimalSign::unknown;
-  std::vector<BulkError> errors = {};  // what the reader of the file has found already
+  std::vector<BulkError> errors = {};        // what the reader of the file has found already
+  std::string bank_account = {}, bank = {};  // they count if `payee` is empty
 };
 
 /// An operator, and how many payments a second go over its connector, about.
@@ -76,6 +77,7 @@ class BulkCheck {
   void read_amount(const BulkCells& cells, BulkRow& row) const;
   const Operator* operator_of_number(BulkRow& row) const;
   const Operator* scheme_of_party(BulkRow& row) const;
+  bool is_scheme_for_ids(const ReachedOperator& reached) const;
   void check_payer_tier(BulkRow& row) const;
   void check_payee_tier(BulkRow& row, const BulkPayee& payee);
   void add(BulkRow& row);

@@ -21,7 +21,7 @@ const std::string with_trouble = R"(
     union
     select substr(idem_key, $2)::bigint from settlement_transactions
     where job = $1::uuid and parent is null
-      and (status in ('FAILED','ROLLED_BACK') or unknown_since is not null)) )";
+      and (status in ('FAILED','ROLLED_BACK') or unknown_since is not null or returned > 0)) )";
 /// As the index open_settlements has it.
 const std::string payment_is_open =
     "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
@@ -40,13 +40,14 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   const auto row = tx.exec_params1(R"(
       select count(*) filter (where status not in ('COMPLETED','FAILED','ROLLED_BACK')),
              count(*) filter (where unknown_since is not null),
-             count(*) filter (where status = 'COMPLETED' and compensated_by is null),
-             count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent) + count(compensated_by),
-             coalesce(sum(amount) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
+             count(*) filter (where status = 'COMPLETED' and compensated_by is null and returned = 0),
+             count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent) + count(compensated_by) + count(nullif(returned, 0)),
+             coalesce(sum(amount) filter (where status = 'COMPLETED' and compensated_by is null and returned = 0), 0)::bigint,
              coalesce(sum(fee) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
              count(*) filter (where failure_code = 'cancelled'),
              count(*) filter (where parent is null and failure_code <> 'cancelled'
-                                and (attempts > 0 or status in ('EXECUTING','CONFIRMING','COMPLETED')))
+                                and (attempts > 0 or status in ('EXECUTING','CONFIRMING','COMPLETED'))),
+             count(payout) filter (where finalized_at is null)
       from settlement_transactions where job = $1::uuid)",
                                    to_string(view.job.id.uuid));
   view.counts = {.open = row[0].as<std::int64_t>(),
@@ -56,7 +57,8 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
                  .cancelled = row[6].as<std::int64_t>(),
                  .had_left = row[7].as<std::int64_t>(),
                  .paid_amount = row[4].as<std::int64_t>(),
-                 .fee = row[5].as<std::int64_t>()};
+                 .fee = row[5].as<std::int64_t>(),
+                 .at_banks = row[8].as<std::int64_t>()};
   return view;
 }
 

@@ -188,6 +188,7 @@ const std::array row_columns{
     column::of<R, &R::refused>("refused"),
     column::optional_id<R, &R::rerun_in>("rerun_in"),
     column::party<R, &R::party>("party"),
+    column::of<R, &R::bank>("bank"),
 };
 
 const std::span<const PgColumn<J>> of_jobs(job_columns);

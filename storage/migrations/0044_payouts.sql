@@ -11,6 +11,8 @@ alter table settlement_transactions
   add column return_reason   text   not null default '';
 create index slices_of_payout on settlement_transactions (payout) where payout is not null;
 
+alter table bulk_rows add column bank text not null default '';  -- the BIC that the file gives for a bank account
+
 alter table journal_entries drop constraint journal_entries_kind_check,
   add constraint journal_entries_kind_check check (kind in ('funding','adjustment','return'));
 alter table operator_actions drop constraint operator_actions_kind_check,
@@ -49,6 +51,7 @@ create table bank_file_links (
   file_id uuid not null,
   primary key (about, file_id)
 );
+create index links_of_file on bank_file_links (file_id);
 
 -- The primary key is why no payment is in two files.
 create table bank_file_payments (

@@ -181,6 +181,7 @@ constexpr std::string_view schemas = R"json({
   "account": {"type": "string", "description": "Pays all rows: a wallet or a vostro, acc_…."},
   "sender_msisdn": {"type": "string", "description": "In place of account: the number of the wallet that pays."},
   "sheet": {"type": "string"}, "decimal": {"enum": ["point", "comma"]}, "msisdn_column": {"type": "string"}, "amount_column": {"type": "string"},
+  "bank_account_column": {"type": "string"}, "bic_column": {"type": "string"},
   "id_type_column": {"type": "string"}, "currency_column": {"type": "string"}, "reference_column": {"type": "string"}, "purpose_column": {"type": "string"}, "name_column": {"type": "string"},
   "policy": {"$ref": "#/components/schemas/BulkPolicy"},
   "country": {"type": "string", "examples": ["221"], "description": "The country code of numbers that have none."},
@@ -238,22 +239,22 @@ constexpr std::string_view schemas = R"json({
 })json";
 
 Route upload_route(std::string_view pattern) {
-  return {
-      .method = "POST",
-      .pattern = pattern,
-      .summary = "Check a file of payments to wallets",
-      .needs = house_only(Scope::transfers_write),
-      .control = Control::two_people,
-      .body = "BulkFile",
-      .status = 202,
-      .answer = "Bulk",
-      .parameters = {"paying_account", "bulk_policy", "country_code", "file_name", "replaces",
-                     "paying_number", "sheet", "decimal", "msisdn_column", "amount_column", "id_type_column",
-                     "currency_column", "reference_column", "purpose_column", "name_column", "respond_async"},
-      .refusals = {Errc::file_refused, Errc::not_found, Errc::illegal_transition, Errc::unknown_account,
-                   Errc::account_closed},
-      .read = upload_bulk,
-      .file_body = true};
+  return {.method = "POST",
+          .pattern = pattern,
+          .summary = "Check a file of payments to wallets",
+          .needs = house_only(Scope::transfers_write),
+          .control = Control::two_people,
+          .body = "BulkFile",
+          .status = 202,
+          .answer = "Bulk",
+          .parameters = {"paying_account", "bulk_policy", "country_code", "file_name", "replaces",
+                         "paying_number", "sheet", "decimal", "msisdn_column", "amount_column",
+                         "id_type_column", "currency_column", "reference_column", "purpose_column",
+                         "name_column", "bank_account_column", "bic_column", "respond_async"},
+          .refusals = {Errc::file_refused, Errc::not_found, Errc::illegal_transition, Errc::unknown_account,
+                       Errc::account_closed},
+          .read = upload_bulk,
+          .file_body = true};
 }
 
 Route change_route(std::string_view pattern, std::string_view summary, Task (*read)(Call&),

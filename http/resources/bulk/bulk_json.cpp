@@ -1,5 +1,6 @@
 #include "http/resources/bulk/bulk_json.hpp"
 
+#include "domain/payouts/payout.hpp"
 #include "http/json/json_out.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/encoding/hex.hpp"
@@ -172,7 +173,9 @@ void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item
   }
   out += ']';
   append_json_name(out, "failure");
-  if (payment && !payment->failure_code.empty())
+  if (payment && payment->returned != 0)
+    out += JsonObject{}.text("code", "returned").text("detail", return_in_words(*payment).in(lang)).done();
+  else if (payment && !payment->failure_code.empty())
     append_failure_object(out, *payment, lang);
   else
     out += "null";

@@ -1,5 +1,6 @@
 #include "http/resources/bulk/bulk_sheets.hpp"
 
+#include "domain/payouts/payout.hpp"
 #include "formats/csv.hpp"
 #include "formats/workbook.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
@@ -85,6 +86,7 @@ void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, 
   number(item.payee_fee);
   const bool failed = payment && !payment->failure_code.empty();
   std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
+  if (payment && payment->returned != 0) why = return_in_words(*payment).in(lang);
   for (const BulkError& error : row.errors) why += (why.empty() ? "" : " ") + message_of(error, job, lang);
   csv.text(why).end_row();
 }
