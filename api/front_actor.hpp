@@ -20,6 +20,7 @@
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
 #include "messages/connectors.hpp"
+#include "messages/payouts.hpp"
 #include "messages/statements.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
@@ -49,6 +50,7 @@ struct FrontActors {
   RailYardActor rail_yard = {};
   ExchangeLogActor exchanges = {};
   CertifierActor certifier = {};
+  PayoutReaderActor payouts = {};
 };
 
 struct FrontLimits {

@@ -1,5 +1,6 @@
 #include "api/idempotency.hpp"
 
+#include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 
@@ -35,6 +36,15 @@ Digest payment_digest(const SettlementOrder& o, std::string_view refund_of) {
                        o.payee.phone.text(), o.payer.bank, o.payee.bank,
                        named_account(o) ? named_account(o).text() : "", std::to_string(o.amount.minor),
                        o.amount.currency.code(), o.obligation_id, o.purpose, o.metadata}));
+}
+
+Digest payout_digest(const SettlementOrder& o) {
+  const auto address = PostalAddress::from(o.payout.address);
+  return sha256(
+      lines({"bank-payout/1", o.payer.account.text(), o.payee.name, o.payee.id.text(), o.payee.bank,
+             o.payout.clearing_number, address.street, address.postcode, address.town, address.country,
+             std::to_string(o.amount.minor), o.amount.currency.code(), o.obligation_id, o.purpose,
+             to_string(o.method), to_string(o.priority), o.settlement_date, o.metadata}));
 }
 
 Digest transfer_digest(const SettlementOrder& o, std::string_view key) {

@@ -28,6 +28,8 @@ struct FundingIn {
 Digest order_digest(const OrderIn& in);
 /// Of a payment over operators, or of its refund. `refund_of`: the id that the client has named.
 Digest payment_digest(const SettlementOrder& order, std::string_view refund_of = {});
+/// Of a payout, or of the replay of a dead letter.
+Digest payout_digest(const SettlementOrder& order);
 /// Of a transfer or its refund. A transfer_id that serves as the `key` is no part of it.
 Digest transfer_digest(const SettlementOrder& order, std::string_view key);
 /// As order_digest; the account is part of the request.

@@ -85,10 +85,10 @@ PaymentView as_seen(const Viewer& viewer, PaymentView payment) {
 
 EventView for_partner(EventView event) {
   // A new member of an event is for the house, until somebody adds it here.
-  constexpr std::array<std::string_view, 20> open{
+  constexpr std::array<std::string_view, 21> open{
       "status", "steps",   "obligation_id", "from_bank",      "to_bank",   "amount",  "currency",
       "code",   "waiting", "waited_for",    "bank_reference", "reference", "netting", "journal",
-      "bank",   "kind",    "balance",       "threshold",      "floor",     "account"};
+      "bank",   "kind",    "balance",       "threshold",      "floor",     "account", "payout"};
   const auto payload = json_value_from(event.payload);
   std::string out = "{";
   if (payload)
@@ -111,6 +111,7 @@ EventView for_partner(EventView event) {
 }
 
 bool sees(const Viewer& viewer, const Settlement& s) {
+  if (is_slice(s.order)) return viewer.of_the_house();
   const auto& bank = viewer.bank;
   return bank.empty() || one_bank(bank, s.order.payer.bank) || one_bank(bank, s.order.payee.bank);
 }
@@ -140,6 +141,8 @@ void only_settlements_of(const Viewer& viewer, ListSettlements& question) {
   question.flows =
       flows_where([](const FlowRow& row) { return row.carrier != Carrier::ledger && !row.gives_back; });
   question.only_bank = viewer.bank;
+  // The beneficiary's bank is no party to a payout.
+  if (!viewer.of_the_house()) std::erase(question.flows, Flow::payout_slice);
 }
 
 void only_transfers_of(const Viewer& viewer, ListSettlements& question) {

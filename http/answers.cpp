@@ -62,4 +62,22 @@ Problem problem_of(const Route& route, NoAnswer why) {
   problem.retry_after = busy ? 1 : 2;
   return problem;
 }
+
+void answer_bytes(Ticket& ticket, const std::string& name, std::string bytes) {
+  Response response;
+  response.content_type = "application/octet-stream";
+  response.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + name + '"');
+  response.body = std::move(bytes);
+  ticket.answer(std::move(response));
+}
+
+bool failed_at_once(Ticket& ticket, const Settlement& s, const std::string& id) {
+  if (s.opened_as != Status::FAILED) return false;
+  const Refusal why{errc_from(s.failure_code).value_or(Errc::internal), "/amount",
+                    verbatim(detail_in(ticket.lang, s, s.failure_detail))};
+  Problem problem = problem_of(why, MoneyState::none);
+  problem.existing_id = id;
+  ticket.refuse(problem);
+  return true;
+}
 }  // namespace settled

@@ -53,4 +53,10 @@ MoneyState money_after(const Refusal& refusal);
 
 Problem problem_of(const Route& route, NoAnswer why);
 
+/// A file that a browser must not show, whatever it holds. REQUIRES: `name` is an id.
+void answer_bytes(Ticket& ticket, const std::string& name, std::string bytes);
+
+/// A payment that failed at once was recorded, and yet no money moved. So the client gets an error, with this
+/// id. False: it has not failed, and nothing is answered.
+bool failed_at_once(Ticket& ticket, const Settlement& s, const std::string& id);
 }  // namespace settled

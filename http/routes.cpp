@@ -43,6 +43,8 @@ const std::vector<Resource>& resources() {
       transfer_resource(),
       action_resource(),
       payment_resource(),
+      payout_resource(),
+      bank_file_resource(),
       routing_resource(),
       daily_report_resource(),
       account_resource(),

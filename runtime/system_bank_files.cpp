@@ -3,6 +3,7 @@
 #include "domain/rules/rule_records.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/bank_files/pg_bank_file_store.hpp"
+#include "storage/payouts/pg_payout_reader.hpp"
 
 namespace settled {
 namespace {
@@ -54,5 +55,12 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
   return new_slot(ActorKind::courier, "courier:" + connector, [settings](caf::event_based_actor* self) {
     return spawn_courier(self->system(), settings);
   });
+}
+
+PayoutReaderActor System::Impl::start_payout_reader() {
+  const auto spawn = [url = database_url, files = cipher](caf::event_based_actor* self) {
+    return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_payout_reader, url, files));
+  };
+  return caf::actor_cast<PayoutReaderActor>(supervised(ActorKind::reader, spawn, "payout_reader"));
 }
 }  // namespace settled

@@ -6,6 +6,7 @@
 #include "connectors/http_client.hpp"
 #include "domain/bulk/bulk_check.hpp"
 #include "http/front.hpp"
+#include "messages/payouts.hpp"
 #include "postgres/private_postgres.hpp"
 #include "runtime/actor_clock.hpp"
 #include "runtime/actor_tree.hpp"
@@ -180,6 +181,7 @@ struct System::Impl {
   std::shared_ptr<const FileChannel> channel_of(const std::string& connector) const;
   std::shared_ptr<FileTray> tray_of(const std::string& connector) const;
   caf::actor start_courier(const std::string& connector);
+  PayoutReaderActor start_payout_reader();
 
   // The statements of banks.
   void start_statements();

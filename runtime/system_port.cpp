@@ -45,7 +45,7 @@ void System::Impl::open_port() {
   try {
     front->start({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(),
                   hub, start_bulk(), start_supervisor(), reconciler_actor, statement_reader,
-                  start_rail_yard(), start_exchange_log(), start_certifier()});
+                  start_rail_yard(), start_exchange_log(), start_certifier(), start_payout_reader()});
     own_url.set(http_url());
   } catch (const std::system_error& e) {
     throw StartFailure(EX_UNAVAILABLE, why_no_port(config.server, e.code()));

@@ -1,5 +1,6 @@
 #include "http/json/json_out.hpp"
 
+#include "domain/payouts/bank_reasons.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "telemetry/version.hpp"
@@ -143,6 +144,11 @@ void append_settlement(std::string& out, const Settlement& s, const Viewer& view
   append_json_nullable(out, "debit_account", view.debit_account ? view.debit_account.text() : "");
   append_json_nullable(out, "credit_account", view.credit_account ? view.credit_account.text() : "");
   if (view.order.parent) append_json_member(out, "parent", view.order.parent.text());
+  if (view.order.payout.id) append_json_member(out, "payout", view.order.payout.id.text());
+  if (view.returned != 0) {
+    append_json_member(out, "returned", format_amount(view.returned, view.order.amount.currency));
+    append_json_member(out, "return_reason", reason_in_words(view.return_reason).in(lang));
+  }
   append_json_member(out, "connector", view.connector);
   append_json_member(out, "reference", view.reference);
   append_json_nullable(out, "bank_reference", view.bank_reference);

@@ -8,6 +8,8 @@ Resource order_resource();
 Resource settlement_resource();
 Resource transfer_resource();
 Resource payment_resource();
+Resource payout_resource();
+Resource bank_file_resource();
 Resource routing_resource();
 Resource action_resource();
 Resource account_resource();

@@ -1,7 +1,8 @@
 -- Differences between our books and a bank. The author of the last note looks after a break.
 create view lists.breaks as
 select id, kind, state, subject_kind as subject, settlement_id as settlement,
-       reference, connector, bank, amount, currency, detail,
+       reference, connector, bank, case when subject_kind <> 'bank_file' then amount end as amount,
+       case when subject_kind <> 'bank_file' then currency end as currency, detail,
        account_id as our_account, nullif(item, '') as item, nullif(booking, '') as booking, book_to as book_to_account,
        extract(epoch from coalesce(closed_at, now()) - opened_at)::bigint as age_s,
        opened_at, closed_at, closed_by, close_reason,

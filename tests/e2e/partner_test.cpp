@@ -107,6 +107,11 @@ std::string body_of(const Route& route) {
   if (!route.takes_body()) return "";
   if (route.body == "NewTransfer") return Running::transfer("+233551110001", "+233551110002");
   if (route.body == "NewPayment") return Running::collection(Running::abidjan_wallet);
+  if (route.body == "PayoutCorrection") return "{}";
+  if (route.body == "NewPayout")
+    return R"({"account":")" + Running::abidjan_wallet +
+           R"(","amount":"5","currency":"GHS",)"
+           R"("beneficiary":{"name":"Ama","account_number":"00123456","bank":"ACCRGHAC"}})";
   if (route.body == "QuoteRequest") return R"({"amount":"5","currency":"GHS"})";
   const auto order = order_body("stolen", "ABIDCIAB", "DAKRSNDA", "1", "XOF");
   return route.body == "Order" ? order : route.body == "Batch" ? '[' + order + ']' : R"({"reason":"mine"})";

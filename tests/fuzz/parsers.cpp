@@ -11,6 +11,7 @@
 #include "domain/written/written_phone.hpp"
 #include "formats/order_sheet.hpp"
 #include "formats/pain001.hpp"
+#include "formats/payments/iso_report.hpp"
 #include "formats/payroll.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "formats/statements/statement_json.hpp"
@@ -21,6 +22,7 @@
 #include "http/json/json_in_payment.hpp"
 #include "http/multipart.hpp"
 #include "http/query.hpp"
+#include "http/resources/payouts/payout_body.hpp"
 #include "port/head.hpp"
 #include "port/trace.hpp"
 #include "text/encoding/base64.hpp"
@@ -90,6 +92,8 @@ void request_bodies(const std::string& text) {
   with(parse_account_change);
   with(parse_payment, plans);
   with(parse_repayment);
+  with(parse_payout);
+  with(parse_correction);
   with(parse_what_if, plans);
   with(parse_netting);
   with(parse_proposal, ActionKind::resolve);
@@ -149,7 +153,7 @@ void statements(const std::string& bytes) {
     std::string json = "{";
     append_statement_members(json, one, Lang::fr);
   };
-  ignore(read_statements(FileBytes(bytes), {}, {entry, statement}));
+  ignore(read_statements(FileBytes(bytes), {}, {entry, statement}), read_bank_report(FileBytes(bytes)));
 }
 
 /// pain.001 is a payroll, too. tests/fuzz/seeds.py has the same order.

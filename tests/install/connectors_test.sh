@@ -165,7 +165,7 @@ test_a_profile_says_what_a_bank_takes() {
   ends_with 0 approve bank DAKRSNDA
   api PUT banks/DAKRSNDAXXX '{"name":"Banque de Dakar","status":"active"}' >said
   counts 1 "bank_profiles where name = 'Banque de Dakar' and supported_rails = '{SWIFT}'"
-  shows bank-profiles/DAKRSNDA 'it["connectors"] == ["sandbox"]'
+  shows bank-profiles/DAKRSNDA 'it["connectors"] == ["sandbox", "sandbox_files"]'
   ends_with 1 order BY-ACH
   order BY-SWIFT DAKRSNDA ',"method":"SWIFT"' >said
 }

@@ -19,18 +19,6 @@ namespace settled {
 namespace {
 std::string payment_location(SettlementId id) { return "/api/v1/payments/" + id.text(); }
 
-/// A payment that failed at once was recorded, and yet no money moved. So the client gets an error, with its
-/// id.
-bool failed_at_once(Ticket& ticket, const Settlement& s) {
-  if (s.opened_as != Status::FAILED) return false;
-  const Refusal why{errc_from(s.failure_code).value_or(Errc::internal), "/amount",
-                    verbatim(detail_in(ticket.lang, s, s.failure_detail))};
-  Problem problem = problem_of(why, MoneyState::none);
-  problem.existing_id = s.id.text();
-  ticket.refuse(problem);
-  return true;
-}
-
 // ---- A new payment.
 
 void answer_receipt(Ticket& ticket, const Settlement& first, bool replayed) {
@@ -52,7 +40,7 @@ void answer_waited(Ticket& ticket, const PaymentView& payment, bool replayed) {
 
 void answer_new(Desk desk, const TicketPtr& ticket, const Submission& submission) {
   const SettlementPtr first = as_seen(ticket->viewer, submission.settlement);
-  if (failed_at_once(*ticket, first)) return;
+  if (failed_at_once(*ticket, first, first->id.text())) return;
   const bool replayed = submission.kind == Submission::Kind::replayed;
   const auto patience = ticket->orders->wait;
   if (!patience) return answer_receipt(*ticket, first, replayed);
@@ -155,7 +143,7 @@ void answer_waited(Ticket& ticket, const NewRefund& made, const PaymentView* pay
 /// Answers the client if no refund is on its way.
 bool refund_refused(Ticket& ticket, const Submission& submission) {
   const auto seen = as_seen(ticket.viewer, submission.settlement);
-  if (submission.kind != Submission::Kind::refused) return failed_at_once(ticket, seen);
+  if (submission.kind != Submission::Kind::refused) return failed_at_once(ticket, seen, seen->id.text());
   auto problem = problem_of(submission.refusal, money_after(submission.refusal));
   if (seen->id) problem.existing_id = seen->id.text();
   ticket.refuse(problem);

@@ -159,6 +159,7 @@ Resource settlement_resource() {
     "failure": {"$ref": "#/components/schemas/Failure"}, "value_date": {"type": ["string", "null"], "format": "date", "description": "The business day that it counts for."},
     "next_cut_off": {"$ref": "#/components/schemas/Time"}, "waiting": {"$ref": "#/components/schemas/Waiting"},
     "actions": {"type": "array", "items": {"enum": ["cancel", "retry", "resolve", "book", "compensate", "decide"]}, "description": "What you may ask for now."},
+    "payout": {"type": "string", "description": "Of which it is a slice."}, "returned": {"$ref": "#/components/schemas/AmountText"}, "return_reason": {"type": "string"},
     "replaced_by": {"type": ["string", "null"], "description": "The same order, sent after this one had ended unpaid."},
     "compensated_by": {"type": ["string", "null"], "description": "The entry that gave the money back."}, "trace_id": {"type": "string"},
     "created_at": {"$ref": "#/components/schemas/Time"}, "locked_at": {"$ref": "#/components/schemas/Time"},
@@ -167,7 +168,7 @@ Resource settlement_resource() {
 "Checkpoint": {"type": "object", "required": ["name", "at"], "properties": {
   "name": {"enum": ["Validation", "Lock", "Transfer", "Confirm", "Finalize"]}, "at": {"$ref": "#/components/schemas/Time"}}},
 "Failure": {"type": ["object", "null"], "required": ["code", "detail"], "properties": {"code": {"type": "string"}, "detail": {"type": "string"},
-  "decline": {"enum": ["no_funds", "wrong_pin", "limit", "no_wallet", "refused_by_customer", "not_approved_in_time", "operator_closed"], "description": "Why a wallet operator did not pay, if it has said so."}}},
+  "decline": {"enum": ["no_funds", "wrong_pin", "limit", "no_wallet", "refused_by_customer", "not_approved_in_time", "operator_closed", "compliance"], "description": "Why a wallet operator or a bank did not pay, if it has said so."}}},
 "Waiting": {"type": ["object", "null"], "description": "What the order waits for. It holds funds only where it waits for its bank.", "required": ["for", "detail"], "properties": {
   "for": {"enum": ["window", "liquidity", "compliance", "bank"]}, "detail": {"type": "string"}, "release_at": {"$ref": "#/components/schemas/Time"},
   "until": {"$ref": "#/components/schemas/Time"}}},

@@ -209,10 +209,13 @@ Resource action_resource() {
   "examples": [{"verdict": "executed", "reason": "seen on the statement of 2026-11-21, line 14", "bank_reference": "BP-7719"}]},
 "Decision": {"type": "object", "additionalProperties": false, "required": ["verdict", "reason"], "properties": {
   "verdict": {"enum": ["release", "reject"]}, "reason": {"$ref": "#/components/schemas/ReasonText"}}},
+"Recall": {"type": "object", "additionalProperties": false, "required": ["verdict", "reason"], "properties": {
+  "verdict": {"enum": ["CUST", "DUPL", "TECH", "FRAD", "AC03", "AM09"], "description": "What the bank is told: the customer asks, a duplicate, a technical fault, fraud, a wrong account, a wrong amount."},
+  "reason": {"$ref": "#/components/schemas/ReasonText"}}},
 "Approval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
   "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$", "description": "SHA-256 of exactly what was shown."}}},
 "Action": {"type": "object", "required": ["id", "kind", "state", "settlement", "reason", "shown", "digest", "requested_by", "requested_at"], "properties": {
-  "id": {"type": "string", "examples": ["act_01m7z0wybfez7rnh5fkc1w62v9"]}, "kind": {"enum": ["resolve", "compensate", "decide"]},
+  "id": {"type": "string", "examples": ["act_01m7z0wybfez7rnh5fkc1w62v9"]}, "kind": {"enum": ["resolve", "compensate", "decide", "recall"]},
   "state": {"enum": ["pending", "approved", "superseded", "rejected"]}, "settlement": {"type": ["string", "null"], "description": "Null: the action is about a list."},
   "settlements": {"type": ["array", "null"], "items": {"type": "string"}, "description": "The list."}, "totals": {"$ref": "#/components/schemas/Sums"},
   "results": {"type": "array", "description": "In the answer to the approval of a list: what became of each payment.", "items": {"type": "object", "required": ["settlement", "status", "detail"], "properties": {
@@ -241,6 +244,17 @@ Resource action_resource() {
            .answer = "Action",
            .refusals = proposal_refusals,
            .read = propose<ActionKind::compensate>,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/settlements/{id}/recall",
+           .summary = "Ask for a bank to be asked to send a payment back; a second person approves",
+           .needs = Scope::operations_write,
+           .control = Control::two_people,
+           .body = "Recall",
+           .status = 201,
+           .answer = "Action",
+           .refusals = proposal_refusals,
+           .read = propose<ActionKind::recall>,
            .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/settlements/{id}/decide",

@@ -204,13 +204,7 @@ Task send_bytes(Call& call) {
   return ask<StatementBytesFound>(
       &FrontActors::statements, question,
       [name = id->text()](Ticket& ticket, StatementBytesFound& found) {
-        if (refused(ticket, found.refusal)) return;
-        Response response;
-        // Whatever it holds, a browser must not show it.
-        response.content_type = "application/octet-stream";
-        response.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + name + '"');
-        response.body = std::move(found.bytes);
-        ticket.answer(std::move(response));
+        if (!refused(ticket, found.refusal)) answer_bytes(ticket, name, std::move(found.bytes));
       },
       &FrontLimits::job_max);
 }

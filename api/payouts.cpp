@@ -1,0 +1,116 @@
+#include "api/payouts.hpp"
+
+#include "api/idempotency.hpp"
+#include "text/catalogue/payouts.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace settled {
+namespace {
+
+/// One after the other, from the last: those before it have had their turn earlier.
+void cancel_slices(const Desk& desk, const RequesterPtr& requester, CancelSettlement wish,
+                   std::vector<SettlementId> slices, const std::function<void()>& then) {
+  if (slices.empty()) return then();
+  wish.id = slices.back();
+  slices.pop_back();
+  desk.ask<ActionAnswered>(&FrontActors::intake, wish, requester, [=](Requester&, const ActionAnswered&) {
+    cancel_slices(desk, requester, wish, slices, then);
+  });
+}
+
+}  // namespace
+
+const SliceView* open_slice_of(const PayoutView& payout) {
+  const auto at = std::ranges::find_if(
+      payout, [](const SliceView& one) { return !final_status(one.settlement().status); });
+  return at == payout.end() ? nullptr : &*at;
+}
+
+std::string_view payout_state(const PayoutView& payout) {
+  std::set<std::string_view> states;
+  for (const SliceView& slice : payout)
+    if (!slice.followed) states.insert(slice.status);
+  const auto all_are = [&](std::string_view state) { return states.size() == 1 && states.contains(state); };
+  if (open_slice_of(payout)) return all_are("pending") ? "PENDING" : "PROCESSING";
+  if (states.contains("settled")) return all_are("settled") ? "COMPLETED" : "PARTIAL";
+  return all_are("cancelled") ? "CANCELLED" : all_are("returned") ? "RETURNED" : "FAILED";
+}
+
+NewSettlement new_payout(const Viewer& viewer, SettlementOrder order, std::string key,
+                         const std::string& trace_id) {
+  const auto digest = payout_digest(order);
+  order.owner = viewer.owner;
+  return {std::move(key), digest, std::move(order), trace_id};
+}
+
+void find_payout(const Desk& desk, const RequesterPtr& requester, Uuid id, const WithPayout& then) {
+  desk.ask<PayoutPage>(&FrontActors::payouts, ListPayouts{id, requester->viewer.owner}, requester,
+                       [=](Requester& asker, const PayoutPage& found) {
+                         !id || found.payouts.empty() ? asker.decline(not_found(say_payout("no_such_payout")))
+                                                      : then(found.payouts.front());
+                       });
+}
+
+void await_payout(const Desk& desk, const RequesterPtr& requester, SettlementId slice,
+                  std::chrono::steady_clock::time_point until,
+                  const std::function<void(const PayoutView*)>& then) {
+  using namespace std::chrono;
+  const auto go_on = [=](const PayoutView& payout) {
+    const SliceView* open = open_slice_of(payout);
+    if (open && open->settlement().id != slice && steady_clock::now() < until)
+      return await_payout(desk, requester, open->settlement().id, until, then);
+    then(&payout);
+  };
+  desk.await(
+      slice, std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now())),
+      [=](const SettlementPtr*) {
+        const auto& state = desk.self->state;
+        desk.self->request(state.actors.payouts, state.limits.answer_max, ListPayouts{slice.uuid})
+            .then([=](const PayoutPage& found) { guarded(requester, [&] { go_on(found.payouts.at(0)); }); },
+                  [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
+      });
+}
+
+void cancel_payout(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                   const WithPayout& then) {
+  const auto answer = [=](const PayoutView& now) {
+    if (std::ranges::count(now, "cancelled", &SliceView::status) > 0) return then(now);
+    requester->decline({open_slice_of(now) ? Errc::illegal_transition : Errc::already_resolved, "path:id",
+                        say_payout("payout_has_left", now.front().settlement().order.payout.id.text()),
+                        say_payout("recall_instead")});
+  };
+  find_payout(desk, requester, wish.id.uuid, [=](const PayoutView& payout) {
+    std::vector<SettlementId> open;
+    for (const SliceView& slice : payout)
+      if (!final_status(slice.settlement().status)) open.push_back(slice.settlement().id);
+    cancel_slices(desk, requester, wish, std::move(open),
+                  [=] { find_payout(desk, requester, wish.id.uuid, answer); });
+  });
+}
+
+void replay_dead_letter(const Desk& desk, const RequesterPtr& requester, const Replay& replay,
+                        const WithPayout& then) {
+  const SettlementId id = replay.dead_letter;
+  find_payout(desk, requester, id.uuid, [=](const PayoutView& payout) {
+    auto order = std::ranges::find(payout, id, [](const SliceView& one) { return one.settlement().id; })
+                     ->settlement()
+                     .order;
+    order.parent = id;
+    order.payer = {.account = order.payer.account};
+    order.tried.clear();
+    order.settlement_date.clear();
+    replay.correct(order);
+    SubmitSettlements again{
+        replay.caller,
+        {new_payout(requester->viewer, std::move(order), "replay " + id.text(), replay.trace_id)}};
+    desk.ask<Submissions>(
+        &FrontActors::intake, std::move(again), requester, [=](Requester& asker, const Submissions& answer) {
+          const Submission& result = answer.results.at(0);
+          result.kind == Submission::Kind::refused ? asker.decline(result.refusal)
+                                                   : find_payout(desk, requester, id.uuid, then);
+        });
+  });
+}
+}  // namespace settled

@@ -1,0 +1,40 @@
+// Payouts to accounts at banks: order, find, wait for and cancel one, and replay a dead letter.
+#pragma once
+#include "api/desk.hpp"
+#include "messages/payouts.hpp"
+
+namespace settled {
+
+/// PENDING, PROCESSING, COMPLETED, PARTIAL, FAILED, CANCELLED or RETURNED.
+std::string_view payout_state(const PayoutView& payout);
+/// Null: nothing more happens to the payout by itself, but for a return.
+const SliceView* open_slice_of(const PayoutView& payout);
+
+/// The payout as the intake takes it.
+NewSettlement new_payout(const Viewer& viewer, SettlementOrder order, std::string key,
+                         const std::string& trace_id);
+
+using WithPayout = std::function<void(const PayoutView&)>;
+/// `id` is its own, or that of any of its slices.
+void find_payout(const Desk& desk, const RequesterPtr& requester, Uuid id, const WithPayout& then);
+
+/// Waits until it has ended, or until this time. It is durable, so `then` is called whatever happens to the
+/// waiting: with null if its state cannot be read.
+void await_payout(const Desk& desk, const RequesterPtr& requester, SettlementId slice,
+                  std::chrono::steady_clock::time_point until,
+                  const std::function<void(const PayoutView*)>& then);
+
+/// Cancels each slice that has not left. Refuses if none is cancelled then.
+void cancel_payout(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
+                   const WithPayout& then);
+
+struct Replay {
+  Caller caller;
+  SettlementId dead_letter;
+  std::function<void(SettlementOrder&)> correct;
+  std::string trace_id;
+};
+/// A dead letter is replayed once. The same request may come again.
+void replay_dead_letter(const Desk& desk, const RequesterPtr& requester, const Replay& replay,
+                        const WithPayout& then);
+}  // namespace settled

@@ -1,0 +1,195 @@
+// Payouts to accounts at banks, and their dead letters (docs/payouts.md).
+#include "api/payouts.hpp"
+
+#include "http/answers.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/resources/operating/timelines.hpp"
+#include "http/resources/payouts/payout_body.hpp"
+#include "http/resources/payouts/payout_json.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/payments.hpp"
+
+namespace settled {
+namespace {
+
+void answer_new_payout(Desk desk, const TicketPtr& ticket, const Submission& submission) {
+  const SettlementPtr first = as_seen(ticket->viewer, submission.settlement);
+  const auto id = first->order.payout.id.text();
+  if (failed_at_once(*ticket, first, id)) return;
+  const auto patience = ticket->orders->wait;
+  const auto answer = [=, replayed = submission.kind == Submission::Kind::replayed](const PayoutView* now) {
+    auto response = json_response(now && !open_slice_of(*now) ? 200 : 202);
+    response.headers.emplace_back("Location", "/api/v1/payouts/" + id);
+    if (now && patience)
+      response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(patience->count()));
+    if (replayed) mark_replayed(response);
+    now ? append_payout(response.body, *now, ticket->viewer) : append_payout_receipt(response.body, first);
+    ticket->answer(std::move(response));
+  };
+  patience ? await_payout(desk, ticket, first->id, std::chrono::steady_clock::now() + *patience, answer)
+           : answer(nullptr);
+}
+
+void order_payout(Call& call, NewOrders& orders) {
+  auto in = body_of(call, parse_payout(call.request.body));
+  if (!in) return;
+  orders.orders.caller = call.acting();
+  orders.orders.orders.push_back(
+      new_payout(call.viewer(), std::move(*in), *idempotency_key_of(call.request), call.request.trace_id));
+  orders.wait = preferred_wait(call.request);
+  orders.reply = answer_new_payout;
+}
+
+WithPayout shown_to(const TicketPtr& ticket, int status = 200) {
+  return [=](const PayoutView& payout) {
+    answer_json(*ticket, status, [&](std::string& out) { append_payout(out, payout, ticket->viewer); });
+  };
+}
+
+/// A payout is also found by the id of a slice.
+Uuid payout_in_path(Call& call) {
+  if (const auto slice = SettlementId::from(call.slot())) return slice->uuid;
+  return id_in_path<PayoutId>(call).value_or(PayoutId{}).uuid;
+}
+
+Task show_payout(Call& call) {
+  query_of(call);
+  return [id = payout_in_path(call)](Desk desk, const TicketPtr& ticket) {
+    find_payout(desk, ticket, id, shown_to(ticket));
+  };
+}
+
+Task payout_timeline(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  return [id = payout_in_path(call), after = number_cursor_of(call, *query), limit = limit_of(call, *query)](
+             Desk desk, const TicketPtr& ticket) {
+    find_payout(desk, ticket, id, [=](const PayoutView& payout) {
+      desk.ask<EventPage>(&FrontActors::payouts,
+                          ReadPayoutTimeline{payout.front().settlement().order.payout.id, after, limit},
+                          ticket, answer_timeline);
+    });
+  };
+}
+
+Task stop_payout(Call& call) {
+  const auto id = id_in_path<PayoutId>(call);
+  const auto reason = body_of(call, parse_cancellation(call.request.body));
+  if (!id || !reason) return {};
+  return [wish = CancelSettlement{call.acting(), {id->uuid}, *reason}](Desk desk, const TicketPtr& ticket) {
+    cancel_payout(desk, ticket, wish, shown_to(ticket));
+  };
+}
+
+Task list_payouts(Call& call) {
+  const auto query = query_of(call, {"account", "reference", "limit", "cursor"});
+  if (!query) return {};
+  const ListPayouts question{
+      .only_owner = call.viewer().owner,
+      .account = {id_in_query<AccountId>(call, *query, "account", say_payment("an_account_id"))},
+      .reference = (*query)["reference"],
+      .before = cursor_of(call, *query),
+      .limit = limit_of(call, *query)};
+  return ask_for_much<PayoutPage>(
+      &FrontActors::payouts, question, [](Ticket& ticket, const PayoutPage& page) {
+        answer_page(ticket, page.payouts, page.next ? base32(page.next) : "",
+                    [&](std::string& out, const PayoutView& one) { append_payout(out, one, ticket.viewer); });
+      });
+}
+
+Task list_dead_letters(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  return ask<SlicePage>(&FrontActors::payouts,
+                        ListDeadLetters{call.viewer().owner, cursor_of(call, *query), limit_of(call, *query)},
+                        answer_slices);
+}
+
+Task replay(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  const auto correction = body_of(call, parse_correction(call.request.body));
+  if (!id || !correction) return {};
+  return [wish = Replay{call.acting(), *id, *correction, call.request.trace_id}](Desk desk,
+                                                                                 const TicketPtr& ticket) {
+    replay_dead_letter(desk, ticket, wish, shown_to(ticket, 202));
+  };
+}
+
+std::vector<Errc> with_payout(std::vector<Errc> own) {
+  own.insert(own.end(),
+             {Errc::unknown_account, Errc::account_closed, Errc::currency_mismatch, Errc::unknown_bank,
+              Errc::bank_suspended, Errc::no_rail, Errc::insufficient_funds, Errc::operator_funds,
+              Errc::amount_below_min, Errc::amount_above_max, Errc::risk_refused});
+  return own;
+}
+
+}  // namespace
+
+Resource payout_resource() {
+  return {.schemas = payout_schemas,
+          .routes = {
+              {.method = "POST",
+               .pattern = "/api/v1/payouts",
+               .summary = "Pay to an account at a bank",
+               .needs = Scope::transfers_write,
+               .control = Control::own_money,
+               .moves_money = true,
+               .body = "NewPayout",
+               .status = 202,
+               .answer = "Payout",
+               .parameters = {"Prefer", "traceparent"},
+               .refusals = with_amount(with_key(with_payout({}))),
+               .other_answers = {{200, "With Prefer: wait, the final state", "Payout"}},
+               .read_orders = order_payout},
+              {.method = "GET",
+               .pattern = "/api/v1/payouts",
+               .summary = "Payouts, newest first",
+               .needs = Scope::transfers_read,
+               .answer = "[Payout]",
+               .parameters = {"account", "own_reference"},
+               .read = list_payouts},
+              {.method = "GET",
+               .pattern = "/api/v1/payouts/{id}",
+               .summary = "One payout with its slices",
+               .needs = Scope::transfers_read,
+               .answer = "Payout",
+               .refusals = {Errc::not_found},
+               .read = show_payout},
+              {.method = "GET",
+               .pattern = "/api/v1/payouts/{id}/timeline",
+               .summary = "Everything that happened to the slices of a payout",
+               .needs = Scope::transfers_read,
+               .answer = "Timeline",
+               .parameters = {"limit", "cursor"},
+               .refusals = {Errc::not_found},
+               .read = payout_timeline},
+              {.method = "POST",
+               .pattern = "/api/v1/payouts/{id}/cancel",
+               .summary = "Cancel the slices that have not left",
+               .needs = Scope::transfers_write,
+               .control = Control::free,
+               .body = Route::cancellation,
+               .answer = "Payout",
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
+               .read = stop_payout},
+              {.method = "GET",
+               .pattern = "/api/v1/dead-letters",
+               .summary = "Slices that no bank has paid, newest first",
+               .needs = Scope::transfers_read,
+               .answer = "[Slice]",
+               .read = list_dead_letters},
+              {.method = "POST",
+               .pattern = "/api/v1/dead-letters/{id}/replay",
+               .summary = "Correct a dead letter and send it again, once",
+               .needs = Scope::transfers_write,
+               .control = Control::own_money,
+               .body = "PayoutCorrection",
+               .status = 202,
+               .answer = "Payout",
+               .refusals = with_payout({Errc::not_found, Errc::already_resolved, Errc::illegal_transition}),
+               .read = replay},
+          }};
+}
+}  // namespace settled

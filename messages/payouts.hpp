@@ -1,0 +1,79 @@
+// Questions about payouts and the files of banks, to storage/payouts/pg_payout_reader.
+#pragma once
+#include "domain/bank_files/bank_file.hpp"
+#include "messages/reading.hpp"
+
+#include <caf/typed_actor.hpp>
+
+namespace settled {
+
+struct SliceView {
+  FiledPayment filed;
+  std::string status;     // as the view payout_slices has it
+  bool followed = false;  // another bank or a replay has taken its place
+  const Settlement& settlement() const { return filed.settlement; }
+};
+/// The first slice comes first.
+using PayoutView = std::vector<SliceView>;
+
+/// The newest first. What is empty is no filter.
+struct ListPayouts {
+  Uuid with_slice = {};  // a payout's own id is that of a slice
+  std::string only_owner = {};
+  AccountId account = {};
+  std::string reference = {};
+  Uuid before = {};
+  int limit = 1;
+};
+struct PayoutPage {
+  std::vector<PayoutView> payouts;
+  Uuid next = {};
+};
+
+struct ReadPayoutTimeline {
+  PayoutId id;
+  std::int64_t after = 0;
+  int limit = 50;
+};
+
+struct ListDeadLetters {
+  std::string only_owner;
+  Uuid before;
+  int limit = 50;
+};
+struct ListFiledPayments {
+  BankFileId file;
+  Uuid before;
+  int limit = 50;
+};
+struct SlicePage {
+  std::vector<SliceView> slices;
+  Uuid next = {};
+};
+
+struct ListBankFiles {
+  BankFileId id = {};
+  BankFileId related_to = {};  // its answers, questions and recalls; or the files that it is about
+  std::string connector = {}, state = {};
+  Uuid before = {};
+  int limit = 1;
+};
+struct BankFilePage {
+  std::vector<BankFile> files;
+  Uuid next = {};
+};
+
+struct ReadBankFileBytes {
+  BankFileId id;
+};
+struct BankFileBytes {
+  std::string bytes = {};
+  Refusal refusal = {};
+};
+
+using PayoutReaderActor = caf::typed_actor<
+    caf::replies_to<ListPayouts>::with<PayoutPage>, caf::replies_to<ReadPayoutTimeline>::with<EventPage>,
+    caf::replies_to<ListDeadLetters>::with<SlicePage>, caf::replies_to<ListFiledPayments>::with<SlicePage>,
+    caf::replies_to<ListBankFiles>::with<BankFilePage>,
+    caf::replies_to<ReadBankFileBytes>::with<BankFileBytes>>;
+}  // namespace settled

@@ -1,0 +1,148 @@
+#include "storage/payouts/pg_payout_reader.hpp"
+
+#include "security/secret.hpp"
+#include "security/secrets/file_cipher.hpp"
+#include "storage/bank_files/pg_bank_file_rows.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/pg/pg_parameters.hpp"
+#include "storage/rows/pg_event.hpp"
+#include "text/catalogue/bank_files.hpp"
+
+#include <pqxx/pqxx>
+
+namespace settled {
+namespace {
+using PayoutReaderSelf = PayoutReaderActor::stateful_pointer<PgPayoutReaderState>;
+
+/// A query asks for one item more than the page has. True if another page follows.
+bool cut_page(auto& items, int limit) {
+  if (std::cmp_less_equal(items.size(), limit)) return false;
+  items.pop_back();
+  return true;
+}
+
+/// `ids` is a query for ids of settlements.
+std::vector<SliceView> slices_with(pqxx::work& tx, const std::string& ids, const char* order,
+                                   const auto&... values) {
+  const auto query = "select " + filed_payment_columns() + R"(,
+             (select status from payout_slices v where v.id = s.id) as slice_status,
+             exists (select from settlement_transactions next where next.parent = s.id offset 0) as followed
+      from ()" + ids +
+                     R"() wanted(id)
+      cross join lateral (select * from settlement_transactions where id = wanted.id offset 0) s
+      left join bank_file_payments p on p.reference = s.reference collate "C" order by )" +
+                     order;
+  std::vector<SliceView> slices;
+  for (const pqxx::row& row : tx.exec_params(query, values...))
+    slices.push_back({filed_payment_from(row), row["slice_status"].c_str(), row["followed"].as<bool>()});
+  return slices;
+}
+
+SlicePage page_of(std::vector<SliceView> slices, int limit) {
+  SlicePage page{std::move(slices)};
+  if (cut_page(page.slices, limit)) page.next = page.slices.back().settlement().id.uuid;
+  return page;
+}
+
+PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
+  constexpr const char* slices_of_page = R"(
+      select id from settlement_transactions where payout = any(array(
+        select payout from settlement_transactions
+        where payout = id and ($1::uuid is null or payout = (select payout from settlement_transactions where id = $1))
+          and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3) and ($4 = '' or obligation_id = $4)
+          and ($5::uuid is null or payout < $5)
+        order by payout desc limit $6)))";
+  PayoutPage page;
+  for (SliceView& slice :
+       slices_with(tx, slices_of_page, "s.payout desc, s.id <> s.payout, s.id", or_null(q.with_slice),
+                   q.only_owner, or_null(q.account.uuid), q.reference, or_null(q.before), q.limit + 1)) {
+    if (slice.settlement().id.uuid == slice.settlement().order.payout.id.uuid) page.payouts.emplace_back();
+    page.payouts.back().push_back(std::move(slice));
+  }
+  if (cut_page(page.payouts, q.limit)) page.next = page.payouts.back().front().settlement().id.uuid;
+  return page;
+}
+
+EventPage looked_up(pqxx::work& tx, const ReadPayoutTimeline& q, FileCipher&) {
+  EventPage page;
+  for (const auto& row : tx.exec_params(std::string("select * from (select ") + event_columns + R"(
+        where subject = any(array(select id from settlement_transactions where payout = $1)) offset 0) e
+      where seq > $2 order by seq limit $3)",
+                                        to_string(q.id.uuid), q.after, q.limit + 1))
+    page.events.push_back(event_from_row(row));
+  if (cut_page(page.events, q.limit)) page.next = page.events.back().seq;
+  return page;
+}
+
+SlicePage looked_up(pqxx::work& tx, const ListDeadLetters& q, FileCipher&) {
+  constexpr const char* ids = R"(
+      select id from payout_dead_letters where ($1 = '' or owner = $1) and ($2::uuid is null or id < $2)
+      order by id desc limit $3)";
+  return page_of(slices_with(tx, ids, "s.id desc", q.only_owner, or_null(q.before), q.limit + 1), q.limit);
+}
+
+SlicePage looked_up(pqxx::work& tx, const ListFiledPayments& q, FileCipher&) {
+  constexpr const char* ids = R"(
+      select settlement_id from bank_file_payments where file_id = $1 and ($2::uuid is null or settlement_id < $2)
+      order by 1 desc limit $3)";
+  return page_of(slices_with(tx, ids, "s.id desc", to_string(q.file.uuid), or_null(q.before), q.limit + 1),
+                 q.limit);
+}
+
+BankFilePage looked_up(pqxx::work& tx, const ListBankFiles& q, FileCipher&) {
+  constexpr const char* which = R"(
+      where ($1::uuid is null or id = $1) and ($3 = '' or connector = $3) and ($4 = '' or state = $4)
+        and ($2::uuid is null or id = any(array(
+          select file_id from bank_file_links where about = $2 union select about from bank_file_links where file_id = $2)))
+        and ($5::uuid is null or id < $5)
+      order by id desc limit $6)";
+  BankFilePage page{bank_files_from(tx.exec_params(select_bank_files + which, or_null(q.id.uuid),
+                                                   or_null(q.related_to.uuid), q.connector, q.state,
+                                                   or_null(q.before), q.limit + 1))};
+  if (cut_page(page.files, q.limit)) page.next = page.files.back().id.uuid;
+  return page;
+}
+
+BankFileBytes looked_up(pqxx::work& tx, const ReadBankFileBytes& q, FileCipher& cipher) {
+  const auto files = looked_up(tx, ListBankFiles{q.id}, cipher).files;
+  if (!q.id || files.empty())
+    return {.refusal = {Errc::not_found, "path:id", say_bank_file("no_such_bank_file")}};
+  try {
+    if (auto bytes = bytes_of_bank_file(tx, files.front(), cipher)) return {std::move(*bytes)};
+  } catch (const SecurityError& e) {
+    return {.refusal = {Errc::peer_unavailable, "", e.text}};
+  }
+  return {.refusal = {Errc::not_found, "path:id", say_bank_file("bytes_not_kept")}};
+}
+
+/// If the connection has died since the last question, it tries once more on a new one.
+template <class Question, class Answer>
+auto looks_up(PayoutReaderSelf self) {
+  return [&state = self->state](const Question& question) -> caf::result<Answer> {
+    for (;;) {
+      const bool fresh = !state.db || state.db->outdated();
+      try {
+        if (fresh) state.db = pg_connect(state.database_url);
+        pqxx::work tx(*state.db);
+        // Each query has an index, and the tables may grow faster than they are analysed.
+        tx.exec0("set local statement_timeout = '4s'; set local enable_seqscan = off; set local jit = off");
+        return looked_up(tx, question, *state.cipher);
+      } catch (const std::exception& e) {
+        state.db.reset();
+        if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
+      }
+    }
+  };
+}
+
+}  // namespace
+
+PayoutReaderActor::behavior_type pg_payout_reader(PayoutReaderSelf self, DatabaseUrl database_url,
+                                                  std::shared_ptr<FileCipher> cipher) {
+  self->state.database_url = std::move(database_url);
+  self->state.cipher = std::move(cipher);
+  return {looks_up<ListPayouts, PayoutPage>(self),     looks_up<ReadPayoutTimeline, EventPage>(self),
+          looks_up<ListDeadLetters, SlicePage>(self),  looks_up<ListFiledPayments, SlicePage>(self),
+          looks_up<ListBankFiles, BankFilePage>(self), looks_up<ReadBankFileBytes, BankFileBytes>(self)};
+}
+}  // namespace settled
