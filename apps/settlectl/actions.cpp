@@ -291,6 +291,21 @@ void add_actions(CLI::App& app, Line& line) {
     };
   });
 
+  auto* recall =
+      command(app, "recall", "Ask a bank to send a payment back, with a second person",
+              "  settlectl recall set_01j9… --code DUPL --reason 'the invoice was paid twice'\n\n"
+              "The payer gets what comes back, when it comes back. Exit codes: 0 asked for, 65 refused.\n");
+  recall->add_option("ID", c->id, "The settlement, such as a slice of a payout")->required();
+  recall->add_option("--code", c->verdict, "For the bank: CUST, DUPL, TECH, FRAD, AC03 or AM09")
+      ->default_val("CUST");
+  need_reason(recall, c);
+  recall->callback([&line, c] {
+    line.run = [&line, c] {
+      return propose(line.context, settlement_path(c->id) + "/recall",
+                     {{"verdict", c->verdict}, {"reason", c->reason}});
+    };
+  });
+
   const auto k = std::make_shared<ActionFlags>();
   auto* stop = command(app, "cancel", "Cancel an order of which nothing has left",
                        "  settlectl cancel set_01j9… --reason 'sent twice by the client'\n\n"

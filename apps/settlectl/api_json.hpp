@@ -41,6 +41,8 @@ void print_proposal(const json& story);
 
 /// The same for a decision about a payment.
 void print_action(const json& action);
+/// Prints one line of a timeline.
+void print_event(const json& event);
 /// Asks a question on stderr. Only the answers "yes" and "oui" count as yes. Throws Stop if there is no
 /// terminal to ask on; `instead` then says what to do.
 bool confirmed(const Text& question, const Text& instead);

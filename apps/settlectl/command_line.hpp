@@ -30,12 +30,14 @@ void add_outages(CLI::App& app, Line& line);  // bank, incidents, resolve
 void add_actors(CLI::App& app, Line& line);
 void add_connectors(CLI::App& app, Line& line);
 void add_directory(CLI::App& app, Line& line);
-void add_checks(CLI::App& app, Line& line);          // invariants, jobs, recovery
-void add_rules(CLI::App& app, Line& line);           // windows, calendars, banks
-void add_records(CLI::App& app, Line& line);         // participant, client, key, record
-void add_netting(CLI::App& app, Line& line);         // net
-void add_transfers(CLI::App& app, Line& line);       // send, refund, transfers
-void add_payments(CLI::App& app, Line& line);        // pay, payment
+void add_checks(CLI::App& app, Line& line);     // invariants, jobs, recovery
+void add_rules(CLI::App& app, Line& line);      // windows, calendars, banks
+void add_records(CLI::App& app, Line& line);    // participant, client, key, record
+void add_netting(CLI::App& app, Line& line);    // net
+void add_transfers(CLI::App& app, Line& line);  // send, refund, transfers
+void add_payments(CLI::App& app, Line& line);   // pay, payment
+void add_payouts(CLI::App& app, Line& line);
+void add_bank_files(CLI::App& app, Line& line);
 void add_desk(CLI::App& app, Line& line);            // find, report
 void add_hub(CLI::App& app, Line& line);             // hub
 void add_bulk(CLI::App& app, Line& line);            // bulk

@@ -377,6 +377,8 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_netting(app, line);
   add_transfers(app, line);
   add_payments(app, line);
+  add_payouts(app, line);
+  add_bank_files(app, line);
   add_outages(app, line);
   add_checks(app, line);
   add_connectors(app, line);

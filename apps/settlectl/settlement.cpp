@@ -127,6 +127,15 @@ int settlement_status(const Context& context, const std::string& id) {
   return exit_of(text(s, "status"));
 }
 
+void print_event(const json& event) {
+  std::string facts;
+  if (const auto payload = event.find("payload"); payload != event.end() && payload->is_object())
+    for (const auto& [name, value] : payload->items())
+      facts += "  " + name + ' ' + (value.is_string() ? value.get<std::string>() : value.dump());
+  std::printf("%s  %-8s %-24s%s\n", text(event, "at").c_str(), text(event, "id").c_str(),
+              text(event, "kind").c_str(), facts.c_str());
+}
+
 int timeline(const Context& context, const std::string& id) {
   ApiClient client(context);
   const auto s = fetch(client, path_of(id));
@@ -141,12 +150,7 @@ int timeline(const Context& context, const std::string& id) {
   for (const auto& e : events) {
     for (; exchange != exchanges.end() && text(*exchange, "at") < text(e, "at"); ++exchange)
       print_exchange(*exchange);
-    std::string facts;
-    if (const auto payload = e.find("payload"); payload != e.end() && payload->is_object())
-      for (const auto& [name, value] : payload->items())
-        facts += "  " + name + ' ' + (value.is_string() ? value.get<std::string>() : value.dump());
-    std::printf("%s  %-8s %-24s%s\n", text(e, "at").c_str(), text(e, "id").c_str(), text(e, "kind").c_str(),
-                facts.c_str());
+    print_event(e);
   }
   std::for_each(exchange, exchanges.end(), print_exchange);
   return exit_ok;

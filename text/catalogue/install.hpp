@@ -256,6 +256,9 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"load_books_unchecked",
      "The books were not checked. With an operator's key: settlectl jobs run check_invariants",
      "Les comptes n'ont pas été vérifiés. Avec une clé d'opérateur : settlectl jobs run check_invariants"},
+    {"demo_payout", "A payout to an IBAN: our file, the bank's status report, its statement, and the proof",
+     "Un virement vers un IBAN : notre fichier, le compte rendu de la banque, son relevé et le "
+     "rapprochement"},
 });
 
 /// say_install("id", values…)

@@ -57,6 +57,7 @@ class Demo {
     use_wallets();
     pay_over_two_operators();
     pay_salaries();
+    pay_a_bank_account();
     step(say_install("demo_balances"));
     show({"account", "list"});
     step(say_install("demo_timeline"));
@@ -147,6 +148,37 @@ class Demo {
         return;
       }
     show({"bulk", examples_ / name, "--account", employer, "--approve"});
+  }
+
+  /// The whole circle: payout, file, status report, statement, reconciled.
+  void pay_a_bank_account() {
+    step(say_install("demo_payout"));
+    const auto local = read_endpoint(context_);
+    if (!local || local->http != client_.url() ||
+        client_.get("/api/v1/connectors/sandbox_files").status == 404)
+      return print(say_install("demo_no_sandbox"));
+    const std::string number = "SBX-SANDSNDA-XOF", funds = "100000000";
+    const auto treasury = open({"treasury", "SANDSNDA", "XOF", funds, "our francs for payouts"});
+    require(client_.send("PATCH", "/api/v1/accounts/" + treasury, dumped({{"external_id", number}})),
+            client_.url());
+    show({"payout", "send", "750000", "XOF", "--account", open({"vostro", "ABIDCIAB", "XOF"}), "--name",
+          "Pêcheries de Mbour", "--iban", "SN08SN0100152000048500003035", "--bank", "DAKRSNDA", "--purpose",
+          "Facture 2026-117", "--wait", "--key", "demo-1-payout"});
+    const auto compared = [&] {
+      return !fetch(client_, "/api/v1/reconciliations?account=" + treasury).at("data").empty();
+    };
+    if (!compared()) {
+      const json deposit{
+          {"id", "demo-1-treasury"}, {"account", number}, {"amount", funds}, {"text", "Deposit"}};
+      require(call_url(context_, local->sandbox, "/sandbox/statement-lines", dumped(deposit)),
+              local->sandbox);
+      require(call_url(context_, local->sandbox, "/sandbox/files/statements?account=" + number, "{}"),
+              local->sandbox);
+    }
+    for (int waited = 0; waited < context_.timeout_seconds && !compared(); ++waited)
+      std::this_thread::sleep_for(std::chrono::seconds(1));
+    show({"bank-files"});
+    show({"proof", treasury}, exit_failed);
   }
 
   int check_the_books() {

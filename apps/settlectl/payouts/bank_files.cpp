@@ -1,0 +1,74 @@
+// settlectl bank-files: what we have written for banks, and what they have sent.
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/payouts/slices.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/proof.hpp"
+#include "text/catalogue/titles.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <cstdio>
+
+namespace settled::ctl {
+namespace {
+
+struct BankFileFlags {
+  std::string id, connector, state;
+  std::size_t limit = 50;
+  bool content = false;
+};
+
+void print_bank_files(const std::vector<json>& files) {
+  if (files.empty()) return print(say_ctl("ctl_empty_list"));
+  Table table({say_proof("col_file"), say_ctl("ctl_connector"), heading("col_kind"), heading("col_state"),
+               right(say_ctl("ctl_payments")), heading("col_created")});
+  for (const json& one : files)
+    table.add({text(one, "id"), (text(one, "direction") == "in" ? "← " : "→ ") + text(one, "connector"),
+               text(one, "format"), text(one, "state"), one.at("payments") == 0 ? "" : text(one, "payments"),
+               moment(one, "created_at")});
+  table.print();
+  for (const json& one : files)
+    if (const auto why = text(one, "problem"); !why.empty())
+      print_line(text(one, "name").append(": ").append(why));
+}
+
+int show_bank_files(const Context& context, const BankFileFlags& o) {
+  ApiClient client(context);
+  const auto path = "/api/v1/bank-files/" + percent_encoded(o.id);
+  if (o.content) {
+    const auto answer = client.get(path + "/content");
+    require(answer, client.url());
+    const bool whole = std::fwrite(answer.body.data(), 1, answer.body.size(), stdout) == answer.body.size();
+    return whole && std::fflush(stdout) == 0 ? exit_ok : exit_cannot_write;
+  }
+  auto files = all_pages(client,
+                         "/api/v1/bank-files?limit=200" + filter("related_to", o.id) +
+                             filter("connector", o.connector) + filter("state", o.state),
+                         o.limit);
+  if (!o.id.empty()) files.insert(files.begin(), fetch(client, path));
+  context.json ? print_json(files) : print_bank_files(files);
+  if (o.id.empty() || files.front().at("payments") == 0) return exit_ok;
+  const auto payments = all_pages(client, path + "/payments?limit=200");
+  if (!context.json) std::puts("");
+  context.json ? print_json(payments) : print_slices(payments);
+  return exit_ok;
+}
+
+}  // namespace
+
+void add_bank_files(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<BankFileFlags>();
+  auto* c = command(app, "bank-files", "Files to and from banks",
+                    "  settlectl bank-files --state quarantined\n"
+                    "  settlectl bank-files fil_01j9…\n"
+                    "  settlectl bank-files fil_01j9… --content >pain001.xml\n");
+  auto* id = c->add_option("ID", o->id, "One file, with the bank's answers and its payments");
+  c->add_flag("--content", o->content, "Print its bytes")->needs(id);
+  c->add_option("--connector", o->connector, "Only of this connector");
+  c->add_option("--state", o->state, "written, in_doubt, delivered, withdrawn, read or quarantined");
+  c->add_option("--limit", o->limit, "So many files at most")->capture_default_str();
+  c->callback([&line, o] { line.run = [&line, o] { return show_bank_files(line.context, *o); }; });
+}
+}  // namespace settled::ctl
