@@ -26,7 +26,7 @@ export const answers = ({ last_answer_at, last_error }: Connector): boolean => !
 export const isDown = ({ state }: Connector): boolean => state === "silent" || state === "not_paying" || state === "locked_out";
 export type Incident = Shown<"Incident">;
 export type Status = Shown<"Status">;
-export type Settlement = Shown<"Settlement">;
+export type Settlement = Shown<"Settlement", "payout" | "returned" | "return_reason">;
 export type Unknown = Shown<"Unknown">;
 export type FundLock = Shown<"FundLock">;
 export type Action = Shown<"Action", "settlements" | "results">;
@@ -57,6 +57,9 @@ export type StatementFile = Shown<"StatementFile", "duplicate" | "reports">;
 /** The state of an account of ours after its last comparison with the bank's statements. */
 export type Comparison = Shown<"ReconciliationReport">;
 export type Proof = Shown<"Proof">;
+export type Payout = Shown<"Payout">;
+export type Slice = Shown<"Slice">;
+export type BankFile = Shown<"BankFile">;
 export type Match = Shown<"Match">;
 export type ComparedItem = Shown<"ComparedItem">;
 export type TimelineEvent = Shown<"Event">;

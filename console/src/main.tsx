@@ -18,6 +18,7 @@ import { Files } from "./views/files";
 import { Find } from "./views/find";
 import { Hub } from "./views/hub";
 import { Payments } from "./views/payments";
+import { Payouts } from "./views/payouts/payouts";
 import { useProposals } from "./views/proposal";
 import { Review } from "./views/review";
 import { Shift } from "./views/shift";
@@ -43,11 +44,12 @@ const views = {
   review: Review,
   statements: Statements,
   connectors: Connectors,
+  payouts: Payouts,
 };
 type View = keyof typeof views;
 const names = Object.keys(views) as View[];
 /** The key of each view, in the same order. */
-const letters = "1234567890wfhrsc";
+const letters = "1234567890wfhrscp";
 
 function Strip() {
   const all = banks.value;
@@ -207,7 +209,7 @@ function Keys({ close }: { close: () => void }) {
   const [on, setOn] = useState(localStorage.getItem("keys") !== "off");
   useEffect(() => dialog.current?.showModal(), []);
   const rows: [string, TextId][] = [
-    ["1 … 9, 0, w, f, h, r, s, c", "key_views"],
+    ["1 … 9, 0, w, f, h, r, s, c, p", "key_views"],
     ["/", "key_find"],
     ["↑ ↓  j k", "key_rows"],
     ["↵", "key_open"],

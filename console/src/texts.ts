@@ -1,5 +1,6 @@
 // The texts: English, French. How {values} work: text.ts.
 import { connectorTexts } from "./texts_connectors";
+import { payoutTexts } from "./texts_payouts";
 import { statementTexts } from "./texts_statements";
 
 type Pair = readonly [en: string, fr: string];
@@ -1200,4 +1201,5 @@ export const all = {
   row_FAILED: ["Not paid", "Non payé"],
   ...statementTexts,
   ...connectorTexts,
+  ...payoutTexts,
 } satisfies Record<string, Pair>;

@@ -560,6 +560,42 @@ test("two people add a connector with before and after, and it passes its certif
   await Promise.all([first.context().close(), second.context().close()]);
 });
 
+test("a dead letter is corrected, and its file shows the bank's answer", async () => {
+  const treasury = await night.ask("POST", "/api/v1/accounts", {
+    kind: "treasury",
+    bank: "SANDSNDA",
+    currency: "XOF",
+    external_id: "SBX-1-XOF",
+  });
+  await night.ask("POST", `/api/v1/accounts/${treasury.id}/fund`, { amount: "1000000", currency: "XOF" });
+  await fetch(`${night.endpoint.sandbox}/sandbox/faults`, {
+    method: "POST",
+    body: JSON.stringify({ kind: "refuse", op: "FILE", count: 1 }),
+  });
+  const [payer] = (await night.ask("GET", "/api/v1/accounts?kind=vostro")).data;
+  const beneficiary = { name: "Awa Diop", account_number: "00123456", bank: "KAOLSNDA" };
+  await night.ask("POST", "/api/v1/payouts", { account: payer.id, amount: "75000", currency: "XOF", beneficiary }, { Prefer: "wait=30" });
+  const own = await person();
+  await own.goto(`${night.url}/console/payouts?show=dead`);
+  await heading(own, "1 slice was not paid");
+  await own.getByRole("row", { name: /Awa Diop.*AC04/ }).click();
+  await own.getByRole("button", { name: "Correct and send again…" }).press("Enter");
+  await own.getByLabel("IBAN or account number").fill("SN09SN0100152000048500003035");
+  await own.keyboard.press("Enter");
+  await own.getByRole("alert").getByText("check digits").waitFor();
+  await own.getByLabel("IBAN or account number").fill("SN08SN0100152000048500003035");
+  await own.keyboard.press("Enter");
+  await own
+    .locator("section", { hasText: /Slice 2.*Paid/ })
+    .getByRole("link", { name: /^fil_/ })
+    .press("Enter");
+  await own.getByRole("row", { name: /From sandbox_files.*pain.002/ }).waitFor();
+  await own.getByRole("row", { name: /Awa Diop.*Paid/ }).waitFor();
+  const [download] = await Promise.all([own.waitForEvent("download"), own.getByRole("link", { name: /^Download/ }).press("Enter")]);
+  assert.match(readFileSync(await download.path(), "utf8"), /<IBAN>SN08SN0100152000048500003035</);
+  await own.context().close();
+});
+
 test("a console that is cut off says so, and says when it is live again", async () => {
   await page.goto(`${night.url}/console`);
   await page.getByText("Live", { exact: true }).waitFor();

@@ -16,4 +16,5 @@ export const views = [
   "review",
   "statements",
   "connectors",
+  "payouts",
 ];

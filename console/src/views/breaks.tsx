@@ -54,7 +54,10 @@ export function Breaks() {
               one.our_account && [t("account"), <Link href={to("statements", one.our_account)}>{one.bank || one.our_account}</Link>],
               !!advice && [t("what_to_do"), advice],
               !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />],
-              one.reference && [t("your_reference"), one.reference],
+              one.reference &&
+                (one.subject === "bank_file"
+                  ? [t("bank_file"), <Link href={to("payouts", one.reference)}>{one.reference}</Link>]
+                  : [t("your_reference"), one.reference]),
               [t("opened"), <When when={one.opened_at} seconds />],
               [t("break_owner"), one.owner ?? t("break_no_owner")],
               one.note && [t("note"), one.note],

@@ -147,7 +147,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
         <Facts
           rows={[
             ...job.operators.map((one): [string, ComponentChildren] => [
-              one.operator === "house" ? t("file_house") : one.operator,
+              one.operator === "house" ? t("file_house") : one.operator === "bank" ? t("view_payouts") : one.operator,
               <>
                 {t("payments", { count: one.payments })} · <Money {...one} />
               </>,

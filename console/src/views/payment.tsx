@@ -81,6 +81,11 @@ export function Payment({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StatusWord {...payment} />
+        {payment.payout && (
+          <Link class="button" href={to("payouts", payment.payout)}>
+            {t(payment.returned ? "payout_RETURNED" : "view_payouts")}
+          </Link>
+        )}
         {allows("resolve") && (
           <button type="button" class="primary" onClick={() => setOpen("resolve")}>
             {t("record_answer", { count: 1 })}…

@@ -113,11 +113,13 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
   const effect =
     action.kind === "compensate"
       ? "given_back_effect"
-      : action.kind !== "resolve"
-        ? null
-        : verdict(action) === "executed"
-          ? "outcome_executed_effect"
-          : "outcome_not_executed_effect";
+      : action.kind === "recall"
+        ? "recall_effect"
+        : action.kind !== "resolve"
+          ? null
+          : verdict(action) === "executed"
+            ? "outcome_executed_effect"
+            : "outcome_not_executed_effect";
   const [results, setResults] = useState<Outcome[]>([]);
   const left = results.filter((each) => each.detail);
   return (

@@ -1,0 +1,156 @@
+// One payout: where each slice is, and what a person can do about it.
+import { useState } from "preact/hooks";
+import { type Action, type Payout, post, type Slice } from "../../api";
+import { isZero, money } from "../../format";
+import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, Trouble, When } from "../../parts";
+import { go, Link, to } from "../../route";
+import { may, useAsked } from "../../store";
+import { t } from "../../text";
+import { State } from "./lists";
+
+const fields = ["name", "account_number", "bank", "clearing_number", "street", "postcode", "town", "country"] as const;
+const recallCodes = ["CUST", "DUPL", "TECH", "FRAD", "AC03", "AM09"] as const;
+
+function Replay({ slice, close, done }: { slice: Slice; close: () => void; done: () => void }) {
+  const { iban, ...rest } = slice.beneficiary;
+  const [typed, setTyped] = useState<Partial<typeof rest>>({ ...rest, account_number: iban || rest.account_number });
+  const beneficiary = Object.fromEntries(Object.entries(typed).filter(([, value]) => value));
+  return (
+    <Dialog
+      title={t("replay_slice")}
+      verb={t("replay_verb", { sum: money(slice.amount, slice.currency) })}
+      close={close}
+      effects={[slice.detail, t("replay_effect")]}
+      act={() => post(`/api/v1/dead-letters/${slice.id}/replay`, { beneficiary }).then(done)}
+    >
+      {fields.map((name) => (
+        <Field
+          key={name}
+          label={t(`beneficiary_${name}`)}
+          value={typed[name] ?? ""}
+          change={(value) => setTyped({ ...typed, [name]: value })}
+        />
+      ))}
+    </Dialog>
+  );
+}
+
+function Recall({ slice, close }: { slice: Slice; close: () => void }) {
+  const [verdict, setVerdict] = useState("CUST");
+  const [reason, setReason] = useState("");
+  return (
+    <Dialog
+      title={t("recall")}
+      verb={t("ask_second_person")}
+      close={close}
+      effects={[t("recall_effect", { sum: money(slice.amount, slice.currency) }), t("second_person")]}
+      missing={reason.trim() ? undefined : t("reason_missing")}
+      act={() =>
+        post<Action>(`/api/v1/settlements/${slice.id}/recall`, { verdict, reason: reason.trim() }).then(({ id }) =>
+          go(to("signatures", id)),
+        )
+      }
+    >
+      <Field label={t("reason")} value={reason} change={setReason} focus />
+      <label class="field">
+        <span>{t("recall_code")}</span>
+        <select value={verdict} onChange={(event) => setVerdict(event.currentTarget.value)}>
+          {recallCodes.map((code) => (
+            <option key={code} value={code}>
+              {t(`action_recall_${code}`)}
+            </option>
+          ))}
+        </select>
+      </label>
+    </Dialog>
+  );
+}
+
+function OneSlice({ slice, number, done }: { slice: Slice; number: number; done: () => void }) {
+  const [open, setOpen] = useState<"replay" | "recall" | null>(null);
+  const { name, iban, account_number, bank } = slice.beneficiary;
+  const hasLeft = slice.file && (slice.status === "sent" || slice.status === "unknown" || slice.status === "settled");
+  return (
+    <Section
+      title={t("slice_title", { number, sum: money(slice.amount, slice.currency) })}
+      aside={slice.status && <State of={`slice_${slice.status}`} />}
+    >
+      <Facts
+        rows={[
+          slice.detail && [t("detail"), `${slice.detail} ${slice.followed ? t("slice_followed") : ""}`],
+          slice.bank_words && [t("slice_bank_words"), slice.bank_words],
+          slice.recall && [t("recall"), `${t(`recall_${slice.recall}`)} ${slice.recall_reason ?? ""}`],
+          [t("beneficiary_name"), `${name}, ${iban || account_number}, ${bank}`],
+          slice.connector && [t("payout_through"), `${slice.connector}, ${slice.method}`],
+          ["EndToEndId", <Copied text={slice.end_to_end_id} />],
+          slice.file && [t("bank_file"), <Link href={to("payouts", slice.file)}>{slice.file}</Link>],
+          [t("payment"), <PaymentLink id={slice.id} />],
+        ]}
+      />
+      <div class="actions">
+        {slice.dead_letter && may("transfers:write") && (
+          <button type="button" class="primary" onClick={() => setOpen("replay")}>
+            {t("replay_slice")}…
+          </button>
+        )}
+        {hasLeft && may("operations:write") && (
+          <button type="button" onClick={() => setOpen("recall")}>
+            {t("recall")}…
+          </button>
+        )}
+      </div>
+      {open === "replay" && <Replay slice={slice} close={() => setOpen(null)} done={done} />}
+      {open === "recall" && <Recall slice={slice} close={() => setOpen(null)} />}
+    </Section>
+  );
+}
+
+export function OnePayout({ id }: { id: string }) {
+  const { data: payout, refusal, again } = useAsked<Payout>(`/api/v1/payouts/${encodeURIComponent(id)}`, 3);
+  const [cancels, setCancels] = useState(false);
+  if (!payout)
+    return (
+      <>
+        <Answer>{t("view_payouts")}</Answer>
+        <Trouble refusal={refusal} />
+      </>
+    );
+  const waits = payout.slices.some(({ status, file }) => !file && (status === "pending" || status === "queued"));
+  return (
+    <>
+      <Answer note={payout.purpose}>
+        {t("payout_title", { sum: money(payout.amount, payout.currency), name: payout.beneficiary.name })}
+      </Answer>
+      <div class="actions">
+        <State of={`payout_${payout.status}`} />
+        {waits && may("transfers:write") && (
+          <button type="button" onClick={() => setCancels(true)}>
+            {t("payout_cancel")}…
+          </button>
+        )}
+      </div>
+      <Facts
+        rows={[
+          [t("account"), payout.account],
+          payout.reference && [t("your_reference"), payout.reference],
+          [t("payout_created"), <When when={payout.created_at} seconds />],
+          [t("payout_COMPLETED"), money(payout.paid, payout.currency)],
+          !isZero(payout.returned) && [t("payout_RETURNED"), money(payout.returned, payout.currency)],
+        ]}
+      />
+      {payout.slices.map((slice, index) => (
+        <OneSlice key={slice.id} slice={slice} number={index + 1} done={again} />
+      ))}
+      {cancels && (
+        <Dialog
+          title={t("payout_cancel")}
+          verb={t("payout_cancel")}
+          danger
+          close={() => setCancels(false)}
+          effects={[t("payout_cancel_effect")]}
+          act={() => post(`/api/v1/payouts/${payout.id}/cancel`).then(again)}
+        />
+      )}
+    </>
+  );
+}
