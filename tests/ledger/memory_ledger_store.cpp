@@ -218,6 +218,11 @@ void MemoryBooks::write_decisions(const LedgerBatch& b) {
     rule(changed.refunded <= changed.order.amount.minor, "refunded_once");
     collection = std::move(changed);
   }
+  for (const SettlementPtr& back : b.returned) {
+    auto& paid = settlements.at(back->id).settlement;
+    rule(paid->status == Status::COMPLETED && paid->returned == 0, "returned_once");
+    paid = back;
+  }
   for (const NettingRow& n : b.nettings) {
     nettings.emplace(Key{n.caller, n.idempotency_key}, n);
     for (const auto& o : n.owed) netted_obligations.emplace(Owed{o.id, o.from, o.to}, n.id);

@@ -1,6 +1,7 @@
 // Runs many simulations and prints a summary. A seed that fails is run once more, and its notes are printed.
 //
 //   sim --seeds 10000 --first 1 --jobs 2      SIM_SEED=77 sim      sim --seed 77
+#include "telemetry/log.hpp"
 #include "tests/sim/scenario.hpp"
 
 #include <atomic>
@@ -137,6 +138,7 @@ int run_one(std::uint64_t seed) {
 
 int main(int count, char** words) {
   const auto options = options_from(count, words);
+  settled::open_log(settled::LogShape::text, settled::LogSeverity::error);  // each planned fault is a warning
   if (options.one) return run_one(options.first);
   const auto started = std::chrono::steady_clock::now();
   const auto totals = options.jobs > 1 ? run_in_processes(options) : run_share(options, 0);

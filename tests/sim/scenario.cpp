@@ -3,6 +3,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "tests/sim/sim_books.hpp"
 #include "tests/sim/sim_clients.hpp"
+#include "tests/sim/sim_file_bank.hpp"
 #include "tests/sim/sim_payroll.hpp"
 #include "tests/sim/sim_process.hpp"
 #include "tests/sim/sim_statements.hpp"
@@ -11,6 +12,7 @@
 
 #include <algorithm>
 #include <array>
+#include <list>
 
 namespace settled::tests {
 namespace {
@@ -58,6 +60,7 @@ class Scenario {
   bool paid_too_late(const Settlement& s) const;
   void plan_orders();
   void plan_payroll();
+  void plan_payouts();
   void change_payroll(BulkStep step);
   void resume_payroll();
   void storm();
@@ -99,6 +102,7 @@ class Scenario {
   std::unique_ptr<SimClients> clients_;
   std::unique_ptr<SimPayroll> payroll_;        // null: this run has no file of payments
   std::unique_ptr<SimStatements> statements_;  // null: this run has none
+  std::list<SimFileBank> file_banks_;
   AccountId shop_;
 };
 
@@ -333,6 +337,32 @@ void Scenario::plan_orders() {
     if (!batch.empty()) world_.after(1ms, [this, batch = batch] { clients_->send(batch); });
 }
 
+/// The shop pays accounts at a bank. Two banks of files with little money take the slices.
+void Scenario::plan_payouts() {
+  auto& chance = world_.chance();
+  const Currency francs = *currency_from("XOF");
+  fund(shop_, 1'000, "for payouts ");
+  for (const char* bic : {"FILASNDA", "FILBSNDA"}) {
+    OpenAccount treasury{"ops", {.kind = AccountKind::treasury, .bank = bic, .currency = francs}};
+    treasury.account.external_id = bic;
+    fund(world_.ask<AccountChanged>(process_->ledger(), treasury).account.id, chance.between(200, 1'500),
+         "at the start ");
+    file_banks_.emplace_back(world_, verdict_, *process_, bic).trouble = chance.one_of(0, 50, 200);
+  }
+  process_->kill();
+  process_->start();
+  for (std::int64_t n = chance.between(1, 4); n > 0; --n) {
+    SettlementOrder order{.payer = {.account = shop_},
+                          .payee = {.bank = "THIESNDA"},
+                          .amount = {chance.between(50, 500), francs},
+                          .flow = Flow::payout_slice};
+    order.payee.id = {IdType::ACCOUNT_ID, "00123456"};
+    order.payee.name = "Awa Diop";
+    const auto wish = clients_->wish("alice", {.idempotency_key = "out" + std::to_string(n), .order = order});
+    world_.after(microseconds(chance.between(0, 5'000'000)), [this, wish] { clients_->send({wish}); });
+  }
+}
+
 void Scenario::plan_payroll() {
   payroll_ = std::make_unique<SimPayroll>(world_, process_->ledger(), books_, [this] {
     const bool fails = stormy_ && world_.chance().per_mille(weather_.commit_fault / 2);
@@ -458,6 +488,7 @@ void Scenario::heal() {
   stormy_ = false;
   verdict_.note("everything heals");
   bank_->trouble = {};
+  for (SimFileBank& bank : file_banks_) bank.trouble = 0;
 }
 
 /// Funds all accounts, so that orders that wait for money can go on.
@@ -467,7 +498,8 @@ void Scenario::fund_everybody() {
     return;
   try {
     for (const auto& [id, account] : std::map(books_->accounts))
-      if (account.kind == AccountKind::vostro || account.is_default) fund(id, 100'000, "later ");
+      if (account.kind == AccountKind::vostro || account.is_default || (id == shop_ && !file_banks_.empty()))
+        fund(id, 100'000, "later ");
   } catch (const std::runtime_error& e) {
     verdict_.note(std::string("not funded yet: ") + e.what());
   }
@@ -476,6 +508,7 @@ void Scenario::fund_everybody() {
 bool Scenario::at_rest() const {
   if ((payroll_ && !payroll_->ended()) || (statements_ && !statements_->all_funded())) return false;
   if (!clients_->all_answered() || bank_->on_the_way > 0) return false;
+  if (!std::ranges::all_of(file_banks_, &SimFileBank::at_rest)) return false;
   return std::all_of(books_->settlements.begin(), books_->settlements.end(), [&](const auto& one) {
     return final_status(one.second.settlement->status) && !paid_too_late(one.second.settlement);
   });
@@ -507,6 +540,8 @@ void Scenario::final_checks() {
   if (auto why = wrong_at_the_end(*books_, *bank_); !why.empty()) return verdict_.fail(why);
   if (auto why = payroll_ ? payroll_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   if (auto why = statements_ ? statements_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
+  for (const SimFileBank& bank : file_banks_)
+    if (auto why = bank.wrong_at_the_end(); !why.empty()) return verdict_.fail(why);
   if (const auto left = world_.living("settlement").size(); left > 0)
     return verdict_.fail(std::to_string(left) + " actors of settlements that are final");
   const auto health = world_.ask<HealthReport>(process_->intake(), ReadHealth{});
@@ -521,6 +556,7 @@ void Scenario::run() {
   process_->start();
   open_accounts();
   if (seed_ % 5 == 0) statements_ = std::make_unique<SimStatements>(world_, *process_, books_);
+  if (seed_ % 7 == 1) plan_payouts();
   if (seed_ % 3 == 0) plan_payroll();
   plan_orders();
   storm();

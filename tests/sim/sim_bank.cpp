@@ -116,6 +116,14 @@ void SimBank::send(const SettlementPtr& order, int attempt, std::int64_t, Done d
   });
 }
 
+void SimBank::execute(const std::string& reference, const Money& amount, const std::string& creditor) {
+  auto& record = records_[reference];
+  record.state = State::executed;
+  ++record.executions;
+  record.amount = amount;
+  record.creditor = creditor;
+}
+
 void SimBank::arrive(const SettlementPtr& order, bool refuse, bool work_first) {
   auto& record = records_[order->reference];
   ++record.arrivals;
@@ -126,10 +134,7 @@ void SimBank::arrive(const SettlementPtr& order, bool refuse, bool work_first) {
     if (refuse) {
       decided.state = State::refused;
     } else {
-      decided.state = State::executed;
-      ++decided.executions;
-      decided.amount = order->order.amount;
-      decided.creditor = order->order.payee.bank;
+      execute(order->reference, order->order.amount, order->order.payee.bank);
     }
     if (verdict_.keeps())
       verdict_.note("bank: " + order->reference + (refuse ? " is refused" : " is executed"));

@@ -63,6 +63,8 @@ class SimBank final : public Connector {
     Poison poison = Poison::none;
   };
   const std::map<std::string, Record>& records() const { return records_; }
+  void execute(const std::string& reference, const Money& amount, const std::string& creditor);
+
   BankTrouble trouble;
   /// Effects that have left us and not arrived yet.
   int on_the_way = 0;

@@ -140,8 +140,9 @@ void SimClients::check_recorded(const Wish& wish, const Submission& answer) {
   if (recorded->second != answer.settlement->id)
     return verdict_.fail("acknowledged with another id than recorded: " + key);
   const auto& row = settings_.books->settlements.at(recorded->second);
-  if (row.request_digest != wish.order.request_digest ||
-      row.settlement->order.amount != wish.order.order.amount)
+  Money whole = row.settlement->order.amount;
+  if (is_slice(order)) whole.minor = row.settlement->order.payout.amount;
+  if (row.request_digest != wish.order.request_digest || whole != order.amount)
     verdict_.fail("acknowledged with another content than recorded: " + key);
 }
 }  // namespace settled::tests

@@ -61,14 +61,15 @@ void SimProcess::start() {
       .book = {.clock = world_.wall(),
                .ids = world_.ids(),
                .wallet_rails = [] { return std::vector<WalletRail>{operators}; },
-               .connector_for = [](const SettlementOrder&) { return "bank"; }}};
+               .connector_for = [](const SettlementOrder&) { return "bank"; },
+               .rails = [this] { return more_rules_; }}};
   ledger_ = caf::actor_cast<LedgerActor>(supervised(
       "ledger_writer",
       [writer](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn(quiet_writer, writer));
       },
       10min));
-  start_rail();
+  rail_ = start_rail(settings_.bank);
   start_intake();
   if (spawn_bulk_store_) start_desk();
 }
@@ -102,8 +103,12 @@ RailActor SimProcess::lossy(RailActor next, bool watch) {
   return world_.system().spawn(lossy_rail, settings);
 }
 
-void SimProcess::start_rail() {
-  const auto bank = std::static_pointer_cast<Connector>(settings_.bank);
+void SimProcess::add_rail(RailRule rule, std::function<std::shared_ptr<Connector>()> connect) {
+  more_rules_->push_back(std::move(rule));
+  more_connectors_.push_back(std::move(connect));
+}
+
+RailActor SimProcess::start_rail(const std::shared_ptr<Connector>& bank) {
   const auto connector_actor = caf::actor_cast<RailActor>(
       supervised("connector", [bank, now = world_.steady()](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(
@@ -112,7 +117,7 @@ void SimProcess::start_rail() {
   auto places = settings_.breaker;
   places.payments_max = static_cast<int>(settings_.calls_under_way_max);
   const CircuitBreakerSettings breaker{
-      .connector = "bank",
+      .connector = std::string(bank->name()),
       .breaker = places,
       .clock = world_.steady(),
       .answer_max = settings_.settlement.send_begins_max + settings_.settlement.send_lasts_max + 2s,
@@ -122,7 +127,7 @@ void SimProcess::start_rail() {
       caf::actor_cast<RailActor>(supervised("breaker", [behind, breaker](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn(circuit_breaker, behind, breaker));
       }));
-  rail_ = lossy(breaker_actor, true);
+  return lossy(breaker_actor, true);
 }
 
 void SimProcess::start_intake() {
@@ -157,6 +162,14 @@ void SimProcess::start_intake() {
                         .proven = [this] { return proven_; },
                         .chance = [this] { return world_.chance().next(); }}));
   settings.rails.push_back(settings.rails.front());
+  settings.rules.insert(settings.rules.end(), more_rules_->begin(), more_rules_->end());
+  for (const auto& connect : more_connectors_) {
+    const auto bank = connect();
+    auto context = std::make_shared<SettlementContext>(*settings.rails.front());
+    context->rail = start_rail(bank);
+    context->capability = bank->capability();
+    settings.rails.push_back(std::move(context));
+  }
   intake_ = caf::actor_cast<IntakeActor>(supervised("intake", [settings](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(settled::intake, settings));
   }));

@@ -37,6 +37,8 @@ class SimProcess {
   void start();
   /// From now on the process has a bulk desk, also after each start.
   void pay_files(std::function<BulkStoreActor()> spawn_store);
+  /// From its next start the process also has this rail. Each start makes a connector.
+  void add_rail(RailRule rule, std::function<std::shared_ptr<Connector>()> connect);
   /// All that is in memory is lost at once. What the bank has received remains there.
   void kill();
   bool runs() const { return runs_; }
@@ -58,7 +60,7 @@ class SimProcess {
                         std::function<caf::actor(caf::event_based_actor*)> start_child,
                         std::chrono::seconds window = std::chrono::minutes(1));
   RailActor lossy(RailActor next, bool watch);
-  void start_rail();
+  RailActor start_rail(const std::shared_ptr<Connector>& bank);
   void start_intake();
   void start_desk();
   void sender_seen(const caf::strong_actor_ptr& who, const std::string& reference);
@@ -74,6 +76,8 @@ class SimProcess {
   IntakeActor intake_;
   std::function<BulkStoreActor()> spawn_bulk_store_;
   BulkDeskActor desk_;
+  std::shared_ptr<std::vector<RailRule>> more_rules_ = std::make_shared<std::vector<RailRule>>();
+  std::vector<std::function<std::shared_ptr<Connector>()>> more_connectors_;
   std::map<std::string, caf::actor_id> senders_;  // by reference: the newest actor that has sent it
 };
 
