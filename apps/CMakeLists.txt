@@ -33,7 +33,8 @@ add_library(settled_harness STATIC ${harness})
 target_link_libraries(settled_harness PUBLIC settled_postgres PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 
 settled_program(settled-drill SOURCES tools/drill LINK settled_harness ${client_libraries})
-target_compile_definitions(settled-drill PRIVATE SETTLED_MOJALOOP_SDK="${CMAKE_SOURCE_DIR}/tests/peers/mojaloop/sdk.sh")
+target_compile_definitions(settled-drill PRIVATE SETTLED_MOJALOOP_SDK="${CMAKE_SOURCE_DIR}/tests/peers/mojaloop/sdk.sh"
+                           SETTLED_SSHD="${CMAKE_SOURCE_DIR}/tests/peers/openssh/sshd.sh")
 add_dependencies(settled-drill settled settled-sandbox)
 
 # The benchmark, and the slow disk that it preloads into PostgreSQL.

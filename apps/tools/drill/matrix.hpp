@@ -59,6 +59,7 @@ std::vector<Row> rows_of_network();     // matrix_network.cpp
 std::vector<Row> rows_of_outages();     // matrix_outages.cpp
 std::vector<Row> rows_of_wallets();     // matrix_wallets.cpp
 std::vector<Row> rows_of_statements();  // matrix_statements.cpp
+std::vector<Row> rows_of_payouts();     // matrix_payouts.cpp
 
 /// A URL for the site's database, as its superuser.
 std::string superuser_url(const Site& site, const std::string& database = "settled");
