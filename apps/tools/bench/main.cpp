@@ -34,6 +34,8 @@ const std::vector<Case>& all_cases() {
       {"bulk", "a file of 100,000 payments, against batches", false, bulk},
       {"files", "the check of a workbook against CSV, and of a large file against a small one", false, files},
       {"reconcile", "statements of 10,000 to 1,000,000 lines are imported and matched", false, reconcile},
+      {"payouts", "100,000 payouts into signed files, against two-phase; the time to their end", false,
+       payouts},
       {"readers", "the readers of statements, against aqbanking-cli and mt940js", false, statement_readers},
       {"transfers", "between wallets of the ledger, against http-single", false, transfers},
       {"payments", "over operators of wallets, against two-phase", false, payments},
