@@ -26,9 +26,10 @@ Objection plan_payout_slice(const PlanFacts& facts, Draft& draft) {
   Settlement& s = draft.s;
   SettlementOrder& order = s.order;
   const Settlement& dead = draft.original;
-  // It might be cut otherwise than before, so its banks could not recognise it.
+  // It might be cut otherwise than before, so its banks could not recognise it. So no client may repeat it by
+  // itself.
   if (facts.settings.quarantined())
-    return Refusal{Errc::overloaded, "", say_payout("no_payout_in_quarantine")};
+    return Refusal{Errc::illegal_transition, "", say_payout("no_payout_in_quarantine")};
   if (auto refusal = claim_named_account(facts, order)) return refusal;
   if (auto refusal = take(s.debit_account, usable_named_account(facts, order))) return refusal;
   if (auto refusal = facts.funds.beyond_senders_tier(s)) return refusal;

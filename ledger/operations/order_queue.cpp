@@ -5,6 +5,7 @@
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/time.hpp"
 
@@ -59,6 +60,11 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   };
   for (const SettlementId id : open_.waiting().in_turn()) {
     const SettlementPtr& waits = open_.at(id);
+    // It may have left after the backup, and no bank of files can be asked about that.
+    if (quarantined && is_slice(waits->order)) {
+      hold_for_review(waits, say_payout("no_payout_in_quarantine"), batch);
+      continue;
+    }
     // Most orders end here. So the row is copied only afterwards.
     if (waits->release_at > now) continue;
     const auto* gate = gate_of(request, waits->order);

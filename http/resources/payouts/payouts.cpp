@@ -140,7 +140,7 @@ Resource payout_resource() {
                .status = 202,
                .answer = "Payout",
                .parameters = {"Prefer", "traceparent"},
-               .refusals = with_amount(with_key(with_payout({}))),
+               .refusals = with_amount(with_key(with_payout({Errc::illegal_transition}))),
                .other_answers = {{200, "With Prefer: wait, the final state", "Payout"}},
                .read_orders = order_payout},
               {.method = "GET",
