@@ -22,6 +22,7 @@ bool names_the_house(const Settlement& s) {
                              Errc::cancelled,          Errc::risk_refused,  Errc::operator_funds,
                              Errc::booked_elsewhere};
   return names_the_house(to_string(s.waiting)) || s.phrase.find("\"released_by\"") != std::string::npos ||
+         s.phrase.find("\"not_delivered\"") != std::string::npos ||
          std::any_of(codes.begin(), codes.end(),
                      [&](Errc code) { return s.failure_code == to_string(code); });
 }

@@ -91,7 +91,7 @@ EventPage read(pqxx::work& tx, const ReadTimeline& q) {
              where subject = $1 and seq > $2 and
                ($4 = '' or kind ~ '^(settlement|account)[.]' and
                  (exists (select from settlement_transactions where id = $1 and
-                            (spellings($4) && array[from_bank, to_bank] or
+                            (payout is null and spellings($4) && array[from_bank, to_bank] or
                              nullif($5, '') in (owner, case status when 'COMPLETED' then payee_owner end)))
                   or exists (select from accounts where id = $1 and
                                (bank = any(spellings($4)) and accounts.kind = 'vostro' or owner = nullif($5, '')))))

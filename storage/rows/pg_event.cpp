@@ -11,7 +11,7 @@ const char* const event_columns =
 /// Of the event's subject, with a blank before and after each.
 const char* const event_columns_with_banks = R"(
     stream, seq, (extract(epoch from at) * 1000000)::bigint, kind, subject, payload,
-    coalesce((select format(' %s %s @%s @%s ', from_bank, to_bank, owner,
+    coalesce((select format(' %s %s @%s @%s ', from_bank, case when payout is null then to_bank end, owner,
                             case when events.kind = 'settlement.completed' then payee_owner end)
               from settlement_transactions s where s.id = subject),
              (select case when a.kind = 'vostro' then ' ' || bank || ' ' when owner <> '' then ' @' || owner || ' ' end
