@@ -1,6 +1,7 @@
 #include "domain/rules/rules.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/connectors.hpp"
@@ -44,6 +45,8 @@ std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedLi
     if (side->id) look(side->id.id);
     if (!side->name.empty()) look(side->name);
   }
+  if (const auto address = PostalAddress::from(order.payout.address); !order.payout.address.empty())
+    for (const std::string* line : {&address.street, &address.postcode, &address.town}) look(*line);
   return surest;
 }
 

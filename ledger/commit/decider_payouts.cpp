@@ -18,9 +18,14 @@ Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& it
     return {.refusal = {Errc::already_resolved, "path:id",
                         say_payout("slice_followed", dead->id.text(), next.settlement->id.text())}};
   }
-  if (breaks_of(dead).may_be_paid)
-    return {.refusal = {Errc::illegal_transition, "path:id", say_payout("slice_may_be_paid", dead->id.text()),
-                        say_payout("look_at_its_break")}};
+  // Each bank that has had it before may have paid after all.
+  for (SettlementId id = dead->id; id;) {
+    const auto tried = id == dead->id ? std::optional(dead) : recorded(id);
+    if (!tried || (*tried)->status == Status::COMPLETED || breaks_of(*tried).may_be_paid)
+      return {.refusal = {Errc::illegal_transition, "path:id", say_payout("slice_may_be_paid", id.text()),
+                          say_payout("look_at_its_break")}};
+    id = (*tried)->order.parent;
+  }
   return book_.orders.open(caller, item, batch_.rows, dead);
 }
 

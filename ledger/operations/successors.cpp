@@ -42,7 +42,7 @@ SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, Ledger
   s.fee = ended->fee;
   s.fee_account = ended->fee_account;
   const auto cut = facts_.slicer.cut(s.order, 1);
-  if (!cut || screener_.suspended_party(s)) return {};
+  if (!cut || screener_.suspended_party(s) || !screener_.held_because(s).empty()) return {};
 
   // From here on it cannot fail.
   facts_.slicer.apply(cut->front(), s);

@@ -82,6 +82,8 @@ test_screening_and_cancelling_take_the_whole_payout() {
   eventually counts 3 'settlement_transactions where accepted_at is not null'
   ends_with 0 settlectl payout cancel "$(last_slice payout)"
   payer_has 1000000
+  ends_with 0 payout 1 --street 'Ivan Blockov' --town Dakar --country SN
+  [[ $(last_slice waiting) == compliance ]]
   ends_with 0 payout 50 --priority URGENT --wait
   ends_with 65 settlectl payout cancel "$(last_slice payout)"
   said recall
@@ -100,6 +102,8 @@ test_a_participant_has_only_its_own_payouts() {
   SETTLED_API_KEY=$key ends_with 65 settlectl payout show "$(last_slice payout)"
   SETTLED_API_KEY=$key ends_with 65 settlectl timeline "$(last_slice)"
   SETTLED_API_KEY=$key ends_with 77 settlectl bank-files
+  curl -s "${url:?}/api/v1/settlements/$(last_slice)/timeline" -H "X-API-Key: $key" >report.json
+  holds 'not it.get("data")'
   SETTLED_API_KEY=$key ends_with 77 payout 1
   settlectl --json account open --kind wallet --msisdn +221771234567 --currency XOF --owner dakar | member 'it["id"]' >payer
   ends_with 0 settlectl account fund "$(<payer)" 500 XOF
@@ -171,6 +175,25 @@ test_a_bank_with_promises_is_asked_and_gets_a_lost_file_again() {
   pay BETWEEN-BANKS
   counts 1 "bank_files where format = 'pacs.009.001.08'"
   paid_once_each 4 FILASNDA
+}
+
+test_after_a_restore_a_slice_that_waited_needs_two_people() {
+  begin_payouts
+  file_bank FILASNDA slices_in_flight_max=1
+  fault FILASNDA '{"kind":"silent","count":1}'
+  ends_with 0 payout 41
+  ends_with 0 payout 42
+  ends_with 0 settlectl backup books.dump
+  agreed set FILASNDA slices_in_flight_max=10
+  eventually has_paid FILASNDA 2
+  stop_settled
+  mv settled-dev/postgres lost
+  ends_with 0 settlectl restore books.dump
+  start_development
+  eventually counts 1 "settlement_transactions where amount = 42 and waiting = 'compliance'"
+  ends_with 65 payout 43
+  said 'restored from a backup'
+  paid_once_each 2 FILASNDA
 }
 
 test_a_statement_ends_an_mt103() {
