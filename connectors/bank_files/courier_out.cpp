@@ -203,7 +203,12 @@ void Courier::deliver_all() {
     for (BankFile& file : files) {
       if (links_.sends_stopped()) break;
       const bool is_new = file.state == FileState::written;
-      deliver(file);
+      try {
+        deliver(file);
+      } catch (const TransportFailure& failure) {
+        // A bank that refuses a question or a second copy still takes payments.
+        if (failure.cause != TransportFailure::Cause::file || (is_new && file.payments > 0)) throw;
+      }
       if (!is_new || links_.steady() <= until) continue;
       delivery_.hurry();
       break;

@@ -192,7 +192,9 @@ class ReportReading {
     ours.has_doubtful_line =
         ours.has_doubtful_line || (said.status == "RJCT" && news != FiledStatus::rejected);
     if (news == FiledStatus::paid) ++ours.paid_lines;
-    if (!refuses_a_copy(ours)) move_on(payment, news, said, line.bank_reference);
+    const bool late_copy =
+        ours.file.uploads > 1 && (main_reason(said) == "TM01" || main_reason(said) == "DT01");
+    if (!refuses_a_copy(ours) && !late_copy) move_on(payment, news, said, line.bank_reference);
   }
 
   /// The bank may refuse the second copy of a file, as too late, and have paid the first.

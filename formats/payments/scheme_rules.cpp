@@ -33,8 +33,9 @@ std::int64_t largest_amount(Method method) {
 std::optional<Refusal> cannot_carry(std::string_view scheme, const char* field, std::string_view text,
                                     std::size_t most) {
   const auto [carried, lost] = in_basic_latin(text);
-  if (!lost.empty())
-    return Refusal{Errc::invalid_value, field, say_bank_file("cannot_carry", scheme, lost),
+  if (!lost.empty() || (carried.empty() && !text.empty()))
+    return Refusal{Errc::invalid_value, field,
+                   say_bank_file("cannot_carry", scheme, lost.empty() ? std::string(text) : lost),
                    say_bank_file("latin_letters")};
   if (carried.size() <= most) return std::nullopt;
   return Refusal{Errc::invalid_value, field, say_bank_file("too_long_for", scheme, most, carried.size()),

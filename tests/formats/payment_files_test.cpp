@@ -100,6 +100,7 @@ BOOST_AUTO_TEST_CASE(a_rule_of_a_scheme_names_its_field) {
   BOOST_TEST(with(Method::SEPA, [](auto& o) { o.payee.id.id = "SN08SN0100152000048500003035"; }) ==
              "/beneficiary/iban");
   BOOST_TEST(with(Method::SEPA, [](auto& o) { o.amount.minor = 100'000'000'000; }) == "/amount");
+  BOOST_TEST(with(Method::SEPA, [](auto& o) { o.payee.name = "\u0301"; }) == "/beneficiary/name");
   BOOST_TEST(with(Method::SWIFT, [](auto& o) { o.payout.address.clear(); }) == "/beneficiary/town");
 }
 
