@@ -6,6 +6,8 @@
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
 
+#include <set>
+
 using namespace settled;
 
 BOOST_AUTO_TEST_SUITE(payment_files_test)
