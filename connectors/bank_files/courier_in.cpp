@@ -2,6 +2,7 @@
 // and that changes nothing.
 #include "connectors/bank_files/courier.hpp"
 #include "domain/beneficiaries/bank_account.hpp"
+#include "domain/bulk/bulk.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/payments/iso_report.hpp"
 #include "formats/payments/iso_xml.hpp"
@@ -25,10 +26,6 @@ constexpr std::uint64_t bank_file_bytes_max = 128U << 20U;
 bool is_unfinished(const std::string& name) {
   return name.empty() || name.starts_with('.') || name.find('/') != name.npos || name.ends_with(".part") ||
          name.ends_with(".tmp") || name.ends_with(".filepart");
-}
-
-Text with_remedy(const Refusal& why) {
-  return why.allowed.empty() ? why.detail : say_file("cause_and_remedy", why.detail, why.allowed);
 }
 
 }  // namespace
@@ -107,7 +104,7 @@ bool Courier::read(BankFile& file, const std::string& bytes) {
   const auto imported =
       report ? links_.import_statement(*channel_, file.name, content, is_evidence) : report.refusal();
   if (!imported) {
-    file.problem = with_remedy(imported.refusal());
+    file.problem = note_of(imported.refusal());
     return false;
   }
   file.format = "statement";

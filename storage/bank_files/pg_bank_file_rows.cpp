@@ -11,8 +11,6 @@ const std::string select_bank_files =
     "f.payments, f.uploads, f.address, f.problem, f.statement, f.created_at, f.delivered_at from bank_files "
     "f ";
 
-Uuid uuid_or_none(const pqxx::field& field) { return uuid_from(field.c_str()).value_or(Uuid{}); }
-
 Digest hash_of(const BankFile& file) {
   Digest hash{};
   ensure(read_hex(file.sha256, hash), "a file has its hash");
@@ -29,7 +27,7 @@ std::vector<BankFile> bank_files_from(const pqxx::result& rows) {
   for (const auto& row : rows) {
     const auto text = [&](const char* name) { return std::string(row[name].c_str()); };
     const auto number = [&](const char* name) { return row[name].as<std::int64_t>(); };
-    files.push_back({{uuid_or_none(row["id"])},
+    files.push_back({{uuid_in(row["id"])},
                      text("connector"),
                      row["incoming"].as<bool>(),
                      text("format"),
@@ -42,7 +40,7 @@ std::vector<BankFile> bank_files_from(const pqxx::result& rows) {
                      number("uploads"),
                      text("address"),
                      Text::from_stored(text("problem")).value_or(verbatim(text("problem"))),
-                     uuid_or_none(row["statement"]),
+                     uuid_in(row["statement"]),
                      micros_from(text("created_at")),
                      row["delivered_at"].is_null() ? 0 : micros_from(text("delivered_at"))});
   }
@@ -65,7 +63,7 @@ FiledPayment filed_payment_from(const pqxx::row& row) {
     return row[static_cast<pqxx::row::size_type>(columns_of_settlements().size() + n)];
   };
   return {settlement_from_row(row),
-          {uuid_or_none(own(0))},
+          {uuid_in(own(0))},
           filed_status_from(own(1).c_str()).value_or(FiledStatus::filed),
           own(2).c_str(),
           own(3).c_str(),

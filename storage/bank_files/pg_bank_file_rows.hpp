@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/bank_files/bank_file.hpp"
 #include "security/secrets/file_cipher.hpp"
+#include "storage/pg/pg_results.hpp"
 
 #include <pqxx/pqxx>
 
@@ -25,6 +26,5 @@ std::vector<FiledPayment> filed_payments_from(const pqxx::result& rows);
 std::optional<std::string> bytes_of_bank_file(pqxx::transaction_base& tx, const BankFile& file,
                                               FileCipher& cipher);
 
-Uuid uuid_or_none(const pqxx::field& field);
 Digest hash_of(const BankFile& file);
 }  // namespace settled

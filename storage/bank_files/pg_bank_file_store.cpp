@@ -173,7 +173,7 @@ class PgBankFileStore final : public BankFileStore {
            where p.recall_action is distinct from a.id
              and (select state in ('in_doubt','delivered') from bank_files where id = p.file_id))",
                                   connector_))
-      due.push_back({{uuid_or_none(row[0])}, row[1].c_str(), row[2].c_str()});
+      due.push_back({{uuid_in(row[0])}, row[1].c_str(), row[2].c_str()});
     return due;
   }
 
@@ -238,7 +238,7 @@ class PgBankFileStore final : public BankFileStore {
                                      f.payments, stored_problem(f.problem), or_null(f.statement),
                                      pqxx::binarystring(stored.read(0, stored.size())), f.created_at,
                                      f.payments > 0 ? f.created_at : 0);
-    return {uuid_or_none(row[0])};
+    return {uuid_in(row[0])};
   }
 
   static void update(pqxx::work& tx, const BankFile& before, const BankFile& after) {

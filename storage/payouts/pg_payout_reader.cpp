@@ -14,13 +14,6 @@ namespace settled {
 namespace {
 using PayoutReaderSelf = PayoutReaderActor::stateful_pointer<PgPayoutReaderState>;
 
-/// A query asks for one item more than the page has. True if another page follows.
-bool cut_page(auto& items, int limit) {
-  if (std::cmp_less_equal(items.size(), limit)) return false;
-  items.pop_back();
-  return true;
-}
-
 /// `ids` is a query for ids of settlements.
 std::vector<SliceView> slices_with(pqxx::work& tx, const std::string& ids, const char* order,
                                    const auto&... values) {
@@ -40,7 +33,7 @@ std::vector<SliceView> slices_with(pqxx::work& tx, const std::string& ids, const
 
 SlicePage page_of(std::vector<SliceView> slices, int limit) {
   SlicePage page{std::move(slices)};
-  if (cut_page(page.slices, limit)) page.next = page.slices.back().settlement().id.uuid;
+  if (cut_to(page.slices, limit)) page.next = page.slices.back().settlement().id.uuid;
   return page;
 }
 
@@ -59,7 +52,7 @@ PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
     if (slice.settlement().id.uuid == slice.settlement().order.payout.id.uuid) page.payouts.emplace_back();
     page.payouts.back().push_back(std::move(slice));
   }
-  if (cut_page(page.payouts, q.limit)) page.next = page.payouts.back().front().settlement().id.uuid;
+  if (cut_to(page.payouts, q.limit)) page.next = page.payouts.back().front().settlement().id.uuid;
   return page;
 }
 
@@ -70,7 +63,7 @@ EventPage looked_up(pqxx::work& tx, const ReadPayoutTimeline& q, FileCipher&) {
       where seq > $2 order by seq limit $3)",
                                         to_string(q.id.uuid), q.after, q.limit + 1))
     page.events.push_back(event_from_row(row));
-  if (cut_page(page.events, q.limit)) page.next = page.events.back().seq;
+  if (cut_to(page.events, q.limit)) page.next = page.events.back().seq;
   return page;
 }
 
@@ -99,7 +92,7 @@ BankFilePage looked_up(pqxx::work& tx, const ListBankFiles& q, FileCipher&) {
   BankFilePage page{bank_files_from(tx.exec_params(select_bank_files + which, or_null(q.id.uuid),
                                                    or_null(q.related_to.uuid), q.connector, q.state,
                                                    or_null(q.before), q.limit + 1))};
-  if (cut_page(page.files, q.limit)) page.next = page.files.back().id.uuid;
+  if (cut_to(page.files, q.limit)) page.next = page.files.back().id.uuid;
   return page;
 }
 

@@ -4,6 +4,7 @@
 #include "storage/database_url.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/pg/pg_results.hpp"
 
 #include <pqxx/pqxx>
 
@@ -49,7 +50,7 @@ std::string day_number(const std::string& date);
 std::string date_of(const std::string& day);
 
 inline std::int64_t number_in(const pqxx::field& field) { return integer_from<std::int64_t>(text_of(field)); }
-inline Uuid uuid_in(const pqxx::field& field) { return uuid_from(field.c_str()).value_or(Uuid{}); }
+
 /// "{1,2,3}", and back.
 std::string array_text(std::span<const std::int64_t> numbers);
 std::vector<std::int64_t> numbers_in(const pqxx::field& array);

@@ -11,14 +11,6 @@ namespace settled {
 namespace {
 using StatementReaderSelf = StatementReaderActor::stateful_pointer<PgStatementReaderState>;
 
-/// A query asks for one item more than the page has. Returns the last one if another page follows.
-template <class Item>
-const Item* cut_to(std::vector<Item>& items, int limit) {
-  if (items.size() <= static_cast<std::size_t>(limit)) return nullptr;
-  items.pop_back();
-  return &items.back();
-}
-
 std::string text_or_empty(AccountId account) { return account ? to_string(account.uuid) : ""; }
 
 std::string page_of_ids(const char* id, std::int64_t before, int limit) {
