@@ -4,8 +4,8 @@
 #include "connectors/transports/file_transport.hpp"
 #include "domain/records/record_fields.hpp"
 #include "text/encoding/hex.hpp"
+#include "text/whole_number.hpp"
 
-#include <cstdlib>
 #include <future>
 
 namespace settled {
@@ -39,9 +39,11 @@ class HttpsTransport final : public FileTransport {
     std::vector<RemoteFile> files;
     files.reserve(listed->below.size());
     for (const JsonValue& one : listed->below) {
-      const std::string size = text_of(one, "size");
-      files.push_back(
-          {.name = text_of(one, "name"), .size = std::strtoull(size.c_str(), nullptr, 10), .whole = true});
+      const auto size = whole_number_in<std::uint64_t>(text_of(one, "size"));
+      if (!size)
+        throw TransportFailure(Cause::line, "unreadable_answer",
+                               "a file in the bank's list has no `size` in bytes");
+      files.push_back({.name = text_of(one, "name"), .size = *size, .whole = true});
     }
     return files;
   }
