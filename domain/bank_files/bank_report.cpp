@@ -47,6 +47,15 @@ ReportedStatus within(ReportedStatus part, const ReportedStatus& whole) {
   return part;
 }
 
+/// A closed account stops the first copy of a payment, too. But only the second one may be too late, or lack
+/// the funds that the first one has taken.
+bool holds_for_each_copy(std::string_view reason) {
+  const ReasonClass kind = class_of_reason(reason);
+  const bool of_beneficiary =
+      reason.starts_with("AC") || reason.starts_with("BE") || reason.starts_with("RC");
+  return kind == ReasonClass::compliance || (kind == ReasonClass::for_people && of_beneficiary);
+}
+
 class ReportReading {
  public:
   ReportReading(const BankReport& report, BankFileStore& store) : report_(report), store_(store) {}
@@ -192,9 +201,9 @@ class ReportReading {
     ours.has_doubtful_line =
         ours.has_doubtful_line || (said.status == "RJCT" && news != FiledStatus::rejected);
     if (news == FiledStatus::paid) ++ours.paid_lines;
-    const bool late_copy =
-        ours.file.uploads > 1 && (main_reason(said) == "TM01" || main_reason(said) == "DT01");
-    if (!refuses_a_copy(ours) && !late_copy) move_on(payment, news, said, line.bank_reference);
+    const bool of_the_copy =
+        ours.file.uploads > 1 && news == FiledStatus::rejected && !holds_for_each_copy(main_reason(said));
+    if (!refuses_a_copy(ours) && !of_the_copy) move_on(payment, news, said, line.bank_reference);
   }
 
   /// The bank may refuse the second copy of a file, as too late, and have paid the first.
@@ -225,6 +234,8 @@ class ReportReading {
       news = disputed;
     }
     if (news == filed || (news == payment.status && said.reasons.empty())) return;
+    if (news == accepted && payment.status == filed && payment.settlement->status == Status::ROLLED_BACK)
+      found_.contradiction = say_bank_file("accepted_after_the_end", reference);
     payment.status = news;
     payment.code = main_reason(said);
     payment.words = said.words;

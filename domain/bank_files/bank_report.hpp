@@ -47,7 +47,7 @@ struct ReportFindings {
   std::vector<BankFileId> about;
   std::vector<FiledPayment> changed;
   std::vector<ReturnedPayment> returns;
-  Text contradiction;  // it says the opposite of an earlier report
+  Text contradiction;  // it says the opposite of an earlier report, or of what people have decided
 };
 
 /// Compares the report with what we have sent, and only reads the store. Reports may come twice and in any

@@ -81,21 +81,23 @@ void SimFileBank::round() {
   } catch (const CourierDies&) {
     courier_.reset();
   }
-  if (!rules_.refuses_duplicates && !rules_.atomic_rename && world_.chance().per_mille(100)) end_doubts();
+  if (world_.chance().per_mille(100)) end_doubts();
 }
 
 void SimFileBank::end_doubts() {
   for (const auto& [reference, one] : kept_.payments) {
     const SettlementId id = one.settlement->id;
     if (!one.file || final_status(books_.settlements.at(id).settlement->status)) continue;
-    if (const BankFile& file = kept_.files.at(one.file);
-        file.state != FileState::in_doubt || received_.contains(file.message_id))
-      continue;
+    const BankFile& file = kept_.files.at(one.file);
+    const bool never_arrives = !rules_.refuses_duplicates && !rules_.atomic_rename &&
+                               file.state == FileState::in_doubt && !received_.contains(file.message_id);
+    const bool refused = file.uploads > 1 && refused_.contains(reference) && at_rest();
+    if (!never_arrives && !refused) continue;
     world_.system().spawn(
         [id, ledger = process_.ledger(), intake = process_.intake()](caf::event_based_actor* self) {
           self->request(ledger, 5s,
                         ProposeAction{Caller::a_person("awa"), ActionKind::resolve, id, "not_executed",
-                                      "the bank has no such file"})
+                                      "the bank has not paid it"})
               .then(
                   [intake](const ActionAnswered& asked) {
                     if (asked.action.id)
@@ -142,7 +144,10 @@ void SimFileBank::pay(const std::string& bytes) {
                           .standing = code.empty() ? Standing::COMPLETED : Standing::REJECTED,
                           .code = code};
     lines.push_back({message_id, order.reference, payment});
-    if (!code.empty()) continue;
+    if (!code.empty()) {
+      refused_.insert(order.reference);
+      continue;
+    }
     process_.settings().bank->execute(order.reference, order.amount, order.creditor_bank);
     if (!world_.chance().per_mille(200)) continue;
     returned_.insert(order.reference);

@@ -33,7 +33,8 @@ class SimFileBank final : public FileTransport {
   void may_fail(bool in_store = false);
   void pay(const std::string& bytes);
   void answer(const std::string& bytes);
-  /// Two people hear from the bank that a file has never arrived.
+  /// Two people hear from the bank that a file has never arrived, or that its refusal was about the first
+  /// copy.
   void end_doubts();
 
   VirtualActors& world_;
@@ -45,7 +46,8 @@ class SimFileBank final : public FileTransport {
   MemoryFiles kept_;
   std::shared_ptr<const FileChannel> channel_;
   std::unique_ptr<Courier> courier_;
-  std::set<std::string> staged_, received_, returned_;  // names, message ids, references
+  std::set<std::string> staged_, received_;   // names, message ids
+  std::set<std::string> returned_, refused_;  // references
   std::map<std::string, std::string> inbox_;
   int on_the_way_ = 0, answers_ = 0;
 };

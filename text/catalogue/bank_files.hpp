@@ -66,6 +66,15 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
      "Le contenu de ce fichier n'est pas conservé ici. Un relevé le garde sous son propre identifiant."},
     {"several_messages", "it has several messages, and we read one in a file",
      "il contient plusieurs messages, et nous en lisons un par fichier"},
+    {"accepted_after_the_end",
+     "the bank has {reference} after all, which has ended here as not paid. Cancel or recall what was sent "
+     "in its place",
+     "la banque a finalement reçu {reference}, clos ici comme non payé. Annulez ou rappelez ce qui a été "
+     "envoyé à sa place"},
+    {"not_signed_in_time", "no file for {connector} could be signed, so it has never left: {why}",
+     "aucun fichier pour {connector} n'a pu être signé, il n'est donc jamais parti : {why}"},
+    {"follow_up_refused", "{connector} does not take this message: {why}. Ask the bank in another way",
+     "{connector} n'accepte pas ce message : {why}. Demandez à la banque par une autre voie"},
 });
 
 /// say_bank_file("id", values…)

@@ -96,6 +96,23 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
     {"also_account", "an account or a reference as a filter", "un compte ou une référence comme filtre"},
     {"name_for_bank", "the name of the account's holder, which the bank needs",
      "le nom du titulaire du compte, que la banque exige"},
+    {"may_have_left_before_restore",
+     "the books were restored from a backup, and it may have left since: compare with the bank's statement",
+     "les livres ont été restaurés d'une sauvegarde, et il a pu partir depuis : comparez avec le relevé de "
+     "la banque"},
+    {"replay_of_accepted", "it repeats {id}, which its bank has accepted and never refused",
+     "il reprend {id}, que sa banque a acceptée et jamais refusée"},
+    {"earlier_slice_paid", "a bank says that it has paid the slice which this one replaces",
+     "une banque dit avoir payé la tranche que celle-ci remplace"},
+    {"credit_booked_by_people",
+     "people have booked a credit of {amount} without a reference, which may be the return of {id}",
+     "un crédit de {amount} sans référence a été comptabilisé à la main, et peut être le retour de {id}"},
+    {"slice_is_replayed", "{id} is a slice of a payout, which has no retry",
+     "{id} est une tranche de virement, qui ne se relance pas ainsi"},
+    {"replay_instead", "if it is a dead letter: settlectl payout replay {id}",
+     "si c'est une tranche en échec : settlectl payout replay {id}"},
+    {"slice_compensated", "Two people have given the money back to the payer, with {entry}.",
+     "Deux personnes ont rendu l'argent au payeur, par {entry}."},
 });
 
 /// say_payout("id", values…)
