@@ -88,6 +88,8 @@ void System::Impl::hold_rails_after_restore() {
         .reason = went_elsewhere
                       ? "restored backup: a lost order may have gone over another connector of this "
                         "bank; compare with its statement first"
+                  : rail->capability.takes_files
+                      ? "restored backup: import the bank's statements up to today first"
                       : "restored backup: compare the open payments with the scheme's report first"};
     self->request(ledger, 60s, hold).receive([](const RecordsFound&) {}, [](const caf::error&) {});
     if (!holds.of(name).held()) throw StartFailure(EX_UNAVAILABLE, name + " cannot be held.");

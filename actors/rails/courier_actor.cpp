@@ -60,9 +60,10 @@ class CourierCalls {
                                   .text("format", file.format)
                                   .text("sha256", file.sha256)
                                   .done()};
-    if (file.state == FileState::quarantined)
+    if (!file.problem.empty())
       note.faulty_file = {file.id, file.connector, from.bank,
-                          file.name + " is in quarantine: " + file.problem.in(Lang::en)};
+                          file.name + (file.incoming ? " is in quarantine: " : ", a recall, was given up: ") +
+                              file.problem.in(Lang::en)};
     ask<EventNoted>(settings_.ledger, std::move(note));
   }
 

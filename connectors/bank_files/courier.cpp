@@ -10,21 +10,28 @@ void Courier::tell(const std::vector<FiledPayment>& payments) {
   if (!payments.empty()) links_.wake(payments);
 }
 
+void Courier::bar(const std::vector<FiledPayment>& payments) {
+  if (payments.empty()) return;
+  std::vector<std::string> references;
+  references.reserve(payments.size());
+  for (const FiledPayment& one : payments) references.push_back(one.settlement->reference);
+  store_->bar(payments);
+  tell(store_->payments(references));
+}
+
 void Courier::answer(const FileTray::Requests& requests) {
-  std::vector<std::string> asked, withdrawn;
-  auto barred = requests.withdrawals;
+  std::vector<std::string> asked;
+  std::vector<FiledPayment> lost;
   asked.reserve(requests.inquiries.size());
-  withdrawn.reserve(barred.size());
-  for (const FiledPayment& one : barred) withdrawn.push_back(one.settlement->reference);
   for (const auto& [payment, done] : requests.inquiries) {
     asked.push_back(payment->reference);
     if (links_.quarantined() && !final_status(payment->status))
-      barred.push_back({.settlement = payment, .status = FiledStatus::lost});
+      lost.push_back({.settlement = payment, .status = FiledStatus::lost});
   }
   std::vector<FiledPayment> stored;
   try {
-    if (!barred.empty()) store_->bar(barred);
-    if (!withdrawn.empty()) tell(store_->payments(withdrawn));
+    bar(requests.withdrawals);
+    if (!lost.empty()) store_->bar(lost);
     if (!asked.empty()) stored = store_->payments(asked);
   } catch (const std::exception& e) {
     log_warning("courier_failed", {{"connector", channel_->connector}, {"why", e.what()}});

@@ -35,7 +35,7 @@ struct CourierLinks {
   std::function<Result<Uuid>(const FileChannel&, const std::string& name, const std::string& bytes,
                              bool is_evidence)>
       import_statement = {};
-  /// Records the event of a bank's file and, if it is quarantined, its break.
+  /// Records the event of a file and, if it has a problem, its break.
   std::function<void(const FileChannel&, const BankFile&)> announce = {};
 };
 
@@ -57,6 +57,8 @@ class Courier {
   FileTransport& transport() const { return *channel_->transport; }
   const FileRules& rules() const { return channel_->rules; }
   void tell(const std::vector<FiledPayment>& payments);
+  /// Keeps them out of all files, and tells their settlements.
+  void bar(const std::vector<FiledPayment>& payments);
   void answer(const FileTray::Requests& requests);
   bool poll_is_due();
   /// Runs one kind of work, and notes in `trouble` what keeps files from getting through.
@@ -65,6 +67,9 @@ class Courier {
 
   // courier_out.cpp
   void write_due_files();
+  /// Returns those that may go into a file now, and takes those out of the tray that never may.
+  std::vector<SettlementPtr> sort_out(const std::vector<SettlementPtr>& payments);
+  void give_up_unsigned(std::span<const SettlementPtr> payments, const std::string& why);
   void write_file(std::span<const SettlementPtr> payments);
   void write_follow_ups();
   BankFileStore::NewFile new_file(const FileHead& head, BankFileId id, WrittenFile written) const;
@@ -74,6 +79,7 @@ class Courier {
   /// Two people have ended one of its payments. If it has never left, the others go into a new file.
   void take_apart(BankFile& file);
   void give_up_old(const std::vector<BankFile>& files, const TransportFailure& failure);
+  void give_up_follow_up(BankFile& file, const TransportFailure& failure);
   void note_doubts(const std::vector<BankFile>& files);
   void move(BankFile& file, BankFile after);
 

@@ -3,6 +3,7 @@
 #include "security/digest.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <algorithm>
@@ -45,10 +46,7 @@ void Courier::write_file(std::span<const SettlementPtr> payments) {
     write_file(payments.first(payments.size() / 2));
     return write_file(payments.subspan(payments.size() / 2));
   }
-  if (!written) {
-    store_->bar({withdrawn_payment(payments.front(), {}, written.refusal())});
-    return tell(store_->payments({payments.front()->reference}));
-  }
+  if (!written) return bar({withdrawn_payment(payments.front(), {}, written.refusal())});
   auto fresh = new_file(head, id, std::move(*written));
   fresh.payments = payments;
   fresh.file.payments = static_cast<std::int64_t>(payments.size());
@@ -62,18 +60,55 @@ void Courier::write_file(std::span<const SettlementPtr> payments) {
   tray().learn(filed);
 }
 
+std::vector<SettlementPtr> Courier::sort_out(const std::vector<SettlementPtr>& payments) {
+  using Fit = BankFileStore::Fit;
+  const auto fit = store_->fit_for_a_file(payments);
+  std::vector<SettlementPtr> ready;
+  std::vector<FiledPayment> barred;
+  for (std::size_t i = 0; i < payments.size(); ++i) {
+    const SettlementPtr& one = payments[i];
+    switch (fit[i]) {
+      case Fit::ready:
+        ready.push_back(one);
+        break;
+      case Fit::not_yet:
+        break;
+      case Fit::never:
+        tray().forget(one);
+        break;
+      case Fit::on_a_statement:
+        barred.push_back({.settlement = one, .status = FiledStatus::lost});
+        break;
+      case Fit::superfluous:
+        barred.push_back(withdrawn_payment(one, {}, {Errc::cancelled, "", say_payout("earlier_slice_paid")}));
+        break;
+    }
+  }
+  bar(barred);
+  return ready;
+}
+
+void Courier::give_up_unsigned(std::span<const SettlementPtr> payments, const std::string& why) {
+  const Refusal expired{Errc::expired, "", say_bank_file("not_signed_in_time", channel_->connector, why)};
+  const Micros old = links_.clock() - micros(rules().gathering.wait + rules().give_up_after);
+  std::vector<FiledPayment> given_up;
+  for (const SettlementPtr& one : payments)
+    if (one->last_sent_at <= old) given_up.push_back(withdrawn_payment(one, {}, expired));
+  bar(given_up);
+}
+
 void Courier::write_due_files() {
   const Micros until = links_.steady() + turn;
   for (const auto& payments : tray().due(rules().gathering)) {
-    const auto fit = store_->fit_for_a_file(payments);
-    std::vector<SettlementPtr> ready;
-    for (std::size_t i = 0; i < payments.size(); ++i) {
-      if (fit[i] == BankFileStore::Fit::ready) ready.push_back(payments[i]);
-      if (fit[i] == BankFileStore::Fit::never) tray().forget(payments[i]);
-    }
+    const auto ready = sort_out(payments);
     const auto size = channel_->format->goes_alone(payments.front()->order) ? 1 : ready.size();
     for (std::size_t at = 0; at < ready.size(); at += size) {
-      write_file(std::span(ready).subspan(at, size));
+      try {
+        write_file(std::span(ready).subspan(at, size));
+      } catch (const SecurityError& failure) {
+        give_up_unsigned(std::span(ready).subspan(at), failure.what());
+        throw;
+      }
       if (links_.steady() > until) return;
     }
   }
@@ -178,6 +213,15 @@ void Courier::give_up_old(const std::vector<BankFile>& files, const TransportFai
   }
 }
 
+void Courier::give_up_follow_up(BankFile& file, const TransportFailure& failure) {
+  if (links_.clock() - file.created_at < micros(rules().give_up_after)) return;
+  BankFile refused = in_state(file, FileState::withdrawn);
+  refused.problem = say_bank_file("follow_up_refused", channel_->connector, failure.what());
+  // A question is asked again by itself. For a recall, people must call the bank.
+  if (file.format.starts_with("camt")) links_.announce(*channel_, refused);
+  move(file, std::move(refused));
+}
+
 void Courier::note_doubts(const std::vector<BankFile>& files) {
   std::set<BankFileId> doubts;
   for (const BankFile& file : files)
@@ -208,6 +252,7 @@ void Courier::deliver_all() {
       } catch (const TransportFailure& failure) {
         // A bank that refuses a question or a second copy still takes payments.
         if (failure.cause != TransportFailure::Cause::file || (is_new && file.payments > 0)) throw;
+        if (file.payments == 0) give_up_follow_up(file, failure);
       }
       if (!is_new || links_.steady() <= until) continue;
       delivery_.hurry();

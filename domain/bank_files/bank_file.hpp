@@ -11,7 +11,7 @@ enum class FileState : std::uint8_t {
   written,   // it is durable, and has provably not reached the bank
   in_doubt,  // it may have reached the bank
   delivered,
-  withdrawn,  // it has never left, and never will
+  withdrawn,  // the bank has never taken it, and it is not offered again
   // Of a bank's file:
   read,
   quarantined,

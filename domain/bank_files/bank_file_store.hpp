@@ -24,7 +24,9 @@ class BankFileStore {
   enum class Fit : std::uint8_t {
     ready,  // the ledger has it as accepted, so nothing but a verdict or two people can end it
     not_yet,
-    never,  // it has ended, or the store has it
+    never,           // it has ended, or the store has it
+    on_a_statement,  // it was paid before, and a restored backup has lost that
+    superfluous,     // a bank has paid a slice whose place it takes
   };
   virtual std::vector<Fit> fit_for_a_file(std::span<const SettlementPtr> payments) = 0;
 

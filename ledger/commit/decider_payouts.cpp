@@ -19,14 +19,20 @@ Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& it
                         say_payout("slice_followed", dead->id.text(), next.settlement->id.text())}};
   }
   // Each bank that has had it before may have paid after all.
+  OpenSettlements::Item again = item;
   for (SettlementId id = dead->id; id;) {
     const auto tried = id == dead->id ? std::optional(dead) : recorded(id);
-    if (!tried || (*tried)->status == Status::COMPLETED || breaks_of(*tried).may_be_paid)
+    const BreakHistory past = store_.break_history(id);
+    if (!tried || (*tried)->status == Status::COMPLETED || past.may_be_paid)
       return {.refusal = {Errc::illegal_transition, "path:id", say_payout("slice_may_be_paid", id.text()),
                           say_payout("look_at_its_break")}};
+    if (past.at_its_bank) {
+      again.admission.waiting = Waiting::compliance;
+      again.admission.waiting_detail = say_payout("replay_of_accepted", id.text());
+    }
     id = (*tried)->order.parent;
   }
-  return book_.orders.open(caller, item, batch_.rows, dead);
+  return book_.orders.open(caller, again, batch_.rows, dead);
 }
 
 std::optional<ActionAnswered> Decider::book_returns(const BookReturns& request) {
@@ -40,7 +46,7 @@ std::optional<ActionAnswered> Decider::book_returns(const BookReturns& request) 
   ActionAnswered answer;
   for (std::size_t i = 0; i < ids.size(); ++i)
     answer.parts.push_back(
-        book_.returns.book(request.payments[i], (*rows)[i], breaks_of((*rows)[i]), batch_.rows));
+        book_.returns.book(request.payments[i], (*rows)[i], store_.break_history(ids[i]), batch_.rows));
   return answer;
 }
 }  // namespace settled

@@ -31,6 +31,9 @@ struct BreakHistory {
   /// The difference of its late_success, or of its late_refusal, is in the suspense account.
   bool paid_to_suspense = false, unpaid_to_suspense = false;
   bool return_booked = false;  // people have closed a break of the kind `returned`
+  bool at_its_bank = false;    // the bank of its file has accepted it, and has not refused it
+  /// Credits that named no payment, and that people have booked since it left. Each may be its return.
+  std::vector<std::int64_t> credits_booked = {};
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {

@@ -2,6 +2,7 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -56,6 +57,9 @@ SettlementPtr BreakDesk::compare_late_answer(
   if (answer.outcome == Outcome::completed && s.status != Status::COMPLETED)
     open(Breaks::late_success, "the bank says that it executed " + words + ", which ended here as " +
                                    std::string(to_string(s.status)) + ". No money was moved in the books.");
+  if (is_slice(s.order) && breaks_.find(Breaks::late_success, s.id))
+    for (const SettlementPtr& follower : open_.waiting_after(s.id))
+      steps_.end_waiting(follower, {Errc::cancelled, "", say_payout("earlier_slice_paid")}, batch);
   if (answer.outcome == Outcome::rejected && charged)
     open(Breaks::late_refusal, "the bank says that it refused " + words + ", which is COMPLETED here.");
   if (answer.outcome == Outcome::not_found && charged)

@@ -61,8 +61,9 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   for (const SettlementId id : open_.waiting().in_turn()) {
     const SettlementPtr& waits = open_.at(id);
     // It may have left after the backup, and no bank of files can be asked about that.
-    if (quarantined && is_slice(waits->order)) {
-      hold_for_review(waits, say_payout("no_payout_in_quarantine"), batch);
+    if (quarantined && (is_slice(waits->order) ||
+                        (!on_us(core_, waits) && settings_.terms_of(waits->connector)->takes_files))) {
+      hold_for_review(waits, say_payout("may_have_left_before_restore"), batch);
       continue;
     }
     // Most orders end here. So the row is copied only afterwards.

@@ -7,6 +7,8 @@
 #include "text/catalogue/payouts.hpp"
 #include "text/json/json_text.hpp"
 
+#include <algorithm>
+
 namespace settled {
 
 std::optional<Refusal> ReturnDesk::cannot_book(const ReturnedPayment& back, const Settlement& s,
@@ -22,6 +24,10 @@ std::optional<Refusal> ReturnDesk::cannot_book(const ReturnedPayment& back, cons
   if (auto refusal = given_back_before(s)) return refusal;
   if (past.return_booked || past.unpaid_to_suspense)
     return Refusal{Errc::already_resolved, "", say_payout("return_booked_by_people", s.id.text())};
+  if (std::ranges::count(past.credits_booked, back.amount.minor) > 0)
+    return Refusal{Errc::already_resolved, "",
+                   say_payout("credit_booked_by_people", format_for_people(back.amount.minor, paid.currency),
+                              s.id.text())};
   for (const AccountId id : {s.debit_account, s.credit_account}) {
     const AccountRow& account = core_.accounts().at(id);
     if (account.status != AccountStatus::open)

@@ -25,6 +25,8 @@ class OpenOrders {
   const SettlementPtr& at(SettlementId id) const { return open_.at(id); }
   /// The open settlement that follows this one or gives it back. Empty: there is none.
   SettlementPtr opened_after(SettlementId id) const;
+  /// Those that follow this one and hold nothing yet, oldest first.
+  std::vector<SettlementPtr> waiting_after(SettlementId id) const;
   /// What open collections will bring to a wallet. It counts for the largest balance of its tier.
   __extension__ __int128 incoming_to(AccountId wallet) const;
 

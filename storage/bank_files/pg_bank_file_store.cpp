@@ -30,6 +30,14 @@ std::string has_payment(const std::string& which) {
          " from settlement_transactions s where s.id = p.settlement_id) offset 0)";
 }
 
+BankFileStore::Fit fit_from(const pqxx::row& row) {
+  using enum BankFileStore::Fit;
+  if (row["never"].as<bool>()) return never;
+  if (row["not_yet"].as<bool>()) return not_yet;
+  if (row["on_a_statement"].as<bool>()) return on_a_statement;
+  return row["superfluous"].as<bool>() ? superfluous : ready;
+}
+
 class PgBankFileStore final : public BankFileStore {
  public:
   PgBankFileStore(DatabaseUrl database, std::string owner, std::string connector,
@@ -65,14 +73,19 @@ class PgBankFileStore final : public BankFileStore {
   }
 
   std::vector<Fit> fit_for_a_file(std::span<const SettlementPtr> wanted) override {
+    constexpr const char* facts = R"(
+      select s.finalized_at is not null
+               or exists (select from bank_file_payments p where p.reference = s.reference offset 0) as never,
+             s.status <> 'CONFIRMING' or s.accepted_at is null as not_yet,
+             exists (select from unknown_references u where u.reference = left(s.reference, 16) offset 0) as on_a_statement,
+             s.parent is not null and s.payout is not null and exists (
+               with recursive earlier(id) as (select s.parent union all
+                                              select e.parent from earlier join settlement_transactions e using (id))
+               select from earlier join breaks b on b.settlement_id = earlier.id and b.kind = 'late_success') as superfluous
+      from unnest($1::uuid[]) with ordinality t(id, place),
+           lateral (select * from settlement_transactions where id = t.id offset 0) s order by place)";
     std::vector<Fit> fit;
-    for (const auto& row : select(R"(
-           select s.finalized_at is not null or exists (select from bank_file_payments p where p.reference = s.reference offset 0),
-                  s.status = 'CONFIRMING' and s.accepted_at is not null
-           from unnest($1::uuid[]) with ordinality t(id, place),
-                lateral (select * from settlement_transactions where id = t.id offset 0) s order by place)",
-                                  uuids_of(wanted, &Settlement::id)))
-      fit.push_back(row[0].as<bool>() ? Fit::never : row[1].as<bool>() ? Fit::ready : Fit::not_yet);
+    for (const auto& row : select(facts, uuids_of(wanted, &Settlement::id))) fit.push_back(fit_from(row));
     ensure(fit.size() == wanted.size(), "a payment that was sent is recorded");
     return fit;
   }

@@ -233,7 +233,7 @@ constexpr SqlCheck audits[] = {
         select id, from_bank, obligation_id, allow_repeat, count(*) over obligation as payments,
                bool_or(not allow_repeat) over obligation as once
         from settlement_transactions s
-        where status = 'COMPLETED' and compensated_by is null
+        where status = 'COMPLETED' and compensated_by is null and returned < amount
           and flow in ('between_banks', 'bank_collection')
           and not exists (select from settlement_transactions back
                           where s.kind = 'collection' and back.kind = 'reversal' and back.status = 'COMPLETED'

@@ -41,6 +41,12 @@ void look_up_payments(StatementWork& work, const std::string& account, const std
     look(
         "left(s.reference, 16) = left(v.keys, 16) and "
         "s.status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')");
+  if (wanted[2].as<bool>(false))
+    work.run(fmt::format(R"(
+      insert into unknown_references select left(unnest(string_to_array(v.keys, ' ')), 16) {}
+      where v.ours and v.minor < 0 and i.settlement_id is null on conflict do nothing)",
+                         lines),
+             account, ids);
   if (wanted[1].as<bool>(false)) look("s.bank_reference = nullif(v.bank_reference, '')");
   work.run(fmt::format(R"(
       update reconciliation_open_items o set looked_up = seen.version from (select i.id, v.id as version {}) seen

@@ -5,6 +5,7 @@
 #include "domain/written/written_amount.hpp"
 #include "ledger/state/breaks.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_incidents.hpp"
 #include "storage/write/pg_decision_writer.hpp"
@@ -18,8 +19,6 @@ T known(std::optional<T> value, const char* what) {
   ensure(value.has_value(), what);
   return *value;
 }
-
-Uuid id_or_none(const pqxx::field& field) { return uuid_from(field.c_str()).value_or(Uuid{}); }
 
 OperatorAction action_from(const pqxx::row& row) {
   OperatorAction a;
@@ -95,11 +94,25 @@ BreakHistory read_break_history(pqxx::transaction_base& tx, SettlementId settlem
              exists (select from breaks where settlement_id = $1 and kind = 'late_refusal'),
              exists (select from journal_entries where caller = $2 and idem_key = $3),
              exists (select from journal_entries where caller = $2 and idem_key = $4),
-           exists (select from breaks where settlement_id = $1 and kind = 'returned' and closed_by not in ('', $2)))",
+           exists (select from breaks where settlement_id = $1 and kind = 'returned' and closed_by not in ('', $2)),
+           exists (select from settlement_transactions s join bank_file_payments p on p.reference = s.reference collate "C"
+                   where s.id = $1 and p.status in ('accepted','paid','disputed')))",
                                    to_string(settlement.uuid), std::string(runtime_client),
                                    adjustment_key(Breaks::late_success, settlement),
                                    adjustment_key(Breaks::late_refusal, settlement));
-  return {row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(), row[3].as<bool>(), row[4].as<bool>()};
+  BreakHistory past{row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(),
+                    row[3].as<bool>(), row[4].as<bool>(), row[5].as<bool>()};
+  constexpr const char* booked_credits = R"(
+    select b.posting
+    from settlement_transactions s
+    join bank_file_payments p on p.reference = s.reference collate "C"
+    join breaks b on b.account_id = s.credit_account and b.opened_at >= s.created_at and b.settlement_id is null
+    join journal_entries j on j.caller = $2 and j.idem_key = b.item || ' of ' || type_id('brk', b.id)
+    where s.id = $1 and b.posting between 1 and s.amount and (j.kind = 'adjustment' or j.account_id = s.debit_account))";
+  for (const auto& credit :
+       tx.exec_params(booked_credits, to_string(settlement.uuid), std::string(runtime_client)))
+    past.credits_booked.push_back(credit[0].as<std::int64_t>());
+  return past;
 }
 
 std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
@@ -176,11 +189,11 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
           .id = known(uuid_from(row[3].c_str()), "a recorded id is a uuid"),
           .bank = row[4].c_str(),
           .reference = row[5].c_str(),
-          .difference = {.account = {id_or_none(row[6])},
+          .difference = {.account = {uuid_in(row[6])},
                          .item = row[7].c_str(),
                          .posting = row[8].as<std::int64_t>(),
-                         .book_to = {id_or_none(row[9])},
-                         .payment = {id_or_none(row[10])}}}});
+                         .book_to = {uuid_in(row[9])},
+                         .payment = {uuid_in(row[10])}}}});
   for (const auto& row : tx.exec(R"(
          select s.id
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id

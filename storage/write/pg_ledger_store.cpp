@@ -360,7 +360,7 @@ class PgLedgerStore final : public LedgerStore {
         and obligation_id = wanted.obligation and from_bank = any(spellings(asked.payer))
         and )" + flow_where([](const FlowRow& row) { return row.pays_obligation; }) +
                     R"(
-        and compensated_by is null
+        and compensated_by is null and returned < amount
         and (status not in ('FAILED', 'ROLLED_BACK')
              or exists (select from breaks b
                         where b.settlement_id = t.id and b.state = 'open' and b.kind = 'late_success')

@@ -39,3 +39,21 @@ books_are_right() { # banks
   for bank in "$@"; do logs+=(--bank-log "$bank=$(url_of "$bank")"); done
   ends_with 0 settlectl verify "${logs[@]}"
 }
+
+refuses_next() { fault "$1" '{"kind":"refuse","op":"FILE","count":1,"code":"'"$2"'"}'; }
+
+# Of the bank FILASNDA:
+report() { # our message, the amount of the last slice, its status
+  echo "<Document><CstmrPmtStsRpt><GrpHdr><MsgId>R</MsgId></GrpHdr><OrgnlGrpInfAndSts><OrgnlMsgId>$1</OrgnlMsgId></OrgnlGrpInfAndSts>
+    <OrgnlPmtInfAndSts><TxInfAndSts><OrgnlEndToEndId>$(last_slice end_to_end_id)</OrgnlEndToEndId><TxSts>${3:-ACSC}</TxSts>
+    <OrgnlTxRef><Amt><InstdAmt Ccy=\"XOF\">$2</InstdAmt></Amt></OrgnlTxRef></TxInfAndSts></OrgnlPmtInfAndSts></CstmrPmtStsRpt></Document>"
+}
+our_message() { api GET "bank-files/$(last_slice file)" | member 'it["message_id"]'; }
+is_quarantined() { # name, why; reads the file
+  cat >"$1"
+  mv "$1" FILASNDA/files/inbox
+  eventually compgen -G "FILASNDA/files/quarantine/*$1*"
+  shows breaks "any(b['kind'] == 'faulty_file' and '$1' in b['detail'] and '$2' in b['detail'] for b in it['data'])"
+}
+
+bank_sends_statement() { curl -sf "$(url_of FILASNDA)/sandbox/files/statements?account=SBX-FILASNDA-XOF${1:+&format=$1}" -d ''; } # format

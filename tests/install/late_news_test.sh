@@ -1,0 +1,144 @@
+# shellcheck shell=bash
+# A bank of files knows more than our books: after a restored backup, or after people have decided wrongly.
+
+restore_the_backup() {
+  stop_settled
+  mv settled-dev/postgres lost
+  ends_with 0 settlectl restore books.dump
+  start_development
+}
+
+test_after_a_restore_a_slice_that_waited_needs_two_people() {
+  begin_payouts
+  file_bank FILASNDA slices_in_flight_max=1
+  fault FILASNDA '{"kind":"silent","count":1}'
+  ends_with 0 payout 41
+  ends_with 0 payout 42
+  ends_with 0 settlectl backup books.dump
+  agreed set FILASNDA slices_in_flight_max=10
+  eventually has_paid FILASNDA 2
+  restore_the_backup
+  eventually counts 1 "settlement_transactions where amount = 42 and waiting = 'compliance'"
+  ends_with 65 payout 43
+  said 'restored from a backup'
+  paid_once_each 2 FILASNDA
+}
+
+test_after_a_restore_an_order_between_banks_that_waited_needs_two_people() {
+  begin_payouts
+  file_bank FILASNDA message=pacs.008.001.08
+  open_accounts
+  printf '%s\n' obligation_id,from_bank,to_bank,amount,currency,settlement_date "LATER,ABIDCIAB,DAKRSNDA,100,XOF,$(date -d '+5 days' +%F)" >order.csv
+  settlectl settle order.csv --yes --no-wait >said || (($? == 2))
+  ends_with 0 settlectl backup books.dump
+  restore_the_backup
+  eventually shows held "'restored from a backup' in it['data'][0]['why']"
+}
+
+test_a_lost_payout_that_a_statement_shows_is_not_paid_again() {
+  begin_payouts
+  run_bank FILASNDA --pay-duplicates
+  open_treasury FILASNDA
+  add_file_bank FILASNDA
+  ends_with 0 settlectl backup books.dump
+  ends_with 0 payout 100 --key lost --wait
+  restore_the_backup
+  bank_sends_statement
+  eventually counts 1 "breaks where kind = 'unknown_to_us'"
+  ends_with 1 settlectl ready
+  stop_settled
+  start_development --lift-quarantine "$(sed -n 's/.*--lift-quarantine \([0-9]*\).*/\1/p' said | head -n 1)"
+  api POST connectors/FILASNDA/release '{"reason":"the statement is imported"}' >said
+  ends_with 0 payout 100 --key lost
+  eventually slices_are unknown
+  api POST reconciliations '{}' >report.json
+  eventually slices_are settled
+  payer_has 999900
+  paid_once_each 1 FILASNDA
+}
+
+# The bank has the file and says nothing. The file `paid` is its late report.
+give_up_a_slice() {
+  begin_payouts
+  file_bank FILASNDA "$@"
+  fault FILASNDA '{"kind":"silent","count":1}'
+  ends_with 0 payout 100
+  eventually slices_are sent
+  report "$(our_message)" 100 >paid
+  two_people resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
+}
+
+test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits() {
+  give_up_a_slice
+  report "$(our_message)" 100 ACSP | is_quarantined receipt.xml 'after all'
+  ends_with 0 settlectl payout replay "$(last_slice)"
+  said 'accepted and never refused'
+  mv paid FILASNDA/files/inbox
+  eventually slices_are failed cancelled
+  two_people resolve "$(last_slice follows)" --verdict executed --reason 'the report of the bank'
+  payer_has 999900
+  paid_once_each 1 FILASNDA
+  books_are_right FILASNDA
+}
+
+test_a_late_payment_keeps_its_replay_out_of_the_next_file() {
+  give_up_a_slice before_cut_off_s=0
+  agreed set FILASNDA gather_ms=3600000
+  ends_with 0 settlectl payout replay "$(last_slice)"
+  eventually counts 2 'settlement_transactions where accepted_at is not null'
+  mv paid FILASNDA/files/inbox
+  eventually counts 1 "breaks where kind = 'late_success'"
+  agreed set FILASNDA gather_ms=100
+  eventually slices_are failed cancelled
+  paid_once_each 1 FILASNDA
+}
+
+test_a_late_payment_forbids_the_replay_of_a_later_dead_letter() {
+  give_up_a_slice
+  refuses_next FILASNDA AC04
+  ends_with 1 settlectl payout replay "$(last_slice)" --wait
+  mv paid FILASNDA/files/inbox
+  eventually counts 1 "breaks where kind = 'late_success'"
+  ends_with 65 settlectl payout replay "$(last_slice)"
+  said "has paid $(last_slice follows) after all"
+}
+
+test_a_credit_that_people_have_booked_is_not_booked_again_as_a_return() {
+  begin_payouts
+  file_bank FILASNDA
+  ends_with 0 payout 100 --wait
+  curl -sf "$(url_of FILASNDA)/sandbox/statement-lines" -d '{"id":"back","account":"SBX-FILASNDA-XOF","amount":"85"}'
+  bank_sends_statement
+  eventually counts 1 "breaks where kind = 'unknown_to_us'"
+  local credit
+  credit=$(api GET breaks | member '[b["id"] for b in it["data"] if b["kind"] == "unknown_to_us"][0]')
+  api POST "breaks/$credit/close" '{"reason":"a return","book_to":"'"$(<payer)"'"}' >report.json
+  ends_with 0 approve break_closing "$credit"
+  echo "<Document><PmtRtr><GrpHdr><MsgId>R</MsgId></GrpHdr><TxInf><OrgnlEndToEndId>$(last_slice end_to_end_id)</OrgnlEndToEndId>
+    <RtrdIntrBkSttlmAmt Ccy=\"XOF\">85</RtrdIntrBkSttlmAmt></TxInf></PmtRtr></Document>" | is_quarantined return.xml 'booked a credit of 85'
+  payer_has 999985
+}
+
+test_an_obligation_whose_money_has_come_back_can_be_paid_again() {
+  begin_payouts
+  file_bank FILASNDA message=pacs.008.001.08
+  open_accounts
+  fault FILASNDA '{"kind":"return","count":1,"ms":1000}'
+  pay OWED
+  eventually counts 1 'settlement_transactions where returned = amount'
+  curl -sf "${url:?}/api/v1/settlements" -H "X-API-Key: $(<settled-dev/api_key)" -H 'Idempotency-Key: again' -o said \
+    --json '{"obligation_id":"OWED","from_bank":"ABIDCIAB","to_bank":"DAKRSNDA","amount":"100","currency":"XOF"}'
+  eventually counts 2 "settlement_transactions where status = 'COMPLETED'"
+  books_are_right FILASNDA
+}
+
+test_a_recall_that_the_bank_turns_away_calls_people_and_stops_no_payment() {
+  begin_payouts
+  file_bank FILASNDA give_up_after_s=5
+  ends_with 0 payout 100 --wait
+  fault FILASNDA '{"kind":"error","op":"UPLOAD","status":415}'
+  two_people recall "$(last_slice)" --reason 'ordered twice'
+  eventually shows breaks "'a recall, was given up' in it['data'][0]['detail']"
+  curl -sf -X DELETE "$(url_of FILASNDA)/sandbox/faults"
+  ends_with 0 payout 200 --wait
+}
