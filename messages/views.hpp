@@ -39,7 +39,8 @@ struct GroupSum {
 };
 struct GroupSums {
   std::vector<GroupSum> rows;
-  bool more = false;  // there are more than were counted
+  bool more = false;                // there are more than were counted
+  std::int64_t without_amount = 0;  // so many are in no row
 };
 
 }  // namespace settled

@@ -157,8 +157,8 @@ int list_held(const Context& context) {
   };
   for (const auto& h : held)
     table.add({text(h, "settlement"), money(h), party(h, "payer_msisdn", "from_bank"),
-               party(h, "payee_msisdn", "to_bank"), moment(h, "created_at"), moment(h, "expires_at"),
-               text(h, "action"), text(h, "why")});
+               party(h, text(h, "beneficiary").empty() ? "payee_msisdn" : "beneficiary", "to_bank"),
+               moment(h, "created_at"), moment(h, "expires_at"), text(h, "action"), text(h, "why")});
   table.print();
   print_err(say_ctl("ctl_how_to_decide"));
   return exit_ok;

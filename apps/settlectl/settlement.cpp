@@ -5,6 +5,7 @@
 #include "apps/settlectl/terminal.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/closest_name.hpp"
 
@@ -36,6 +37,8 @@ void print_settlement_head(const json& s) {
                         : say_ctl("ctl_waits_until", what, detail, until));
   }
   if (const auto back = text(s, "compensated_by"); !back.empty()) print(say_ctl("ctl_money_back", back));
+  if (const auto back = text(s, "returned"); !back.empty())
+    print_line(say_payout("came_back", grouped(back) + ' ' + text(s, "currency"), text(s, "return_reason")));
 }
 }  // namespace
 
@@ -108,6 +111,7 @@ int settlement_show(const Context& context, const std::string& id) {
         "value_date", "next_cut_off", "trace_id", "created_at", "sent_at", "confirmed_at", "finalized_at"})
     show(field);
   show("flow");
+  show("payout");
   show("replaced_by");
   if (const auto actions = s.value("actions", std::vector<std::string>()); !actions.empty())
     table.add({"actions", listed({actions.begin(), actions.end()})});

@@ -515,6 +515,7 @@ export const all = {
   matched_bank_reference: ["by the bank's reference", "par référence de la banque"],
   matched_obligation_id: ["by its obligation", "par obligation"],
   matched_trace_id: ["by its trace", "par trace"],
+  matched_iban: ["by its IBAN", "par IBAN"],
   matched_msisdn: ["by phone number", "par téléphone"],
 
   // Signatures.

@@ -24,10 +24,13 @@ std::optional<Refusal> cannot_cancel(const Settlement& s) {
   return Refusal{Errc::illegal_transition, "path:id",
                  s.status == Status::FUNDS_LOCKED ? say("cancel_locked", id())
                                                   : say("cancel_sent", id(), to_string(s.status)),
-                 say("cancellable")};
+                 is_slice(s.order) ? say_payout("recall_instead") : say("cancellable")};
 }
 
 std::optional<Refusal> cannot_retry(const Settlement& s) {
+  if (is_slice(s.order))
+    return Refusal{Errc::illegal_transition, "path:id", say_payout("slice_is_replayed", s.id.text()),
+                   say_payout("replay_instead", s.id.text())};
   // Not what failed at an operator: another one may have taken it since.
   if (pays_obligation(s.order) && (s.status == Status::FAILED || s.status == Status::ROLLED_BACK))
     return std::nullopt;

@@ -5,7 +5,7 @@
 namespace settled {
 
 void append_sums(std::string& out, const GroupSums& sums) {
-  std::int64_t count = 0;
+  std::int64_t count = sums.without_amount;
   for (const GroupSum& sum : sums.rows) count += sum.count;
   out += '{';
   append_json_number(out, "count", count);

@@ -10,6 +10,7 @@
 #include <pqxx/pqxx>
 
 #include <algorithm>
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -58,6 +59,7 @@ class Finder {
  private:
   void by_id() {
     if (const auto id = SettlementId::from(text_)) settlement(id->uuid, "id");
+    if (const auto id = PayoutId::from(text_)) slices("payout = $1", to_string(id->uuid), "id");
     if (const auto id = AccountId::from(text_)) accounts("id = $1", to_string(id->uuid), "id");
     if (const auto id = JournalId::from(text_)) journal(id->uuid);
     if (const auto id = ActionId::from(text_))
@@ -83,6 +85,8 @@ class Finder {
     const bool trace = text_.size() == 32 && hexadecimal(text_);
     if (ours) settlements({.reference = text_}, "reference");
     if (trace) settlements({.trace_id = text_}, "trace_id");
+    if (const auto iban = party_id_from(IdType::IBAN, text_))
+      slices("payee_party = $1", iban->text(), "iban");
     if (!ours && !trace) {
       settlements({.obligation_id = text_}, "obligation_id");
       settlements({.bank_reference = text_}, "bank_reference");
@@ -112,22 +116,38 @@ class Finder {
   }
 
   /// In a transaction of its own with less time than the whole, because some columns have no index.
-  void settlements(ListSettlements search, std::string_view matched) {
-    search.limit = each_max;
+  void briefly(const std::function<void(pqxx::subtransaction&)>& search) {
     try {
       pqxx::subtransaction part(tx_, "find");
       // The search before this one has chosen how the server may read.
       part.exec0(
           "set local statement_timeout = '500ms'; set local enable_seqscan = on; "
           "set local enable_indexscan = on; set local enable_bitmapscan = on");
-      const auto page = search_settlements(part, search);
+      search(part);
       part.commit();
-      for (const Settlement& s : page.settlements) add(s, matched);
-      found_.more = found_.more || page.next;
     } catch (const pqxx::sql_error& e) {
       if (e.sqlstate() != statement_cancelled) throw;
       found_.more = true;
     }
+  }
+
+  void settlements(ListSettlements search, std::string_view matched) {
+    search.limit = each_max;
+    briefly([&](pqxx::subtransaction& part) {
+      const auto page = search_settlements(part, search);
+      for (const Settlement& s : page.settlements) add(s, matched);
+      found_.more = found_.more || page.next;
+    });
+  }
+
+  void slices(const std::string& where, const std::string& value, std::string_view matched) {
+    const auto query = "select " + settlement_columns +
+                       " from settlement_transactions where payout is not null and " + where +
+                       " order by payout desc, id limit $2";
+    briefly([&](pqxx::subtransaction& part) {
+      for (const auto& one : part.exec_params(query, value, things_max + 1))
+        add(settlement_from_row(one), matched);
+    });
   }
 
   void by_phone(const PhoneNumber& phone) {

@@ -2,7 +2,7 @@
 -- that a rule holds has an end: the others wait as long as it takes.
 create view lists.held_orders as
 select s.id as settlement, s.kind, s.obligation_id, s.from_bank, s.to_bank, '+' || s.payer_msisdn as payer_msisdn,
-       '+' || s.payee_msisdn as payee_msisdn, s.priority, s.amount, s.currency, s.connector, s.waiting_detail as why,
+       '+' || s.payee_msisdn as payee_msisdn, case when s.payout is not null then s.payee_name end as beneficiary, s.priority, s.amount, s.currency, s.connector, s.waiting_detail as why,
        s.created_at,
        case when s.flow not in ('between_banks', 'bank_collection', 'bank_payout', 'bank_reversal')
             then s.next_cut_off end as expires_at,

@@ -17,19 +17,6 @@ sftp_bank() { # more settings
 }
 rsa_pair() { openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=$1" -keyout "$1.key" -out "$1.pem" 2>/dev/null; }
 
-report() { # our message, the amount of the last slice
-  echo "<Document><CstmrPmtStsRpt><GrpHdr><MsgId>R</MsgId></GrpHdr><OrgnlGrpInfAndSts><OrgnlMsgId>$1</OrgnlMsgId></OrgnlGrpInfAndSts>
-    <OrgnlPmtInfAndSts><TxInfAndSts><OrgnlEndToEndId>$(last_slice end_to_end_id)</OrgnlEndToEndId><TxSts>ACSC</TxSts>
-    <OrgnlTxRef><Amt><InstdAmt Ccy=\"XOF\">$2</InstdAmt></Amt></OrgnlTxRef></TxInfAndSts></OrgnlPmtInfAndSts></CstmrPmtStsRpt></Document>"
-}
-our_message() { api GET "bank-files/$(last_slice file)" | member 'it["message_id"]'; }
-is_quarantined() { # name, why; reads the file
-  cat >"$1"
-  mv "$1" FILASNDA/files/inbox
-  eventually compgen -G "FILASNDA/files/quarantine/*$1*"
-  shows breaks "any(b['kind'] == 'faulty_file' and '$1' in b['detail'] and '$2' in b['detail'] for b in it['data'])"
-}
-
 test_other_programs_read_and_verify_a_signed_sepa_file() {
   start_development
   rsa_pair ours
@@ -76,6 +63,7 @@ test_a_wrong_answer_books_nothing_and_a_growing_one_waits() {
   eventually grows
   tail -n +2 whole >>FILASNDA/files/inbox/slow.xml
   eventually slices_are settled
+  shows breaks/summary "it['count'] == 4"
   counts 4 breaks
   books_are_right
 }

@@ -16,6 +16,10 @@ test_a_payout_is_cut_by_limits_and_funds_and_is_paid_once() {
   ends_with 0 settlectl payout timeline "$(last_slice payout)"
   [[ $(grep -c settlement.completed said) == 4 ]]
 
+  ends_with 0 settlectl find "$(last_slice payout)"
+  said "$(last_slice)"
+  ends_with 0 settlectl find 'SN08 SN01 0015 2000 0485 0000 3035'
+  said "$(last_slice)"
   ends_with 65 payout 1001 --key one
   ends_with 65 payout 40001
   said '100 slices'
@@ -34,8 +38,6 @@ test_a_payout_is_cut_by_limits_and_funds_and_is_paid_once() {
   books_are_right FILASNDA FILBSNDA
 }
 
-refuses_next() { fault "$1" '{"kind":"refuse","op":"FILE","count":1,"code":"'"$2"'"}'; }
-
 test_the_reason_of_a_refusal_decides_what_follows() {
   begin_payouts
   file_bank FILASNDA priority=1
@@ -49,6 +51,8 @@ test_the_reason_of_a_refusal_decides_what_follows() {
   ends_with 1 payout 200 --wait
   local dead
   dead=$(last_slice)
+  ends_with 65 settlectl retry "$dead"
+  said "payout replay $dead"
   LANG=fr_FR.UTF-8 ends_with 0 settlectl payout dead-letters
   said "$dead" "La banque l'a refusé" AC04
   for _ in 1 2; do ends_with 0 settlectl payout replay "$dead" --name Awa --account-number 00123456 --bank DAKRSNDA --wait; done
@@ -78,6 +82,7 @@ test_screening_and_cancelling_take_the_whole_payout() {
   gather=3600000 file_bank FILASNDA 'slice_max=100 XOF' before_cut_off_s=0
   payee='Ivan Blockov' ends_with 0 payout 250
   slices_are pending pending pending
+  shows held "it['data'][0]['beneficiary'] == 'Ivan Blockov'"
   two_people decide "$(last_slice)" --verdict release --reason 'another man'
   eventually counts 3 'settlement_transactions where accepted_at is not null'
   ends_with 0 settlectl payout cancel "$(last_slice payout)"
@@ -89,6 +94,19 @@ test_screening_and_cancelling_take_the_whole_payout() {
   said recall
   paid_once_each 1 FILASNDA
   books_are_right FILASNDA
+}
+
+test_a_blocked_bank_gets_no_slice_from_another_one() {
+  echo 'FILBSNDA; sanctions; test' >blocked
+  SETTLED_COMPLIANCE_BLOCKED_LIST=blocked begin_payouts
+  file_bank FILASNDA priority=1 'slice_max=100 XOF'
+  file_bank FILBSNDA priority=2
+  refuses_next FILASNDA AM04
+  ends_with 1 payout 100 --wait
+  slices_are failed
+  ends_with 0 payout 200
+  [[ $(last_slice waiting) == compliance ]]
+  counts 0 "bank_files where connector = 'FILBSNDA'"
 }
 
 test_a_participant_has_only_its_own_payouts() {
@@ -104,6 +122,8 @@ test_a_participant_has_only_its_own_payouts() {
   SETTLED_API_KEY=$key ends_with 77 settlectl bank-files
   curl -s "${url:?}/api/v1/settlements/$(last_slice)/timeline" -H "X-API-Key: $key" >report.json
   holds 'not it.get("data")'
+  ends_with 28 curl -sN -m 2 "$url/api/v1/events" -H "X-API-Key: $key" -H 'Last-Event-ID: 0'
+  [[ $(<said) != *"$(last_slice)"* ]]
   SETTLED_API_KEY=$key ends_with 77 payout 1
   settlectl --json account open --kind wallet --msisdn +221771234567 --currency XOF --owner dakar | member 'it["id"]' >payer
   ends_with 0 settlectl account fund "$(<payer)" 500 XOF
@@ -119,6 +139,8 @@ test_what_comes_back_is_booked_once_and_the_statement_agrees() {
   ends_with 0 payout 100
   eventually slices_are returned
   [[ $(last_slice reason_code) == AC04 ]]
+  ends_with 0 settlectl status "$(last_slice)"
+  said 'has returned 100 XOF' AC04
   ends_with 65 settlectl compensate "$(last_slice)" --reason again
 
   ends_with 0 payout 200 --wait
@@ -132,7 +154,7 @@ test_what_comes_back_is_booked_once_and_the_statement_agrees() {
   cp FILASNDA/files/archive/* FILASNDA/files/
   mv FILASNDA/files/*.xml FILASNDA/files/inbox
   curl -sf "$(url_of FILASNDA)/sandbox/statement-lines" -d '{"id":"in","account":"SBX-FILASNDA-XOF","amount":"1000000"}'
-  curl -sf "$(url_of FILASNDA)/sandbox/files/statements?account=SBX-FILASNDA-XOF" -d ''
+  bank_sends_statement
   eventually counts 1 "bank_files where format = 'statement'"
   shows reconciliations "it['data'][0]['unmatched_lines'] == it['data'][0]['unmatched_entries'] == 0"
   counts 0 breaks
@@ -155,7 +177,7 @@ test_no_fault_makes_a_bank_that_checks_nothing_pay_twice() {
   kill_and_start
   ends_with 0 payout 10 --wait
   eventually counts 2 "payout_slices where status = 'unknown'"
-  curl -sf "$(url_of FILASNDA)/sandbox/files/statements?account=SBX-FILASNDA-XOF&format=camt.054" -d ''
+  bank_sends_statement camt.054
   eventually counts 7 "payout_slices where status = 'settled'"
   counts 0 'bank_files where uploads > 1'
   paid_once_each 7 FILASNDA
@@ -177,31 +199,12 @@ test_a_bank_with_promises_is_asked_and_gets_a_lost_file_again() {
   paid_once_each 4 FILASNDA
 }
 
-test_after_a_restore_a_slice_that_waited_needs_two_people() {
-  begin_payouts
-  file_bank FILASNDA slices_in_flight_max=1
-  fault FILASNDA '{"kind":"silent","count":1}'
-  ends_with 0 payout 41
-  ends_with 0 payout 42
-  ends_with 0 settlectl backup books.dump
-  agreed set FILASNDA slices_in_flight_max=10
-  eventually has_paid FILASNDA 2
-  stop_settled
-  mv settled-dev/postgres lost
-  ends_with 0 settlectl restore books.dump
-  start_development
-  eventually counts 1 "settlement_transactions where amount = 42 and waiting = 'compliance'"
-  ends_with 65 payout 43
-  said 'restored from a backup'
-  paid_once_each 2 FILASNDA
-}
-
 test_a_statement_ends_an_mt103() {
   begin_payouts
   type=swift_mt file_bank FILASNDA
   ends_with 0 payout 100 --method SWIFT --town Thiès --country SN
   eventually has_paid FILASNDA 1
-  curl -sf "$(url_of FILASNDA)/sandbox/files/statements?account=SBX-FILASNDA-XOF&format=mt940" -d ''
+  bank_sends_statement mt940
   eventually slices_are settled
   books_are_right FILASNDA
 }

@@ -118,6 +118,7 @@ Resource work_list_resource() {
   "payer_msisdn": {"type": ["string", "null"], "description": "Of a payment over operators."}, "payee_msisdn": {"type": ["string", "null"]},
   "priority": {"$ref": "#/components/schemas/Priority"},
   "metadata": {"type": "string", "description": "The order's own, as JSON text."},
+  "beneficiary": {"type": ["string", "null"], "description": "The name that a payout goes to."},
   "why": {"type": "string", "description": "The entry of the list that matched, or each rule against fraud with its value."},
   "created_at": {"$ref": "#/components/schemas/Time"},
   "expires_at": {"$ref": "#/components/schemas/Time", "description": "A payment that a rule against fraud holds fails then."},

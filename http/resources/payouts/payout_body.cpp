@@ -14,7 +14,7 @@ namespace {
 
 /// Without the blanks around it; empty if it is absent or wrong.
 std::string words_of(JsonFields& fields, std::string_view name, bool required, std::size_t most) {
-  const auto given = fields.line(name, required, 0, most);
+  const auto given = fields.line(name, required, required ? 1 : 0, most);
   std::string words(without_outer_blanks(given.value_or("")));
   if (given && required && words.empty()) fields.refuse(name, {Errc::missing_field, "", say("field_empty")});
   return words;

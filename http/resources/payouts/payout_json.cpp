@@ -8,6 +8,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "http/answers.hpp"
 #include "http/json/json_out.hpp"
+#include "text/catalogue/payouts.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -64,6 +65,13 @@ void append_way(std::string& out, const FiledPayment& filed, Lang lang) {
                        filed.recall_code.empty() ? "" : reason_in_words(filed.recall_code).in(lang));
 }
 
+std::string slice_detail(const Settlement& s, Lang lang) {
+  if (s.returned != 0) return return_in_words(s).in(lang);
+  if (s.compensated_by) return say_payout("slice_compensated", s.compensated_by.text()).in(lang);
+  if (!s.failure_code.empty()) return detail_in(lang, s, s.failure_detail);
+  return s.waiting == Waiting::no ? "" : detail_in(lang, s, s.waiting_detail);
+}
+
 void append_slice(std::string& out, const SliceView& slice, const Viewer& viewer) {
   const SettlementPtr seen = as_seen(viewer, slice.filed.settlement);
   const Settlement& s = seen;
@@ -78,11 +86,7 @@ void append_slice(std::string& out, const SliceView& slice, const Viewer& viewer
   append_json_bool(out, "followed", slice.followed);
   append_json_bool(out, "dead_letter", !slice.followed && !cannot_replay(s));
   append_json_nullable(out, "waiting", to_string(s.waiting));
-  append_json_nullable(out, "detail",
-                       s.returned != 0            ? return_in_words(s).in(viewer.lang)
-                       : !s.failure_code.empty()  ? detail_in(viewer.lang, s, s.failure_detail)
-                       : s.waiting != Waiting::no ? detail_in(viewer.lang, s, s.waiting_detail)
-                                                  : "");
+  append_json_nullable(out, "detail", slice_detail(s, viewer.lang));
   append_json_nullable(out, "failure_code", s.failure_code);
   append_json_nullable(out, "reason_code",
                        slice.filed.status == FiledStatus::rejected ? slice.filed.code : s.return_reason);
