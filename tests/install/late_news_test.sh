@@ -31,6 +31,7 @@ test_after_a_restore_an_order_between_banks_that_waited_needs_two_people() {
   printf '%s\n' obligation_id,from_bank,to_bank,amount,currency,settlement_date "LATER,ABIDCIAB,DAKRSNDA,100,XOF,$(date -d '+5 days' +%F)" >order.csv
   settlectl settle order.csv --yes --no-wait >said || (($? == 2))
   ends_with 0 settlectl backup books.dump
+  pay LOST
   restore_the_backup
   eventually shows held "'restored from a backup' in it['data'][0]['why']"
 }
@@ -65,7 +66,7 @@ give_up_a_slice() {
   ends_with 0 payout 100
   eventually slices_are sent
   report "$(our_message)" 100 >paid
-  two_people resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
+  two_people resolve "$(last_slice)" --outcome not_executed --reason 'the bank finds no file'
 }
 
 test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits() {
@@ -75,7 +76,7 @@ test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits()
   said 'accepted and never refused'
   mv paid FILASNDA/files/inbox
   eventually slices_are failed cancelled
-  two_people resolve "$(last_slice follows)" --verdict executed --reason 'the report of the bank'
+  two_people resolve "$(last_slice follows)" --outcome executed --reason 'the report of the bank'
   payer_has 999900
   paid_once_each 1 FILASNDA
   books_are_right FILASNDA
@@ -136,7 +137,7 @@ test_a_recall_that_the_bank_turns_away_calls_people_and_stops_no_payment() {
   begin_payouts
   file_bank FILASNDA give_up_after_s=5
   ends_with 0 payout 100 --wait
-  fault FILASNDA '{"kind":"error","op":"UPLOAD","status":415}'
+  fault FILASNDA '{"kind":"error","op":"UPLOAD","status":415,"rate":1}'
   two_people recall "$(last_slice)" --reason 'ordered twice'
   eventually shows breaks "'a recall, was given up' in it['data'][0]['detail']"
   curl -sf -X DELETE "$(url_of FILASNDA)/sandbox/faults"
