@@ -153,6 +153,7 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
     found.admission.waiting_detail = say_payout("replay_after_compliance", original->id.text());
   }
   auto refusal = check_accounts(item, draft);
+  if (!refusal) screen_further_banks(draft, found);
   if (!refusal) refusal = check_controls(caller, s, found);
   if (!refusal) refusal = check_funds(s, item.on_us, found);
   if (refusal) return {.refusal = std::move(*refusal)};

@@ -48,6 +48,9 @@ class OrderOpener {
   /// Screening, daily sums and the rules against fraud: each may hold the order for two people.
   std::optional<Refusal> check_controls(const Caller& caller, Settlement& s, Checked& found);
   std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
+  /// `check_controls` sees the bank of a payout's first slice. A blocked one among the others holds all
+  /// slices, too.
+  void screen_further_banks(const Draft& whole, Checked& found) const;
   /// Records the slices of a payout that has passed its checks as a whole (payout_opener.cpp).
   Submission open_slices(const Draft& whole, const OpenSettlements::Item& item, const Checked& found,
                          LedgerBatch& batch);

@@ -5,6 +5,18 @@
 
 namespace settled {
 
+void OrderOpener::screen_further_banks(const Draft& whole, Checked& found) const {
+  for (std::size_t i = 1; settings_.listed && i < whole.slices.size(); ++i) {
+    if (whole.slices[i].account == whole.slices[i - 1].account) continue;
+    Settlement slice = whole.s;
+    facts_.slicer.apply(whole.slices[i], slice);
+    if (auto why = screener_.held_because(slice); !why.empty()) {
+      found.admission.waiting = Waiting::compliance;
+      found.admission.waiting_detail = std::move(why);
+    }
+  }
+}
+
 Submission OrderOpener::open_slices(const Draft& whole, const OpenSettlements::Item& item,
                                     const Checked& found, LedgerBatch& batch) {
   const Settlement &payout = whole.s, &dead = whole.original;

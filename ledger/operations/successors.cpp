@@ -42,10 +42,11 @@ SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, Ledger
   s.fee = ended->fee;
   s.fee_account = ended->fee_account;
   const auto cut = facts_.slicer.cut(s.order, 1);
-  if (!cut || screener_.suspended_party(s) || !screener_.held_because(s).empty()) return {};
+  if (!cut) return {};
+  facts_.slicer.apply(cut->front(), s);
+  if (screener_.suspended_party(s) || !screener_.held_because(s).empty()) return {};
 
   // From here on it cannot fail.
-  facts_.slicer.apply(cut->front(), s);
   if (s.next_cut_off == 0 || s.created_at < s.next_cut_off) {
     send_or_queue_slice(s, batch);
   } else {

@@ -96,15 +96,18 @@ test_screening_and_cancelling_take_the_whole_payout() {
   books_are_right FILASNDA
 }
 
-test_a_blocked_bank_gets_no_slice_from_another_one() {
+test_a_blocked_bank_gets_neither_a_refused_slice_nor_a_second_one() {
   echo 'FILBSNDA; sanctions; test' >blocked
   SETTLED_COMPLIANCE_BLOCKED_LIST=blocked begin_payouts
-  file_bank FILASNDA priority=1 'slice_max=100 XOF'
-  file_bank FILBSNDA priority=2
+  run_bank FILASNDA
+  open_treasury FILASNDA 100
+  add_file_bank FILASNDA priority=1
+  file_bank FILBSNDA priority=2 'slice_max=1000 XOF'
   refuses_next FILASNDA AM04
   ends_with 1 payout 100 --wait
   slices_are failed
-  ends_with 0 payout 200
+  ends_with 0 payout 1100
+  slices_are pending pending
   [[ $(last_slice waiting) == compliance ]]
   counts 0 "bank_files where connector = 'FILBSNDA'"
 }
