@@ -80,7 +80,8 @@ std::vector<SettlementPtr> Courier::sort_out(const std::vector<SettlementPtr>& p
         barred.push_back({.settlement = one, .status = FiledStatus::lost});
         break;
       case Fit::superfluous:
-        barred.push_back(withdrawn_payment(one, {}, {Errc::cancelled, "", say_payout("earlier_slice_paid")}));
+        barred.push_back(
+            withdrawn_payment(one, {}, {Errc::cancelled, "", say_payout("earlier_slice_taken")}));
         break;
     }
   }

@@ -26,7 +26,7 @@ class BankFileStore {
     not_yet,
     never,           // it has ended, or the store has it
     on_a_statement,  // it was paid before, and a restored backup has lost that
-    superfluous,     // a bank has paid a slice whose place it takes
+    superfluous,     // a slice whose place it takes has turned out to be at its bank
   };
   virtual std::vector<Fit> fit_for_a_file(std::span<const SettlementPtr> payments) = 0;
 

@@ -47,13 +47,11 @@ ReportedStatus within(ReportedStatus part, const ReportedStatus& whole) {
   return part;
 }
 
-/// A closed account stops the first copy of a payment, too. But only the second one may be too late, or lack
-/// the funds that the first one has taken.
+/// A wrong or closed account stops the first copy of a payment, too. But only the second one may be too late,
+/// look suspicious, or lack the funds that the first one has taken.
 bool holds_for_each_copy(std::string_view reason) {
-  const ReasonClass kind = class_of_reason(reason);
-  const bool of_beneficiary =
-      reason.starts_with("AC") || reason.starts_with("BE") || reason.starts_with("RC");
-  return kind == ReasonClass::compliance || (kind == ReasonClass::for_people && of_beneficiary);
+  constexpr auto of_beneficiary = std::to_array<std::string_view>({"AC01", "AC03", "AC04", "BE01", "RC01"});
+  return std::ranges::count(of_beneficiary, reason) > 0;
 }
 
 class ReportReading {

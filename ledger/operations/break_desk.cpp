@@ -59,7 +59,7 @@ SettlementPtr BreakDesk::compare_late_answer(
                                    std::string(to_string(s.status)) + ". No money was moved in the books.");
   if (is_slice(s.order) && breaks_.find(Breaks::late_success, s.id))
     for (const SettlementPtr& follower : open_.waiting_after(s.id))
-      steps_.end_waiting(follower, {Errc::cancelled, "", say_payout("earlier_slice_paid")}, batch);
+      steps_.end_waiting(follower, {Errc::cancelled, "", say_payout("earlier_slice_taken")}, batch);
   if (answer.outcome == Outcome::rejected && charged)
     open(Breaks::late_refusal, "the bank says that it refused " + words + ", which is COMPLETED here.");
   if (answer.outcome == Outcome::not_found && charged)

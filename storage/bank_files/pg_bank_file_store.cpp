@@ -79,9 +79,13 @@ class PgBankFileStore final : public BankFileStore {
              s.status <> 'CONFIRMING' or s.accepted_at is null as not_yet,
              exists (select from unknown_references u where u.reference = left(s.reference, 16) offset 0) as on_a_statement,
              s.parent is not null and s.payout is not null and exists (
-               with recursive earlier(id) as (select s.parent union all
-                                              select e.parent from earlier join settlement_transactions e using (id))
-               select from earlier join breaks b on b.settlement_id = earlier.id and b.kind = 'late_success') as superfluous
+               with recursive earlier(id, reviewed) as (
+                 select s.parent, s.opened_as = 'VALIDATING' union all
+                 select e.parent, reviewed or e.opened_as = 'VALIDATING' from earlier join settlement_transactions e using (id))
+               select from earlier join settlement_transactions e using (id)
+               where exists (select from breaks b where b.settlement_id = e.id and b.kind = 'late_success' offset 0)
+                  or not reviewed and exists (select from bank_file_payments p where p.reference = e.reference
+                                              and p.status in ('accepted','paid','disputed') offset 0)) as superfluous
       from unnest($1::uuid[]) with ordinality t(id, place),
            lateral (select * from settlement_transactions where id = t.id offset 0) s order by place)";
     std::vector<Fit> fit;

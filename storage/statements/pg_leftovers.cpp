@@ -44,7 +44,9 @@ void look_up_payments(StatementWork& work, const std::string& account, const std
   if (wanted[2].as<bool>(false))
     work.run(fmt::format(R"(
       insert into unknown_references select left(unnest(string_to_array(v.keys, ' ')), 16) {}
-      where v.ours and v.minor < 0 and i.settlement_id is null on conflict do nothing)",
+      where v.ours and v.minor < 0 and not exists (select from settlement_transactions s
+                                                   where s.id = i.settlement_id and s.accepted_at is not null)
+      on conflict do nothing)",
                          lines),
              account, ids);
   if (wanted[1].as<bool>(false)) look("s.bank_reference = nullif(v.bank_reference, '')");

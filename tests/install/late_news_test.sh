@@ -8,11 +8,27 @@ restore_the_backup() {
   start_development
 }
 
+import_the_statement_and_go_on() {
+  bank_sends_statement
+  eventually counts 1 unknown_references
+  ends_with 1 settlectl ready
+  stop_settled
+  start_development --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
+  api POST connectors/FILASNDA/release '{"reason":"the statement is imported"}' >said
+}
+
+reconciling_ends_the_doubt() {
+  eventually slices_are unknown
+  api POST reconciliations '{}' >report.json
+  eventually slices_are settled
+}
+
 test_after_a_restore_a_slice_that_waited_needs_two_people() {
   begin_payouts
   file_bank FILASNDA slices_in_flight_max=1
   fault FILASNDA '{"kind":"silent","count":1}'
   ends_with 0 payout 41
+  eventually slices_are sent
   ends_with 0 payout 42
   ends_with 0 settlectl backup books.dump
   agreed set FILASNDA slices_in_flight_max=10
@@ -21,6 +37,10 @@ test_after_a_restore_a_slice_that_waited_needs_two_people() {
   eventually counts 1 "settlement_transactions where amount = 42 and waiting = 'compliance'"
   ends_with 65 payout 43
   said 'restored from a backup'
+  import_the_statement_and_go_on
+  two_people decide "$(last_slice)" --verdict release --reason 'the statement is imported'
+  reconciling_ends_the_doubt
+  payer_has 999917
   paid_once_each 2 FILASNDA
 }
 
@@ -44,16 +64,9 @@ test_a_lost_payout_that_a_statement_shows_is_not_paid_again() {
   ends_with 0 settlectl backup books.dump
   ends_with 0 payout 100 --key lost --wait
   restore_the_backup
-  bank_sends_statement
-  eventually counts 1 "breaks where kind = 'unknown_to_us'"
-  ends_with 1 settlectl ready
-  stop_settled
-  start_development --lift-quarantine "$(sed -n 's/.*--lift-quarantine \([0-9]*\).*/\1/p' said | head -n 1)"
-  api POST connectors/FILASNDA/release '{"reason":"the statement is imported"}' >said
+  import_the_statement_and_go_on
   ends_with 0 payout 100 --key lost
-  eventually slices_are unknown
-  api POST reconciliations '{}' >report.json
-  eventually slices_are settled
+  reconciling_ends_the_doubt
   payer_has 999900
   paid_once_each 1 FILASNDA
 }
@@ -83,12 +96,21 @@ test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits()
 }
 
 test_a_late_payment_keeps_its_replay_out_of_the_next_file() {
+  replay_stays_out_after ACSC late_success
+}
+
+test_a_late_receipt_keeps_its_replay_out_of_the_next_file() {
+  replay_stays_out_after ACSP faulty_file
+}
+
+replay_stays_out_after() { # the late status, its break
   give_up_a_slice before_cut_off_s=0
+  report "$(our_message)" 100 "$1" >late
   agreed set FILASNDA gather_ms=3600000
   ends_with 0 settlectl payout replay "$(last_slice)"
   eventually counts 2 'settlement_transactions where accepted_at is not null'
-  mv paid FILASNDA/files/inbox
-  eventually counts 1 "breaks where kind = 'late_success'"
+  mv late FILASNDA/files/inbox
+  eventually counts 1 "breaks where kind = '$2'"
   agreed set FILASNDA gather_ms=100
   eventually slices_are failed cancelled
   paid_once_each 1 FILASNDA

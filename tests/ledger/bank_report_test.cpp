@@ -62,7 +62,7 @@ BOOST_FIXTURE_TEST_CASE(a_duplicate_or_an_unknown_payment_is_no_failure, SentFil
 
 BOOST_FIXTURE_TEST_CASE(the_refusal_of_a_second_copy_says_nothing_about_the_first, SentFile) {
   kept.files.at(id).uploads = 2;
-  for (const char* code : {"DT01", "AM04", "AC02", "MS03", "NARR"})
+  for (const char* code : {"DT01", "AM04", "AC02", "MS03", "FRAD"})
     BOOST_TEST(after({}, {about("A", {"RJCT", {code}})}) == "filed filed filed");
   BOOST_TEST(after({"RJCT", {"TM01"}}) == "filed filed filed");
   kept.files.at(id).uploads = 1;
