@@ -1,5 +1,6 @@
 #include "text/encoding/base64.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 
@@ -40,4 +41,21 @@ std::optional<std::string> bytes_from_base64(std::string_view text) {
   }
   return bytes;
 }
+
+std::string base64url_text(std::string_view bytes) {
+  auto text = base64_text(bytes);
+  std::erase(text, '=');
+  std::replace(text.begin(), text.end(), '+', '-');
+  std::replace(text.begin(), text.end(), '/', '_');
+  return text;
+}
+
+std::optional<std::string> bytes_from_base64url(std::string_view text) {
+  if (text.find_first_of("+/=") != text.npos) return std::nullopt;
+  std::string padded(text);
+  std::replace(padded.begin(), padded.end(), '-', '+');
+  std::replace(padded.begin(), padded.end(), '_', '/');
+  return bytes_from_base64(padded.append((4 - text.size() % 4) % 4, '='));
+}
+
 }  // namespace settled
