@@ -10,9 +10,7 @@
 #include <charconv>
 
 namespace settled {
-namespace {
-/// A removed client takes its keys with it. If a client of this name comes back, it gets new ones. So does a
-/// system that two people have made a person: one admin has seen its keys.
+
 bool ended_with_client(const Records& records, std::string_view client, Micros made_at) {
   bool was_person = false;
   for (const Record& version : records.history(client_type.name, client)) {
@@ -25,6 +23,7 @@ bool ended_with_client(const Records& records, std::string_view client, Micros m
   return false;
 }
 
+namespace {
 bool is_key_of_another_person(const Record& change, const Records& records) {
   if (records.in_force(change.kind, change.name, change.at)) return false;  // only its end changes
   const auto client = text_of(json_value_from(change.value).value_or(JsonValue{}), "client");

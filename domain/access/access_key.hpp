@@ -40,6 +40,10 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
 /// All keys that ever were, the oldest first.
 std::vector<AccessKey> access_keys(const Records& records);
 
+/// A removed client takes its keys with it. If a client of this name comes back, it gets new ones. So does a
+/// system that two people have made a person: one admin has seen its keys.
+bool ended_with_client(const Records& records, std::string_view client, Micros made_at);
+
 extern const RecordType key_type;
 
 }  // namespace settled

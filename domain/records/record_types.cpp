@@ -1,7 +1,9 @@
 // All types of records. A new one is a line here.
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
+#include "domain/access/identity.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/access/rate_limit.hpp"
 #include "domain/bank_files/file_layout.hpp"
 #include "domain/beneficiaries/bank_directory.hpp"
 #include "domain/bulk/bulk_limits.hpp"
@@ -47,7 +49,9 @@ std::span<const RecordType> record_types() {
                               statement_acceptance_type,
                               connector_record_type,
                               bank_directory_type,
-                              file_layout_type};
+                              file_layout_type,
+                              identity_type,
+                              rate_limit_type};
   return all;
 }
 

@@ -1,5 +1,6 @@
 #include "text/catalogue/all.hpp"
 
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/bank_files.hpp"
 #include "text/catalogue/bank_reasons.hpp"
 #include "text/catalogue/beneficiaries.hpp"
@@ -24,7 +25,7 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 20> all{catalogue,
+  static constexpr std::array<std::span<const Phrase>, 21> all{catalogue,
                                                                payment_catalogue,
                                                                risk_catalogue,
                                                                bulk_catalogue,
@@ -43,7 +44,8 @@ std::span<const std::span<const Phrase>> catalogues() {
                                                                connector_catalogue,
                                                                payout_catalogue,
                                                                bank_file_catalogue,
-                                                               reason_catalogue};
+                                                               reason_catalogue,
+                                                               access_catalogue};
   return all;
 }
 

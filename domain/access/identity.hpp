@@ -1,0 +1,19 @@
+// An identity says which client the tokens of one issuer and subject stand for. The role is the client's: no
+// claim of a token gives a right.
+#pragma once
+#include "domain/records/record.hpp"
+
+namespace settled {
+
+/// In place of a provider's address.
+inline constexpr std::string_view shared_secret_issuer = "shared_secret";
+
+struct TokenIdentity {
+  std::string name, issuer, subject, client;
+  std::int64_t version = 0;
+};
+/// Those that hold. An identity ends with its client, as a key does.
+std::vector<TokenIdentity> token_identities(const Records& records);
+
+extern const RecordType identity_type;
+}  // namespace settled

@@ -1,0 +1,101 @@
+// Texts about tokens, browsers and rate limits. text/catalogue/general.hpp says how one is written.
+#pragma once
+#include "text/say.hpp"
+
+#include <array>
+
+namespace settled {
+
+inline constexpr auto access_catalogue = std::to_array<Phrase>({
+
+    // Tokens.
+    {"token_unreadable", "this token is no signed JWT, or is cut short",
+     "ce jeton n'est pas un JWT signé, ou il est tronqué"},
+    {"token_algorithm", "tokens with the algorithm \"{algorithm}\" are not taken here",
+     "les jetons d'algorithme \"{algorithm}\" ne sont pas acceptés ici"},
+    {"token_algorithms", "HS256 with the setting jwt.enabled; RS256, ES256 or EdDSA with oidc.issuer",
+     "HS256 avec le réglage jwt.enabled ; RS256, ES256 ou EdDSA avec oidc.issuer"},
+    {"token_signature", "the signature of this token is wrong", "la signature de ce jeton est fausse"},
+    {"token_key_unknown",
+     "the provider has published no key \"{key}\" for {algorithm}. A new key is known within seconds",
+     "le fournisseur n'a publié aucune clé \"{key}\" pour {algorithm}. Une nouvelle clé est connue en "
+     "quelques secondes"},
+    {"token_claim", "the claim {claim} of this token is not \"{wanted}\"",
+     "la déclaration {claim} de ce jeton n'est pas \"{wanted}\""},
+    {"token_time", "the claim {claim} of this token is no time in seconds since 1970",
+     "la déclaration {claim} de ce jeton n'est pas une heure en secondes depuis 1970"},
+    {"token_expired", "this token has expired at {time}", "ce jeton a expiré le {time}"},
+    {"token_early", "this token is not valid before {time}", "ce jeton n'est pas valable avant le {time}"},
+    {"a_new_token", "a new token", "un nouveau jeton"},
+    {"token_of_nobody", "no client has the identity \"{subject}\" of the issuer {issuer}",
+     "aucun client n'a l'identité \"{subject}\" de l'émetteur {issuer}"},
+    {"an_identity", "the house makes a record of the kind identity for it",
+     "la maison lui crée un enregistrement de type identity"},
+    {"jwt_secret_unusable", "no token can be checked: the shared secret is weak, or can no longer be read",
+     "aucun jeton ne peut être vérifié : le secret partagé est faible, ou ne peut plus être lu"},
+
+    // Identities.
+    {"issuer_form", "the address in the setting oidc.issuer, or shared_secret",
+     "l'adresse du réglage oidc.issuer, ou shared_secret"},
+    {"identity_taken", "the identity {name} has this issuer and subject already",
+     "l'identité {name} a déjà cet émetteur et ce sujet"},
+    {"one_identity", "remove that one first", "supprimez d'abord celle-ci"},
+    {"secret_is_no_person",
+     "{client} is a person, and whoever has the shared secret could sign in their name",
+     "{client} est une personne, et quiconque détient le secret partagé pourrait signer en son nom"},
+    {"a_system_client", "a client that is a system", "un client qui est un système"},
+
+    // Signing in through a provider.
+    {"provider_away", "the identity provider cannot be used now. The log of settled says why",
+     "le fournisseur d'identité est inutilisable pour le moment. Le journal de settled en donne la raison"},
+    {"provider_refuses", "the identity provider has refused the sign-in: {why}",
+     "le fournisseur d'identité a refusé la connexion : {why}"},
+    {"no_provider", "no identity provider is set up for the console",
+     "aucun fournisseur d'identité n'est configuré pour la console"},
+    {"sign_in_not_begun", "this browser has not begun this sign-in, or it has taken more than ten minutes",
+     "ce navigateur n'a pas commencé cette connexion, ou elle a duré plus de dix minutes"},
+    {"sign_in_again", "sign in again at {address}", "reconnectez-vous sur {address}"},
+
+    // Pages of other sites.
+    {"origin_not_listed", "pages of {origin} may not call this API",
+     "les pages de {origin} ne peuvent pas appeler cette API"},
+    {"a_listed_origin", "an origin that the house has listed in CORS_ALLOWED_ORIGINS",
+     "une origine que la maison a inscrite dans CORS_ALLOWED_ORIGINS"},
+    {"only_for_checkout", "a payment token pays its one payment, and does nothing else",
+     "un jeton de paiement règle son seul paiement, et rien d'autre"},
+    {"needs_payment_token", "this route takes only a payment token",
+     "cette route n'accepte qu'un jeton de paiement"},
+    {"token_maker_gone", "the key that has made this token is no longer valid",
+     "la clé qui a créé ce jeton n'est plus valable"},
+    {"checkout_expired", "this payment token has expired. If its payment has begun, it goes on",
+     "ce jeton de paiement a expiré. Si son paiement a commencé, il continue"},
+    {"checkout_used", "this payment token was used with other details",
+     "ce jeton de paiement a déjà servi avec d'autres données"},
+    {"checkout_refused", "this payment cannot be collected from this number now",
+     "ce paiement ne peut pas être encaissé de ce numéro pour le moment"},
+    {"ask_the_merchant", "ask the merchant before you pay again",
+     "renseignez-vous auprès du marchand avant de payer de nouveau"},
+    {"other_number_or_later", "another number, or the same one later",
+     "un autre numéro, ou le même plus tard"},
+    {"an_open_wallet", "an open wallet in {currency}", "un portefeuille ouvert en {currency}"},
+
+    // Rate limits.
+    {"rate_of_client",
+     "the client {client} is above its limit of requests, which is {requests} in {seconds} s",
+     "le client {client} dépasse sa limite de requêtes, qui est de {requests} en {seconds} s"},
+    {"rate_of_token", "this payment token is above its limit of requests, which is {requests} in {seconds} s",
+     "ce jeton de paiement dépasse sa limite de requêtes, qui est de {requests} en {seconds} s"},
+    {"rate_of_failures", "this key or token is not valid, and too many such have come from {address}",
+     "cette clé ou ce jeton n'est pas valable, et {address} en a trop envoyé"},
+    {"wait_seconds", "the same request in {seconds} s", "la même requête dans {seconds} s"},
+    {"a_valid_key", "a valid key, which is let in at once", "une clé valable, qui est admise aussitôt"},
+    {"rate_limit_names", "the name of a client, @clients or @failed-sign-ins",
+     "le nom d'un client, @clients ou @failed-sign-ins"},
+    {"rate_of_sign_ins", "too many sign-ins have come from {address}",
+     "trop de connexions sont venues de {address}"},
+});
+
+/// say_access("id", values…)
+inline constexpr Says<access_catalogue> say_access{};
+
+}  // namespace settled
