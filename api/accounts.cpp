@@ -3,11 +3,11 @@
 namespace settled {
 
 void find_account(const Desk& desk, const RequesterPtr& requester, AccountId id,
-                  const std::function<void(const Account&)>& then) {
+                  const std::function<void(const Account&)>& then, const char* field) {
   desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, requester,
-                        [then](Requester& asker, const AccountPage& found) {
+                        [then, field](Requester& asker, const AccountPage& found) {
                           if (found.accounts.empty() || !sees(asker.viewer, found.accounts.front()))
-                            return asker.decline(not_found(say("no_such_account")));
+                            return asker.decline({Errc::not_found, field, say("no_such_account")});
                           then(found.accounts.front());
                         });
 }

@@ -4,7 +4,8 @@
 
 namespace settled {
 
+/// `field` has named it, for the refusal.
 void find_account(const Desk& desk, const RequesterPtr& requester, AccountId id,
-                  const std::function<void(const Account&)>& then);
+                  const std::function<void(const Account&)>& then, const char* field = "path:id");
 
 }  // namespace settled

@@ -1,5 +1,8 @@
 #include "api/key_ring.hpp"
 
+#include "domain/access/identity.hpp"
+#include "security/digest.hpp"
+#include "security/hmac.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <algorithm>
@@ -44,8 +47,20 @@ bool can_decide(const std::vector<Client>& people, Scope to_ask) {
 std::string day(Micros at) { return rfc3339(at).substr(0, 16) + " UTC"; }
 }  // namespace
 
-KeyRing::KeyRing(std::vector<ApiKey> configured, bool always_persons)
-    : configured_(std::move(configured)), always_persons_(always_persons), holders_(holders_of({})) {}
+KeyRing::KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer)
+    : configured_(std::move(configured)),
+      always_persons_(always_persons),
+      issuer_(std::move(issuer)),
+      salt_(sha256(random_hex(32))),
+      holders_(holders_of({})) {}
+
+Digest KeyRing::of_identity(const std::string& issuer, const std::string& subject) const {
+  return sha256(salt_, "identity\n" + issuer + '\n' + subject);
+}
+
+Digest KeyRing::of_named_key(const std::string& client, const std::string& key_id) const {
+  return sha256(salt_, "key\n" + client + '\n' + key_id);
+}
 
 void KeyRing::know(const Records& records) { holders_.set(holders_of(records)); }
 
@@ -57,6 +72,15 @@ KeyRing::Holders KeyRing::holders_of(const Records& records) {
   for (const Record* record : records.in_force(client_type.name, newest))
     if (auto client = client_from(records, record->name, newest))
       clients.emplace(record->name, std::move(*client));
+  // From here on an identity is one more key of its client.
+  for (const TokenIdentity& one : token_identities(records))
+    if (const auto at = clients.find(one.client);
+        at != clients.end() &&
+        (one.issuer == shared_secret_issuer ? !at->second.person : one.issuer == issuer_))
+      keys.push_back({.id = "identity:" + one.name + ':' + std::to_string(one.version),
+                      .client = one.client,
+                      .digest = of_identity(one.issuer, one.subject)});
+
   std::vector<Client> people;  // of the house, once for each key that is not revoked
   for (const AccessKey& key : keys)
     if (const auto at = clients.find(key.client);
@@ -81,6 +105,10 @@ KeyRing::Holders KeyRing::holders_of(const Records& records) {
                                                                      client->second, key, to_compare)),
                                        key.expires_at, key.revoked_at, use});
   }
+  Holders by_name;
+  for (const auto& [digest, holder] : holders)
+    if (holder.client) by_name.emplace(of_named_key(holder.client->id, holder.client->acting.key), holder);
+  holders.merge(by_name);
   return holders;
 }
 

@@ -9,6 +9,7 @@
 
 #include <atomic>
 #include <cstring>
+#include <limits>
 #include <map>
 #include <memory>
 #include <string>
@@ -23,11 +24,18 @@ struct ApiKey {
   Digest digest{};  // SHA-256 of the key: the key itself is nowhere
 };
 
+/// What a request has proved, for a stream that asks again later.
+struct Credential {
+  Digest key{};  // for KeyRing::find
+  Micros ends_at = std::numeric_limits<Micros>::max();
+};
+
 class KeyRing {
  public:
   /// `always_persons`: the clients of the configuration always count as persons. Otherwise they do only until
   /// one other person with a key can ask for a decision, and another one can approve it.
-  KeyRing(std::vector<ApiKey> configured, bool always_persons);
+  /// `issuer` is the identity provider; empty: there is none.
+  KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer = {});
 
   /// Takes over all clients and keys. From one thread at a time.
   void know(const Records& records);
@@ -39,6 +47,11 @@ class KeyRing {
   };
   /// `key` is the SHA-256 of the key, or of a session's cookie. A session is valid as long as its key is.
   Found find(const Digest& key, Micros now) const;
+
+  /// What `find` takes for the holder of a token that was checked. No text of a client has such a digest.
+  Digest of_identity(const std::string& issuer, const std::string& subject) const;
+  /// The same for a key or an identity by its name in Caller::key.
+  Digest of_named_key(const std::string& client, const std::string& key_id) const;
 
   /// To the minute, since this process has started; 0: not since then.
   Micros last_used(const std::string& key_id) const;
@@ -64,6 +77,8 @@ class KeyRing {
 
   const std::vector<ApiKey> configured_;
   const bool always_persons_;
+  const std::string issuer_;
+  const Digest salt_;
   mutable std::mutex uses_mutex_;
   std::map<std::string, LastUse> uses_;  // by the key's id
   Published<Holders> holders_;

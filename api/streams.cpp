@@ -27,10 +27,12 @@ StreamSignals keep_stream_place(const Desk& desk, std::shared_ptr<void> place) {
   return {reader, signal(false), signal(true)};
 }
 
-std::function<bool()> while_allowed(const Desk& desk, const Digest& key, Scope scope, const Viewer& viewer) {
-  return [keys = desk.self->state.keys, key, scope, bank = viewer.bank] {
-    const auto client = keys->find(key, wall_time()).client;
-    return client && client->scopes.has(scope) && client->bank == bank;
+std::function<bool()> while_allowed(const Desk& desk, const Credential& shown, Scope scope,
+                                    const Viewer& viewer) {
+  return [keys = desk.self->state.keys, shown, scope, bank = viewer.bank] {
+    const Micros now = wall_time();
+    const auto client = keys->find(shown.key, now).client;
+    return now < shown.ends_at && client && client->scopes.has(scope) && client->bank == bank;
   };
 }
 
@@ -51,7 +53,7 @@ void follow_events(const Desk& desk, const RequesterPtr& requester, const Events
         const auto signals = keep_stream_place(desk, place);
         desk.self->state.feed->open(signals.reader, open(signals), wanted.after.value_or(last), last,
                                     wanted.kind, parties_of(asker.viewer),
-                                    while_allowed(desk, wanted.key, Scope::events_read, asker.viewer));
+                                    while_allowed(desk, wanted.shown, Scope::events_read, asker.viewer));
       });
 }
 

@@ -1,6 +1,7 @@
 // Streams that stay open: their number has a limit, and each ends with the right of its client.
 #pragma once
 #include "api/desk.hpp"
+#include "api/key_ring.hpp"
 
 namespace settled {
 
@@ -15,14 +16,15 @@ struct StreamSignals {
 };
 /// Keeps the place until `closed` is called.
 StreamSignals keep_stream_place(const Desk& desk, std::shared_ptr<void> place);
-/// True as long as the key is valid, has the scope, and sees what the viewer sees. From any thread.
-std::function<bool()> while_allowed(const Desk& desk, const Digest& key, Scope scope, const Viewer& viewer);
+/// True as long as the key or token is valid, has the scope, and sees what the viewer sees. From any thread.
+std::function<bool()> while_allowed(const Desk& desk, const Credential& shown, Scope scope,
+                                    const Viewer& viewer);
 
 struct EventsWanted {
   std::optional<std::int64_t> after;  // nothing: from now on
   std::string after_from;             // where it was named, for a refusal
   std::string kind;                   // beginnings, with commas between them
-  Digest key{};                       // of the client
+  Credential shown;                   // of the client
 };
 /// Sends the committed events that the client may see to the sink that `open` makes.
 void follow_events(const Desk& desk, const RequesterPtr& requester, const EventsWanted& wanted,

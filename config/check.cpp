@@ -1,5 +1,6 @@
 // What must hold between values, and how problems are printed.
 #include "config/address.hpp"
+#include "config/front_door.hpp"
 #include "config/load.hpp"
 #include "config/schema.hpp"
 #include "security/tls.hpp"
@@ -193,6 +194,8 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
     out.emplace_back("an HSM needs hsm.module, hsm.token and hsm.pin. Set all three.");
   check_authorities("statements.s3_ca_file", config.statements.s3_ca_file, out);
   check_authorities("hub.ca_file", config.hub.ca_file, out);
+  check_authorities("oidc.ca_file", config.oidc.ca_file, out);
+  for (auto& wrong : problems_of_tokens(config)) out.push_back(std::move(wrong));
   for (auto& wrong : problems_of_hub(config.hub, config.environment)) out.push_back(std::move(wrong));
   if (auto wrong = failpoint_problem(config.failpoint); !wrong.empty()) out.push_back(std::move(wrong));
   if (has_production_rules(config.environment)) {

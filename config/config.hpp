@@ -52,6 +52,8 @@ struct ServerConfig {
   TlsFiles tls;
   /// Addresses or networks. If there are any, the port refuses all other machines.
   std::vector<std::string> trusted_proxies;
+  /// The sites whose pages may call the API, as they were written (config/front_door.hpp).
+  std::vector<std::string> cors_allowed_origins;
 };
 
 /// [database]
@@ -218,8 +220,30 @@ struct SecurityConfig {
   /// The key of a second person, who approves what the first one asks for. Made in development as well.
   Secret approver_key;
   /// It never leaves the process. It signs the receipts of notices, so that a participant can prove what it
-  /// has declared. Development makes one by itself.
+  /// has declared. It signs payment tokens, too. Development makes one by itself.
   Secret secret_key;
+};
+
+/// [jwt]: tokens that another service signs with a shared secret.
+struct JwtConfig {
+  /// JWT_SECRET_KEY alone opens nothing: it may be left over from another program.
+  bool enabled = false;
+  Secret secret;
+  std::string audience = "settled";
+};
+
+/// [oidc]: the identity provider.
+struct OidcConfig {
+  /// Empty: there is none.
+  std::string issuer;
+  /// Of its tokens for the API.
+  std::string audience = "settled";
+  /// The console as a client of the provider, and its address for browsers. Empty: people sign in with keys.
+  std::string client_id, redirect_uri;
+  /// Empty: a public client.
+  Secret client_secret;
+  /// Who signs its certificate. Empty: those that the machine trusts.
+  std::string ca_file;
 };
 
 /// [supervision.KIND]
@@ -253,6 +277,8 @@ struct Config {
   HubConfig hub;
   StatementsConfig statements;
   SecurityConfig security;
+  JwtConfig jwt;
+  OidcConfig oidc;
   TelemetryConfig telemetry;
   SupervisionConfig supervision;
   VaultSettings vault;

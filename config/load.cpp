@@ -207,6 +207,11 @@ class Loader {
       out_.notes.emplace_back(
           "security.approver_key is not set: nothing that takes two people can be approved (payments in "
           "doubt, held orders, compensations). Set it to \"env:NAME\" or \"file:PATH\".");
+    if (!config.jwt.enabled && !config.jwt.secret.empty())
+      out_.notes.emplace_back(
+          "JWT_SECRET_KEY (jwt.secret) is set but not used. Set jwt.enabled = true to take its tokens.");
+    if (sources_.contains("server.grpc_port") && config.server.grpc_port != 0)
+      out_.notes.emplace_back("GRPC_PORT (server.grpc_port) is set but not used: settled has no gRPC front.");
     // A wrong value leaves the default in its place, and checks of that default would mislead.
     if (!out_.problems.empty()) return;
     out_.problems = problems(config, types_);

@@ -3,6 +3,7 @@
 #include "config/address.hpp"
 #include "config/collector.hpp"
 #include "config/database_tls.hpp"
+#include "config/front_door.hpp"
 #include "config/schema.hpp"
 
 namespace settled {
@@ -26,6 +27,11 @@ std::vector<std::string> warnings(const Config& config, const std::vector<Connec
           "server.tls_certificate and server.tls_key, or name the proxy that has TLS in "
           "server.trusted_proxies.");
   }
+  for (const std::string& written : config.server.cors_allowed_origins)
+    if (origin_from(written).empty())
+      add("server.cors_allowed_origins (CORS_ALLOWED_ORIGINS) has \"" + written +
+          "\", which is no origin and has no effect. Write scheme, host and port, such as "
+          "http://localhost:3000.");
   add(problem_of_collector(config.telemetry, config.environment));
   for (const ConnectorConfig& c : config.connectors)
     if (const auto* type = find_type(types, c.type); type && type->warnings)

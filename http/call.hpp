@@ -24,6 +24,7 @@ struct Call {
   const Route& route;
   std::int64_t now = 0;  // microseconds since 1970
   const NumberPlans& plans = known_number_plans();
+  const GateRules& gate;
   std::vector<Refusal> errors = {};
 
   const std::string& caller() const { return request.caller; }

@@ -1,10 +1,12 @@
 #include "http/front.hpp"
 
 #include "http/call.hpp"
+#include "http/cors.hpp"
 #include "http/pages.hpp"
 #include "http/query.hpp"
 #include "http/resources/resources.hpp"
 #include "http/server_sent_events.hpp"
+#include "http/throttle.hpp"
 #include "port/server.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
@@ -36,6 +38,7 @@ struct Front::Impl {
   std::shared_ptr<std::atomic<std::size_t>> pending = std::make_shared<std::atomic<std::size_t>>(0);
   std::atomic<bool> draining{false};
   std::optional<Pages> pages;
+  std::unique_ptr<Throttle> throttle;
   std::unique_ptr<Server> server;
 
   std::optional<Response> screen(Request& request);
@@ -46,6 +49,7 @@ struct Front::Impl {
   bool has_a_receipt(const Request& request) const;
   /// Of a single order; nothing for other requests.
   static std::optional<ReplayKey> replay_key(const Request& request);
+  /// Counts an answer that needs no actor, and returns what is sent.
   Response seen(const Request& request, Response response);
 };
 
@@ -79,6 +83,8 @@ std::string_view known_method(const Request& request) {
 }  // namespace
 
 Response Front::Impl::seen(const Request& request, Response response) {
+  if (response.status == 401)
+    if (auto too_many = throttle->count_failure(request)) response = std::move(*too_many);
   if (settings.on_request) {
     const auto pattern = request.route < 0 ? std::string_view() : route_of(request).pattern;
     settings.on_request({known_method(request), pattern, response.status,
@@ -112,11 +118,14 @@ bool Front::Impl::has_a_receipt(const Request& request) const {
 
 std::optional<Response> Front::Impl::screen(Request& request) {
   if (auto page = pages->answer(request)) return seen(request, std::move(*page));
+  if (auto preflight = check_origin(request, settings.allowed_origins))
+    return seen(request, std::move(*preflight));
   if (auto problem = pass_gate(request, settings.gate, *keys, settings.now()))
     return refused(request, *problem);
   const Route& asked = route_of(request);
   request.takes_file = asked.file_body;
   if (asked.about_health) return std::nullopt;
+  if (auto too_many = throttle->count(request)) return seen(request, std::move(*too_many));
   if (draining) {
     Problem problem;
     problem.code = Errc::shutting_down;
@@ -149,7 +158,7 @@ void Front::Impl::handle(Request request, Responder responder) {
       return;
     }
   }
-  Call call{request, route, settings.now(), plans.get()};
+  Call call{request, route, settings.now(), plans.get(), settings.gate};
   Task task;
   std::optional<NewOrders> orders;
   if (route.read_orders)
@@ -181,7 +190,10 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
   impl_->pages.emplace(impl_->settings.pages_folder);
   impl_->replays = std::make_shared<Replays>(impl_->settings.front_limits.replays_max);
   impl_->keys =
-      std::make_shared<KeyRing>(impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons);
+      std::make_shared<KeyRing>(impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons,
+                                impl_->settings.gate.tokens.names.issuer);
+  // If the port admits only some machines, those are its proxies.
+  impl_->throttle = std::make_unique<Throttle>(impl_->settings.access.admits);
   const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->turn, impl_->keys,
                                     server_sent_event};
   impl_->actor =
@@ -233,6 +245,7 @@ void Front::start(FrontActors actors) {
 
 void Front::know(const Records& records) {
   impl_->keys->know(records);
+  impl_->throttle->know(records);
   impl_->plans.set(number_plans(records));
 }
 std::uint16_t Front::port() const { return impl_->server ? impl_->server->port() : std::uint16_t{0}; }

@@ -27,6 +27,8 @@ struct FrontSettings {
   HttpLimits limits;
   FrontLimits front_limits;
   GateRules gate;
+  /// Of pages that may call the API: "https://shop.example", or "*".
+  std::vector<std::string> allowed_origins = {};
   /// With the files of the console and of /api/docs and /api/redoc.
   std::filesystem::path pages_folder;
   /// Large uploads are kept here while they are checked.

@@ -4,6 +4,7 @@
 #include "http/query.hpp"
 #include "port/trace.hpp"
 #include "security/access_key.hpp"
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -23,25 +24,7 @@ Problem refusal(Errc code, std::string field, Text detail, Text allowed = {}) {
 
 /// The cookie of the browser's session.
 std::optional<std::string_view> presented_session(const Request& request) {
-  const auto* cookies = request.header("cookie");
-  if (!cookies) return std::nullopt;
-  const auto start = session_cookie(request) + '=';
-  for (std::string_view rest = *cookies; !rest.empty();) {
-    auto cookie = rest.substr(0, rest.find(';'));
-    rest.remove_prefix(std::min(cookie.size() + 1, rest.size()));
-    while (cookie.starts_with(' ')) cookie.remove_prefix(1);
-    if (cookie.starts_with(start)) return cookie.substr(start.size());
-  }
-  return std::nullopt;
-}
-
-std::optional<std::string_view> presented_key(const Request& request) {
-  if (const auto* key = request.header("x-api-key")) return *key;
-  const auto* header = request.header("authorization");
-  constexpr std::string_view scheme = "bearer ";
-  if (header && same_ignoring_case(std::string_view(*header).substr(0, scheme.size()), scheme))
-    return std::string_view(*header).substr(scheme.size());
-  return std::nullopt;
+  return cookie_of(request, session_cookie(request));
 }
 
 // "application/json", also with parameters such as charset=utf-8.
@@ -82,10 +65,54 @@ std::string session_cookie(const Request& request) {
   return "settled_session" + std::string(host_of(request).port);
 }
 
+std::optional<std::string_view> cookie_of(const Request& request, const std::string& name) {
+  const auto* cookies = request.header("cookie");
+  if (!cookies) return std::nullopt;
+  const auto start = name + '=';
+  for (std::string_view rest = *cookies; !rest.empty();) {
+    auto cookie = rest.substr(0, rest.find(';'));
+    rest.remove_prefix(std::min(cookie.size() + 1, rest.size()));
+    while (cookie.starts_with(' ')) cookie.remove_prefix(1);
+    if (cookie.starts_with(start)) return cookie.substr(start.size());
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string_view> presented_key(const Request& request) {
+  if (const auto* key = request.header("x-api-key")) return *key;
+  const auto* header = request.header("authorization");
+  constexpr std::string_view scheme = "bearer ";
+  if (header && same_ignoring_case(std::string_view(*header).substr(0, scheme.size()), scheme))
+    return std::string_view(*header).substr(scheme.size());
+  return std::nullopt;
+}
+
 std::optional<Digest> key_of(const Request& request) {
   auto presented = presented_key(request);
   if (!presented) presented = presented_session(request);
   return presented ? std::optional(digest_of_key(*presented)) : std::nullopt;
+}
+
+std::optional<Refusal> identify(Request& request, const GateRules& rules, const KeyRing& keys, Micros now) {
+  // A key comes first, because that of the configuration may have any form.
+  if (auto client = client_of(keys, key_of(request), now)) {
+    request.client = std::move(*client);
+  } else {
+    const auto text = presented_key(request).value_or("");
+    if (!looks_like_token(text)) return std::move(client.refusal());
+    auto token = check_token(text, rules.tokens, keys, now);
+    if (!token) return std::move(token.refusal());
+    if (token->grant && !route_of(request).for_payment_token)
+      return Refusal{Errc::forbidden, "", say_access("only_for_checkout"), verbatim("POST /api/v1/checkout")};
+    request.client = token->client;
+    request.token = std::make_shared<const CheckedToken>(std::move(*token));
+  }
+  request.caller = request.client->id;
+  return std::nullopt;
+}
+
+Credential credential_of(const Request& request) {
+  return request.token ? request.token->credential : Credential{key_of(request).value_or(Digest{})};
 }
 
 namespace {
@@ -104,16 +131,15 @@ std::optional<Problem> refuse_foreign_page(const Request& request, const Route& 
 }
 
 /// Finds the client of the request's key, and refuses it if the route is not for it.
-std::optional<Problem> refuse_client(Request& request, const Route& route, const KeyRing& keys, Micros now) {
-  const auto refuse = [](Refusal why) {
-    return refusal(why.code, "header:X-API-Key", std::move(why.detail), std::move(why.allowed));
-  };
-  auto client = client_of(keys, key_of(request), now);
-  if (!client) return refuse(std::move(client.refusal()));
-  request.client = std::move(*client);
-  request.caller = request.client->id;
-  if (auto why = not_admitted(*request.client, route.needs, route.by_person)) return refuse(std::move(*why));
-  return std::nullopt;
+std::optional<Problem> refuse_client(Request& request, const Route& route, const GateRules& rules,
+                                     const KeyRing& keys, Micros now) {
+  auto why = identify(request, rules, keys, now);
+  if (!why) why = not_admitted(*request.client, route.needs, route.by_person);
+  if (!why) return std::nullopt;
+  const bool bearer_token =
+      !request.header("x-api-key") && looks_like_token(presented_key(request).value_or(""));
+  return refusal(why->code, bearer_token ? "header:Authorization" : "header:X-API-Key",
+                 std::move(why->detail), std::move(why->allowed));
 }
 
 std::optional<Problem> stopped(Request& request, const GateRules& rules, const KeyRing& keys, Micros now) {
@@ -136,7 +162,7 @@ std::optional<Problem> stopped(Request& request, const GateRules& rules, const K
   const bool open = r.open_on_loopback && rules.metrics_open_on_loopback && request.from_loopback;
   if (auto problem = refuse_foreign_page(request, r)) return problem;
   if (r.needs_key() && !open)
-    if (auto problem = refuse_client(request, r, keys, now)) return problem;
+    if (auto problem = refuse_client(request, r, rules, keys, now)) return problem;
   // Whoever writes "?dry_run=true" behind a POST must not have it done in earnest.
   if (!r.reads_query())
     if (auto query = Query::parse(request.query, {}); !query)

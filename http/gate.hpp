@@ -2,6 +2,7 @@
 // needed. Whoever does not pass costs us no body and no actor.
 #pragma once
 #include "api/key_ring.hpp"
+#include "api/tokens.hpp"
 #include "http/problem.hpp"
 #include "http/routes.hpp"
 
@@ -18,6 +19,7 @@ struct GateRules {
   bool metrics_open_on_loopback = false;        // development only
   bool development = false;                     // a browser on this machine is the first of `keys`
   std::string_view environment = "production";  // its name, for clients
+  TokenRules tokens = {};
 };
 
 /// The header Host in two parts: "127.0.0.1" and "8086".
@@ -31,6 +33,14 @@ std::string session_cookie(const Request& request);
 
 /// SHA-256 of the key, or of the session's cookie, that the request carries; nothing when it carries none.
 std::optional<Digest> key_of(const Request& request);
+/// The key or token in its headers.
+std::optional<std::string_view> presented_key(const Request& request);
+std::optional<std::string_view> cookie_of(const Request& request, const std::string& name);
+
+/// Notes the client of the request's key, cookie or token in it, or says why there is none.
+std::optional<Refusal> identify(Request& request, const GateRules& rules, const KeyRing& keys, Micros now);
+/// REQUIRES: the request has a client.
+Credential credential_of(const Request& request);
 
 /// Notes route, client and trace in the request, or says why not.
 std::optional<Problem> pass_gate(Request& request, const GateRules& rules, const KeyRing& keys, Micros now);

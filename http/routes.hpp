@@ -85,6 +85,8 @@ struct Route {
   bool about_health = false;      // answered while the service is full or stops
   bool by_person = false;         // one of the two people who decide: a system cannot be one
   bool open_on_loopback = false;  // see GateRules::metrics_open_on_loopback
+  bool for_payment_token = false;  // such a token is refused on all others
+  bool calls_provider = false;     // for anybody, so it has a limit for each address
 
   static constexpr std::string_view no_body = "{}";
   /// The one body that a client may leave out.

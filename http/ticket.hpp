@@ -41,6 +41,8 @@ struct NewOrders {
   Response (*answer)(const Submission& submission, const Ticket& ticket) = nullptr;
   /// In its place, for an answer that needs other actors.
   void (*reply)(Desk desk, const TicketPtr& ticket, const Submission& submission) = nullptr;
+  /// For a client that must not read the ledger's own words.
+  Refusal (*reword)(Errc refused) = nullptr;
 };
 
 class Ticket final : public Requester, public std::enable_shared_from_this<Ticket> {

@@ -124,6 +124,11 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   Response refused(int status, Text detail, const Request* request = nullptr) const {
     return shared_->settings.refuse(status, std::move(detail), request);
   }
+  std::string head_of(Response& response, bool keep_alive, bool has_length) {
+    for (auto& [name, value] : std::exchange(answer_headers_, {}))
+      response.headers.emplace_back(std::move(name), std::move(value));
+    return head_text(response, request_id_, keep_alive, has_length);
+  }
   void give_way() {
     if (has_request_) return shared_->waiting.gone();
     gives_way_ = true;
@@ -152,6 +157,7 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   std::string peer_;
   bool from_loopback_ = false;
   std::string request_id_;
+  std::vector<Request::Header> answer_headers_;
   std::optional<Response> answer_;
   std::shared_ptr<Sink> sink_;
   WaitingRoom::Guest guest_;
@@ -211,7 +217,7 @@ PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBod
 }
 
 PortTask<bool> Connection::write(Response response, bool keep_alive, bool with_body) {
-  const auto text = head_text(response, request_id_, keep_alive, true);
+  const auto text = head_of(response, keep_alive, true);
   if (!with_body) response.body.clear();
   error_code ec;
   stream_.expires_after(limits_.write_max);
@@ -307,6 +313,7 @@ PortTask<bool> Connection::serve_one() {
   const bool with_body = request.method != "HEAD";
   const auto most = settings.body_max ? settings.body_max(request) : limits_.body_bytes;
   auto screened = settings.screen ? settings.screen(request) : std::nullopt;
+  answer_headers_ = std::move(request.answer_headers);
   const auto too_large = [&] { return refused(413, say("http_body_size", most), &request); };
   if (!screened && length > most) screened = refused(413, say_file("body_size", most, length), &request);
   if (!screened) {
@@ -370,7 +377,7 @@ void Connection::watch_for_close() {
 
 PortTask<void> Connection::run_stream(Response head) {
   const auto sink = sink_;
-  auto text = head_text(head, request_id_, false, false) + head.body;
+  auto text = head_of(head, false, false) + head.body;
   // Limits what the kernel keeps for a slow reader.
   error_code ec;
   stream_.socket().set_option(asio::socket_base::send_buffer_size(64 * 1024), ec);

@@ -14,7 +14,8 @@
 
 namespace settled {
 
-struct Client;  // domain/access/access.hpp
+struct Client;        // domain/access/access.hpp
+struct CheckedToken;  // api/tokens.hpp
 
 /// Compares two texts. Ignores the case of ASCII letters.
 bool same_ignoring_case(std::string_view a, std::string_view b);
@@ -41,6 +42,9 @@ struct Request {
   std::string caller;                    // its id
   std::string trace_id;
   bool takes_file = false;
+  std::shared_ptr<const CheckedToken> token;  // null: it has a key or a cookie
+  /// The port adds them to the answer, whoever makes it.
+  std::vector<Header> answer_headers;
 
   /// Returns null if there is no such header. The port has already checked that there is no second one, where
   /// only one is allowed.

@@ -2,6 +2,7 @@
 
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
+#include "domain/access/identity.hpp"
 #include "runtime/data_folder.hpp"
 #include "telemetry/log.hpp"
 
@@ -118,6 +119,23 @@ std::vector<std::string> RecordsSeen::keys_that_came_back(const Records& records
   for (const Change& one : lost_)
     if (one.verb == key_was_revoked && !one.is_in(records)) ids.push_back(one.name);
   return ids;
+}
+
+std::vector<std::string> RecordsSeen::identities_that_came_back(const Records& records) const {
+  const std::lock_guard lock(mutex_);
+  std::vector<std::string> names;
+  for (const TokenIdentity& identity : token_identities(records)) {
+    const Micros made_at =
+        records.history(identity_type.name, identity.name)[static_cast<std::size_t>(identity.version - 1)].at;
+    const auto has_ended_it = [&](const Change& one) {
+      return one.at > made_at &&
+             (one.kind == identity_type.name
+                  ? one.name == identity.name
+                  : one.kind == client_type.name && one.name == identity.client && one.verb == "removed");
+    };
+    if (std::ranges::any_of(lost_, has_ended_it)) names.push_back(identity.name);
+  }
+  return names;
 }
 
 }  // namespace settled

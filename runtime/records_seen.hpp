@@ -25,6 +25,9 @@ class RecordsSeen {
   bool has_lost(std::string_view kind) const;
   /// The ids of the keys that were revoked, and that are valid in these records.
   std::vector<std::string> keys_that_came_back(const Records& records) const;
+  /// The names of the identities that hold in these records, and that were changed or removed later, or whose
+  /// client was removed.
+  std::vector<std::string> identities_that_came_back(const Records& records) const;
 
  private:
   struct Change {

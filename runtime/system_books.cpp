@@ -1,6 +1,7 @@
 #include "actors/figures.hpp"
 #include "actors/scheduler.hpp"
 #include "domain/access/access_key.hpp"
+#include "domain/access/identity.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/check/pg_keeper.hpp"
@@ -18,11 +19,13 @@ namespace settled {
 namespace {
 using namespace std::chrono_literals;
 
-/// A restored backup brings back the keys that were revoked after it. They end again before the port opens.
-void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const std::string& key) {
+/// A restored backup brings back the keys and identities that were revoked after it. They end again before
+/// the port opens.
+void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const RecordType& type,
+                  const std::string& name) {
   const ChangeRecord revocation{.caller = "settled",
-                                .kind = std::string(key_type.name),
-                                .name = key,
+                                .kind = std::string(type.name),
+                                .name = name,
                                 .value = "",
                                 .reason = "restored backup: it was revoked before"};
   bool revoked = false;
@@ -31,8 +34,8 @@ void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const st
       .receive([&](const RecordsFound& found) { revoked = found.refusals.empty(); },
                [](const caf::error&) {});
   if (!revoked)
-    throw StartFailure(EX_UNAVAILABLE,
-                       "the key " + key + " was revoked after this backup, and cannot be revoked again.");
+    throw StartFailure(EX_UNAVAILABLE, "the " + revocation.kind + ' ' + name +
+                                           " was revoked after this backup, and cannot be revoked again.");
 }
 }  // namespace
 
@@ -172,7 +175,9 @@ void System::Impl::wait_for_the_books() {
   if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the books cannot be opened: " + why + '.');
   note_quarantine(database_url.text(), books.why_quarantined());
   for (const auto& key : books.records_seen().keys_that_came_back(records.get()))
-    revoke_again(*actors, ledger, key);
+    revoke_again(*actors, ledger, key_type, key);
+  for (const auto& name : books.records_seen().identities_that_came_back(records.get()))
+    revoke_again(*actors, ledger, identity_type, name);
   for (const auto& change : books.records_seen().lost()) log_warning("lost_in_restore", {{"what", change}});
 }
 

@@ -1,9 +1,12 @@
 #include "config/address.hpp"
+#include "config/front_door.hpp"
 #include "config/load.hpp"
 #include "config/places.hpp"
+#include "runtime/oidc_provider.hpp"
 #include "runtime/port_holder.hpp"
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
+#include "security/hmac.hpp"
 #include "telemetry/log.hpp"
 
 #include <filesystem>
@@ -26,6 +29,22 @@ PortAccess access_to(const ServerConfig& server, const PortCertificate* certific
 std::filesystem::path pages_folder(const std::filesystem::path& programs) {
   const auto installed = share_folder(programs) / "pages";
   return std::filesystem::exists(installed) ? installed : programs / "pages";
+}
+
+TokenRules token_rules(const Config& config, const std::string& own_secret) {
+  const OidcConfig& oidc = config.oidc;
+  return {.shared_secret = config.jwt.enabled ? config.jwt.secret : Secret(),
+          .shared_audience = config.jwt.audience,
+          .provider = oidc.issuer.empty() ? nullptr : oidc_provider(oidc),
+          .names = {oidc.issuer, oidc.audience, oidc.client_id, oidc.redirect_uri},
+          .own_secret = own_secret};
+}
+
+std::vector<std::string> allowed_origins(const ServerConfig& server) {
+  std::vector<std::string> origins;
+  for (const std::string& written : server.cors_allowed_origins)
+    if (auto origin = origin_from(written); !origin.empty()) origins.push_back(std::move(origin));
+  return origins;
 }
 
 std::vector<ApiKey> configured_keys(const std::string& api_key, const std::string& approver_key) {
@@ -64,6 +83,10 @@ void System::Impl::make_front() {
   api_key = config.security.api_key.empty() ? kept_in_folder("api_key") : config.security.api_key.reveal();
   approver_key = config.security.approver_key.reveal();
   if (approver_key.empty() && development) approver_key = kept_in_folder("approver_key");
+  const auto secret_key =
+      config.security.secret_key.empty() ? kept_in_folder("secret_key") : config.security.secret_key.reveal();
+  // A configured key has no id. Its payment tokens must end when it is replaced.
+  const auto token_secret = hmac_sha256_hex(secret_key, "payment tokens\n" + api_key + '\n' + approver_key);
   FrontSettings settings{
       .host = config.server.http_host,
       .port = config.server.http_port,
@@ -73,7 +96,9 @@ void System::Impl::make_front() {
                .first_clients_are_persons = development,
                .metrics_open_on_loopback = development,
                .development = development,
-               .environment = to_string(config.environment)},
+               .environment = to_string(config.environment),
+               .tokens = token_rules(config, token_secret)},
+      .allowed_origins = allowed_origins(config.server),
       .pages_folder = pages_folder(program_dir),
       .upload_folder = config.storage.data_dir,
       .metrics_text = [this] { return exposition(); },
@@ -81,7 +106,7 @@ void System::Impl::make_front() {
           [this](const RequestSeen& seen) {
             metrics.http_request(seen.route, seen.method, seen.status,
                                  std::chrono::duration<double>(seen.took).count());
-            if (seen.status == 503 || seen.status == 429) metrics.shed();
+            if (seen.status == 503) metrics.shed();
             if (traces) traces->answered(seen);
             if (seen.status == 500)
               log_error("request_failed", {{"route", seen.route}, {"trace_id", seen.trace_id}});

@@ -3,7 +3,9 @@
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
+#include "domain/written/written_phone.hpp"
 #include "http/json/json_values.hpp"
+#include "text/card_numbers.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
@@ -200,4 +202,37 @@ Parsed<WhatIf> parse_what_if(std::string& body, const NumberPlans& plans) {
                                 return in;
                               });
 }
+
+Parsed<CheckoutTerms> parse_checkout_terms(std::string& body) {
+  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
+    CheckoutTerms terms;
+    if (const auto money = read_amount(fields, read_currency(fields))) terms.order.amount = *money;
+    terms.order.payee.account = read_account_id(fields, "account", true);
+    terms.order.obligation_id = fields.line("reference", false, 1, 64).value_or("");
+    terms.order.purpose = without_card_numbers(fields.line("description", false, 1, 140).value_or(""));
+    terms.lasts_s = read_whole(fields, "expires_in_s", false, 1, 3'600).value_or(terms.lasts_s);
+    return terms;
+  };
+  return parse_object<CheckoutTerms>(
+      body, {"amount", "currency", "account", "reference", "description", "expires_in_s"}, read);
+}
+
+Parsed<SettlementOrder> parse_checkout(std::string& body, const SettlementOrder& terms,
+                                       const NumberPlans& plans) {
+  const auto read = [&](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
+    SettlementOrder order = terms;
+    if (const auto written = fields.text("payer_msisdn", true)) {
+      const auto phone = phone_from(*written, plans, {.currency = terms.amount.currency.code()});
+      if (phone)
+        order.payer.phone = *phone;
+      else
+        fields.refuse("payer_msisdn", phone.refusal());
+    }
+    order.payer.bank = read_operator(fields, "payer_operator");
+    read_metadata(fields, tree, order, errors);
+    return order;
+  };
+  return parse_object<SettlementOrder>(body, {"payer_msisdn", "payer_operator", "device"}, read);
+}
+
 }  // namespace settled

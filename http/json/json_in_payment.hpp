@@ -14,6 +14,16 @@ Parsed<SettlementOrder> parse_payment(std::string& body, const NumberPlans& plan
 /// {"amount", "currency", "reason"}. Without an amount: all that is left.
 Parsed<SettlementOrder> parse_repayment(std::string& body);
 
+/// A collection without its payer, for a payment token.
+struct CheckoutTerms {
+  SettlementOrder order;
+  int lasts_s = 900;
+};
+Parsed<CheckoutTerms> parse_checkout_terms(std::string& body);
+/// {"payer_msisdn", "payer_operator", "device"}: the collection of these terms.
+Parsed<SettlementOrder> parse_checkout(std::string& body, const SettlementOrder& terms,
+                                       const NumberPlans& plans);
+
 /// How the last payments would have gone with other weights.
 struct WhatIf {
   int last = 1'000;

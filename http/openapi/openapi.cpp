@@ -246,7 +246,8 @@ std::vector<Errc> refusals_of(const Route& route) {
   if (needs_actors)
     codes.insert(codes.end(),
                  {Errc::overloaded, Errc::shutting_down, Errc::database_unavailable, Errc::internal});
-  if (route.needs_key()) codes.insert(codes.end(), {Errc::unauthorized, Errc::forbidden});
+  if (route.needs_key())
+    codes.insert(codes.end(), {Errc::unauthorized, Errc::forbidden, Errc::too_many_requests});
   return codes;
 }
 

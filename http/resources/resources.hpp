@@ -31,6 +31,8 @@ Resource record_resource();
 Resource key_resource();
 Resource event_resource();
 Resource session_resource();
+Resource provider_resource();
+Resource checkout_resource();
 Resource bank_history_resource();
 Resource health_resource();
 Resource document_resource();

@@ -2,6 +2,7 @@
 
 #include "config/address.hpp"
 #include "config/collector.hpp"
+#include "config/front_door.hpp"
 #include "config/schema.hpp"
 #include "connectors/registry.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
@@ -464,7 +465,7 @@ BOOST_AUTO_TEST_CASE(the_short_names_of_variables_work_and_foreign_services_are_
   BOOST_TEST(loaded.config.database.url == "postgresql://u:hunter2@h:5433/d?sslmode=require");
   BOOST_TEST(entry(loaded, "database.url").value == "postgresql://u:***@h:5433/d?sslmode=require");
   BOOST_TEST(loaded.config.settlement.transaction_timeout.count() == 60);
-  BOOST_TEST(loaded.notes.size() == 3U);
+  BOOST_TEST(loaded.notes.size() == 4U);
   for (const auto& note : loaded.notes) BOOST_TEST(!contains(note, "hunter2"));
 }
 
@@ -726,5 +727,41 @@ BOOST_AUTO_TEST_CASE(a_development_key_is_made_once_and_only_we_can_read_it) {
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+
+BOOST_AUTO_TEST_CASE(a_shared_secret_opens_nothing_until_it_is_enabled_and_must_then_be_strong) {
+  const auto left_over = load({}, {"JWT_SECRET_KEY=your-secret-key"});
+  BOOST_TEST(left_over.problems.empty());
+  BOOST_TEST(contains(left_over.notes.at(0), "jwt.enabled"));
+  const char* on = "SETTLED_JWT_ENABLED=true";
+  for (const char* weak : {"JWT_SECRET_KEY=", "JWT_SECRET_KEY=9f86d081884c7d65",
+                           "JWT_SECRET_KEY=abababababababababababababababab",
+                           "JWT_SECRET_KEY=Your-Secret-Key-for-production-use"})
+    BOOST_TEST(contains(load({}, {on, weak}).problems.at(0), "32 random characters"));
+  const char* strong = "JWT_SECRET_KEY=9f86d081884c7d659a2feaa0c55ad015";
+  BOOST_TEST(load({}, {on, strong}).problems.empty());
+  BOOST_TEST(
+      contains(load({}, {on, strong, "SECRET_KEY=env:JWT_SECRET_KEY"}).problems.at(0), "one of its own"));
+}
+
+BOOST_AUTO_TEST_CASE(an_identity_provider_needs_tls_and_an_audience_apart_from_the_console) {
+  const char *issuer = "SETTLED_OIDC_ISSUER=https://id.example",
+             *back = "SETTLED_OIDC_REDIRECT_URI=https://pay.example/console";
+  BOOST_TEST(load({}, {issuer, back, "SETTLED_OIDC_CLIENT_ID=console"}).problems.empty());
+  BOOST_TEST(
+      contains(load({}, {issuer, back, "SETTLED_OIDC_CLIENT_ID=settled"}).problems.at(0), "oidc.audience"));
+  BOOST_TEST(contains(load({}, {issuer, back}).problems.at(0), "oidc.client_id"));
+  BOOST_TEST(contains(load({}, {"SETTLED_OIDC_ISSUER=http://id.example"}).problems.at(0), "plain HTTP"));
+}
+
+BOOST_AUTO_TEST_CASE(origins_are_read_as_people_write_them_and_a_wrong_one_is_named) {
+  for (const char* written : {"https://shop.example", " https://shop.example/ ", "https://shop.example:443",
+                              "['https://shop.example'", "\"https://shop.example\"]"})
+    BOOST_TEST(origin_from(written) == "https://shop.example");
+  for (const char* wrong : {"shop.example", "https://shop.example/pay", "https://*.example", "null", ""})
+    BOOST_TEST(origin_from(wrong).empty());
+  const auto loaded = load({}, {"CORS_ALLOWED_ORIGINS=http://localhost:3000, localhost:8000"});
+  BOOST_REQUIRE(loaded.warnings.size() == 1U);
+  BOOST_TEST(contains(loaded.warnings.front(), "\"localhost:8000\""));
+}
 
 BOOST_AUTO_TEST_SUITE_END()

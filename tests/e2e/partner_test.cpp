@@ -107,6 +107,8 @@ std::string body_of(const Route& route) {
   if (!route.takes_body()) return "";
   if (route.body == "NewTransfer") return Running::transfer("+233551110001", "+233551110002");
   if (route.body == "NewPayment") return Running::collection(Running::abidjan_wallet);
+  if (route.body == "NewPaymentToken")
+    return R"({"amount":"5","currency":"GHS","account":")" + Running::abidjan_wallet + "\"}";
   if (route.body == "PayoutCorrection") return "{}";
   if (route.body == "NewPayout")
     return R"({"account":")" + Running::abidjan_wallet +

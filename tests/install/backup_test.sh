@@ -104,3 +104,17 @@ test_the_runbook_restores_the_ledger_to_a_point_in_time() {
   ends_with 2 settlectl verify
   stop_settled
 }
+
+test_a_restore_brings_no_identity_back_that_had_ended() {
+  start_development
+  local name
+  for name in stays removed dismissed; do
+    ends_with 0 settlectl client set "$name" --participant house --role viewer
+    echo "{\"issuer\":\"shared_secret\",\"subject\":\"$name\",\"client\":\"$name\"}" | ends_with 0 settlectl record set identity "$name" -
+  done
+  ends_with 0 settlectl backup books.dump
+  api DELETE records/identity/removed >said
+  api DELETE records/client/dismissed >said
+  restore_the_backup
+  [[ $(sql "select name from records where kind = 'identity' and value is null order by 1" "$(database)" | xargs) == 'dismissed removed' ]]
+}

@@ -69,6 +69,13 @@ stop_settled() {
   wait "$server"
 }
 
+restore_the_backup() { # of a development installation, from books.dump
+  stop_settled
+  mv settled-dev/postgres lost
+  ends_with 0 settlectl restore books.dump
+  start_development
+}
+
 # Sets bank_url. Its certificate is bank/certificate.pem.
 start_bank() { # the name of our key, the file with the secret
   settled-sandbox --tls --data-dir bank --name dakar --key-id "$1" --key "@$2" --port "${bank_port:-0}" >>bank.log 2>&1 &

@@ -1,13 +1,6 @@
 # shellcheck shell=bash
 # A bank of files knows more than our books: after a restored backup, or after people have decided wrongly.
 
-restore_the_backup() {
-  stop_settled
-  mv settled-dev/postgres lost
-  ends_with 0 settlectl restore books.dump
-  start_development
-}
-
 import_the_statement_and_go_on() {
   bank_sends_statement
   eventually counts 1 unknown_references

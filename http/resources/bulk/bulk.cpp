@@ -162,7 +162,7 @@ Task progress(Call& call) {
   query_of(call);
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
-  return [id = *id, key = key_of(call.request).value_or(Digest{})](Desk desk, const TicketPtr& ticket) {
+  return [id = *id, key = credential_of(call.request)](Desk desk, const TicketPtr& ticket) {
     const auto place = take_stream_place(desk, *ticket);
     if (!place) return;
     const auto may_read = while_allowed(desk, key, Scope::transfers_read, ticket->viewer);

@@ -81,7 +81,9 @@ void answer_waited(Ticket& ticket, const Settlement& settlement, const Aftermath
 }
 
 void answer_one(Desk desk, const TicketPtr& ticket, const Submission& submission) {
-  if (submission.kind == Submission::Kind::refused) return ticket->refuse(problem_of(submission));
+  if (submission.kind == Submission::Kind::refused)
+    return ticket->orders->reword ? ticket->decline(ticket->orders->reword(submission.refusal.code))
+                                  : ticket->refuse(problem_of(submission));
   const bool replayed = submission.kind == Submission::Kind::replayed;
   if (ticket->orders->answer) return ticket->answer(ticket->orders->answer(submission, *ticket));
   if (ticket->orders->reply) return ticket->orders->reply(desk, ticket, submission);

@@ -18,7 +18,7 @@ Task stream(Call& call) {
   if (!query) return {};
   EventsWanted wanted;
   wanted.kind = (*query)["kind"];
-  wanted.key = key_of(call.request).value_or(Digest{});
+  wanted.shown = credential_of(call.request);
   // A browser that comes back sends the header and the URL that it began with. The header is newer.
   const auto* header = call.request.header("last-event-id");
   const std::string& text = header && !header->empty() ? *header : (*query)["after"];

@@ -1,4 +1,6 @@
 // Who uses the API, and the session of a browser: its cookie stands for an API key (api/session_table.hpp).
+#include "http/resources/setup/session.hpp"
+
 #include "http/answers.hpp"
 #include "http/gate.hpp"
 #include "http/json/json_values.hpp"
@@ -18,15 +20,6 @@ Response refuse(const Request& request, const Problem& problem) {
 Response not_signed_in(const Request& request, Text why) {
   return refuse(request, problem_of({Errc::unauthorized, "", std::move(why), say("sign_in_with_key")},
                                     MoneyState::none));
-}
-
-void set_cookie(Response& response, const Request& request, const std::string& text, Micros lasts) {
-  // The browser names the scheme here, also if a proxy has the TLS.
-  const auto* origin = request.header("origin");
-  const bool https = origin && origin->starts_with("https://");
-  response.headers.emplace_back(
-      "Set-Cookie", session_cookie(request) + '=' + text + "; Path=/; HttpOnly; SameSite=Strict; Max-Age=" +
-                        std::to_string(lasts / 1'000'000) + (https ? "; Secure" : ""));
 }
 
 Response shown(const Client& client, Micros ends_at, const FrontStatus& status) {
@@ -57,7 +50,7 @@ Response signed_in(const Request& request, const Digest& key, const FrontStatus&
   auto found = status.keys.find(key, status.now);
   if (!found.client) return not_signed_in(request, std::move(found.why_not));
   auto response = shown(*found.client, status.now + SessionTable::lasts_max, status);
-  set_cookie(response, request, status.keys.sessions().open(key, status.now), SessionTable::lasts_max);
+  open_session(response, request, key, status.keys, status.now);
   return response;
 }
 
@@ -68,10 +61,17 @@ bool asked_as_local(const Request& request) {
   return std::find(local.begin(), local.end(), host_of(request).name) != local.end();
 }
 
+Response holder_of_token(Request request, const FrontStatus& status) {
+  if (auto why = identify(request, status.gate, status.keys, status.now))
+    return refuse(request, problem_of(std::move(*why), MoneyState::none));
+  return shown(*request.client, request.token ? request.token->credential.ends_at : 0, status);
+}
+
 std::optional<Response> who(const Request& request, const FrontStatus& status) {
   const auto proof = key_of(request);
   auto found = proof ? status.keys.find(*proof, status.now) : KeyRing::Found{nullptr, say("not_signed_in")};
   if (found.client) return shown(*found.client, found.session_ends_at, status);
+  if (looks_like_token(presented_key(request).value_or(""))) return holder_of_token(request, status);
   if (status.gate.development && request.from_loopback && asked_as_local(request))
     return signed_in(request, status.gate.keys.front().digest, status);
   return not_signed_in(request, std::move(found.why_not));
@@ -89,10 +89,26 @@ std::optional<Response> sign_in(const Request& request, const FrontStatus& statu
 std::optional<Response> sign_out(const Request& request, const FrontStatus& status) {
   if (const auto proof = key_of(request)) status.keys.sessions().close(*proof);
   auto response = json_response(204);
-  set_cookie(response, request, "", 0);
+  set_cookie(response, request, session_cookie(request), "", 0);
   return response;
 }
 }  // namespace
+
+void set_cookie(Response& response, const Request& request, const std::string& name, const std::string& text,
+                Micros lasts) {
+  // The browser names the scheme here, also if a proxy has the TLS.
+  const auto* origin = request.header("origin");
+  const bool https = origin && origin->starts_with("https://");
+  response.headers.emplace_back("Set-Cookie",
+                                name + '=' + text + "; Path=/; HttpOnly; SameSite=Strict; Max-Age=" +
+                                    std::to_string(lasts / 1'000'000) + (https ? "; Secure" : ""));
+}
+
+void open_session(Response& response, const Request& request, const Digest& key, const KeyRing& keys,
+                  Micros now) {
+  set_cookie(response, request, session_cookie(request), keys.sessions().open(key, now),
+             SessionTable::lasts_max);
+}
 
 Resource session_resource() {
   return {.schemas = R"json({
@@ -103,7 +119,7 @@ Resource session_resource() {
   "participant": {"type": "string", "examples": ["house"]}, "scopes": {"type": "array", "items": {"type": "string"}},
   "production": {"type": "boolean", "description": "The rules of production hold, as they do in staging too."},
   "environment": {"enum": ["development", "staging", "production"]},
-  "ends_at": {"$ref": "#/components/schemas/Time", "description": "Of a browser's session. Null if the request has a key."}}}
+  "ends_at": {"$ref": "#/components/schemas/Time", "description": "Of a browser's session, or of a token. Null if the request has a key."}}}
 })json",
           .routes = {
               {.method = "GET",
@@ -111,7 +127,7 @@ Resource session_resource() {
                .summary = "Who sends this request, and what they may do",
                .needs = Scope::open,
                .answer = "SignedIn",
-               .refusals = {Errc::unauthorized},
+               .refusals = {Errc::unauthorized, Errc::too_many_requests},
                .answer_at_once = who},
               {.method = "POST",
                .pattern = "/api/v1/session",
@@ -120,7 +136,7 @@ Resource session_resource() {
                .control = Control::free,
                .body = "SessionKey",
                .answer = "SignedIn",
-               .refusals = {Errc::unauthorized},
+               .refusals = {Errc::unauthorized, Errc::too_many_requests},
                .answer_at_once = sign_in},
               {.method = "DELETE",
                .pattern = "/api/v1/session",

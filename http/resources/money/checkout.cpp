@@ -1,0 +1,123 @@
+// A collection from a merchant's page. The merchant's server fixes the terms in a token, and the page adds
+// the payer. The token's id is the idempotency key, so one token is one payment, whoever repeats it.
+#include "api/accounts.hpp"
+#include "api/payments.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/gate.hpp"
+#include "http/json/json_in_payment.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/access.hpp"
+#include "text/catalogue/general.hpp"
+
+namespace settled {
+namespace {
+Task issue_payment_token(Call& call) {
+  const auto terms = body_of(call, parse_checkout_terms(call.request.body));
+  if (!terms) return {};
+  const Micros ends_at = (call.now / one_second + terms->lasts_s) * one_second;
+  const auto token = make_payment_token(terms->order, call.acting(), ends_at, call.gate.tokens.own_secret);
+  // The merchant learns of a wrong account, and not its customer.
+  return [=, id = terms->order.payee.account, currency = terms->order.amount.currency](
+             Desk desk, const TicketPtr& ticket) {
+    const auto answer = [=](const Account& account) {
+      if (account.kind != AccountKind::wallet || account.status != AccountStatus::open ||
+          account.currency != currency)
+        return ticket->decline({Errc::invalid_value, "/account", say("not_allowed", id.text()),
+                                say_access("an_open_wallet", currency.code())});
+      answer_json(*ticket, 201, [&](std::string& out) {
+        out = JsonObject{}.text("token", token).text("expires_at", rfc3339(ends_at)).done();
+      });
+    };
+    find_account(desk, ticket, id, answer, "/account");
+  };
+}
+
+/// A stranger reads it. So it has no fee, and no words about accounts, lists or rules.
+void answer_checkout(Desk desk, const TicketPtr& ticket, const Submission& submission) {
+  const auto answer = [ticket, first = submission.settlement](const PaymentView* now) {
+    const bool ended = now && payment_ended(*now);
+    answer_json(*ticket, ended ? 200 : 202, [&](std::string& out) {
+      out += '{';
+      append_json_member(out, "id", first->id.text());
+      append_json_member(out, "status", now ? payment_state(now->legs) : "INITIATED");
+      append_json_bool(out, "final", ended);
+      append_json_nullable(out, "decline", ended ? to_string(last_leg(*now).decline) : "");
+      out += '}';
+    });
+  };
+  await_payment(desk, ticket, submission.settlement->id,
+                ticket->orders->wait.value_or(std::chrono::seconds(0)), answer);
+}
+
+Refusal for_a_customer(Errc refused) {
+  if (refused == Errc::idempotency_mismatch)
+    return {refused, "", say_access("checkout_used"), say_access("ask_the_merchant")};
+  return {refused, "", say_access("checkout_refused"), say_access("other_number_or_later")};
+}
+
+void pay_with_token(Call& call, NewOrders& orders) {
+  const auto& token = call.request.token;
+  if (!token || !token->grant)
+    return call.errors.push_back({Errc::forbidden, "header:Authorization", say_access("needs_payment_token"),
+                                  verbatim("POST /api/v1/payment-tokens")});
+  auto order = body_of(call, parse_checkout(call.request.body, token->grant->order, call.plans));
+  if (!order) return;
+  orders.orders.caller = call.acting();
+  // Clients cannot send a key with a blank.
+  orders.orders.orders.push_back(
+      new_payment(call.client(), std::move(*order), "token " + token->grant->id, call.request.trace_id));
+  orders.wait = preferred_wait(call.request);
+  orders.reply = answer_checkout;
+  orders.reword = for_a_customer;
+}
+}  // namespace
+
+Resource checkout_resource() {
+  return {.schemas = R"json({
+"NewPaymentToken": {"type": "object", "additionalProperties": false, "required": ["amount", "currency", "account"], "properties": {
+  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "account": {"type": "string", "description": "The wallet that gets the money, acc_…."},
+  "reference": {"type": "string", "maxLength": 64}, "description": {"type": "string", "maxLength": 140},
+  "expires_in_s": {"type": "integer", "minimum": 1, "maximum": 3600, "default": 900}}},
+"PaymentToken": {"type": "object", "required": ["token", "expires_at"], "properties": {
+  "token": {"type": "string", "description": "For the header Authorization: Bearer of POST /api/v1/checkout."},
+  "expires_at": {"$ref": "#/components/schemas/Time"}}},
+"CheckoutPayer": {"type": "object", "additionalProperties": false, "required": ["payer_msisdn"], "properties": {
+  "payer_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "payer_operator": {"$ref": "#/components/schemas/OperatorCode"},
+  "device": {"type": "string", "maxLength": 64}}},
+"Checkout": {"type": "object", "required": ["id", "status", "final", "decline"], "properties": {
+  "id": {"type": "string"}, "status": {"$ref": "#/components/schemas/PaymentState"}, "final": {"type": "boolean"},
+  "decline": {"type": ["string", "null"], "examples": ["no_funds"]}}}
+})json",
+          .routes = {
+              {.method = "POST",
+               .pattern = "/api/v1/payment-tokens",
+               .summary = "Make a token with which a page can collect one payment",
+               .needs = Scope::transfers_write,
+               .control = Control::free,
+               .body = "NewPaymentToken",
+               .status = 201,
+               .answer = "PaymentToken",
+               .refusals = with_amount({Errc::not_found}),
+               .read = issue_payment_token},
+              {.method = "POST",
+               .pattern = "/api/v1/checkout",
+               .summary = "Collect the payment of a token; the same request again tells its state",
+               .needs = Scope::transfers_write,
+               .control = Control::own_money,
+               .moves_money = true,
+               .key_in_body = true,
+               .body = "CheckoutPayer",
+               .status = 202,
+               .answer = "Checkout",
+               .parameters = {"Prefer", "traceparent"},
+               .refusals = {Errc::idempotency_mismatch, Errc::no_operator, Errc::account_closed,
+                            Errc::amount_below_min, Errc::amount_above_max},
+               .other_answers = {{200, "The final state", "Checkout"}},
+               .read_orders = pay_with_token,
+               .for_payment_token = true},
+          }};
+}
+}  // namespace settled

@@ -1,0 +1,160 @@
+// People sign in through the identity provider: OpenID Connect's code flow with PKCE.
+//
+// We keep nothing of a sign-in that has begun. The verifier is in a cookie, and state and nonce are made of
+// it. The provider sends the browser back to the console, which posts the code. No token ever reaches the
+// page.
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_fields.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/setup/session.hpp"
+#include "security/hmac.hpp"
+#include "text/catalogue/access.hpp"
+#include "text/encoding/base64.hpp"
+#include "text/encoding/hex.hpp"
+
+namespace settled {
+namespace {
+struct SignInSecret {
+  std::string verifier;
+
+  static std::string cookie(const Request& request) {
+    return "settled_sign_in" + std::string(host_of(request).port);
+  }
+  std::string state() const { return hmac_sha256_hex(verifier, "state"); }
+  std::string nonce() const { return hmac_sha256_hex(verifier, "nonce"); }
+  std::string challenge() const {
+    const Digest digest = sha256(verifier);
+    return base64url_text(std::string(digest.begin(), digest.end()));
+  }
+};
+
+Result<std::shared_ptr<const ProviderFacts>> facts_for_sign_in(const TokenRules& rules) {
+  if (!rules.provider || rules.names.client_id.empty())
+    return Refusal{Errc::not_found, "", say_access("no_provider")};
+  if (auto facts = rules.provider->facts()) return facts;
+  return Refusal{Errc::peer_unavailable, "", say_access("provider_away")};
+}
+
+std::optional<Response> show_provider(const Request&, const FrontStatus& status) {
+  const ProviderNames& names = status.gate.tokens.names;
+  auto response = json_response(200);
+  append_json_nullable(response.body += '{', "issuer", names.client_id.empty() ? "" : names.issuer);
+  response.body += '}';
+  return response;
+}
+
+std::optional<Response> begin_sign_in(const Request& request, const FrontStatus& status) {
+  const TokenRules& rules = status.gate.tokens;
+  const auto facts = facts_for_sign_in(rules);
+  if (!facts)
+    return problem_response(problem_of(facts.refusal(), MoneyState::none),
+                            {lang_from(request), request.trace_id});
+  rules.provider->look_again();  // while the person types
+
+  const SignInSecret secret{random_hex(32)};
+  std::string url = (*facts)->authorization_endpoint;
+  url += url.find('?') == url.npos ? '?' : '&';
+  // Without the prompt, the next person at this desk would be signed in as the last one.
+  url += "response_type=code&scope=openid&prompt=login&code_challenge_method=S256&code_challenge=" +
+         secret.challenge() + "&state=" + secret.state() + "&nonce=" + secret.nonce() +
+         "&client_id=" + percent_encoded(rules.names.client_id) +
+         "&redirect_uri=" + percent_encoded(rules.names.redirect_uri);
+  auto response = json_response(200);
+  response.body = JsonObject{}.text("url", url).done();
+  set_cookie(response, request, SignInSecret::cookie(request), secret.verifier, 600 * one_second);
+  return response;
+}
+
+/// A browser that has come back from the provider.
+struct ReturnedBrowser {
+  Request request;
+  SignInSecret secret;
+  ProviderNames names;
+  std::shared_ptr<const ProviderFacts> facts;
+  Micros at = 0;
+
+  void answer(Ticket& ticket, const Result<std::string>& id_token, const KeyRing& keys) const {
+    const auto person = id_token ? check_id_token(*id_token, secret.nonce(), names, facts->keys, keys, at)
+                                 : id_token.refusal();
+    if (!person) return ticket.refuse(problem_of(person.refusal(), MoneyState::none));
+    auto response = json_response(204);
+    open_session(response, request, person->credential.key, keys, at);
+    set_cookie(response, request, SignInSecret::cookie(request), "", 0);
+    ticket.answer(std::move(response));
+  }
+};
+
+Task end_sign_in(Call& call) {
+  struct Returned {
+    std::string code, state;
+  };
+  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
+    return Returned{fields.line("code", true, 1, 4'096).value_or(""),
+                    fields.line("state", true, 1, 200).value_or("")};
+  };
+  const auto in = body_of(call, parse_object<Returned>(call.request.body, {"code", "state"}, read));
+  if (!in) return {};
+  const TokenRules& rules = call.gate.tokens;
+  const SignInSecret secret{
+      std::string(cookie_of(call.request, SignInSecret::cookie(call.request)).value_or(""))};
+  const auto facts = facts_for_sign_in(rules);
+  if (!facts)
+    call.errors.push_back(facts.refusal());
+  else if (secret.verifier.empty() || !equal_in_constant_time(in->state, secret.state()))
+    call.errors.push_back({Errc::unauthorized, "", say_access("sign_in_not_begun"),
+                           say_access("sign_in_again", rules.names.redirect_uri)});
+  if (!call.errors.empty()) return {};
+
+  const ReturnedBrowser browser{call.request, secret, rules.names, *facts, call.now};
+  // The ticket keeps its task, and the provider keeps the ticket. So the task must not keep the provider.
+  return [browser, code = in->code, weak = std::weak_ptr(rules.provider)](Desk desk,
+                                                                          const TicketPtr& ticket) {
+    const auto provider = weak.lock();
+    if (!provider) return ticket->fail(NoAnswer::away);
+    provider->redeem(*browser.facts, code, browser.secret.verifier,
+                     [browser, ticket, keys = desk.self->state.keys](const Result<std::string>& id_token) {
+                       guarded(ticket, [&] { browser.answer(*ticket, id_token, *keys); });
+                     });
+  };
+}
+}  // namespace
+
+Resource provider_resource() {
+  return {
+      .schemas = R"json({
+"IdentityProvider": {"type": "object", "required": ["issuer"], "properties": {
+  "issuer": {"type": ["string", "null"], "description": "Null: people sign in with keys only."}}},
+"SignInBegun": {"type": "object", "required": ["url"], "properties": {"url": {"type": "string", "description": "Send the browser there."}}},
+"SignInCode": {"type": "object", "additionalProperties": false, "required": ["code", "state"], "properties": {
+  "code": {"type": "string"}, "state": {"type": "string"}}}
+})json",
+      .routes = {
+          {.method = "GET",
+           .pattern = "/api/v1/session/provider",
+           .summary = "The identity provider through which people can sign in",
+           .needs = Scope::open,
+           .answer = "IdentityProvider",
+           .answer_at_once = show_provider},
+          {.method = "POST",
+           .pattern = "/api/v1/session/provider",
+           .summary = "Begin to sign a browser in through the identity provider",
+           .needs = Scope::open,
+           .control = Control::free,
+           .body = Route::no_body,
+           .answer = "SignInBegun",
+           .refusals = {Errc::not_found, Errc::peer_unavailable},
+           .answer_at_once = begin_sign_in},
+          {.method = "POST",
+           .pattern = "/api/v1/session/code",
+           .summary = "Sign a browser in with what the provider has sent back; the answer sets a cookie",
+           .needs = Scope::open,
+           .control = Control::free,
+           .body = "SignInCode",
+           .status = 204,
+           .refusals = {Errc::unauthorized, Errc::too_many_requests, Errc::not_found, Errc::peer_unavailable},
+           .read = end_sign_in,
+           .calls_provider = true},
+      }};
+}
+}  // namespace settled
