@@ -2,11 +2,12 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { answers, type Action, type Break, call, isDown, type Page, post, type Session, session, signedOut, whoAmI } from "./api";
+import { answers, type Action, type Break, call, isDown, type Page, session, signedOut } from "./api";
 import { at, clockTime, count, lasting, longDay, zone } from "./format";
-import { Field, Mark, toneOfBank } from "./parts";
+import { Mark, toneOfBank } from "./parts";
 import { go, Link, place, to } from "./route";
-import { banks, connect, live, lookAgain, now, troubled, useAsked } from "./store";
+import { arrive, SignIn } from "./sign_in";
+import { banks, connect, live, now, troubled, useAsked } from "./store";
 import { lang, speak, t, type TextId } from "./text";
 import { Banks } from "./views/banks";
 import { Books } from "./views/books";
@@ -170,40 +171,6 @@ function Views() {
   );
 }
 
-function SignIn() {
-  const [key, setKey] = useState("");
-  const [said, setSaid] = useState("");
-  const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => dialog.current?.showModal(), []);
-  const enter = async (event: Event) => {
-    event.preventDefault();
-    try {
-      session.value = await post<Session>("/api/v1/session", { key: key.trim() });
-      signedOut.value = false;
-      lookAgain();
-    } catch (error) {
-      setSaid((error as Error).message || t("no_answer"));
-    }
-  };
-  return (
-    <dialog ref={dialog} class="sign-in" aria-labelledby="sign-in" onCancel={(event) => event.preventDefault()}>
-      <form onSubmit={(event) => void enter(event)}>
-        <h2 id="sign-in">{t("sign_in")}</h2>
-        <p class="hint">{t("sign_in_hint")}</p>
-        <Field label={t("your_key")} type="password" autocomplete="current-password" value={key} change={setKey} focus />
-        <p class="trouble" role="alert">
-          {said}
-        </p>
-        <footer>
-          <button type="submit" class="primary">
-            {t("sign_in")}
-          </button>
-        </footer>
-      </form>
-    </dialog>
-  );
-}
-
 function Keys({ close }: { close: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [on, setOn] = useState(localStorage.getItem("keys") !== "off");
@@ -301,16 +268,16 @@ function Console() {
   );
 }
 
-// First the session: the shared worker needs its cookie.
-void whoAmI().then(() =>
-  effect(() => {
-    document.documentElement.lang = lang.value;
-    connect();
-  }),
-);
 effect(() => {
   const view = names.includes(place.value.view as View) ? t(`view_${place.value.view as View}`) : "";
   const down = troubled.value.filter(isDown).map((bank) => bank.name);
   document.title = [down.length ? `■ ${down.join(", ")}` : "", view, "settled"].filter(Boolean).join(" · ");
 });
-render(<Console />, document.getElementById("page")!);
+// First the session: the views and the shared worker need its cookie.
+void arrive().then(() => {
+  effect(() => {
+    document.documentElement.lang = lang.value;
+    connect();
+  });
+  render(<Console />, document.getElementById("page")!);
+});

@@ -44,6 +44,8 @@ export const all = {
     "Aucune réponse. Vérifiez si c'est fait avant de recommencer.",
   ],
   sign_in: ["Sign in", "Se connecter"],
+  continue_with: ["Continue with {provider}", "Continuer avec {provider}"],
+  provider_refused: ["The identity provider has not signed you in.", "Le fournisseur d'identité a refusé la connexion."],
   sign_in_hint: [
     "With your own key. It opens a session of 8 hours at most, in this browser only.",
     "Avec votre propre clé. Elle ouvre une session de 8 heures au plus, dans ce navigateur seulement.",

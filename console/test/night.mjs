@@ -20,6 +20,9 @@ export async function until(what, holds, seconds = 60) {
 }
 const json = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, "utf8") || "null") : null);
 
+export const launchBrowser = () =>
+  chromium.launch({ executablePath: "/usr/bin/chromium-headless-shell", args: process.getuid() === 0 ? ["--no-sandbox"] : [] });
+
 export class Night {
   static async begin() {
     const night = new Night();
@@ -34,18 +37,30 @@ export class Night {
     const log = openSync(join(this.#folder, `${program}.log`), "a");
     const child = spawn(join(bin, program), args, {
       stdio: ["ignore", log, log],
-      env: { PATH: "/usr/sbin:/usr/bin:/bin", TZ: "UTC", ASAN_OPTIONS: "quarantine_size_mb=8", LSAN_OPTIONS: process.env.LSAN_OPTIONS ?? "", ...env },
+      env: {
+        PATH: "/usr/sbin:/usr/bin:/bin",
+        TZ: "UTC",
+        ASAN_OPTIONS: "quarantine_size_mb=8",
+        LSAN_OPTIONS: process.env.LSAN_OPTIONS ?? "",
+        ...env,
+      },
     });
     this.#children.push(child);
     return child;
   }
 
   async #start() {
-    const bank = join(this.#folder, "dakar"), data = join(this.#folder, "data"), config = join(this.#folder, "settled.toml");
-    this.#spawn("settled-sandbox", ["--port", "0", "--data-dir", bank, "--name", "DAKAR", "--key-id", "settled"], { SETTLED_SANDBOX_KEY: secret });
+    const bank = join(this.#folder, "dakar"),
+      data = join(this.#folder, "data"),
+      config = join(this.#folder, "settled.toml");
+    this.#spawn("settled-sandbox", ["--port", "0", "--data-dir", bank, "--name", "DAKAR", "--key-id", "settled"], {
+      SETTLED_SANDBOX_KEY: secret,
+    });
     const { url } = await until("the bank in Dakar", () => json(join(bank, "sandbox.json")));
     this.dakar = url;
-    writeFileSync(config, `
+    writeFileSync(
+      config,
+      `
 [breaker]
 failure_threshold = 3
 timeout_ms = 3000
@@ -58,27 +73,44 @@ banks = ["DAKRSNDA"]
 send_timeout_ms = 500
 inquiry_timeout_ms = 500
 not_found_final_after_ms = 2000
-`);
-    this.settled = this.#spawn("settled", ["--config", config, "--data-dir", data, "--http-port", "0", "--grpc-port", "0"], { DAKAR_KEY: secret });
-    this.endpoint = await until("settled starts", () => {
-      if (this.settled.exitCode !== null) throw new Error(readFileSync(join(this.#folder, "settled.log"), "utf8"));
-      return json(join(data, "endpoint.json"));
-    }, 120);
+`,
+    );
+    this.settled = this.#spawn("settled", ["--config", config, "--data-dir", data, "--http-port", "0", "--grpc-port", "0"], {
+      DAKAR_KEY: secret,
+    });
+    this.endpoint = await until(
+      "settled starts",
+      () => {
+        if (this.settled.exitCode !== null) throw new Error(readFileSync(join(this.#folder, "settled.log"), "utf8"));
+        return json(join(data, "endpoint.json"));
+      },
+      120,
+    );
     this.url = this.endpoint.http;
     this.keys = { first: this.endpoint.api_key, second: readFileSync(join(data, "approver_key"), "utf8").trim() };
     for (const [kind, bic, name] of [
-      ["vostro", "ABIDCIAB", "Banque Lagune, Abidjan"], ["vostro", "COTOBJBJ", "Banque du Littoral, Cotonou"],
-      ["vostro", "LOMETGTG", "Caisse du Golfe, Lomé"], ["nostro", "DAKRSNDA", "our francs in Dakar"],
+      ["vostro", "ABIDCIAB", "Banque Lagune, Abidjan"],
+      ["vostro", "COTOBJBJ", "Banque du Littoral, Cotonou"],
+      ["vostro", "LOMETGTG", "Caisse du Golfe, Lomé"],
+      ["nostro", "DAKRSNDA", "our francs in Dakar"],
     ]) {
       const account = await this.ask("POST", "/api/v1/accounts", { kind, bank: bic, currency: "XOF", name });
-      await this.ask("POST", `/api/v1/accounts/${account.id}/fund`, { amount: kind === "nostro" ? "900000000" : "250000000", currency: "XOF" });
+      await this.ask("POST", `/api/v1/accounts/${account.id}/fund`, {
+        amount: kind === "nostro" ? "900000000" : "250000000",
+        currency: "XOF",
+      });
     }
   }
 
   async ask(method, path, body, headers = {}) {
     const answer = await fetch(this.url + path, {
       method,
-      headers: { "X-API-Key": this.keys.first, "Content-Type": "application/json", "Idempotency-Key": `${Date.now()}-${Math.random()}`, ...headers },
+      headers: {
+        "X-API-Key": this.keys.first,
+        "Content-Type": "application/json",
+        "Idempotency-Key": `${Date.now()}-${Math.random()}`,
+        ...headers,
+      },
       body: body && JSON.stringify(body),
     });
     const text = await answer.text();
@@ -117,23 +149,40 @@ not_found_final_after_ms = 2000
   /** A rule against fraud, and a payment that it holds. */
   async suspect() {
     const rule = "/api/v1/records/risk_rule/large";
-    const { proposal } = await this.ask("PUT", rule, { value: { check: "amount", currency: "GHS", above: "500", action: "hold", text: "Few people send so much" } });
+    const { proposal } = await this.ask("PUT", rule, {
+      value: { check: "amount", currency: "GHS", above: "500", action: "hold", text: "Few people send so much" },
+    });
     await this.ask("POST", `${rule}/approve`, { digest: proposal.digest }, { "X-API-Key": this.keys.second });
-    return this.ask("POST", "/api/v1/payments/initiate", { type: "transfer", amount: "900", currency: "GHS", payer_msisdn: "+233241234567", payee_msisdn: "+233201234567" });
+    return this.ask("POST", "/api/v1/payments/initiate", {
+      type: "transfer",
+      amount: "900",
+      currency: "GHS",
+      payer_msisdn: "+233241234567",
+      payee_msisdn: "+233201234567",
+    });
   }
 
   /** A file of salaries with one good row and one wrong row. Two of its columns can be the amount. */
   async salaries() {
     await this.ask("POST", "/api/v1/accounts", { kind: "wallet", msisdn: "+221771234567", currency: "XOF" });
-    return { name: "salaires.csv", mimeType: "text/csv", buffer: Buffer.from("Nom;Téléphone;Salaire;Net à payer\nAwa Sy;+221 77 123 45 67;1 800;1 500\nMoussa Ba;77 12;1 000;900\n") };
+    return {
+      name: "salaires.csv",
+      mimeType: "text/csv",
+      buffer: Buffer.from("Nom;Téléphone;Salaire;Net à payer\nAwa Sy;+221 77 123 45 67;1 800;1 500\nMoussa Ba;77 12;1 000;900\n"),
+    };
   }
 
   /** A settlement at the hub that waits for wave-sn. mtn-ci has sent two amounts, which opens a break. */
   async hub() {
     const transfers = [{ from: "mtn-ci", to: "wave-sn", amount: "50000", currency: "XOF" }];
-    const made = await fetch(`${this.endpoint.sandbox}/hub/sandbox/settlements`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ transfers }) });
+    const made = await fetch(`${this.endpoint.sandbox}/hub/sandbox/settlements`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify({ transfers }),
+    });
     const { id } = await made.json();
-    const notify = (amount) => this.ask("POST", `/external-settlement/${id}`, { participantId: "mtn-ci", amount, currency: "XOF", reference: "RTGS-1" });
+    const notify = (amount) =>
+      this.ask("POST", `/external-settlement/${id}`, { participantId: "mtn-ci", amount, currency: "XOF", reference: "RTGS-1" });
     await notify(50_000);
     await assert.rejects(notify(40_000), /409/);
     return id;
@@ -150,7 +199,7 @@ not_found_final_after_ms = 2000
   bank = async (name) => (await this.ask("GET", "/api/v1/connectors")).data.find((bank) => bank.name === name);
 
   async browser() {
-    this.#browser ??= await chromium.launch({ executablePath: "/usr/bin/chromium-headless-shell", args: ["--no-sandbox"] });
+    this.#browser ??= await launchBrowser();
     return this.#browser;
   }
   #browser;

@@ -17,13 +17,34 @@ export function Review() {
       </Answer>
       <Trouble refusal={list.refusal} />
       <Table
-        label={t("view_review")} list={list} id={(row) => row.settlement} href={(row) => to("payments", row.settlement)} empty={t("review_empty")}
+        label={t("view_review")}
+        list={list}
+        id={(row) => row.settlement}
+        href={(row) => to("payments", row.settlement)}
+        empty={t("review_empty")}
         columns={[
-          { head: t("fails_in"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.expires_at ? <span class="clock">{countdown(Date.parse(row.expires_at) - now.value)}</span> : "–") },
+          {
+            head: t("fails_in"),
+            width: "6.5rem",
+            right: true,
+            phone: "b",
+            cell: (row) => (row.expires_at ? <span class="clock">{countdown(Date.parse(row.expires_at) - now.value)}</span> : "–"),
+          },
           { head: t("amount"), width: "minmax(8rem, 10rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          { head: t("payer_payee"), width: "minmax(19rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.payer_msisdn || row.from_bank || ""} to={row.beneficiary || row.payee_msisdn || row.to_bank || ""} /> },
+          {
+            head: t("payer_payee"),
+            width: "minmax(19rem, 1fr)",
+            phone: "c",
+            cell: (row) => (
+              <Parties from={row.payer_msisdn || row.from_bank || ""} to={row.beneficiary || row.payee_msisdn || row.to_bank || ""} />
+            ),
+          },
           { head: t("why"), width: "minmax(10rem, 2fr)", cell: (row) => <span title={row.why}>{row.why}</span> },
-          { head: t("view_signatures"), width: "8rem", cell: (row) => row.action && <Link href={to("signatures", row.action)}>{t("review_one_of_two")}</Link> },
+          {
+            head: t("view_signatures"),
+            width: "8rem",
+            cell: (row) => row.action && <Link href={to("signatures", row.action)}>{t("review_one_of_two")}</Link>,
+          },
         ]}
       />
     </>

@@ -1,0 +1,86 @@
+// Signing in: with a key, or through the house's identity provider.
+import { signal } from "@preact/signals";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { get, post, type Refusal, type Session, type Shown, session, signedOut, whoAmI } from "./api";
+import { Field } from "./parts";
+import { go } from "./route";
+import { lookAgain } from "./store";
+import { t } from "./text";
+
+const trouble = signal("");
+const placeBefore = "before-sign-in";
+
+async function tried(step: () => Promise<void>): Promise<void> {
+  try {
+    await step();
+    trouble.value = "";
+  } catch (error) {
+    const { message, allowed } = error as Refusal;
+    trouble.value = message ? message + (allowed ? ` → ${allowed}` : "") : t("no_answer");
+  }
+}
+
+async function toProvider(): Promise<void> {
+  const { url } = await post<Shown<"SignInBegun">>("/api/v1/session/provider");
+  sessionStorage.setItem(placeBefore, location.pathname + location.search);
+  location.assign(url);
+}
+
+/** Finds out who is here. A browser that comes back from the provider ends its sign-in first. */
+export async function arrive(): Promise<void> {
+  const sent = new URLSearchParams(location.search);
+  const state = sent.get("state");
+  const code = sent.get("code");
+  if (location.pathname !== "/console" || !state || !(code || sent.has("error"))) return whoAmI();
+  go(sessionStorage.getItem(placeBefore) ?? "/console", true);
+  sessionStorage.removeItem(placeBefore);
+  if (code) await tried(() => post("/api/v1/session/code", { code, state }));
+  else trouble.value = t("provider_refused");
+  if (trouble.value) signedOut.value = true;
+  else await whoAmI();
+}
+
+export function SignIn() {
+  const [key, setKey] = useState("");
+  const [issuer, setIssuer] = useState<string | null>(null);
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    dialog.current?.showModal();
+    get<Shown<"IdentityProvider">>("/api/v1/session/provider").then(
+      (found) => setIssuer(found.issuer),
+      () => setIssuer(null),
+    );
+  }, []);
+  const enter = (event: Event) => {
+    event.preventDefault();
+    void tried(async () => {
+      session.value = await post<Session>("/api/v1/session", { key: key.trim() });
+      signedOut.value = false;
+      lookAgain();
+    });
+  };
+  return (
+    <dialog ref={dialog} class="sign-in" aria-labelledby="sign-in" onCancel={(event) => event.preventDefault()}>
+      <form onSubmit={enter}>
+        <h2 id="sign-in">{t("sign_in")}</h2>
+        {issuer && (
+          <p>
+            <button type="button" class="primary" onClick={() => void tried(toProvider)}>
+              {t("continue_with", { provider: new URL(issuer).hostname })}
+            </button>
+          </p>
+        )}
+        <p class="hint">{t("sign_in_hint")}</p>
+        <Field label={t("your_key")} type="password" autocomplete="current-password" value={key} change={setKey} focus />
+        <p class="trouble" role="alert">
+          {trouble.value}
+        </p>
+        <footer>
+          <button type="submit" class={issuer ? undefined : "primary"}>
+            {t("sign_in")}
+          </button>
+        </footer>
+      </form>
+    </dialog>
+  );
+}
