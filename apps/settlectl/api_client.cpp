@@ -38,6 +38,21 @@ Answer answer_of(const httplib::Result& result) {
   return answer;
 }
 
+/// A request above the client's rate limit has done nothing. So each may wait for its turn, up to the time
+/// limit.
+Answer in_its_turn(const Context& context, const std::function<httplib::Result()>& call) {
+  for (int waited = 0;;) {
+    const auto result = call();
+    Answer answer = answer_of(result);
+    const int pause = std::max(1, answer.retry_after_seconds);
+    waited += pause;
+    if (answer.status != 429 || !result->get_header_value("RateLimit").starts_with("\"client\"") ||
+        waited > context.timeout_seconds)
+      return answer;
+    std::this_thread::sleep_for(std::chrono::seconds(pause));
+  }
+}
+
 /// REQUIRES: `server` lives as long as the client.
 std::unique_ptr<httplib::Client> client_of(const Context& context, const Endpoint& server) {
   const auto& key = context.client_key.empty() ? context.client_certificate : context.client_key;
@@ -104,12 +119,14 @@ void ApiClient::look_again() {
   }
 }
 
-Answer ApiClient::get(const std::string& path) { return answer_of(http_->client->Get(path, http_->headers)); }
+Answer ApiClient::get(const std::string& path) {
+  return in_its_turn(context_, [&] { return http_->client->Get(path, http_->headers); });
+}
 
 Answer ApiClient::post(const std::string& path, const std::string& body, const std::string& idempotency_key) {
   auto headers = http_->headers;
   if (!idempotency_key.empty()) headers.emplace("Idempotency-Key", idempotency_key);
-  return answer_of(http_->client->Post(path, headers, body, "application/json"));
+  return in_its_turn(context_, [&] { return http_->client->Post(path, headers, body, "application/json"); });
 }
 
 Answer ApiClient::upload(const std::string& path, const FileBytes& content) {
@@ -130,7 +147,7 @@ Answer ApiClient::send(const std::string& method, const std::string& path, const
     request.headers.emplace("Content-Type", "application/json");
     request.body = body;
   }
-  return answer_of(http_->client->send(request));
+  return in_its_turn(context_, [&] { return http_->client->send(request); });
 }
 
 Answer ApiClient::stream(const std::string& path, const std::string& last_event_id,
@@ -161,9 +178,11 @@ Answer ApiClient::stream(const std::string& path, const std::string& last_event_
 }
 
 Answer call_url(const Context& context, const std::string& base, const std::string& path,
-                const std::string& body) {
+                const std::string& body, const std::vector<std::pair<std::string, std::string>>& headers) {
   const auto client = client_of(context, {.http = base});
-  return answer_of(body.empty() ? client->Get(path) : client->Post(path, body, "application/json"));
+  return answer_of(body.empty() ? client->Get(path)
+                                : client->Post(path, httplib::Headers(headers.begin(), headers.end()), body,
+                                               "application/json"));
 }
 
 Answer with_patience(const Context& context, ApiClient& client, const std::function<Answer()>& call) {

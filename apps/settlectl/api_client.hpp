@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace settled::ctl {
 
@@ -57,9 +58,10 @@ class ApiClient {
   std::unique_ptr<Http> http_;
 };
 
-/// GET of an absolute URL, or POST if there is a body; without an API key. For the sandbox.
+/// GET of an absolute URL, or POST if there is a body; without an API key. `headers` are those of a POST.
 Answer call_url(const Context& context, const std::string& base, const std::string& path,
-                const std::string& body = {});
+                const std::string& body = {},
+                const std::vector<std::pair<std::string, std::string>>& headers = {});
 
 /// Repeats `call` with growing pauses while its answer is transient, for at most the context's time limit.
 Answer with_patience(const Context& context, ApiClient& client, const std::function<Answer()>& call);
