@@ -72,7 +72,7 @@ give_up_a_slice() {
   ends_with 0 payout 100
   eventually slices_are sent
   report "$(our_message)" 100 >paid
-  two_people resolve "$(last_slice)" --outcome not_executed --reason 'the bank finds no file'
+  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
 }
 
 test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits() {
@@ -82,7 +82,7 @@ test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits()
   said 'accepted and never refused'
   mv paid FILASNDA/files/inbox
   eventually slices_are failed cancelled
-  two_people resolve "$(last_slice follows)" --outcome executed --reason 'the report of the bank'
+  two_people unknowns resolve "$(last_slice follows)" --verdict executed --reason 'the report of the bank'
   payer_has 999900
   paid_once_each 1 FILASNDA
   books_are_right FILASNDA

@@ -21,6 +21,7 @@ struct CsvFile {
   explicit CsvFile(Lang lang) : csv(text, lang == Lang::fr ? ';' : ',') { text << byte_order_mark; }
   std::ostringstream text;
   CsvWriter csv;
+  bool with_banks = false;  // a result has two more columns
 };
 
 Response download(const std::string& name, std::string body) {
@@ -48,7 +49,13 @@ std::string status_in(Lang lang, BulkItemStatus status) {
   return words.at(static_cast<std::size_t>(status)).in(lang);
 }
 
-void write_result_titles(CsvWriter& csv, Lang lang) {
+bool pays_banks(const BulkJob& job, const std::vector<BulkItem>& first_items) {
+  return std::ranges::count(job.totals, at_a_bank, &BulkTotal::operator_code) > 0 ||
+         std::ranges::any_of(first_items,
+                             [](const BulkItem& item) { return item.row.operator_code == at_a_bank; });
+}
+
+void write_result_titles(CsvWriter& csv, bool with_banks, Lang lang) {
   for (const Text& title :
        {say_bulk("bulk_column_row"), say_bulk("bulk_column_phone"), say_bulk("bulk_column_amount"),
         say_bulk("bulk_column_currency"), say_bulk("bulk_column_ref"), say_bulk("bulk_column_name"),
@@ -56,11 +63,13 @@ void write_result_titles(CsvWriter& csv, Lang lang) {
         say_bulk("bulk_column_operator_ref"), say_bulk("bulk_column_fee"), say_bulk("bulk_column_payee_fee"),
         say_bulk("bulk_column_error")})
     csv.text(title.in(lang));
+  if (with_banks) csv.text("IBAN / RIB").text("BIC");
   csv.end_row();
 }
 
-void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, Lang lang) {
+void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const BulkItem& item, Lang lang) {
   const BulkRow& row = item.row;
+  const bool to_bank = with_banks && row.operator_code == at_a_bank;
   const Settlement* payment = item.payment ? &**item.payment : nullptr;
   const auto number = [&](std::string digits) {
     if (lang == Lang::fr) std::replace(digits.begin(), digits.end(), '.', ',');
@@ -70,6 +79,8 @@ void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, 
   // With a blank, so that a spreadsheet does not shorten it to 2.2E+11.
   if (const auto digits = std::to_string(row.payee.digits()); row.payee)
     csv.text(digits.substr(0, 3) + ' ' + digits.substr(3));
+  else if (to_bank)
+    csv.text("");
   else
     csv.text(row.party ? row.party.text() : row.given_payee);
   if (row.amount != 0)
@@ -88,7 +99,12 @@ void write_result_row(CsvWriter& csv, const BulkJob& job, const BulkItem& item, 
   std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
   if (payment && payment->returned != 0) why = return_in_words(*payment).in(lang);
   for (const BulkError& error : row.errors) why += (why.empty() ? "" : " ") + message_of(error, job, lang);
-  csv.text(why).end_row();
+  csv.text(why);
+  if (to_bank)
+    csv.text(row.party ? row.party.id : row.given_payee).text(row.bank);
+  else if (with_banks)
+    csv.text("").text("");
+  csv.end_row();
 }
 
 /// Reads the rows in pages, so that 100,000 of them need no more memory than their text.
@@ -96,7 +112,12 @@ void write_result(Desk desk, const TicketPtr& ticket, const std::shared_ptr<CsvF
                   const ReadBulkItems& page) {
   desk.ask<BulkItemPage>(&FrontActors::bulk, page, ticket, [=](Ticket& t, const BulkItemPage& found) {
     if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
-    for (const BulkItem& item : found.items) write_result_row(result->csv, *found.job, item, t.lang);
+    if (page.after == 0) {
+      result->with_banks = pays_banks(*found.job, found.items);
+      write_result_titles(result->csv, result->with_banks, t.lang);
+    }
+    for (const BulkItem& item : found.items)
+      write_result_row(result->csv, result->with_banks, *found.job, item, t.lang);
     if (found.next == 0)
       return t.answer(download(result_name(*found.job, t.lang), std::move(result->text).str()));
     auto next = page;
@@ -148,7 +169,6 @@ Task bulk_result(Call& call) {
   return [id = *id, lang = lang_in_query(call, *query)](Desk desk, const TicketPtr& ticket) {
     ticket->lang = lang.value_or(ticket->lang);
     const auto file = std::make_shared<CsvFile>(ticket->lang);
-    write_result_titles(file->csv, ticket->lang);
     write_result(desk, ticket, file, {.job = id, .after = 0, .limit = result_page});
   };
 }
