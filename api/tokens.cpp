@@ -53,6 +53,7 @@ Result<CheckedToken> holder_of(const Jwt& token, const std::string& issuer, cons
   if (!is_meant_for(token, audience)) return bad_token(say_access("token_claim", "aud", audience));
   const auto ends_at = end_of_token(token, clock_leeway, now);
   if (!ends_at) return ends_at.refusal();
+  if (token.claim("sub").empty()) return bad_token(say_access("token_subject"));
   auto client = keys.find(keys.of_identity(issuer, token.claim("sub")), now).client;
   if (!client)
     return bad_token(say_access("token_of_nobody", token.claim("sub"), issuer), say_access("an_identity"));

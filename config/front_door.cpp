@@ -5,9 +5,12 @@
 
 namespace settled {
 namespace {
+bool names_a_host(std::string_view url) {
+  return !host_in(url).empty() && url.find_first_of("@?#* ") == url.npos;
+}
+
 bool is_web_address(std::string_view url) {
-  return (url.starts_with("https://") || url.starts_with("http://")) && !host_in(url).empty() &&
-         url.find_first_of("@?#* ") == url.npos;
+  return (url.starts_with("https://") || url.starts_with("http://")) && names_a_host(url);
 }
 
 void check_shared_secret(const Config& config, std::vector<std::string>& out) {
@@ -53,7 +56,8 @@ std::string origin_from(std::string_view written) {
   written = written.substr(0, written.find_first_of("\"'"));
   written = written.substr(0, written.find_last_not_of("/ \t\r\n") + 1);
   if (written == "*") return "*";
-  if (!is_web_address(written) || written.rfind('/') != written.find('/') + 1) return {};
+  // The page of a mobile app has a scheme of its own, such as capacitor://.
+  if (!names_a_host(written) || written.rfind('/') != written.find('/') + 1) return {};
   if (const std::string_view usual = written.starts_with("https") ? ":443" : ":80"; written.ends_with(usual))
     written.remove_suffix(usual.size());
   return std::string(written);

@@ -24,6 +24,8 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
      "la déclaration {claim} de ce jeton n'est pas \"{wanted}\""},
     {"token_time", "the claim {claim} of this token is no time in seconds since 1970",
      "la déclaration {claim} de ce jeton n'est pas une heure en secondes depuis 1970"},
+    {"token_subject", "the claim sub of this token is missing, or is no text",
+     "la déclaration sub de ce jeton manque, ou n'est pas un texte"},
     {"token_expired", "this token has expired at {time}", "ce jeton a expiré le {time}"},
     {"token_early", "this token is not valid before {time}", "ce jeton n'est pas valable avant le {time}"},
     {"a_new_token", "a new token", "un nouveau jeton"},
