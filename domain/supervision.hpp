@@ -36,9 +36,10 @@ enum class ActorKind : std::uint8_t {
   rail_yard,
   exchange_log,
   certifier,
-  courier
+  courier,
+  webhooks
 };
-inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::courier) + 1;
+inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::webhooks) + 1;
 std::string_view to_string(ActorKind kind);
 
 /// What happens to an actor that has failed too often.

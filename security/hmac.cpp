@@ -34,7 +34,7 @@ std::string sha256_hex(std::string_view bytes) {
   return hex(digest.data(), size);
 }
 
-std::string hmac_sha256_hex(std::string_view key, std::string_view bytes) {
+std::string hmac_sha256(std::string_view key, std::string_view bytes) {
   if (key.size() > static_cast<std::size_t>(std::numeric_limits<int>::max()))
     throw std::runtime_error("an HMAC key of more than 2 GiB");
   std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
@@ -42,7 +42,12 @@ std::string hmac_sha256_hex(std::string_view key, std::string_view bytes) {
   if (!HMAC(EVP_sha256(), key.empty() ? "" : key.data(), static_cast<int>(key.size()), bytes_of(bytes),
             bytes.size(), digest.data(), &size))
     throw std::runtime_error("OpenSSL refused to compute an HMAC");
-  return hex(digest.data(), size);
+  return {digest.data(), digest.data() + size};
+}
+
+std::string hmac_sha256_hex(std::string_view key, std::string_view bytes) {
+  const auto mac = hmac_sha256(key, bytes);
+  return hex(bytes_of(mac), mac.size());
 }
 
 bool equal_in_constant_time(std::string_view a, std::string_view b) {

@@ -26,6 +26,8 @@ inline constexpr std::int64_t signature_window_seconds = 300;
 /// Lower-case hex, 64 characters. Like all functions here, it throws std::runtime_error if OpenSSL fails.
 std::string sha256_hex(std::string_view bytes);
 std::string hmac_sha256_hex(std::string_view key, std::string_view bytes);
+/// The 32 bytes themselves.
+std::string hmac_sha256(std::string_view key, std::string_view bytes);
 /// Takes the same time wherever the texts differ. Does not hide a difference in length.
 bool equal_in_constant_time(std::string_view a, std::string_view b);
 /// Returns `bytes` random bytes from OpenSSL as hex: two digits per byte.

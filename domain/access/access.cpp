@@ -1,5 +1,6 @@
 #include "domain/access/access.hpp"
 
+#include "domain/access/participant_reader.hpp"
 #include "domain/bank.hpp"
 #include "domain/records/record_fields.hpp"
 #include "text/catalogue/general.hpp"
@@ -235,23 +236,29 @@ Client house_admin(std::string_view id, bool person) {
   return {.id = std::string(id), .scopes = scopes_for(Role::admin, true), .person = person};
 }
 
+std::optional<Client> reader_of(const Records& records, const std::string& participant, Micros now) {
+  Client reader{.participant = participant, .role = Role::viewer};
+  if (participant == house) return reader;
+  const Record* record = records.in_force(participant_type.name, participant, now);
+  const auto value = record ? json_value_from(record->value) : std::nullopt;
+  if (!value) return std::nullopt;
+  reader.bank = text_of(*value, "bic");
+  if (reader.bank.empty()) reader.bank = no_bank;
+  reader.dfsp = dfsp_of(*value, participant);
+  return reader;
+}
+
 std::optional<Client> client_from(const Records& records, std::string_view id, Micros now) {
   const Record* record = records.in_force(client_type.name, id, now);
   const auto value = record ? json_value_from(record->value) : std::nullopt;
   const auto role = value ? role_from(text_of(*value, "role")) : std::nullopt;
   if (!role) return std::nullopt;
-  Client client{.id = std::string(id), .participant = text_of(*value, "participant"), .role = *role};
-  const bool in_house = client.participant == house;
-  if (!in_house) {
-    const Record* participant = records.in_force(participant_type.name, client.participant, now);
-    const auto whose = participant ? json_value_from(participant->value) : std::nullopt;
-    if (!whose) return std::nullopt;
-    client.bank = text_of(*whose, "bic");
-    if (client.bank.empty()) client.bank = no_bank;
-    client.dfsp = dfsp_of(*whose, client.participant);
-  }
-  client.person = is_person(*record);
-  client.scopes = scopes_in(*value);
+  auto client = reader_of(records, text_of(*value, "participant"), now);
+  if (!client) return std::nullopt;
+  client->id = id;
+  client->role = *role;
+  client->person = is_person(*record);
+  client->scopes = scopes_in(*value);
   return client;
 }
 }  // namespace settled

@@ -4,13 +4,10 @@
 #include "security/hmac.hpp"
 #include "text/encoding/base64.hpp"
 
-#include <openssl/hmac.h>
-
 #include <algorithm>
 #include <array>
 #include <cctype>
 #include <set>
-#include <stdexcept>
 
 namespace settled {
 namespace {
@@ -23,13 +20,6 @@ std::optional<JsonValue> object_in_token(std::string_view part) {
   return value;
 }
 
-std::string hs256(std::string_view bytes, std::string_view secret) {
-  std::array<unsigned char, 32> mac{};
-  if (!HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
-            reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), mac.data(), nullptr))
-    throw std::runtime_error("OpenSSL cannot sign a token");
-  return {mac.begin(), mac.end()};
-}
 }  // namespace
 
 std::string Jwt::claim(std::string_view name) const {
@@ -50,12 +40,12 @@ std::optional<Jwt> read_jwt(std::string_view text) {
 
 std::string jwt_with_secret(std::string_view claims, std::string_view secret) {
   const auto signed_part = base64url_text(R"({"alg":"HS256"})") + '.' + base64url_text(claims);
-  return signed_part + '.' + base64url_text(hs256(signed_part, secret));
+  return signed_part + '.' + base64url_text(hmac_sha256(secret, signed_part));
 }
 
 bool is_signed_with(const Jwt& token, std::string_view secret) {
   return token.algorithm == "HS256" && !secret.empty() &&
-         equal_in_constant_time(token.signature, hs256(token.signed_part, secret));
+         equal_in_constant_time(token.signature, hmac_sha256(secret, token.signed_part));
 }
 
 bool is_weak_jwt_secret(std::string_view secret) {

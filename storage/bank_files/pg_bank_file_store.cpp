@@ -2,7 +2,7 @@
 
 #include "storage/bank_files/pg_bank_file_rows.hpp"
 #include "storage/pg/pg_array.hpp"
-#include "storage/pg/pg_connect.hpp"
+#include "storage/pg/pg_keyed_session.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "telemetry/failpoint.hpp"
 
@@ -42,33 +42,32 @@ class PgBankFileStore final : public BankFileStore {
  public:
   PgBankFileStore(DatabaseUrl database, std::string owner, std::string connector,
                   std::shared_ptr<FileCipher> cipher)
-      : database_(std::move(database)),
-        owner_(std::move(owner)),
+      : db_(std::move(database), std::move(owner)),
         connector_(std::move(connector)),
         cipher_(std::move(cipher)) {}
 
   std::vector<FiledPayment> payments(const std::vector<std::string>& references) override {
     return filed_payments_from(
-        select(select_filed_payments() + "where p.reference = any($1::text[]) and s.connector = $2",
-               texts_of(references, std::identity()), connector_));
+        db_.run(select_filed_payments() + "where p.reference = any($1::text[]) and s.connector = $2",
+                texts_of(references, std::identity()), connector_));
   }
   std::vector<FiledPayment> payments_of(BankFileId id) override {
-    return filed_payments_from(select(select_filed_payments() + "where p.file_id = $1", to_string(id.uuid)));
+    return filed_payments_from(db_.run(select_filed_payments() + "where p.file_id = $1", to_string(id.uuid)));
   }
   BankFile file(BankFileId id) override {
-    return bank_files_from(select(select_bank_files + "where id = $1", to_string(id.uuid))).at(0);
+    return bank_files_from(db_.run(select_bank_files + "where id = $1", to_string(id.uuid))).at(0);
   }
 
   std::optional<BankFile> file_with_message(const std::string& message_id) override {
     const auto found = bank_files_from(
-        select(select_bank_files + "where not incoming and message_id = $1 and connector = $2", message_id,
-               connector_));
+        db_.run(select_bank_files + "where not incoming and message_id = $1 and connector = $2", message_id,
+                connector_));
     return found.empty() ? std::nullopt : std::optional(found.front());
   }
 
   std::string bytes_of(const BankFile& ours) override {
     std::string bytes;
-    transact([&](pqxx::work& tx) { bytes = bytes_of_bank_file(tx, ours, *cipher_).value(); });
+    db_.transact([&](pqxx::work& tx) { bytes = bytes_of_bank_file(tx, ours, *cipher_).value(); });
     return bytes;
   }
 
@@ -89,13 +88,13 @@ class PgBankFileStore final : public BankFileStore {
       from unnest($1::uuid[]) with ordinality t(id, place),
            lateral (select * from settlement_transactions where id = t.id offset 0) s order by place)";
     std::vector<Fit> fit;
-    for (const auto& row : select(facts, uuids_of(wanted, &Settlement::id))) fit.push_back(fit_from(row));
+    for (const auto& row : db_.run(facts, uuids_of(wanted, &Settlement::id))) fit.push_back(fit_from(row));
     ensure(fit.size() == wanted.size(), "a payment that was sent is recorded");
     return fit;
   }
 
   void add(const NewFile& written) override {
-    transact([&](pqxx::work& tx) {
+    db_.transact([&](pqxx::work& tx) {
       const auto id = to_string(insert(tx, written.file, written.bytes).uuid);
       if (written.about)
         tx.exec_params0("insert into bank_file_links values ($1, $2)", to_string(written.about.uuid), id);
@@ -118,7 +117,7 @@ class PgBankFileStore final : public BankFileStore {
   }
 
   void bar(const std::vector<FiledPayment>& barred) override {
-    transact([&](pqxx::work& tx) {
+    db_.transact([&](pqxx::work& tx) {
       tx.exec_params0(
           "insert into bank_file_payments(reference, settlement_id, status, code, words) select * from "
           "unnest($1::text[], $2::uuid[], $3::text[], $4::text[], $5::text[]) on conflict do nothing",
@@ -130,22 +129,23 @@ class PgBankFileStore final : public BankFileStore {
   }
 
   std::vector<BankFile> undelivered() override {
-    return bank_files_from(select(select_bank_files +
-                                      "where connector = $1 and state in ('written','in_doubt') and (state = "
-                                      "'written' or payments = 0 or " +
-                                      has_payment("s.finalized_at is null") + ") order by id",
-                                  connector_));
+    return bank_files_from(
+        db_.run(select_bank_files +
+                    "where connector = $1 and state in ('written','in_doubt') and (state = "
+                    "'written' or payments = 0 or " +
+                    has_payment("s.finalized_at is null") + ") order by id",
+                connector_));
   }
 
   bool has_ended_payment(BankFileId id) override {
-    return !select("select from bank_files f where id = $1 and " + has_payment("s.finalized_at is not null"),
-                   to_string(id.uuid))
+    return !db_.run("select from bank_files f where id = $1 and " + has_payment("s.finalized_at is not null"),
+                    to_string(id.uuid))
                 .empty();
   }
 
   void change(const BankFile& before, const BankFile& after,
               const std::vector<FiledPayment>& changed) override {
-    transact([&](pqxx::work& tx) {
+    db_.transact([&](pqxx::work& tx) {
       update(tx, before, after);
       update(tx, changed);
     });
@@ -154,7 +154,7 @@ class PgBankFileStore final : public BankFileStore {
   void dissolve(const BankFile& unsent) override {
     BankFile after = unsent;
     after.state = FileState::withdrawn;
-    transact([&](pqxx::work& tx) {
+    db_.transact([&](pqxx::work& tx) {
       update(tx, unsent, after);
       tx.exec_params0("delete from bank_file_payments where file_id = $1", to_string(unsent.id.uuid));
     });
@@ -165,7 +165,7 @@ class PgBankFileStore final : public BankFileStore {
     const auto due =
         "connector = $1 and asked_at < " + time_param(2) + " and state in ('in_doubt','delivered') ";
     pqxx::result rows;
-    transact([&](pqxx::work& tx) {
+    db_.transact([&](pqxx::work& tx) {
       tx.exec_params0(
           "update bank_files f set asked_at = null where id in (select id from bank_files where " + due +
               "order by asked_at limit 100) and not " +
@@ -179,7 +179,7 @@ class PgBankFileStore final : public BankFileStore {
 
   std::vector<Recall> recalls() override {
     std::vector<Recall> due;
-    for (const auto& row : select(R"(
+    for (const auto& row : db_.run(R"(
            select a.id, p.reference, a.verdict
            from (select distinct on (settlement_id) * from operator_actions
                  where kind = 'recall' and state = 'approved' and approved_at > now() - interval '30 days'
@@ -189,7 +189,7 @@ class PgBankFileStore final : public BankFileStore {
                 lateral (select * from bank_file_payments where reference = s.reference offset 0) p
            where p.recall_action is distinct from a.id
              and (select state in ('in_doubt','delivered') from bank_files where id = p.file_id))",
-                                  connector_))
+                                   connector_))
       due.push_back({{uuid_in(row[0])}, row[1].c_str(), row[2].c_str()});
     return due;
   }
@@ -197,7 +197,7 @@ class PgBankFileStore final : public BankFileStore {
   BankFileId receive(const BankFile& theirs, const std::string& bytes, const std::vector<BankFileId>& about,
                      const std::vector<FiledPayment>& changed) override {
     BankFileId id;
-    transact([&](pqxx::work& tx) {
+    db_.transact([&](pqxx::work& tx) {
       id = insert(tx, theirs, bytes);
       update(tx, changed);
       if (about.empty()) return;
@@ -213,31 +213,6 @@ class PgBankFileStore final : public BankFileStore {
   }
 
  private:
-  void transact(const std::function<void(pqxx::work&)>& work) {
-    try {
-      if (!db_ || db_->outdated()) {
-        db_ = pg_connect(database_);
-        // Each statement finds its rows by key, and the tables may grow faster than they are analysed.
-        pqxx::nontransaction(*db_).exec0(
-            "set enable_seqscan = off; set enable_hashjoin = off; set enable_mergejoin = off; set jit = off");
-      }
-      pqxx::work tx(*db_);
-      if (tx.exec_params("select from ledger_writers where owner = $1", owner_).empty())
-        throw std::runtime_error("another settled process owns the ledger");
-      work(tx);
-      tx.commit();
-    } catch (...) {
-      db_.reset();
-      throw;
-    }
-  }
-
-  pqxx::result select(const std::string& sql, const auto&... values) {
-    pqxx::result rows;
-    transact([&](pqxx::work& tx) { rows = tx.exec_params(sql, values...); });
-    return rows;
-  }
-
   BankFileId insert(pqxx::work& tx, const BankFile& f, const std::string& bytes) const {
     const FileBytes stored =
         bytes.empty() ? FileBytes(bytes) : cipher_->stored_form(FileBytes(bytes), hash_of(f));
@@ -281,10 +256,9 @@ class PgBankFileStore final : public BankFileStore {
                     texts_of(all, &FiledPayment::recall_answer), texts_of(all, &FiledPayment::recall_code));
   }
 
-  const DatabaseUrl database_;
-  const std::string owner_, connector_;
+  PgKeyedSession db_;
+  const std::string connector_;
   const std::shared_ptr<FileCipher> cipher_;
-  std::unique_ptr<PgConnection> db_;
 };
 
 }  // namespace

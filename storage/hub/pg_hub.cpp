@@ -256,4 +256,10 @@ HubBooksActor::behavior_type pg_hub(PgHubSelf self, PgHubSettings settings) {
       [=](const KeepHubStep& q) { return ask(self, q); },
   };
 }
+
+std::optional<HubCase> read_hub_case(pqxx::work& tx, std::int64_t settlement) {
+  auto found = answer(tx, ReadHubCase{settlement});
+  return found.cases.empty() ? std::nullopt : std::optional(std::move(found.cases.front()));
+}
+
 }  // namespace settled

@@ -11,6 +11,7 @@
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
+#include <pqxx/transaction>
 
 #include <chrono>
 #include <memory>
@@ -30,5 +31,7 @@ struct PgHubState {
   static inline const char* name = "hub_books";
 };
 HubBooksActor::behavior_type pg_hub(HubBooksActor::stateful_pointer<PgHubState> self, PgHubSettings settings);
+
+std::optional<HubCase> read_hub_case(pqxx::work& tx, std::int64_t settlement);
 
 }  // namespace settled

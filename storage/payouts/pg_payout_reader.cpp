@@ -3,8 +3,10 @@
 #include "security/secret.hpp"
 #include "security/secrets/file_cipher.hpp"
 #include "storage/bank_files/pg_bank_file_rows.hpp"
+#include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_event.hpp"
 #include "text/catalogue/bank_files.hpp"
 
@@ -37,6 +39,16 @@ SlicePage page_of(std::vector<SliceView> slices, int limit) {
   return page;
 }
 
+/// `ids` is a query for all slices of some payouts.
+std::vector<PayoutView> payouts_with(pqxx::work& tx, const std::string& ids, const auto&... values) {
+  std::vector<PayoutView> payouts;
+  for (SliceView& slice : slices_with(tx, ids, "s.payout desc, s.id <> s.payout, s.id", values...)) {
+    if (slice.settlement().id.uuid == slice.settlement().order.payout.id.uuid) payouts.emplace_back();
+    payouts.back().push_back(std::move(slice));
+  }
+  return payouts;
+}
+
 PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
   constexpr const char* slices_of_page = R"(
       select id from settlement_transactions where payout = any(array(
@@ -45,13 +57,8 @@ PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
           and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3) and ($4 = '' or obligation_id = $4)
           and ($5::uuid is null or payout < $5)
         order by payout desc limit $6)))";
-  PayoutPage page;
-  for (SliceView& slice :
-       slices_with(tx, slices_of_page, "s.payout desc, s.id <> s.payout, s.id", or_null(q.with_slice),
-                   q.only_owner, or_null(q.account.uuid), q.reference, or_null(q.before), q.limit + 1)) {
-    if (slice.settlement().id.uuid == slice.settlement().order.payout.id.uuid) page.payouts.emplace_back();
-    page.payouts.back().push_back(std::move(slice));
-  }
+  PayoutPage page{payouts_with(tx, slices_of_page, or_null(q.with_slice), q.only_owner,
+                               or_null(q.account.uuid), q.reference, or_null(q.before), q.limit + 1)};
   if (cut_to(page.payouts, q.limit)) page.next = page.payouts.back().front().settlement().id.uuid;
   return page;
 }
@@ -138,4 +145,12 @@ PayoutReaderActor::behavior_type pg_payout_reader(PayoutReaderSelf self, Databas
           looks_up<ListDeadLetters, SlicePage>(self),  looks_up<ListFiledPayments, SlicePage>(self),
           looks_up<ListBankFiles, BankFilePage>(self), looks_up<ReadBankFileBytes, BankFileBytes>(self)};
 }
+
+std::vector<PayoutView> read_payouts(pqxx::work& tx, const std::vector<Uuid>& ids) {
+  PgArray wanted(PgArray::Of::uuid);
+  for (const Uuid& id : ids) wanted.uuid(id);
+  return payouts_with(tx, "select id from settlement_transactions where payout = any($1::uuid[])",
+                      pqxx::binarystring(wanted.bytes()));
+}
+
 }  // namespace settled

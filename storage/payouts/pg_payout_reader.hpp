@@ -8,6 +8,7 @@
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
+#include <pqxx/transaction>
 
 namespace settled {
 
@@ -24,4 +25,8 @@ struct PgPayoutReaderState {
 PayoutReaderActor::behavior_type pg_payout_reader(
     PayoutReaderActor::stateful_pointer<PgPayoutReaderState> self, DatabaseUrl database_url,
     std::shared_ptr<FileCipher> cipher);
+
+/// In no order.
+std::vector<PayoutView> read_payouts(pqxx::work& tx, const std::vector<Uuid>& ids);
+
 }  // namespace settled

@@ -33,7 +33,8 @@ std::string array_of(const std::vector<Uuid>& ids) {
   return out + '}';
 }
 
-/// The payments that begin with these settlements, in their order.
+}  // namespace
+
 std::vector<PaymentView> whole_payments(pqxx::transaction_base& tx, const std::vector<Uuid>& first) {
   std::vector<PaymentView> payments(first.size());
   const auto rows = tx.exec_params(
@@ -48,8 +49,6 @@ std::vector<PaymentView> whole_payments(pqxx::transaction_base& tx, const std::v
   }
   return payments;
 }
-
-}  // namespace
 
 PaymentPage read_payment(pqxx::transaction_base& tx, const ReadPayment& q) {
   const auto first = first_leg(tx, q.id);

@@ -21,11 +21,12 @@
 #include "text/catalogue/secrets.hpp"
 #include "text/catalogue/statements.hpp"
 #include "text/catalogue/titles.hpp"
+#include "text/catalogue/webhooks.hpp"
 
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 21> all{catalogue,
+  static constexpr std::array<std::span<const Phrase>, 22> all{catalogue,
                                                                payment_catalogue,
                                                                risk_catalogue,
                                                                bulk_catalogue,
@@ -45,7 +46,8 @@ std::span<const std::span<const Phrase>> catalogues() {
                                                                payout_catalogue,
                                                                bank_file_catalogue,
                                                                reason_catalogue,
-                                                               access_catalogue};
+                                                               access_catalogue,
+                                                               webhook_catalogue};
   return all;
 }
 

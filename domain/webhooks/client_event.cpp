@@ -1,0 +1,69 @@
+#include "domain/webhooks/client_event.hpp"
+
+#include <algorithm>
+#include <sstream>
+
+namespace settled {
+namespace {
+bool fits_pattern(std::string_view type, std::string_view pattern) {
+  return pattern == "*" || pattern.ends_with(".*") ? type.starts_with(pattern.substr(0, pattern.size() - 1))
+                                                   : type == pattern;
+}
+
+/// Of a payment over operators, whose money may go through several settlements.
+std::string payment_event_type(const SettlementEnd& end, bool paid) {
+  const FlowRow& row = row_of(end.flow);
+  if (paid && row.transit == ViaTransit::in) return {};
+  if (paid) return row.kind == OrderKind::reversal ? "payment.refunded" : "payment.succeeded";
+  const bool goes_on = row.transit == ViaTransit::out ? !end.booked_elsewhere : end.tried_elsewhere;
+  return goes_on ? "" : "payment.failed";
+}
+
+std::string family_of(const FlowRow& row) {
+  if (row.carrier == Carrier::banks) return "settlement";
+  if (row.carrier == Carrier::treasury) return "payout";
+  if (row.gives_back) return "refund";
+  return row.flow == Flow::transfer || row.flow == Flow::to_another_house ? "transfer" : "payment";
+}
+}  // namespace
+
+std::span<const std::string_view> client_event_types() {
+  static constexpr auto all = std::to_array<std::string_view>(
+      {"payment.succeeded",      "payment.failed",          "payment.refunded",     "payment.reversed",
+       "refund.succeeded",       "refund.failed",           "refund.reversed",      "transfer.succeeded",
+       "transfer.failed",        "transfer.reversed",       "payout.succeeded",     "payout.partial",
+       "payout.failed",          "payout.reversed",         "settlement.succeeded", "settlement.failed",
+       "settlement.reversed",    "bulk.approved",           "bulk.paused",          "bulk.stopped",
+       "bulk.finished",          "hub_settlement.reminder", "hub_settlement.late",  "hub_settlement.quorum",
+       "hub_settlement.settled", "hub_settlement.aborted"});
+  return all;
+}
+
+bool is_event_pattern(std::string_view pattern) {
+  return std::ranges::any_of(client_event_types(),
+                             [&](std::string_view type) { return fits_pattern(type, pattern); });
+}
+
+std::vector<std::string> event_patterns_in(const std::string& list) {
+  std::vector<std::string> patterns;
+  std::istringstream parts(list);
+  for (std::string one; std::getline(parts >> std::ws, one, ',');) patterns.push_back(one);
+  return patterns;
+}
+
+bool EventChoice::takes(const LoggedEvent& one) const {
+  return (parties.empty() || std::ranges::find_first_of(parties, one.parties) != parties.end()) &&
+         std::ranges::any_of(
+             types, [&](const std::string& pattern) { return fits_pattern(one.event.type, pattern); });
+}
+
+std::string client_event_type(const SettlementEnd& end) {
+  const auto family = family_of(row_of(end.flow));
+  const bool paid = end.kind == "settlement.completed";
+  if (end.kind == "settlement.compensated" || end.kind == "settlement.returned") return family + ".reversed";
+  if (family == "payment") return payment_event_type(end, paid);
+  if (family != "payout") return family + (paid ? ".succeeded" : ".failed");
+  if (!end.ends_payout) return {};
+  return !end.some_paid ? "payout.failed" : end.some_unpaid ? "payout.partial" : "payout.succeeded";
+}
+}  // namespace settled

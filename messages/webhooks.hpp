@@ -1,0 +1,85 @@
+// Questions about webhooks, to storage/webhooks/pg_webhook_desk.
+#pragma once
+#include "domain/webhooks/webhook.hpp"
+#include "messages/bulk.hpp"
+#include "messages/hub.hpp"
+#include "messages/payments.hpp"
+#include "messages/payouts.hpp"
+
+#include <variant>
+
+namespace settled {
+
+struct HubCaseView {
+  HubCase one;
+  HubPolicy policy;
+};
+/// What an event is about, as it is now. Nothing: it is a test, or the object is not there.
+using EventObject = std::variant<std::monostate, Settlement, PaymentView, PayoutView, BulkView, HubCaseView>;
+
+/// Another participant's webhook is not found.
+struct OwnWebhook {
+  WebhookId id;
+  std::string only_owner;  // empty: the house, which sees all
+};
+
+/// Without an id it makes a new one. What is not given stays.
+struct ChangeWebhook {
+  OwnWebhook which = {};
+  std::string participant = {}, client = {};  // of a new one
+  std::optional<std::string> url = {}, description = {}, state = {};
+  std::optional<std::vector<std::string>> types = {};
+  std::optional<int> overlap_hours = {};  // makes a new secret
+};
+/// The newest first; with an id, that one.
+struct ListWebhooks {
+  OwnWebhook which;
+  Uuid before = {};
+  int limit = 1;
+};
+struct WebhookPage {
+  std::vector<Webhook> webhooks = {};
+  Uuid next = {};
+  std::string secret = {};  // if it is new
+  Refusal refusal = {};
+};
+
+struct ListDeliveries {
+  OwnWebhook which;
+  std::string state;
+  std::int64_t before = 0;
+  int limit = 50;
+};
+struct QueueTestEvent {
+  OwnWebhook which;
+};
+struct ResendDeliveries {
+  OwnWebhook which;
+  std::int64_t number = 0;  // 0: all that have failed
+};
+struct DeliveryPage {
+  std::vector<WebhookDelivery> deliveries = {};
+  std::int64_t next = 0;
+  std::int64_t queued = 0;
+  Refusal refusal = {};
+};
+
+struct ReadClientEvents {
+  EventChoice choice;
+  std::optional<std::int64_t> after;  // nothing: from now on
+  int limit = 50;
+};
+struct ClientEventPage {
+  std::vector<ClientEvent> events = {};
+  std::vector<EventObject> objects = {};  // one for each
+  std::int64_t next = 0;
+  bool more = false;
+  Refusal refusal = {};
+};
+
+using WebhookDeskActor = caf::typed_actor<
+    caf::replies_to<ChangeWebhook>::with<WebhookPage>, caf::replies_to<ListWebhooks>::with<WebhookPage>,
+    caf::replies_to<ListDeliveries>::with<DeliveryPage>, caf::replies_to<QueueTestEvent>::with<DeliveryPage>,
+    caf::replies_to<ResendDeliveries>::with<DeliveryPage>,
+    caf::replies_to<ReadClientEvents>::with<ClientEventPage>>;
+}  // namespace settled

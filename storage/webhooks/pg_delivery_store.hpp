@@ -1,0 +1,11 @@
+// The deliveries of webhooks in PostgreSQL.
+#pragma once
+#include "messages/delivery_store.hpp"
+#include "storage/database_url.hpp"
+
+namespace settled {
+
+/// It connects when it is first used. `owner` is this process, as in ledger_writers.
+std::unique_ptr<DeliveryStore> pg_delivery_store(DatabaseUrl database, std::string owner,
+                                                 const HubPolicy& policy);
+}  // namespace settled
