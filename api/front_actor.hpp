@@ -22,6 +22,7 @@
 #include "messages/connectors.hpp"
 #include "messages/payouts.hpp"
 #include "messages/statements.hpp"
+#include "messages/webhooks.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/stateful_actor.hpp>
@@ -51,6 +52,7 @@ struct FrontActors {
   ExchangeLogActor exchanges = {};
   CertifierActor certifier = {};
   PayoutReaderActor payouts = {};
+  WebhookDeskActor webhooks = {};
 };
 
 struct FrontLimits {

@@ -71,18 +71,42 @@ bool is_in_network(std::string_view address, std::string_view network) {
   return true;
 }
 
-bool is_link_local(std::string_view host) {
+namespace {
+/// In small letters, without brackets, and an IPv4 address with its dots.
+std::string plain_host(std::string_view host) {
   if (host.starts_with('[')) host = host.substr(1, host.find_first_of("%]") - 1);
   std::string name(host.substr(0, host.find_last_not_of('.') + 1));
   for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  if (name == "metadata" || name == "metadata.google.internal" || name == "instance-data") return true;
+
   // An IPv4 address may be one number, or be octal or hexadecimal.
   std::array<char, INET_ADDRSTRLEN> dotted{};
   if (in_addr address{}; ::inet_aton(name.c_str(), &address) != 0)
     name = ::inet_ntop(AF_INET, &address, dotted.data(), dotted.size());
+  return name;
+}
+}  // namespace
+
+bool is_link_local(std::string_view host) {
+  const auto name = plain_host(host);
+  if (name == "metadata" || name == "metadata.google.internal" || name == "instance-data") return true;
   constexpr std::array networks{"169.254.0.0/16", "fe80::/10", "fd00:ec2::/32", "100.100.100.200",
                                 "168.63.129.16"};
   return std::any_of(networks.begin(), networks.end(),
                      [&](const char* network) { return is_in_network(name, network); });
 }
+
+bool is_private(std::string_view host) {
+  const auto name = plain_host(host);
+  const auto is_in = [&](const char* network) { return is_in_network(name, network); };
+  if (is_link_local(name)) return true;
+  if (!is_network(name))
+    return name.find('.') == name.npos || name.ends_with(".localhost") || name.ends_with(".local") ||
+           name.ends_with(".internal");
+  // The last two carry an IPv4 address in them.
+  constexpr std::array networks{"0.0.0.0/8",     "10.0.0.0/8",   "100.64.0.0/10",  "127.0.0.0/8",
+                                "172.16.0.0/12", "192.0.0.0/24", "192.168.0.0/16", "198.18.0.0/15",
+                                "224.0.0.0/3",   "2001::/32",    "2002::/16"};
+  return !(is_in("0.0.0.0/0") || is_in("2000::/3")) || std::ranges::any_of(networks, is_in);
+}
+
 }  // namespace settled

@@ -14,6 +14,9 @@ bool is_near(std::string_view host);
 /// True for a link-local address and for the metadata service of a cloud, however the address is written. No
 /// bank is there, but the keys of this machine may be.
 bool is_link_local(std::string_view host);
+/// True for those, and for all else that is not on the public internet: this machine, private networks, and
+/// names without a domain.
+bool is_private(std::string_view host);
 
 /// True for an IP address, or a network such as "10.1.0.0/16".
 bool is_network(std::string_view text);

@@ -179,6 +179,8 @@ CURL* new_handle(const HttpClientSettings& settings) {
   set(CURLOPT_FOLLOWLOCATION, 0L, "no redirects");
   set(CURLOPT_HTTP_VERSION, CURL_HTTP_VERSION_1_1, "HTTP/1.1");
   set(CURLOPT_NOSIGNAL, 1L, "no signals");
+  // Otherwise a time-out waits for a name server that is silent, and so do all other calls.
+  set(CURLOPT_QUICK_EXIT, 1L, "leave a resolver behind");
   set(CURLOPT_TCP_NODELAY, 1L, "TCP_NODELAY");
   set(CURLOPT_TCP_KEEPALIVE, 1L, "keep-alive probes");
   set(CURLOPT_PROXY, settings.proxy.c_str(), "proxy");

@@ -66,6 +66,7 @@ const std::vector<Resource>& resources() {
       record_resource(),
       key_resource(),
       event_resource(),
+      webhook_resource(),
       health_resource(),
       document_resource(),
       session_resource(),

@@ -98,6 +98,7 @@ void System::Impl::start_ledger() {
             holds.know(all);
             books.saw(all);
             records.set(all);
+            webhooks_changed = true;
           },
       .on_breaks = [this](std::string_view kind, std::size_t open) { metrics.open_breaks(kind, open); },
       .on_slices = [this](Currency currency,

@@ -34,9 +34,6 @@ HubDeskActor System::Impl::start_hub() {
                           .token = config.hub.token,
                           .on_call = [this](const CallRecord& call) { tell_call(call); }},
       client_with(http_client, "", config.hub.ca_file));
-  const auto key = config.security.secret_key.empty()
-                       ? development_api_key(config.storage.data_dir, "secret_key")
-                       : config.security.secret_key;
   const HubDeskSettings settings{
       .context = std::make_shared<HubContext>(HubContext{
           .hub = client,
@@ -47,7 +44,7 @@ HubDeskActor System::Impl::start_hub() {
           .ids = system_ids(),
           .chance = system_chance(),
           .receipt =
-              [key](const HubNotice& notice) { return hmac_sha256_hex(key.reveal(), declared(notice)); },
+              [key = secret_key](const HubNotice& notice) { return hmac_sha256_hex(key, declared(notice)); },
           .on_event =
               [this, statements = reconciler_actor](std::string_view kind, std::int64_t settlement,
                                                     const std::string& payload) {

@@ -101,7 +101,8 @@ struct System::Impl {
   ReconcilerActor reconciler_actor;
   StatementReaderActor statement_reader;
   caf::actor bulk_slot;
-  std::string api_key, approver_key;
+  std::string api_key, approver_key, secret_key;
+  std::atomic<bool> webhooks_changed{false};  // or the records, which have their participants
 
   RailDirectory rails;
   std::shared_ptr<RailYard> yard;
@@ -182,6 +183,9 @@ struct System::Impl {
   std::shared_ptr<FileTray> tray_of(const std::string& connector) const;
   caf::actor start_courier(const std::string& connector);
   PayoutReaderActor start_payout_reader();
+
+  /// The desk and the sender.
+  WebhookDeskActor start_webhooks();
 
   // The statements of banks.
   void start_statements();

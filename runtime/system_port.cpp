@@ -64,7 +64,8 @@ void System::Impl::open_port() {
   try {
     front->start({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(),
                   hub, start_bulk(), start_supervisor(), reconciler_actor, statement_reader,
-                  start_rail_yard(), start_exchange_log(), start_certifier(), start_payout_reader()});
+                  start_rail_yard(), start_exchange_log(), start_certifier(), start_payout_reader(),
+                  start_webhooks()});
     own_url.set(http_url());
   } catch (const std::system_error& e) {
     throw StartFailure(EX_UNAVAILABLE, why_no_port(config.server, e.code()));
@@ -83,7 +84,7 @@ void System::Impl::make_front() {
   api_key = config.security.api_key.empty() ? kept_in_folder("api_key") : config.security.api_key.reveal();
   approver_key = config.security.approver_key.reveal();
   if (approver_key.empty() && development) approver_key = kept_in_folder("approver_key");
-  const auto secret_key =
+  secret_key =
       config.security.secret_key.empty() ? kept_in_folder("secret_key") : config.security.secret_key.reveal();
   // A configured key has no id. Its payment tokens must end when it is replaced.
   const auto token_secret = hmac_sha256_hex(secret_key, "payment tokens\n" + api_key + '\n' + approver_key);

@@ -271,6 +271,10 @@ struct Metrics::Impl {
   prometheus::Counter& spans_dropped =
       counters("settled_spans_dropped_total", "Parts of traces that the collector did not get").Add({});
 
+  Counters<1> webhook_calls{counters("settled_webhook_calls_total",
+                                     "Calls to receivers, by the state of their delivery afterwards"),
+                            {"state"}};
+
   Counters<1> hub_events{counters("settled_hub_events_total", "Events about settlements of the hub"),
                          {"kind"}};
   Gauges<1> hub_reachable{gauges("settled_hub_reachable", "1 while the hub answers"), {"hub"}};
@@ -426,6 +430,8 @@ void Metrics::connector_call(std::string_view connector, std::string_view operat
 void Metrics::connector_failed(std::string_view connector, std::string_view error_code) {
   impl_->bank_failures({connector, error_code}).Increment();
 }
+
+void Metrics::webhook_call(std::string_view state) { impl_->webhook_calls({state}).Increment(); }
 
 void Metrics::hub_event(std::string_view kind) { impl_->hub_events({kind}).Increment(); }
 void Metrics::hub_reachable(bool is) { impl_->hub_reachable({"mojaloop"}).Set(is ? 1 : 0); }

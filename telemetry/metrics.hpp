@@ -105,6 +105,9 @@ class Metrics {
   void hub_event(std::string_view kind);
   void hub_reachable(bool is);
 
+  /// One call to a receiver. `state` is that of its delivery afterwards.
+  void webhook_call(std::string_view state);
+
   enum class Breaker { closed = 0, half_open = 1, open = 2 };
   /// Also counts each time that it opens after it was closed. REQUIRES: one thread at a time per connector.
   void breaker(std::string_view connector, Breaker state);

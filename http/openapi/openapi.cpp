@@ -165,6 +165,8 @@ Json parameters() {
                            "At most 32 MiB from this byte on.")},
       {"proof_date", parameter("query", "date", {{"type", "string"}, {"format", "date"}},
                                "Left out: the last day that a statement has.")},
+      {"delivery_state", states({"all", "pending", "delivered", "failed"})},
+      {"event_types", parameter("query", "types", text, "Only these, such as payment.*,refund.failed")},
       {"match_state", states({"suggested", "matched", "undone"})},
   };
   for (const Route& route : routes())

@@ -33,6 +33,7 @@ Resource event_resource();
 Resource session_resource();
 Resource provider_resource();
 Resource checkout_resource();
+Resource webhook_resource();
 Resource bank_history_resource();
 Resource health_resource();
 Resource document_resource();

@@ -100,6 +100,7 @@ std::string path_of(const Route& route) {
                                                                               : Running::abidjan_order;
     path.replace(path.find('{' + slot + '}'), slot.size() + 2, value);
   }
+  if (path.ends_with("/webhook-events")) return path + "?cursor=0";
   return path + (path.ends_with("/windows/next") ? "?currency=XOF" : "");
 }
 
@@ -109,6 +110,7 @@ std::string body_of(const Route& route) {
   if (route.body == "NewPayment") return Running::collection(Running::abidjan_wallet);
   if (route.body == "NewPaymentToken")
     return R"({"amount":"5","currency":"GHS","account":")" + Running::abidjan_wallet + "\"}";
+  if (route.body == "NewWebhook") return R"({"url":"http://127.0.0.1/events","enabled":false})";
   if (route.body == "PayoutCorrection") return "{}";
   if (route.body == "NewPayout")
     return R"({"account":")" + Running::abidjan_wallet +
@@ -145,7 +147,7 @@ BOOST_AUTO_TEST_CASE(no_route_shows_or_changes_anything_of_another_participant) 
       continue;
     }
     ++answered;
-    BOOST_TEST(reply.status == 200, told);
+    BOOST_TEST(reply.status == (route.body == "NewWebhook" ? 201 : 200), told);
     if (route.body == "Batch") {
       BOOST_TEST(reply.json().at("accepted") == 0, told);
       continue;

@@ -112,6 +112,33 @@ test_a_blocked_bank_gets_neither_a_refused_slice_nor_a_second_one() {
   counts 0 "bank_files where connector = 'FILBSNDA'"
 }
 
+told_as() { shows 'webhook-events?cursor=0' "' '.join(e['type'] + ':' + e['data']['paid'] for e in it['data']) == '$*'"; }
+
+test_a_payout_is_one_event_whatever_its_slices_and_banks() {
+  begin_payouts
+  file_bank FILASNDA priority=1 'slice_max=100 XOF'
+  file_bank FILBSNDA priority=2 'slice_max=100 XOF'
+  refuses_next FILASNDA AM04
+  ends_with 0 payout 300 --wait
+  refuses_next FILASNDA AC04
+  ends_with 1 payout 200 --wait
+  refuses_next FILASNDA AC04
+  ends_with 1 payout 50 --wait
+  fault FILASNDA '{"kind":"return","count":1,"ms":1000}'
+  ends_with 0 payout 70
+  eventually told_as payout.succeeded:300 payout.partial:100 payout.failed:0 payout.succeeded:70 payout.reversed:70
+}
+
+test_a_payout_of_which_a_slice_has_come_back_ends_as_partial() {
+  begin_payouts
+  gather=3600000 file_bank FILASNDA 'slice_max=100 XOF' file_payments_max=2 before_cut_off_s=0
+  fault FILASNDA '{"kind":"return","count":1,"ms":1000}'
+  ends_with 0 payout 300
+  eventually told_as payout.reversed:200
+  agreed set FILASNDA gather_ms=100
+  eventually told_as payout.reversed:300 payout.partial:300
+}
+
 test_a_participant_has_only_its_own_payouts() {
   begin_payouts
   open_treasury SANDSNDA
@@ -212,6 +239,17 @@ test_a_statement_ends_an_mt103() {
   books_are_right FILASNDA
 }
 
+test_the_result_of_a_payroll_keeps_its_banks_also_under_a_low_rate_limit() {
+  begin_payouts
+  open_treasury SANDSNDA
+  printf '%s\n' name,IBAN,BIC,amount Yao,00123456,LOMETGTG,300 Awa,SN08SN0100152000048500003035,ABIDCIAB,200 >payroll.csv
+  api PUT records/rate_limit/default '{"value":{"requests":1,"seconds":1}}' >said
+  ends_with 1 settlectl bulk payroll.csv --account "$(<payer)" --out first.csv
+  ends_with 1 settlectl bulk first.csv --account "$(<payer)" --out second.csv
+  grep -q 'VALIDATED.*00123456,LOMETGTG' first.csv
+  diff first.csv second.csv
+}
+
 test_a_payroll_pays_wallets_and_banks_together() {
   begin_payouts
   open_treasury SANDSNDA
@@ -228,5 +266,6 @@ test_a_payroll_pays_wallets_and_banks_together() {
   api POST "bulk/$(api GET bulk | member 'it["data"][0]["id"]')/rerun" >report.json
   ends_with 0 settlectl bulk "$(member 'it["id"]' <report.json)" --approve
   payer_has 999400
+  eventually shows 'webhook-events?cursor=0&types=bulk.finished' "[e['data']['file_name'] for e in it['data']] == ['payroll.csv'] * 2"
   books_are_right
 }

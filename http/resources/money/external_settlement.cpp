@@ -4,6 +4,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_values.hpp"
+#include "http/resources/money/event_objects.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
 #include "text/catalogue/hub.hpp"
@@ -290,6 +291,10 @@ Task show_hub_case(Call& call) {
   });
 }
 }  // namespace
+
+void append_hub_status(std::string& out, const HubCaseView& view, const std::string& own, Lang lang) {
+  append_status(out, view.one, view.policy, own, lang);
+}
 
 Resource external_settlement_resource() {
   return {

@@ -9,6 +9,7 @@
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
+#include "http/resources/money/event_objects.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
@@ -53,9 +54,6 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   append_json_member(out, "self", self);
   append_json_member(out, "timeline", self + "/timeline");
   out += "}}";
-}
-void append_now(std::string& out, const Settlement& s, const Ticket& ticket) {
-  append_transfer(out, as_seen(ticket.viewer, s), ticket.lang, false);
 }
 
 /// A transfer that failed was recorded, and yet no money moved. So the client gets an error, with its id.
@@ -143,7 +141,7 @@ void refund(Call& call, NewOrders& orders) {
 
 WithTransfer show_transfer_to(const TicketPtr& ticket) {
   return [ticket](const Settlement& s) {
-    answer_json(*ticket, 200, [&](std::string& out) { append_now(out, s, *ticket); });
+    answer_json(*ticket, 200, [&](std::string& out) { append_transfer_now(out, s, ticket->viewer); });
   };
 }
 
@@ -187,8 +185,9 @@ Task list_transfers(Call& call) {
   return search<SettlementPage>(
       std::move(question),
       [](Ticket& ticket, const SettlementPage& page) {
-        answer_page(ticket, page.settlements, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const Settlement& s) { append_now(out, s, ticket); });
+        answer_page(
+            ticket, page.settlements, page.next ? base32(page.next) : "",
+            [&](std::string& out, const Settlement& s) { append_transfer_now(out, s, ticket.viewer); });
       },
       say("also_number"));
 }
@@ -223,6 +222,10 @@ Task quote(Call& call) {
       });
 }
 }  // namespace
+
+void append_transfer_now(std::string& out, const Settlement& transfer, const Viewer& viewer) {
+  append_transfer(out, as_seen(viewer, transfer), viewer.lang, false);
+}
 
 Resource transfer_resource() {
   return {

@@ -1,0 +1,53 @@
+#include "api/webhooks.hpp"
+
+#include "api/admission.hpp"
+#include "text/json/json_text.hpp"
+
+#include <caf/send.hpp>
+
+namespace settled {
+
+std::vector<std::string> event_parties_of(const Client& client) {
+  auto parties = parties_of(Viewer(client, Lang::en));
+  if (!parties.empty()) parties.push_back('#' + client.dfsp);
+  return parties;
+}
+
+std::optional<Refusal> cannot_read_objects(const Client& client) {
+  if (auto refusal = not_admitted(client, Scope::transfers_read, false)) return refusal;
+  return not_admitted(client, Scope::settlements_read, false);
+}
+
+std::optional<Refusal> cannot_change_webhooks(const Client& client) {
+  if (auto refusal = cannot_read_objects(client)) return refusal;
+  if (client.participant == house) return not_admitted(client, Scope::clients_write, false);
+  return client.scopes.has(Scope::settlements_write) ? std::nullopt
+                                                     : not_admitted(client, Scope::transfers_write, false);
+}
+
+std::string origin_of(const Webhook& webhook) {
+  return webhook.url.substr(0, webhook.url.find_first_of("/?", std::string_view("https://").size()));
+}
+
+void change_webhook(const Desk& desk, const RequesterPtr& requester, const Caller& caller, const char* kind,
+                    ChangeWebhook change, const std::function<void(const WebhookPage&)>& then) {
+  desk.ask<WebhookPage>(&FrontActors::webhooks, std::move(change), requester,
+                        [=](Requester& asker, const WebhookPage& changed) {
+                          if (changed.refusal.code != Errc::ok) return asker.decline(changed.refusal);
+                          const Webhook& one = changed.webhooks.at(0);
+
+                          const NoteEvent note{.kind = kind,
+                                               .payload = JsonObject{}
+                                                              .text("webhook", one.id.text())
+                                                              .text("participant", one.participant)
+                                                              .text("origin", origin_of(one))
+                                                              .text("state", one.state)
+                                                              .done(),
+                                               .caller = caller};
+                          // The change is durable. Its client must get the secret, whatever becomes of the
+                          // note.
+                          caf::anon_send(desk.self->state.actors.ledger, note);
+                          then(changed);
+                        });
+}
+}  // namespace settled

@@ -1,0 +1,21 @@
+// Who may have webhooks, and which events a participant gets.
+#pragma once
+#include "api/desk.hpp"
+
+namespace settled {
+
+/// For EventChoice.
+std::vector<std::string> event_parties_of(const Client& client);
+
+/// Events have whole objects, so the client must be allowed to read each kind.
+std::optional<Refusal> cannot_read_objects(const Client& client);
+/// A webhook of the house sends everybody's payments out of it. So it needs what a new key needs.
+std::optional<Refusal> cannot_change_webhooks(const Client& client);
+
+/// Scheme, host and port. The rest of an address may have a password.
+std::string origin_of(const Webhook& webhook);
+
+/// Also records who has done it, as an event of this kind.
+void change_webhook(const Desk& desk, const RequesterPtr& requester, const Caller& caller, const char* kind,
+                    ChangeWebhook change, const std::function<void(const WebhookPage&)>& then);
+}  // namespace settled

@@ -1,0 +1,291 @@
+// Webhooks, their deliveries, and the same events for a client that asks (docs/api/webhooks.md).
+#include "api/webhooks.hpp"
+
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_fields.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/webhooks/webhook_json.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/webhooks.hpp"
+#include "text/whole_number.hpp"
+
+#include <fmt/format.h>
+
+namespace settled {
+namespace {
+Text known_event_types() {
+  return say_webhook("event_types", fmt::format("{}", fmt::join(client_event_types(), ", ")));
+}
+
+/// False, with the error noted, if there is a refusal.
+bool may(Call& call, std::optional<Refusal> refusal) {
+  if (refusal) call.errors.push_back(std::move(*refusal));
+  return !refusal;
+}
+
+OwnWebhook webhook_in_path(Call& call) {
+  const auto id = id_in_path<WebhookId>(call);
+  if (id && !*id) call.errors.push_back(not_found(say_webhook("no_such_webhook")));
+  return {id.value_or(WebhookId{}), call.client().only_owner()};
+}
+
+std::optional<std::vector<std::string>> read_event_types(JsonFields& fields, const JsonTree& tree) {
+  const auto list = read_array(fields, "types", false, known_event_types());
+  if (!list) return std::nullopt;
+  std::vector<std::string> types;
+  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end) {
+    if (!is_event_pattern(tree[i].text)) {
+      fields.refuse(
+          "types", {Errc::invalid_value, "", say("not_allowed", excerpt(tree[i].text)), known_event_types()});
+      return std::nullopt;
+    }
+    if (std::ranges::count(types, tree[i].text) == 0) types.emplace_back(tree[i].text);
+  }
+  if (types.empty())
+    fields.refuse("types", {Errc::invalid_value, "", say("empty_list"), known_event_types()});
+  return types;
+}
+
+ChangeWebhook read_webhook(Call& call, const OwnWebhook& which, bool is_new) {
+  const auto read = [&](JsonFields& fields, const JsonTree& tree, auto&) {
+    ChangeWebhook change{.which = which,
+                         .participant = call.client().participant,
+                         .client = call.caller(),
+                         .url = fields.line("url", is_new, 1, 2'000),
+                         .description = fields.line("description", false, 0, 140),
+                         .types = read_event_types(fields, tree)};
+    if (const auto enabled = fields.boolean("enabled")) change.state = *enabled ? "enabled" : "disabled";
+    return change;
+  };
+  return body_of(call, parse_object<ChangeWebhook>(call.request.body,
+                                                   {"url", "types", "description", "enabled"}, read))
+      .value_or(ChangeWebhook{});
+}
+
+Task task_to_change(const Call& call, const char* event, const ChangeWebhook& change) {
+  return [=, caller = call.acting()](Desk desk, const TicketPtr& ticket) {
+    change_webhook(desk, ticket, caller, event, change, [ticket](const WebhookPage& changed) {
+      auto response = json_response(ticket->route.status);
+      if (!ticket->route.answer.empty())
+        append_webhook(response.body, changed.webhooks.at(0), changed.secret);
+      ticket->answer(std::move(response));
+    });
+  };
+}
+
+template <Task (*read)(Call&)>
+Task by_manager(Call& call) {
+  return may(call, cannot_change_webhooks(call.client())) ? read(call) : Task();
+}
+
+Task add_webhook(Call& call) { return task_to_change(call, "webhook.created", read_webhook(call, {}, true)); }
+Task edit_webhook(Call& call) {
+  return task_to_change(call, "webhook.changed", read_webhook(call, webhook_in_path(call), false));
+}
+Task remove_webhook(Call& call) {
+  return task_to_change(call, "webhook.removed", {.which = webhook_in_path(call), .state = "removed"});
+}
+
+Task rotate_secret(Call& call) {
+  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
+    return read_whole(fields, "overlap_hours", false, 0, 7 * 24).value_or(24);
+  };
+  return task_to_change(
+      call, "webhook.rotated",
+      {.which = webhook_in_path(call),
+       .overlap_hours = body_of(call, parse_object<int>(call.request.body, {"overlap_hours"}, read))});
+}
+
+/// Only who may change a webhook reads its whole address.
+auto webhook_writer_for(const Client& client) {
+  return [whole = !cannot_change_webhooks(client)](std::string& out, Webhook one) {
+    if (!whole) one.url = origin_of(one) + "/…";
+    append_webhook(out, one, "");
+  };
+}
+
+Task list_webhooks(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  const ListWebhooks question{
+      {{}, call.client().only_owner()}, cursor_of(call, *query), limit_of(call, *query)};
+  return ask<WebhookPage>(
+      &FrontActors::webhooks, question,
+      [append = webhook_writer_for(call.client())](Ticket& ticket, const WebhookPage& page) {
+        answer_page(ticket, page.webhooks, page.next ? base32(page.next) : "", append);
+      });
+}
+
+Task show_webhook(Call& call) {
+  query_of(call);
+  return ask<WebhookPage>(
+      &FrontActors::webhooks, ListWebhooks{webhook_in_path(call)},
+      [append = webhook_writer_for(call.client())](Ticket& ticket, const WebhookPage& page) {
+        if (!refused(ticket, page.refusal))
+          answer_json(ticket, 200, [&](std::string& out) { append(out, page.webhooks.at(0)); });
+      });
+}
+
+Task list_deliveries(Call& call) {
+  const auto query = query_of(call, {"state", "limit", "cursor"});
+  if (!query) return {};
+  const auto state = (*query)["state"] == "all" ? "" : (*query)["state"];
+  if (!state.empty() && state != "pending" && state != "delivered" && state != "failed")
+    call.errors.push_back(not_allowed("state", state, verbatim("all, pending, delivered, failed")));
+  const ListDeliveries question{webhook_in_path(call), state, number_cursor_of(call, *query),
+                                limit_of(call, *query)};
+  return ask<DeliveryPage>(&FrontActors::webhooks, question, [](Ticket& ticket, const DeliveryPage& page) {
+    if (!refused(ticket, page.refusal))
+      answer_page(ticket, page.deliveries, page.next == 0 ? "" : std::to_string(page.next), append_delivery);
+  });
+}
+
+Task send_test_event(Call& call) {
+  return ask<DeliveryPage>(
+      &FrontActors::webhooks, QueueTestEvent{webhook_in_path(call)},
+      [](Ticket& ticket, const DeliveryPage& page) {
+        if (!refused(ticket, page.refusal))
+          answer_json(ticket, 202, [&](std::string& out) { append_delivery(out, page.deliveries.at(0)); });
+      });
+}
+
+Task resend_deliveries(Call& call) {
+  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
+    const auto digits = fields.digits("delivery", false);
+    const auto number = whole_number_in<std::int64_t>(digits.value_or("")).value_or(0);
+    if (digits && number < 1)
+      fields.refuse("delivery", {Errc::invalid_value, "", say("not_allowed", excerpt(*digits)),
+                                 say_webhook("number_of_a_delivery")});
+    return number;
+  };
+  const ResendDeliveries question{
+      webhook_in_path(call),
+      body_of(call, parse_object<std::int64_t>(call.request.body, {"delivery"}, read)).value_or(0)};
+  return ask<DeliveryPage>(&FrontActors::webhooks, question, [](Ticket& ticket, const DeliveryPage& page) {
+    if (!refused(ticket, page.refusal))
+      answer_json(ticket, 202,
+                  [&](std::string& out) { out = JsonObject{}.number("queued", page.queued).done(); });
+  });
+}
+
+Task list_client_events(Call& call) {
+  const auto query = query_of(call, {"types", "limit", "cursor"});
+  if (!query || !may(call, cannot_read_objects(call.client()))) return {};
+  const auto &types = (*query)["types"], &cursor = (*query)["cursor"];
+  const ReadClientEvents question{
+      {event_patterns_in(types.empty() ? "*" : types), event_parties_of(call.client())},
+      event_seq_from(cursor),
+      limit_of(call, *query)};
+  if (!std::ranges::all_of(question.choice.types, is_event_pattern))
+    call.errors.push_back(not_allowed("types", types, known_event_types()));
+  if (!cursor.empty() && !question.after)
+    call.errors.push_back(not_allowed("cursor", cursor, say("next_cursor")));
+  Client reader = call.client();
+  reader.scopes = {};  // so that each event is as in a webhook
+  return ask_for_much<ClientEventPage>(
+      &FrontActors::webhooks, question, [reader](Ticket& ticket, const ClientEventPage& page) {
+        if (refused(ticket, page.refusal)) return;
+        answer_json(ticket, 200, [&](std::string& out) {
+          out += "{\"data\":[";
+          for (std::size_t i = 0; i < page.events.size(); ++i)
+            append_client_event(out += i == 0 ? "" : ",", page.events[i], page.objects[i], reader);
+          out += ']';
+          append_json_member(out, "next_cursor", event_id(0, page.next));
+          append_json_bool(out, "more", page.more);
+          out += '}';
+        });
+      });
+}
+}  // namespace
+
+Resource webhook_resource() {
+  return {.schemas = webhook_schemas,
+          .routes = {
+              {.method = "POST",
+               .pattern = "/api/v1/webhooks",
+               .summary = "Have your events sent to an address; its secret is shown once",
+               .needs = Scope::events_read,
+               .control = Control::free,
+               .body = "NewWebhook",
+               .status = 201,
+               .answer = "Webhook",
+               .read = by_manager<add_webhook>},
+              {.method = "GET",
+               .pattern = "/api/v1/webhooks",
+               .summary = "Webhooks, newest first",
+               .needs = Scope::events_read,
+               .answer = "[Webhook]",
+               .read = list_webhooks},
+              {.method = "GET",
+               .pattern = "/api/v1/webhooks/{id}",
+               .summary = "One webhook",
+               .needs = Scope::events_read,
+               .answer = "Webhook",
+               .refusals = {Errc::not_found},
+               .read = show_webhook},
+              {.method = "PATCH",
+               .pattern = "/api/v1/webhooks/{id}",
+               .summary = "Change a webhook, or switch it off or on",
+               .needs = Scope::events_read,
+               .control = Control::free,
+               .body = "WebhookChange",
+               .answer = "Webhook",
+               .refusals = {Errc::not_found},
+               .read = by_manager<edit_webhook>},
+              {.method = "DELETE",
+               .pattern = "/api/v1/webhooks/{id}",
+               .summary = "Remove a webhook with its deliveries",
+               .needs = Scope::events_read,
+               .control = Control::free,
+               .status = 204,
+               .refusals = {Errc::not_found},
+               .read = by_manager<remove_webhook>},
+              {.method = "POST",
+               .pattern = "/api/v1/webhooks/{id}/rotate",
+               .summary = "Make a new secret; the old one signs for a while, too",
+               .needs = Scope::events_read,
+               .control = Control::free,
+               .body = "SecretRotation",
+               .answer = "Webhook",
+               .refusals = {Errc::not_found},
+               .read = by_manager<rotate_secret>},
+              {.method = "POST",
+               .pattern = "/api/v1/webhooks/{id}/test",
+               .summary = "Send a test event",
+               .needs = Scope::events_read,
+               .control = Control::free,
+               .body = Route::no_body,
+               .status = 202,
+               .answer = "Delivery",
+               .refusals = {Errc::not_found, Errc::illegal_transition},
+               .read = by_manager<send_test_event>},
+              {.method = "GET",
+               .pattern = "/api/v1/webhooks/{id}/deliveries",
+               .summary = "The deliveries of a webhook, newest first",
+               .needs = Scope::events_read,
+               .answer = "[Delivery]",
+               .parameters = {"delivery_state"},
+               .refusals = {Errc::not_found},
+               .read = list_deliveries},
+              {.method = "POST",
+               .pattern = "/api/v1/webhooks/{id}/resend",
+               .summary = "Send one delivery again, or all that have failed",
+               .needs = Scope::events_read,
+               .control = Control::free,
+               .body = "Resend",
+               .status = 202,
+               .answer = "Resent",
+               .refusals = {Errc::not_found, Errc::illegal_transition},
+               .read = by_manager<resend_deliveries>},
+              {.method = "GET",
+               .pattern = "/api/v1/webhook-events",
+               .summary = "The events that a webhook would get, oldest first; without a cursor, from now on",
+               .needs = Scope::events_read,
+               .answer = "WebhookEvents",
+               .parameters = {"event_types", "limit", "cursor"},
+               .read = list_client_events},
+          }};
+}
+}  // namespace settled
