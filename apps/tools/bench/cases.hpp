@@ -27,6 +27,7 @@ std::vector<Result> statement_readers(Lab& lab);
 std::vector<Result> transfers(Lab& lab);
 std::vector<Result> payments(Lab& lab);
 std::vector<Result> payouts(Lab& lab);
+std::vector<Result> webhooks(Lab& lab);
 std::vector<Result> consoles(Lab& lab);
 std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
