@@ -134,7 +134,7 @@ set_tests_properties(install_connectors install_vault PROPERTIES TIMEOUT ${sweep
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox)
-  foreach(name console tokens browsers)
+  foreach(name console tokens browsers webhooks)
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
   endforeach()
