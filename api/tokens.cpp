@@ -1,6 +1,7 @@
 #include "api/tokens.hpp"
 
 #include "domain/access/identity.hpp"
+#include "domain/written/written_amount.hpp"
 #include "security/hmac.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/encoding/utf8.hpp"

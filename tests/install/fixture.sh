@@ -73,7 +73,7 @@ restore_the_backup() { # of a development installation, from books.dump
   stop_settled
   mv settled-dev/postgres lost
   ends_with 0 settlectl restore books.dump
-  start_development
+  start_settled settled-dev --http-port 0
 }
 
 # Sets bank_url. Its certificate is bank/certificate.pem.

@@ -1,5 +1,5 @@
 // Which payments has a rule or the blocked list stopped, why, and how long do we have to decide?
-import { type Held } from "../api";
+import type { Held } from "../api";
 import { countdown } from "../format";
 import { Answer, Money, Parties, Trouble } from "../parts";
 import { Link, to } from "../route";

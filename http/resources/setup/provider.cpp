@@ -6,6 +6,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_fields.hpp"
+#include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/session.hpp"
 #include "security/hmac.hpp"
