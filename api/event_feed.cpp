@@ -2,6 +2,7 @@
 
 #include "api/viewer.hpp"
 #include "telemetry/failpoint.hpp"
+#include "text/whole_number.hpp"
 
 #include <algorithm>
 
@@ -28,13 +29,17 @@ bool wants_settlements(std::string_view beginnings) {
 }
 }  // namespace
 
+std::optional<std::int64_t> event_seq_from(std::string_view text) {
+  if (text.starts_with("0-")) text.remove_prefix(2);
+  return text.starts_with('-') ? std::nullopt : whole_number_in<std::int64_t>(text);
+}
+
 EventFeed::~EventFeed() {
   for (auto& [id, reader] : readers_) reader.writer->close();
 }
 
-EventFeed::Frame EventFeed::frame_of(const EventView& event, bool with_banks) const {
-  return {event.seq,  event.kind,  frame_text_(event),
-          with_banks, event.banks, event.banks.empty() ? "" : frame_text_(for_partner(event))};
+EventFeed::Frame EventFeed::frame_of(const EventView& event, bool with_banks) {
+  return {event, event.banks.empty() ? EventView() : for_partner(event), with_banks};
 }
 
 void EventFeed::open(std::uint64_t id, std::shared_ptr<EventSink> writer, std::int64_t after,
@@ -132,15 +137,15 @@ void EventFeed::page_failed(std::uint64_t id) {
 bool EventFeed::tell(Reader& reader, const Frame& frame) {
   // A stream that cannot be written to is closed; its client comes again with its own cursor.
   if (failpoint_fails("before_publish")) return false;
-  const bool wanted = is_of_kind(frame.kind, reader.kind);
+  const bool wanted = is_of_kind(frame.event.kind, reader.kind);
   const bool own = reader.parties.empty() ||
                    std::any_of(reader.parties.begin(), reader.parties.end(), [&](const std::string& party) {
-                     return frame.banks.find(' ' + party + ' ') != std::string::npos;
+                     return frame.event.banks.find(' ' + party + ' ') != std::string::npos;
                    });
   const bool open =
-      !wanted || !own || reader.writer->send(reader.parties.empty() ? frame.text : frame.partner_text);
+      !wanted || !own || reader.writer->send(reader.parties.empty() ? frame.event : frame.for_partners);
   if (failpoint_fails("after_publish_before_cursor")) return false;
-  reader.after = frame.seq;
+  reader.after = frame.event.seq;
   return open;
 }
 
@@ -148,9 +153,9 @@ bool EventFeed::pump(std::uint64_t id, Reader& reader) {
   if (reader.writer->closed()) return false;
   while (!reader.reading && reader.after < tail_end_ && reader.writer->buffered() < pace_bytes) {
     const auto frame = std::upper_bound(tail_.begin(), tail_.end(), reader.after,
-                                        [](std::int64_t seq, const Frame& f) { return seq < f.seq; });
+                                        [](std::int64_t seq, const Frame& f) { return seq < f.event.seq; });
     // The log has no gaps: without the very next event in the tail, the reader is behind it.
-    if (frame != tail_.end() && frame->seq == reader.after + 1 &&
+    if (frame != tail_.end() && frame->event.seq == reader.after + 1 &&
         (reader.parties.empty() || frame->banks_known)) {
       if (!tell(reader, *frame)) return false;
     } else {

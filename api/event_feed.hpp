@@ -1,4 +1,4 @@
-// Committed events to many readers. The newest events are read once and kept as text; who lags further
+// Committed events to many readers. The newest events are read once and kept; who lags further
 // behind reads pages of his own, at the speed at which his client takes them. No actors, no clock here: the
 // front actor brings pages in and calls `tick`.
 #pragma once
@@ -8,6 +8,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -19,12 +20,15 @@ inline std::string event_id(int stream, std::int64_t seq) {
   return std::to_string(stream) + '-' + std::to_string(seq);
 }
 
+/// The number in "0-17", or in "17".
+std::optional<std::int64_t> event_seq_from(std::string_view text);
+
 /// The front's side of one reader.
 class EventSink {
  public:
   virtual ~EventSink() = default;
   /// False: the reader is gone.
-  virtual bool send(const std::string& frame) = 0;
+  virtual bool send(const EventView& event) = 0;
   /// Something that keeps an idle connection open.
   virtual bool keep_alive() = 0;
   /// Bytes that wait for the reader.
@@ -33,15 +37,11 @@ class EventSink {
   virtual void close() = 0;
 };
 
-/// An event in the bytes of a front's protocol.
-using WriteFrame = std::string (*)(const EventView& event);
-
 class EventFeed {
  public:
   /// Asks for the events after `after`; answered by `page` or `page_failed` with the same reader.
   using ReadPage = std::function<void(std::uint64_t reader, std::int64_t after, int limit, bool with_banks)>;
-  EventFeed(ReadPage read_page, WriteFrame frame_text)
-      : read_page_(std::move(read_page)), frame_text_(frame_text) {}
+  explicit EventFeed(ReadPage read_page) : read_page_(std::move(read_page)) {}
   /// Closes the streams. Their readers come back with their cursors.
   ~EventFeed();
   EventFeed(const EventFeed&) = delete;
@@ -77,13 +77,10 @@ class EventFeed {
   static constexpr std::size_t pace_bytes = 128 * 1024;
 
   struct Frame {
-    std::int64_t seq;
-    std::string kind;
-    std::string text;
+    EventView event;
+    EventView for_partners;  // empty if it concerns none
     bool banks_known = false;
-    std::string banks;         // see EventView::banks
-    std::string partner_text;  // for these banks' own clients
-    std::size_t bytes() const { return text.size() + partner_text.size(); }
+    std::size_t bytes() const { return sizeof(Frame) + event.payload.size() + for_partners.payload.size(); }
   };
   struct Reader {
     std::shared_ptr<EventSink> writer;
@@ -94,7 +91,7 @@ class EventFeed {
     bool reading = false;
     bool wants_settlements = true;
   };
-  Frame frame_of(const EventView& event, bool with_banks) const;
+  static Frame frame_of(const EventView& event, bool with_banks);
   void read_tail();
   /// True if there was nothing for any reader since the end of the tail. Then the tail ends here.
   bool skip_tail();
@@ -104,7 +101,6 @@ class EventFeed {
   bool tell(Reader& reader, const Frame& frame);
 
   ReadPage read_page_;
-  WriteFrame frame_text_;
   std::unordered_map<std::uint64_t, Reader> readers_;
   std::deque<Frame> tail_;
   std::size_t tail_bytes_ = 0;

@@ -34,8 +34,7 @@ FrontActor::behavior_type front_actor(Self self, const FrontActorSettings& setti
                       ReadEvents{0, after, limit, with_banks})
             .then([self, reader](const EventPage& page) { self->state.feed->page(reader, page.events); },
                   [self, reader](caf::error&) { self->state.feed->page_failed(reader); });
-      },
-      settings.frame);
+      });
   self->state.answer_maker = self->spawn<caf::detached + caf::linked>(answer_maker);
   self->delayed_send(self, poll_every, FrontTick{});
   return {

@@ -141,7 +141,6 @@ struct FrontActorSettings {
   FrontLimits limits;
   std::shared_ptr<Turn> turn;
   std::shared_ptr<const KeyRing> keys;
-  WriteFrame frame = nullptr;
 };
 FrontActor::behavior_type front_actor(FrontActor::stateful_pointer<FrontState> self,
                                       const FrontActorSettings& settings);

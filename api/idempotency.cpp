@@ -18,6 +18,23 @@ std::string lines(std::initializer_list<std::string_view> values) {
 }
 }  // namespace
 
+void note_as_asked(OrderIn& in, std::string_view obligation_id, std::string_view today) {
+  in.asked_date = in.order.settlement_date;
+  if (in.asked_date.empty()) in.order.settlement_date = today;
+  if (obligation_id != in.order.obligation_id) in.asked_obligation = obligation_id;
+}
+
+bool valid_idempotency_key(std::string_view key) {
+  return !key.empty() && key.size() <= 255 &&
+         std::all_of(key.begin(), key.end(), [](char c) { return c > 0x20 && c < 0x7f; });
+}
+
+std::string order_pointer(std::size_t index) { return "/orders/" + std::to_string(index); }
+
+std::string key_in_batch(const std::string& batch_key, std::size_t index) {
+  return batch_key + '/' + std::to_string(index);
+}
+
 Digest order_digest(const OrderIn& in) {
   auto text = lines({"order/1"});
   for (const OrderField& field : order_fields()) {

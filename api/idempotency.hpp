@@ -15,6 +15,20 @@ struct OrderIn {
   std::string former_key = {};  // of an element: see NewSettlement
   std::string asked_obligation = {};  // obligation_id as it was given, if blanks stood around it
 };
+/// Notes what the client has written, and gives an order without a date that of `today` (YYYY-MM-DD).
+void note_as_asked(OrderIn& in, std::string_view obligation_id, std::string_view today);
+
+/// Is this a key that we take: 1 to 255 visible ASCII characters?
+bool valid_idempotency_key(std::string_view key);
+
+inline constexpr std::size_t batch_orders_max = 1000;
+
+/// What errors of an order of a batch point to: "/orders/3", for a bare array too.
+std::string order_pointer(std::size_t index);
+
+/// Of an order of a batch that has no key of its own.
+std::string key_in_batch(const std::string& batch_key, std::size_t index);
+
 struct FundingIn {
   Money amount;
   std::string reference, value_date;  // may be empty

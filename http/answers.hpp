@@ -48,10 +48,6 @@ bool refused(Ticket& ticket, const Refusal& refusal);
 /// What a request was refused with. Nothing was recorded, unless the database left us in doubt.
 Problem refusal_of(const Route& route, Refusal refusal);
 Problem nothing_here(Text detail);
-/// Of one order, before it is recorded.
-MoneyState money_after(const Refusal& refusal);
-
-Problem problem_of(const Route& route, NoAnswer why);
 
 /// A file that a browser must not show, whatever it holds. REQUIRES: `name` is an id.
 void answer_bytes(Ticket& ticket, const std::string& name, std::string bytes);

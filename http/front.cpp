@@ -5,7 +5,6 @@
 #include "http/pages.hpp"
 #include "http/query.hpp"
 #include "http/resources/resources.hpp"
-#include "http/server_sent_events.hpp"
 #include "http/throttle.hpp"
 #include "port/server.hpp"
 #include "security/digest.hpp"
@@ -24,7 +23,7 @@ namespace settled {
 
 struct Front::Impl {
   FrontSettings settings;
-  FrontActor actor;
+  Door door;
   /// For an actor that is restarted.
   struct Known {
     std::mutex mutex;
@@ -32,11 +31,7 @@ struct Front::Impl {
   };
   std::shared_ptr<Known> known = std::make_shared<Known>();
   std::shared_ptr<Replays> replays;
-  std::shared_ptr<KeyRing> keys;
   Published<NumberPlans> plans{known_number_plans()};
-  std::shared_ptr<Turn> turn = std::make_shared<Turn>();
-  std::shared_ptr<std::atomic<std::size_t>> pending = std::make_shared<std::atomic<std::size_t>>(0);
-  std::atomic<bool> draining{false};
   std::optional<Pages> pages;
   std::unique_ptr<Throttle> throttle;
   std::unique_ptr<Server> server;
@@ -44,8 +39,6 @@ struct Front::Impl {
   std::optional<Response> screen(Request& request);
   void handle(Request request, Responder responder);
   Response refused(const Request& request, const Problem& problem);
-  /// More orders wait than may.
-  bool no_turn() const;
   bool has_a_receipt(const Request& request) const;
   /// Of a single order; nothing for other requests.
   static std::optional<ReplayKey> replay_key(const Request& request);
@@ -54,15 +47,6 @@ struct Front::Impl {
 };
 
 namespace {
-Problem full(const Route& asked) {
-  Problem problem;
-  problem.code = Errc::overloaded;
-  problem.retry_after = 1;
-  if (asked.changes()) problem.money = MoneyState::untouched;
-  problem.errors.push_back({problem.code, "", asked.moves_money ? say("busy_same_key") : say("busy")});
-  return problem;
-}
-
 /// The paths whose bodies may be larger, with their limits. The limit is needed before the route is known.
 std::vector<std::pair<std::string_view, std::size_t>> large_bodies(const HttpLimits& limits) {
   std::vector<std::pair<std::string_view, std::size_t>> paths;
@@ -98,11 +82,6 @@ Response Front::Impl::refused(const Request& request, const Problem& problem) {
   return seen(request, problem_response(problem, {lang_from(request), request.trace_id}));
 }
 
-bool Front::Impl::no_turn() const {
-  const auto& limits = settings.front_limits;
-  return turn->waits_longer_than(limits.turn_max) || turn->has_more_than(limits.turn_orders_max);
-}
-
 std::optional<ReplayKey> Front::Impl::replay_key(const Request& request) {
   if (!route_of(request).keeps_receipt) return std::nullopt;
   auto key = idempotency_key_of(request);
@@ -120,23 +99,16 @@ std::optional<Response> Front::Impl::screen(Request& request) {
   if (auto page = pages->answer(request)) return seen(request, std::move(*page));
   if (auto preflight = check_origin(request, settings.allowed_origins))
     return seen(request, std::move(*preflight));
-  if (auto problem = pass_gate(request, settings.gate, *keys, settings.now()))
+  if (auto problem = pass_gate(request, settings.gate, *door.keys, settings.now()))
     return refused(request, *problem);
   const Route& asked = route_of(request);
   request.takes_file = asked.file_body;
   if (asked.about_health) return std::nullopt;
   if (auto too_many = throttle->count(request)) return seen(request, std::move(*too_many));
-  if (draining) {
-    Problem problem;
-    problem.code = Errc::shutting_down;
-    problem.errors.push_back(
-        {problem.code, "", asked.moves_money ? say("stopping_same_key") : say("stopping")});
-    if (asked.changes()) problem.money = MoneyState::untouched;
-    return refused(request, problem);
-  }
+  if (const auto closed = door.closed_to(asked.doubt())) return refused(request, *closed);
   // By its head alone: to understand an order that has no place costs more than to refuse it.
-  if (asked.read_orders && no_turn() && !has_a_receipt(request)) return refused(request, full(asked));
-  if (*pending >= settings.front_limits.tickets_max) return refused(request, full(asked));
+  if (const auto full = asked.read_orders ? door.no_turn() : std::nullopt; full && !has_a_receipt(request))
+    return refused(request, *full);
   return std::nullopt;
 }
 
@@ -144,7 +116,7 @@ void Front::Impl::handle(Request request, Responder responder) {
   const Route& route = route_of(request);
   if (route.answer_at_once) {
     if (auto response = route.answer_at_once(
-            request, {draining, settings.metrics_text, settings.gate, *keys, settings.now()})) {
+            request, {door.draining, settings.metrics_text, settings.gate, *door.keys, settings.now()})) {
       responder(seen(request, std::move(*response)));
       return;
     }
@@ -174,29 +146,33 @@ void Front::Impl::handle(Request request, Responder responder) {
     orders->key = *std::move(key);
     orders->replays = replays;
   }
-  if (orders && no_turn()) {  // since its head was seen; or its key was known, and memory has no answer
-    responder(refused(request, full(route)));
+  // Since its head was seen; or its key was known, and memory has no answer.
+  if (const auto full = orders ? door.no_turn() : std::nullopt) {
+    responder(refused(request, *full));
     return;
   }
-  auto ticket = std::make_shared<Ticket>(request, std::move(responder), pending, settings.on_request);
-  if (orders) ticket->place = turn->take_place(orders->orders.orders.size());
+  auto ticket = std::make_shared<Ticket>(request, std::move(responder), door.pending, settings.on_request);
+  if (orders) ticket->place = door.turn->take_place(orders->orders.orders.size());
   ticket->orders = std::move(orders);
   ticket->task = std::move(task);
-  caf::anon_send(actor, RequesterPtr(std::move(ticket)));
+  caf::anon_send(door.actor, RequesterPtr(std::move(ticket)));
 }
 
 Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::make_unique<Impl>()) {
   impl_->settings = std::move(settings);
   impl_->pages.emplace(impl_->settings.pages_folder);
   impl_->replays = std::make_shared<Replays>(impl_->settings.front_limits.replays_max);
-  impl_->keys =
+  impl_->door.limits = impl_->settings.front_limits;
+  impl_->door.tokens = impl_->settings.gate.tokens;
+  impl_->door.on_request = impl_->settings.on_request;
+  impl_->door.now = impl_->settings.now;
+  impl_->door.keys =
       std::make_shared<KeyRing>(impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons,
                                 impl_->settings.gate.tokens.names.issuer);
   // If the port admits only some machines, those are its proxies.
-  impl_->throttle = std::make_unique<Throttle>(impl_->settings.access.admits);
-  const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->turn, impl_->keys,
-                                    server_sent_event};
-  impl_->actor =
+  impl_->throttle = std::make_unique<Throttle>(impl_->door.rates, impl_->settings.access.admits);
+  const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->door.turn, impl_->door.keys};
+  impl_->door.actor =
       caf::actor_cast<FrontActor>(impl_->settings.supervise([&system, of_actor, known = impl_->known] {
         const auto actor = system.spawn(front_actor, of_actor);
         const std::lock_guard lock(known->mutex);
@@ -207,7 +183,7 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
 
 Front::~Front() { stop(std::chrono::milliseconds(0)); }
 
-CommitListener Front::listener() const { return impl_->actor; }
+CommitListener Front::listener() const { return impl_->door.actor; }
 
 void Front::start(FrontActors actors) {
   Impl& impl = *impl_;
@@ -215,7 +191,7 @@ void Front::start(FrontActors actors) {
     const std::lock_guard lock(impl.known->mutex);
     impl.known->actors = actors;
   }
-  caf::anon_send(impl.actor, FrontConnected{std::move(actors)});
+  caf::anon_send(impl.door.actor, FrontConnected{std::move(actors)});
   ServerSettings server;
   server.host = impl.settings.host;
   server.port = impl.settings.port;
@@ -244,19 +220,21 @@ void Front::start(FrontActors actors) {
 }
 
 void Front::know(const Records& records) {
-  impl_->keys->know(records);
-  impl_->throttle->know(records);
+  impl_->door.keys->know(records);
+  impl_->door.rates.know(records);
   impl_->plans.set(number_plans(records));
 }
 std::uint16_t Front::port() const { return impl_->server ? impl_->server->port() : std::uint16_t{0}; }
-std::size_t Front::pending() const { return *impl_->pending; }
-void Front::drain() { impl_->draining = true; }
+std::size_t Front::pending() const { return *impl_->door.pending; }
+
+Door& Front::door() { return impl_->door; }
+void Front::drain() { impl_->door.draining = true; }
 
 void Front::stop(std::chrono::milliseconds grace) {
-  if (!impl_->actor) return;
+  if (!impl_->door.actor) return;
   drain();
   if (impl_->server) impl_->server->stop(grace);
-  caf::anon_send_exit(impl_->actor, caf::exit_reason::user_shutdown);
-  impl_->actor = nullptr;
+  caf::anon_send_exit(impl_->door.actor, caf::exit_reason::user_shutdown);
+  impl_->door.actor = nullptr;
 }
 }  // namespace settled

@@ -60,6 +60,8 @@ class Front {
   /// Takes over clients and keys. The ledger writer calls it after each change. See KeyRing.
   void know(const Records& records);
   std::uint16_t port() const;
+  /// For another front. It lives as long as this one.
+  Door& door();
   /// From now on new work is refused as shutting_down; health still answers, not ready.
   void drain();
   /// Drains, answers what is in flight, closes, ends the actor.

@@ -154,8 +154,4 @@ std::optional<std::chrono::seconds> preferred_wait(const Request& request) {
   return std::nullopt;
 }
 
-std::optional<std::int64_t> event_seq_from(std::string_view text) {
-  if (text.starts_with("0-")) text.remove_prefix(2);
-  return whole_number<std::int64_t>(text);
-}
 }  // namespace settled

@@ -1,5 +1,6 @@
 // The part of a URL behind the '?', and the headers that carry a small grammar of their own.
 #pragma once
+#include "api/event_feed.hpp"
 #include "domain/refusal.hpp"
 #include "port/exchange.hpp"
 
@@ -35,7 +36,5 @@ Result<std::string> idempotency_key_of(const Request& request);
 std::optional<std::chrono::seconds> preferred_wait(const Request& request);
 /// True for `Prefer: respond-async` (RFC 7240).
 bool prefers_async(const Request& request);
-/// The sequence number of an event id "0-123"; also "123".
-std::optional<std::int64_t> event_seq_from(std::string_view text);
 
 }  // namespace settled

@@ -3,6 +3,7 @@
 // Requests are routed by these rows, and the OpenAPI document is made of them.
 #pragma once
 #include "api/admission.hpp"
+#include "api/problem.hpp"
 #include "domain/access/scope.hpp"
 #include "domain/refusal.hpp"
 #include "port/exchange.hpp"
@@ -95,6 +96,10 @@ struct Route {
   bool needs_key() const { return needs.scope != Scope::open; }
   /// Something is different afterwards: a doubt about the answer is a doubt about what is recorded.
   bool changes() const { return method != "GET"; }
+  /// How sure we are when the answer to a change does not come.
+  MoneyState doubt() const {
+    return !changes() ? MoneyState::none : moves_money ? MoneyState::doubt : MoneyState::unsure;
+  }
   /// Needs a body: JSON, or a file.
   bool takes_body() const { return !body.empty() && body != no_body; }
   /// `read` reads the query. For all others the gate refuses any parameter.

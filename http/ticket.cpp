@@ -37,7 +37,7 @@ void Ticket::recorded(const Desk& desk, const Submissions& answer) {
   answer_orders(desk, shared_from_this(), answer);
 }
 void Ticket::decline(Refusal refusal) { refuse(refusal_of(route, std::move(refusal))); }
-void Ticket::fail(NoAnswer why) { refuse(problem_of(route, why)); }
+void Ticket::fail(NoAnswer why) { refuse(problem_of(why, route.doubt())); }
 
 void Ticket::seen(int status) const {
   if (!on_request_) return;

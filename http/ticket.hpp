@@ -1,5 +1,6 @@
 // One request on its way through the front actor: what is to be done for it, and how it is answered.
 #pragma once
+#include "api/door.hpp"
 #include "api/requester.hpp"
 #include "http/problem.hpp"
 #include "http/replays.hpp"
@@ -16,17 +17,6 @@
 #include <vector>
 
 namespace settled {
-
-/// An answered request, for metrics and the log. No secrets, no bodies.
-struct RequestSeen {
-  std::string_view method;
-  std::string_view route;  // the pattern, "" when no route matched
-  int status = 0;
-  std::chrono::nanoseconds took{0};
-  std::string_view request_id, trace_id, caller, peer;
-  std::string_view traceparent = {};  // the header as it was sent; empty: there was none
-};
-using OnRequest = std::function<void(const RequestSeen&)>;
 
 /// The orders of one request. `elements` tells which of a batch's orders were well formed, in the batch's
 /// order.

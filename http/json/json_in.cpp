@@ -92,14 +92,12 @@ Parsed<OrderIn> order_at(const JsonTree& tree, std::uint32_t index, const std::s
   OrderIn in;
   SettlementOrder& order = in.order;
   read_order(fields, tree, order);
-  in.asked_date = order.settlement_date;
-  if (order.settlement_date.empty()) order.settlement_date = today;
+  const auto obligation = fields.find("obligation_id", false);
+  note_as_asked(in, obligation ? tree[*obligation].text : "", today);
   auto past_date = PastDate::refuse;
   read_choice(fields, "past_date", false, past_date_from, "refuse, today", past_date);
   // As if it named none: its day is then that of its window's zone.
   if (past_date == PastDate::today && order.settlement_date < today) order.settlement_date.clear();
-  if (const auto id = fields.find("obligation_id", false); id && tree[*id].text != order.obligation_id)
-    in.asked_obligation = tree[*id].text;
   if (element) {
     in.idempotency_key = read_key(fields, "idempotency_key");
     in.former_key = read_key(fields, "former_key");
@@ -115,18 +113,11 @@ Parsed<OrderIn> order_at(const JsonTree& tree, std::uint32_t index, const std::s
 
 }  // namespace
 
-bool valid_idempotency_key(std::string_view key) {
-  return !key.empty() && key.size() <= 255 &&
-         std::all_of(key.begin(), key.end(), [](char c) { return c > 0x20 && c < 0x7f; });
-}
-
 Parsed<OrderIn> parse_order(std::string& body, std::string_view today) {
   Parsed<OrderIn> parsed;
   if (const auto* tree = object_of(body, parsed.errors)) return order_at(*tree, 0, "", false, today);
   return parsed;
 }
-
-std::string order_pointer(std::size_t index) { return "/orders/" + std::to_string(index); }
 
 Parsed<BatchIn> parse_batch(std::string& body, std::string_view today) {
   Parsed<BatchIn> parsed;

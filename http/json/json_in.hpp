@@ -24,17 +24,12 @@ struct BatchIn {
   std::vector<Parsed<OrderIn>> orders;  // 1 to 1,000
 };
 
-inline constexpr std::size_t batch_orders_max = 1000;
 
 /// `today` is YYYY-MM-DD. `body` may move in memory, its text stays.
 Parsed<OrderIn> parse_order(std::string& body, std::string_view today);
-/// What errors of an order of a batch point to: "/orders/3", for a bare array too.
-std::string order_pointer(std::size_t index);
 /// Errors are those of the whole; a wrong element is in its own place.
 Parsed<BatchIn> parse_batch(std::string& body, std::string_view today);
 Parsed<FundingIn> parse_funding(std::string& body);
 
-/// Is this a key that we take: 1 to 255 visible ASCII characters?
-bool valid_idempotency_key(std::string_view key);
 
 }  // namespace settled

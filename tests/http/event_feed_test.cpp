@@ -11,8 +11,8 @@ BOOST_AUTO_TEST_SUITE(event_feed_test)
 
 namespace {
 struct Client : EventSink {
-  bool send(const std::string& text) override {
-    received += text;
+  bool send(const EventView& event) override {
+    received += server_sent_event(event);
     return true;
   }
   bool keep_alive() override { return true; }
@@ -46,13 +46,12 @@ struct Log {
   std::vector<EventView> events;
   int pages = 0;
   EventFeed feed{[this](std::uint64_t reader, std::int64_t after, int limit, bool) {
-                   ++pages;
-                   std::vector<EventView> page;
-                   for (const auto& event : events)
-                     if (event.seq > after && static_cast<int>(page.size()) < limit) page.push_back(event);
-                   feed.page(reader, page);
-                 },
-                 server_sent_event};
+    ++pages;
+    std::vector<EventView> page;
+    for (const auto& event : events)
+      if (event.seq > after && static_cast<int>(page.size()) < limit) page.push_back(event);
+    feed.page(reader, page);
+  }};
 };
 }  // namespace
 

@@ -135,7 +135,7 @@ Task rerun(Call& call) {
 /// Writes each change of the job to a stream, until the job or the client's right to see it has ended.
 class Progress {
  public:
-  Progress(std::shared_ptr<EventSink> writer, std::function<bool()> may_read, Lang lang)
+  Progress(std::shared_ptr<EventStream> writer, std::function<bool()> may_read, Lang lang)
       : writer_(std::move(writer)), may_read_(std::move(may_read)), lang_(lang) {}
 
   bool operator()(const BulkView* now) {
@@ -148,11 +148,11 @@ class Progress {
     over_ = now->job.ended_at != 0 || now->job.state == BulkState::REFUSED;
     std::string text = "event: bulk.progress\ndata: ";
     append_bulk(text, *now, lang_);
-    return writer_->send(text + "\n\n");
+    return writer_->write(text + "\n\n");
   }
 
  private:
-  std::shared_ptr<EventSink> writer_;
+  std::shared_ptr<EventStream> writer_;
   std::function<bool()> may_read_;
   Lang lang_;
   bool over_ = false;

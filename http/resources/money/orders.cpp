@@ -42,20 +42,13 @@ void read_batch(Call& call, NewOrders& orders) {
     auto& errors = orders.elements.emplace_back(std::move(element.errors));
     if (!element) continue;
     auto own = std::move(element.value->idempotency_key);
-    auto order =
-        new_order(call.client(), std::move(*element.value),
-                  own.empty() ? key + '/' + std::to_string(i) : std::move(own), call.request.trace_id);
+    auto order = new_order(call.client(), std::move(*element.value),
+                           own.empty() ? key_in_batch(key, i) : std::move(own), call.request.trace_id);
     if (order)
       orders.orders.orders.push_back(std::move(*order));
     else
       errors.emplace_back(std::move(order.refusal())).field.insert(0, order_pointer(i));
   }
-}
-
-Problem problem_of(const Submission& submission) {
-  auto problem = settled::problem_of(submission.refusal, money_after(submission.refusal));
-  if (submission.settlement->id) problem.existing_id = submission.settlement->id.text();
-  return problem;
 }
 
 std::string location(SettlementId id) { return "/api/v1/settlements/" + id.text(); }
@@ -99,11 +92,7 @@ void answer_one(Desk desk, const TicketPtr& ticket, const Submission& submission
 
 void append_element(std::string& out, const Submission& s, std::size_t index, const Ticket& ticket) {
   if (s.kind == Submission::Kind::refused) {
-    auto problem = problem_of(s);
-    // The ledger speaks of one order; the client sent many.
-    for (Refusal& error : problem.errors)
-      if (error.field.empty() || error.field.starts_with('/'))
-        error.field = order_pointer(index) + error.field;
+    const auto problem = problem_in_batch(s, index);
     fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
     append_refusal_members(out, problem, ticket.lang);
     if (!problem.existing_id.empty()) append_json_member(out, "existing", problem.existing_id);
@@ -126,7 +115,7 @@ void answer_batch(Ticket& ticket, const std::vector<Submission>& results) {
   for (std::size_t i = 0; i < elements.size(); ++i) {
     fmt::format_to(std::back_inserter(out), "{}{{\"index\":{},", i == 0 ? "" : ",", i);
     if (!elements[i].empty()) {
-      const auto problem = settled::problem_of(elements[i], MoneyState::untouched);
+      const auto problem = problem_of(elements[i], MoneyState::untouched);
       fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
       append_refusal_members(out, problem, ticket.lang);
       ++refused;
