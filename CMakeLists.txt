@@ -17,6 +17,7 @@ include(cmake/packages.cmake)
 include(cmake/options.cmake)
 include(cmake/migrations.cmake)
 include(cmake/version.cmake)
+include(cmake/proto.cmake)
 
 # Each sub-folder is compiled by itself, so that a new file changes what is compiled together in its folder only.
 function(settled_compile_by_folder target)
@@ -69,7 +70,9 @@ settled_library(port LINK settled_domain fmt::fmt Boost::headers OpenSSL::SSL)
 settled_library(api LINK settled_messages settled_security settled_telemetry)
 settled_library(http LINK settled_api settled_port settled_formats settled_messages settled_security settled_telemetry
                 simdjson::simdjson nlohmann_json::nlohmann_json)
-settled_library(runtime LINK settled_actors settled_storage settled_http settled_config)
+settled_library(rpc LINK settled_api settled_port)
+target_link_libraries(settled_rpc PRIVATE settled_proto)
+settled_library(runtime LINK settled_actors settled_storage settled_http settled_rpc settled_config)
 settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 

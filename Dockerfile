@@ -24,6 +24,6 @@ ENV SETTLED_STORAGE_DATA_DIR=/var/lib/settled \
 USER 10001:10001
 WORKDIR /var/lib/settled
 VOLUME /var/lib/settled
-EXPOSE 8086
+EXPOSE 8086 50056
 HEALTHCHECK --interval=10s --timeout=8s --start-period=60s CMD ["settlectl", "ready"]
 CMD ["settled"]

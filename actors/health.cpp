@@ -69,7 +69,7 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
     all->report.items.push_back({"disk", false, std::move(disk)});
   if (auto why = sources.secrets_trouble(); !why.empty())
     all->report.items.push_back({"secrets", false, std::move(why)});
-  for (auto& item : sources.setups()) all->report.items.push_back(std::move(item));
+  for (auto& item : sources.side_parts()) all->report.items.push_back(std::move(item));
   if (sources.certificate) all->report.items.push_back(sources.certificate());
 
   const Micros asked = sources.clock ? sources.clock() : 0;

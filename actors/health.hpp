@@ -21,8 +21,8 @@ struct HealthSources {
   ReaderActor reader;
   HubDeskActor hub = {};  // null: no hub is configured
   std::function<std::vector<RailActor>()> rails = [] { return std::vector<RailActor>(); };
-  /// What is wrong with the settings and secrets of connectors. The process stays ready.
-  std::function<std::vector<HealthItem>()> setups = [] { return std::vector<HealthItem>(); };
+  /// Of the parts without which the process stays ready, such as the settings of a connector.
+  std::function<std::vector<HealthItem>()> side_parts = [] { return std::vector<HealthItem>(); };
   /// Why the ledger writer cannot write. Empty: it can.
   std::function<std::string()> ledger_trouble;
   /// Why payments are not sent although orders are accepted. Empty: they are sent.

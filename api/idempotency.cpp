@@ -29,6 +29,10 @@ bool valid_idempotency_key(std::string_view key) {
          std::all_of(key.begin(), key.end(), [](char c) { return c > 0x20 && c < 0x7f; });
 }
 
+std::string_view unquoted_key(std::string_view key) {
+  return key.size() >= 2 && key.front() == '"' && key.back() == '"' ? key.substr(1, key.size() - 2) : key;
+}
+
 std::string order_pointer(std::size_t index) { return "/orders/" + std::to_string(index); }
 
 std::string key_in_batch(const std::string& batch_key, std::size_t index) {

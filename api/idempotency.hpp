@@ -20,6 +20,8 @@ void note_as_asked(OrderIn& in, std::string_view obligation_id, std::string_view
 
 /// Is this a key that we take: 1 to 255 visible ASCII characters?
 bool valid_idempotency_key(std::string_view key);
+/// In a header, a key may stand in quotes.
+std::string_view unquoted_key(std::string_view key);
 
 inline constexpr std::size_t batch_orders_max = 1000;
 

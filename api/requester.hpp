@@ -5,12 +5,16 @@
 #include "api/viewer.hpp"
 #include "messages/settling.hpp"
 
+#include <chrono>
 #include <exception>
 #include <memory>
 
 namespace settled {
 
 class Desk;
+
+/// A client waits for the end of its payment at most so long.
+inline constexpr std::chrono::seconds patience_max{60};
 
 /// Why a request has no answer. After each but `busy`, a change may have been recorded.
 enum class NoAnswer : std::uint8_t {

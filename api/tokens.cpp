@@ -112,6 +112,10 @@ Result<CheckedToken> for_one_payment(const Jwt& token, const TokenRules& rules, 
 }  // namespace
 
 // A JSON object in base 64 begins with "ey" or "ew".
+Refusal only_for_checkout() {
+  return {Errc::forbidden, "", say_access("only_for_checkout"), verbatim("POST /api/v1/checkout")};
+}
+
 bool looks_like_token(std::string_view text) {
   return (text.starts_with("ey") || text.starts_with("ew") || text.starts_with(payment_token_start)) &&
          text.find('.') != text.npos;

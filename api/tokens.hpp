@@ -39,6 +39,9 @@ struct CheckedToken {
   std::optional<PaymentGrant> grant = {};  // if there is one, it allows nothing else
 };
 
+/// For a token with a grant that is shown anywhere else.
+Refusal only_for_checkout();
+
 bool looks_like_token(std::string_view text);
 /// Errors: unauthorized, peer_unavailable.
 Result<CheckedToken> check_token(std::string_view text, const TokenRules& rules, const KeyRing& keys,

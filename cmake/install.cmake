@@ -8,7 +8,7 @@ file(CREATE_LINK ${CMAKE_SOURCE_DIR}/deploy/settled.toml ${CMAKE_BINARY_DIR}/${s
 set(programs settled settlectl settled-sandbox)
 install(TARGETS ${programs} RUNTIME DESTINATION bin)
 install(DIRECTORY examples DESTINATION ${share} PATTERN demo.sh EXCLUDE)
-install(FILES deploy/settled.toml DESTINATION ${share})
+install(FILES deploy/settled.toml proto/settlement.proto DESTINATION ${share})
 install(FILES deploy/prometheus/alerts.yml DESTINATION ${share}/prometheus)
 install(FILES deploy/grafana/settled.json DESTINATION ${share}/grafana)
 install(FILES README.md CHANGELOG.md DESTINATION share/doc/settled)

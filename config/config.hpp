@@ -45,7 +45,11 @@ struct ServerConfig {
   std::string http_host = "127.0.0.1";
   /// 0 takes a free port. endpoint.json names it.
   std::uint16_t http_port = 8086;
+  /// Unless it is set, it is a free one if `http_port` is.
   std::uint16_t grpc_port = 50056;
+  bool grpc_enabled = true;
+  /// Then health reports a port that cannot be opened. Otherwise another `settled` may well have it.
+  bool grpc_port_is_set = false;
   /// No thread waits for an answer, so two threads serve thousands of connections.
   int http_threads = 2;
   /// Without a certificate, the port speaks plain HTTP.

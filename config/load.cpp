@@ -195,6 +195,8 @@ class Loader {
     config.variables = environment_;
     if (!sources_.contains("sandbox.enabled"))
       config.sandbox.enabled = config.environment == Environment::development;
+    config.server.grpc_port_is_set = sources_.contains("server.grpc_port");
+    if (!config.server.grpc_port_is_set && config.server.http_port == 0) config.server.grpc_port = 0;
     for (const auto& key : config_settings()) entry(key.name, key, config);
     for (std::size_t i = 0; i < config.connectors.size(); ++i)
       for (const auto& key : connector_settings(types_, find_type(types_, config.connectors[i].type)))
@@ -210,8 +212,9 @@ class Loader {
     if (!config.jwt.enabled && !config.jwt.secret.empty())
       out_.notes.emplace_back(
           "JWT_SECRET_KEY (jwt.secret) is set but not used. Set jwt.enabled = true to take its tokens.");
-    if (sources_.contains("server.grpc_port") && config.server.grpc_port != 0)
-      out_.notes.emplace_back("GRPC_PORT (server.grpc_port) is set but not used: settled has no gRPC front.");
+    if (config.server.grpc_port_is_set && !config.server.grpc_enabled)
+      out_.notes.emplace_back(
+          "GRPC_PORT (server.grpc_port) is set but not used: server.grpc_enabled is false.");
     // A wrong value leaves the default in its place, and checks of that default would mislead.
     if (!out_.problems.empty()) return;
     out_.problems = problems(config, types_);

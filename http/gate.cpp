@@ -4,7 +4,6 @@
 #include "http/query.hpp"
 #include "port/trace.hpp"
 #include "security/access_key.hpp"
-#include "text/catalogue/access.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -102,8 +101,7 @@ std::optional<Refusal> identify(Request& request, const GateRules& rules, const 
     if (!looks_like_token(text)) return std::move(client.refusal());
     auto token = check_token(text, rules.tokens, keys, now);
     if (!token) return std::move(token.refusal());
-    if (token->grant && !route_of(request).for_payment_token)
-      return Refusal{Errc::forbidden, "", say_access("only_for_checkout"), verbatim("POST /api/v1/checkout")};
+    if (token->grant && !route_of(request).for_payment_token) return only_for_checkout();
     request.client = token->client;
     request.token = std::make_shared<const CheckedToken>(std::move(*token));
   }

@@ -1,5 +1,6 @@
 #include "http/query.hpp"
 
+#include "api/requester.hpp"
 #include "http/json/json_in.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
@@ -114,8 +115,7 @@ Result<std::string> idempotency_key_of(const Request& request) {
   const auto* header = request.header("idempotency-key");
   if (!header || header->empty())
     return Refusal{Errc::idempotency_key_missing, std::string(pointer), say("key_missing"), say("key_form")};
-  std::string_view key = *header;
-  if (key.size() >= 2 && key.front() == '"' && key.back() == '"') key = key.substr(1, key.size() - 2);
+  const auto key = unquoted_key(*header);
   if (valid_idempotency_key(key)) return std::string(key);
   return Refusal{Errc::invalid_value, std::string(pointer), say("not_a_key"), say("key_form")};
 }
@@ -130,7 +130,7 @@ bool prefers_async(const Request& request) {
 }
 
 std::optional<std::chrono::seconds> preferred_wait(const Request& request) {
-  constexpr std::size_t longest = 60;
+  constexpr std::size_t longest = patience_max.count();
   for (const auto& header : request.headers) {
     if (!same_ignoring_case(header.name, "prefer")) continue;
     for (std::string_view rest = header.value; !rest.empty();) {

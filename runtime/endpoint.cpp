@@ -16,7 +16,7 @@ void write_endpoint(const std::filesystem::path& data_dir, const Endpoint& endpo
   };
   const auto text = nlohmann::json{{"http", endpoint.http},
                                    {"certificate", or_null(endpoint.certificate)},
-                                   {"grpc", nullptr},
+                                   {"grpc", or_null(endpoint.grpc)},
                                    {"sandbox", or_null(endpoint.sandbox)},
                                    {"database_url", or_null(endpoint.database_url)},
                                    {"api_key", or_null(endpoint.api_key)},

@@ -5,7 +5,7 @@
 
 namespace settled {
 struct Endpoint {
-  std::string http, sandbox;
+  std::string http, grpc, sandbox;
   std::string certificate;  // with TLS: the file with the certificate that the port shows now
   /// In production, without the password. In development, with it, so that `settlectl verify` needs no
   /// settings. Only our own user can read the file, and it contains the API keys, too.

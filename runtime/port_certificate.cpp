@@ -8,14 +8,13 @@
 
 namespace settled {
 namespace {
-std::string content_of(const TlsFiles& files) {
-  std::string all;
-  for (const auto* file : {&files.certificate, &files.key, &files.client_ca}) {
+TlsTexts content_of(const TlsFiles& files) {
+  const auto read = [](const std::string& file) {
     std::ostringstream text;
-    text << std::ifstream(*file).rdbuf();
-    all += text.str();
-  }
-  return all;
+    text << std::ifstream(file).rdbuf();
+    return text.str();
+  };
+  return {read(files.certificate), read(files.key), read(files.client_ca)};
 }
 }  // namespace
 
@@ -24,13 +23,13 @@ PortCertificate::PortCertificate(TlsFiles files, const std::filesystem::path& da
   take(content_of(files_));
 }
 
-void PortCertificate::take(const std::string& content) {
+void PortCertificate::take(const TlsTexts& content) {
   auto fresh = server_identity(files_);
   write_whole_file(shown_file_, fresh.certificate.pem);
   log_info("certificate",
            {{"subject", fresh.certificate.subject}, {"ends", rfc3339(fresh.certificate.ends_at)}});
-  taken_ = content;
   const std::lock_guard lock(mutex_);
+  taken_ = content;
   identity_ = std::move(fresh);
 }
 
@@ -49,6 +48,11 @@ void PortCertificate::look() {
 ServerIdentity PortCertificate::now() const {
   const std::lock_guard lock(mutex_);
   return identity_;
+}
+
+TlsTexts PortCertificate::texts() const {
+  const std::lock_guard lock(mutex_);
+  return taken_;
 }
 
 HealthItem PortCertificate::health(Micros at) const {

@@ -19,17 +19,18 @@ class PortCertificate {
   void look();
   /// These may be called from any thread.
   ServerIdentity now() const;
+  TlsTexts texts() const;
   HealthItem health(Micros at) const;
   /// Has the certificate that is in force, so that settlectl knows this server under any name.
   std::string shown_file() const { return shown_file_; }
 
  private:
-  void take(const std::string& content);
+  void take(const TlsTexts& content);
 
   const TlsFiles files_;
   const std::filesystem::path shown_file_;
-  std::string taken_;  // the content of the files
   mutable std::mutex mutex_;
+  TlsTexts taken_;
   ServerIdentity identity_;
   std::string trouble_;  // with the files, since they have changed
 };

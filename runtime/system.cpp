@@ -138,10 +138,12 @@ void System::start() {
     it.wait_for_the_rules();
     it.wait_for_the_first_check();
     it.open_port();
+    const auto grpc_address = it.open_grpc_port();
     const bool development = it.config.environment == Environment::development;
     // A login of Vault is this process's own.
     const auto database = it.postgres ? it.database_url.text() : it.config.database.url;
     write_endpoint(data_dir, {.http = it.http_url(),
+                              .grpc = grpc_address,
                               .sandbox = it.sandbox ? it.sandbox->url() : "",
                               .certificate = it.certificate ? it.certificate->shown_file() : "",
                               .database_url = development ? database : without_password(database),
@@ -167,6 +169,7 @@ void System::stop() {
   if (it.front) it.front->drain();
   it.stop_bulk();
   if (it.intake_actor) it.let_in_flight_end();
+  it.grpc.reset();
   if (it.front) it.front->stop(2s);
   for (auto slot = it.slots.rbegin(); slot != it.slots.rend(); ++slot) {
     caf::scoped_actor self{*it.actors};

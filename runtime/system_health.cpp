@@ -30,7 +30,11 @@ HealthActor System::Impl::start_health() {
       .clock = clock,
       .ending = [this] { return ending.load(); }};
   if (certificate) sources.certificate = [this] { return certificate->health(clock()); };
-  sources.setups = [this] { return health_of_setups(); };
+  sources.side_parts = [this] {
+    auto items = health_of_setups();
+    if (auto why = grpc_trouble.get(); !why.empty()) items.push_back({"grpc", false, std::move(why)});
+    return items;
+  };
   sources.rails = [this] {
     std::vector<RailActor> breakers;
     for (const RailPtr& rail : rails.running())

@@ -8,6 +8,7 @@
 #include "http/front.hpp"
 #include "messages/payouts.hpp"
 #include "postgres/private_postgres.hpp"
+#include "rpc/server.hpp"
 #include "runtime/actor_clock.hpp"
 #include "runtime/actor_tree.hpp"
 #include "runtime/books_guard.hpp"
@@ -92,6 +93,8 @@ struct System::Impl {
   ActorConfig actor_config;
   std::unique_ptr<caf::actor_system> actors;
   std::unique_ptr<Front> front;
+  std::unique_ptr<rpc::Server> grpc;
+  Words grpc_trouble;
   std::vector<caf::actor> slots;  // in the order of their start
   LedgerActor ledger;
   ReaderActor reader, searcher, health_reader;
@@ -200,6 +203,8 @@ struct System::Impl {
   BankWatchActor start_bank_watch();
   HubDeskActor start_hub();
   void open_port();
+  /// Returns its address; empty if it is not open. Payments go on without it.
+  std::string open_grpc_port();
   std::string http_url() const;
 };
 

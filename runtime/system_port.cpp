@@ -72,6 +72,26 @@ void System::Impl::open_port() {
   }
 }
 
+std::string System::Impl::open_grpc_port() {
+  ServerConfig server = config.server;
+  if (!server.grpc_enabled) return {};
+  if (!certificate && !is_this_machine(server.http_host)) server.http_host = "127.0.0.1";
+  rpc::ServerSettings settings{.address = port_address(server, server.grpc_port),
+                               .admits = access_to(server, nullptr).admits};
+  if (certificate) settings.tls = [this] { return certificate->texts(); };
+  grpc = std::make_unique<rpc::Server>(front->door(), settings);
+  if (grpc->port() == 0) {
+    const auto why = settings.address + " cannot be opened, or is taken by " + port_holder(server.grpc_port) +
+                     ". Choose another with --grpc-port, or set server.grpc_enabled = false.";
+    log_warning("grpc_closed", {{"why", why}});
+    if (server.grpc_port_is_set) grpc_trouble.set(why);
+    return {};
+  }
+  auto address = port_address(server, grpc->port());
+  log_info("grpc", {{"address", address}, {"tls", certificate ? "on" : "off: for this machine only"}});
+  return address;
+}
+
 void System::Impl::make_front() {
   const bool development = config.environment == Environment::development;
   const auto kept_in_folder = [this](const char* name) {

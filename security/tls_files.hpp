@@ -12,4 +12,10 @@ struct TlsFiles {
       client_ca;  // each client must show a certificate that one of these has signed; empty: none must
 };
 
+/// What those files hold.
+struct TlsTexts {
+  std::string certificate, key, client_ca;
+  bool operator==(const TlsTexts&) const = default;
+};
+
 }  // namespace settled

@@ -39,9 +39,10 @@ const std::map<std::string, Folders>& rules() {
       {"port", {"domain", "text"}},
       {"api", {"domain", "messages", "security", "text", "telemetry"}},
       {"http", {"api", "port", "domain", "formats", "messages", "security", "text", "telemetry"}},
+      {"rpc", {"api", "port", "domain", "messages", "security", "text", "telemetry"}},
       {"runtime",
        {"text", "domain", "formats", "messages", "telemetry", "security", "config", "postgres", "ledger",
-        "storage", "connectors", "actors", "port", "api", "http"}},
+        "storage", "connectors", "actors", "port", "api", "http", "rpc"}},
   };
   return table;
 }

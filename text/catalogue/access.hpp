@@ -95,6 +95,26 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
      "le nom d'un client, @clients ou @failed-sign-ins"},
     {"rate_of_sign_ins", "too many sign-ins have come from {address}",
      "trop de connexions sont venues de {address}"},
+
+    // gRPC.
+    {"rpc_unreadable", "the message is no {type}, or one of its texts is not UTF-8",
+     "le message n'est pas un {type}, ou l'un de ses textes n'est pas en UTF-8"},
+    {"rpc_unknown_field", "{type} has no field {number} of this type",
+     "{type} n'a pas de champ {number} de ce type"},
+    {"rpc_our_proto", "a client that is made from the settlement.proto of this server",
+     "un client généré à partir du settlement.proto de ce serveur"},
+    {"rpc_key_missing",
+     "the key is missing. Make one for each order, store it before you call, and send it again with each "
+     "retry",
+     "la clé manque. Créez-en une par ordre, enregistrez-la avant l'appel, et renvoyez-la à chaque nouvel "
+     "essai"},
+    {"rpc_two_keys", "the metadata idempotency-key has another key",
+     "la métadonnée idempotency-key contient une autre clé"},
+    {"rpc_no_account", "no account that you may see has this bank and currency",
+     "aucun compte que vous pouvez voir n'a cette banque et cette devise"},
+    {"rpc_all_accounts", "an empty request lists them all", "une requête vide les liste tous"},
+    {"rpc_stream_ended", "The stream was closed. Call again, with the id of your last event as after.",
+     "Le flux a été fermé. Rappelez, avec l'identifiant de votre dernier événement dans after."},
 });
 
 /// say_access("id", values…)

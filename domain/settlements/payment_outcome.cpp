@@ -1,0 +1,14 @@
+#include "domain/settlements/payment_outcome.hpp"
+
+#include "domain/settlements/kinds.hpp"
+
+namespace settled {
+
+PaymentOutcome outcome_of(const Settlement& s) {
+  using enum PaymentOutcome;
+  if (!final_status(s.status)) return s.unknown_since != 0 ? in_doubt : pending;
+  const auto state = public_state(s);
+  if (s.status != Status::COMPLETED || state == "FAILED") return failed;
+  return state == "REFUNDED" || s.returned != 0 ? reversed : succeeded;
+}
+}  // namespace settled

@@ -1,0 +1,24 @@
+// What has become of the money, in the same few words for each kind of payment.
+#pragma once
+#include "domain/settlements/settlement.hpp"
+
+#include <array>
+
+namespace settled {
+
+enum class PaymentOutcome : std::uint8_t {
+  pending,    // it waits, or is on its way
+  in_doubt,   // a bank may have paid it
+  succeeded,  // the payee has the money
+  partial,    // of a payout or a file: it has ended, and only a part is paid
+  failed,     // the payee never had the money
+  reversed,   // it was paid, and has gone back
+};
+inline constexpr std::array<std::string_view, 6> payment_outcome_names{"pending", "in_doubt", "succeeded",
+                                                                       "partial", "failed",   "reversed"};
+constexpr std::string_view to_string(PaymentOutcome outcome) {
+  return payment_outcome_names.at(static_cast<std::size_t>(outcome));
+}
+
+PaymentOutcome outcome_of(const Settlement& s);
+}  // namespace settled

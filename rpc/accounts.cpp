@@ -1,0 +1,92 @@
+// Balances, and their comparison with the banks' statements.
+#include "domain/bank.hpp"
+#include "domain/wallets/operators.hpp"
+#include "rpc/call.hpp"
+#include "text/catalogue/access.hpp"
+#include "text/catalogue/general.hpp"
+
+namespace settled::rpc {
+namespace {
+void answer_balances(Call& call, const AccountPage& page) {
+  if (page.accounts.empty())
+    return call.decline({Errc::not_found, "", say_access("rpc_no_account"), say_access("rpc_all_accounts")});
+  pb::BalanceResponse response;
+  for (const Account& account : page.accounts) {
+    auto& out = *response.add_accounts();
+    out.set_id(account.id.text());
+    out.set_bank(account.bank);
+    out.set_currency(std::string(account.currency.code()));
+    out.set_status(std::string(to_string(account.status)));
+    out.set_balance(format_amount(account.balance, account.currency));
+    out.set_held(format_amount(account.held, account.currency));
+    out.set_available(format_amount(available(account), account.currency));
+    out.set_floor(format_amount(account.floor, account.currency));
+  }
+  if (page.next) response.set_next_cursor(base32(page.next));
+  call.answer(response);
+}
+
+Task get_balances(AccountKind kind, Call& call, Exchange& exchange) {
+  pb::BalanceRequest request;
+  if (!call.read(exchange, request)) return {};
+  ListAccounts question{.kind = std::string(to_string(kind)),
+                        .bank = request.bank(),
+                        .currency = request.currency(),
+                        .after = uuid_from_base32(request.cursor()).value_or(Uuid{}),
+                        .limit = 200};
+  if (!question.bank.empty() && !bank_or_operator_from(question.bank))
+    call.errors.push_back(not_allowed("/bank", question.bank, say("a_bic")));
+  if (!question.currency.empty() && !currency_from(question.currency))
+    call.errors.push_back(not_allowed("/currency", question.currency, say("a_currency")));
+  if (!request.cursor().empty() && !question.after)
+    call.errors.push_back(not_allowed("/cursor", request.cursor(), say("next_cursor")));
+  only_own(call.viewer, question);
+  return [question](const Desk& desk, const CallPtr& asker) {
+    desk.search<AccountPage>(question, asker, answer_balances, Text());
+  };
+}
+
+void answer_reports(Call& call, const ReportsFound& found) {
+  if (found.refusal.code != Errc::ok) return call.decline(found.refusal);
+  pb::ReconcileResponse response;
+  for (const ReconciliationReport& report : found.reports) {
+    const Proof& proof = report.proof;
+    const auto amount = [&](std::optional<std::int64_t> minor) {
+      return minor ? format_amount(*minor, proof.account.currency) : "";
+    };
+    auto& out = *response.add_reports();
+    out.set_account_id(proof.account.id.text());
+    out.set_bank(proof.account.bank);
+    out.set_currency(std::string(proof.account.currency.code()));
+    out.set_date(proof.day);
+    out.set_book_balance(amount(proof.book_balance));
+    out.set_not_in_books(amount(proof.open_lines));
+    out.set_not_at_bank(amount(proof.open_entries));
+    out.set_opening_difference(amount(proof.opening_difference));
+    out.set_unexplained(amount(proof.unexplained()));
+    out.set_bank_balance(amount(proof.bank_balance));
+    out.set_unmatched_lines(report.unmatched_lines);
+    out.set_unmatched_entries(report.unmatched_entries);
+    out.set_breaks(report.breaks);
+  }
+  response.set_trouble(found.trouble);
+  call.answer(response);
+}
+}  // namespace
+
+Task get_nostro(Call& call, Exchange& exchange) { return get_balances(AccountKind::nostro, call, exchange); }
+Task get_vostro(Call& call, Exchange& exchange) { return get_balances(AccountKind::vostro, call, exchange); }
+
+Task reconcile(Call& call, Exchange& exchange) {
+  pb::ReconcileRequest request;
+  if (!call.read(exchange, request)) return {};
+  const Reconcile wish{call.client().acting, AccountId::from(request.account_id()).value_or(AccountId{}),
+                       request.fetch()};
+  if (!request.account_id().empty() && !wish.account)
+    call.errors.push_back(not_allowed("/account_id", request.account_id(), say("account_id")));
+  return [wish](const Desk& desk, const CallPtr& asker) {
+    desk.ask<ReportsFound>(&FrontActors::reconciler, wish, asker, answer_reports,
+                           &FrontLimits::statement_max);
+  };
+}
+}  // namespace settled::rpc

@@ -1,0 +1,154 @@
+#include "rpc/server.hpp"
+
+#include "port/limits.hpp"
+#include "rpc/gate.hpp"
+#include "rpc/tls.hpp"
+#include "telemetry/log.hpp"
+
+#include <caf/send.hpp>
+
+#include <grpcpp/ext/proto_server_reflection_plugin.h>
+#include <grpcpp/health_check_service_interface.h>
+#include <grpcpp/resource_quota.h>
+#include <grpcpp/server.h>
+#include <grpcpp/server_builder.h>
+#include <settlement.grpc.pb.h>
+#include <unordered_map>
+
+namespace settled::rpc {
+namespace {
+/// Gives each message as bytes: it is read only when its client is known.
+struct RawService final : pb::SettlementService::AsyncService {
+  using Service::RequestAsyncServerStreaming;
+  using Service::RequestAsyncUnary;
+};
+
+/// Asks what GET /api/v1/health/ready asks. Without an answer, the process is not ready.
+class ReadinessProbe final : public Requester, public std::enable_shared_from_this<ReadinessProbe> {
+ public:
+  explicit ReadinessProbe(std::function<void(bool)> tell) : Requester(Viewer()), tell_(std::move(tell)) {}
+  void begin(const Desk& desk) override {
+    desk.ask<HealthReport>(
+        &FrontActors::health, ReadHealth{}, shared_from_this(),
+        [](ReadinessProbe& probe, const HealthReport& report) { probe.tell_(report.ready); },
+        &FrontLimits::health_max);
+  }
+  void recorded(const Desk&, const Submissions&) override {}
+  void decline(Refusal) override { tell_(false); }
+  void fail(NoAnswer) override { tell_(false); }
+
+ private:
+  const std::function<void(bool)> tell_;
+};
+
+void set_limits(grpc::ServerBuilder& builder) {
+  using std::chrono::milliseconds;
+  constexpr HttpLimits as_rest;
+  builder.SetMaxReceiveMessageSize(as_rest.batch_body_bytes);
+  builder.SetResourceQuota(grpc::ResourceQuota().Resize(512 << 20).SetMaxThreads(16));
+  // A small message could unpack to any size.
+  for (const auto coding : {GRPC_COMPRESS_DEFLATE, GRPC_COMPRESS_GZIP})
+    builder.SetCompressionAlgorithmSupportStatus(coding, false);
+  builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);  // or a second process would get half of the calls
+  builder.AddChannelArgument(GRPC_ARG_ENABLE_CHANNELZ, 0);
+  builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, 1'024);
+  builder.AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS,
+                             int{milliseconds(as_rest.head_max).count()});
+  builder.AddChannelArgument(GRPC_ARG_MAX_CONNECTION_IDLE_MS, int{milliseconds(as_rest.idle_max).count()});
+  builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, 60'000);
+  builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, 5'000);
+}
+}  // namespace
+
+class Server::Impl {
+ public:
+  Impl(Door& door, ServerSettings settings)
+      : door_(door),
+        settings_(std::move(settings)),
+        credentials_(settings_.tls ? renewing_tls(settings_.tls) : grpc::InsecureServerCredentials()) {
+    // Strangers can cause these lines.
+    gpr_set_log_function([](gpr_log_func_args* line) { log_debug("grpc", {{"what", line->message}}); });
+    google::protobuf::SetLogHandler(nullptr);
+    grpc::EnableDefaultHealthCheckService(true);
+    grpc::reflection::InitProtoReflectionServerBuilderPlugin();
+    grpc::ServerBuilder builder;
+    set_limits(builder);
+    builder.AddListeningPort(settings_.address, credentials_, &port_).RegisterService(&service_);
+    loop_ = std::make_shared<Loop>(builder.AddCompletionQueue());
+    server_ = builder.BuildAndStart();
+    if (!server_) return;
+    const auto& service = *pb::Settlement::descriptor()->file()->service(0);
+    for (int i = 0; i < service.method_count(); ++i)
+      await_call(*service.method(i), method_named(service.method(i)->name()));
+    loop_->start([this] { ask_readiness(); });
+  }
+
+  ~Impl() {
+    using namespace std::chrono_literals;
+    if (!server_) return;
+    for (auto waited = 0ms; *door_.pending > 0 && waited < 2s; waited += 10ms)
+      std::this_thread::sleep_for(10ms);
+    loop_->post([this] {
+      for (const auto& [exchange, doubt] : std::exchange(open_, {}))
+        exchange->end(status_of(problem_of(NoAnswer::away, doubt), Lang::en, ""));
+    });
+    server_->Shutdown(std::chrono::system_clock::now() + 500ms);
+    loop_->stop();
+  }
+  Impl(const Impl&) = delete;
+  Impl& operator=(const Impl&) = delete;
+
+  std::uint16_t port() const { return static_cast<std::uint16_t>(port_); }
+
+ private:
+  void await_call(const google::protobuf::MethodDescriptor& described, const Method& method) {
+    const bool streams = described.server_streaming();
+    const auto exchange = std::make_shared<Exchange>(streams);
+    const Remote remote{loop_, exchange};
+    // An idle stream writes nothing, so only this tells that its client has gone.
+    auto* const left = streams ? Loop::tag([remote](bool) {
+      remote.post([](Exchange& gone) { gone.end(grpc::Status::CANCELLED); });
+    })
+                               : nullptr;
+    auto* const arrived = Loop::tag([=, this, &described, &method](bool ok) {
+      if (!ok) return delete left;  // the server stops
+      await_call(described, method);
+      open_.emplace(exchange, method.doubt);
+      exchange->on_end = [this, call = remote.exchange] { open_.erase(call.lock()); };
+      take_call(method, *exchange, remote, door_, settings_);
+    });
+    auto* const queue = loop_->queue();
+    if (!streams)
+      return service_.RequestAsyncUnary(described.index(), &exchange->context, &exchange->request,
+                                        &exchange->one, queue, queue, arrived);
+    exchange->context.AsyncNotifyWhenDone(left);
+    service_.RequestAsyncServerStreaming(described.index(), &exchange->context, &exchange->request,
+                                         &exchange->many, queue, queue, arrived);
+  }
+
+  void ask_readiness() {
+    const auto tell = [this, loop = loop_](bool ready) {
+      loop->post([this, ready] {
+        for (const char* name : {"", pb::SettlementService::service_full_name()})
+          server_->GetHealthCheckService()->SetServingStatus(name, ready);
+      });
+    };
+    caf::anon_send(door_.actor, RequesterPtr(std::make_shared<ReadinessProbe>(tell)));
+  }
+
+  Door& door_;
+  const ServerSettings settings_;
+  const std::shared_ptr<grpc::ServerCredentials> credentials_;
+  int port_ = 0;
+  RawService service_;
+  std::shared_ptr<Loop> loop_;
+  std::unique_ptr<grpc::Server> server_;
+  /// With what the loss of their answer means. For the loop's thread.
+  std::unordered_map<std::shared_ptr<Exchange>, MoneyState> open_;
+};
+
+Server::Server(Door& door, ServerSettings settings)
+    : impl_(std::make_unique<Impl>(door, std::move(settings))) {}
+Server::~Server() = default;
+std::uint16_t Server::port() const { return impl_->port(); }
+}  // namespace settled::rpc
