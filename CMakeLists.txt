@@ -64,7 +64,7 @@ settled_library(ledger LINK settled_messages settled_security settled_telemetry)
 settled_library(storage LINK settled_ledger settled_postgres PkgConfig::PQXX settled_migrations)
 settled_library(connectors LINK settled_config settled_formats settled_messages settled_security
                 settled_telemetry CURL::libcurl simdjson::simdjson nlohmann_json::nlohmann_json)
-target_link_libraries(settled_connectors PRIVATE PkgConfig::SSH)
+target_link_libraries(settled_connectors PRIVATE PkgConfig::SSH PkgConfig::NATS)
 settled_library(actors LINK settled_messages settled_connectors settled_telemetry)
 settled_library(port LINK settled_domain fmt::fmt Boost::headers OpenSSL::SSL)
 settled_library(api LINK settled_messages settled_security settled_telemetry)

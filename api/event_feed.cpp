@@ -186,6 +186,11 @@ void EventFeed::tick() {
   read_tail();
 }
 
+std::optional<std::int64_t> EventFeed::slowest() const {
+  const auto last = std::ranges::min_element(readers_, {}, [](const auto& one) { return one.second.after; });
+  return last == readers_.end() ? std::nullopt : std::optional(last->second.after);
+}
+
 void EventFeed::keep_alive() {
   std::vector<std::uint64_t> gone;
   for (auto& [id, reader] : readers_)

@@ -66,6 +66,8 @@ class EventFeed {
   /// For every idle reader, so that proxies keep the connection.
   void keep_alive();
   std::size_t readers() const { return readers_.size(); }
+  /// The last event of the slowest reader.
+  std::optional<std::int64_t> slowest() const;
 
  private:
   static constexpr std::uint64_t tail_reader = 0;

@@ -49,10 +49,11 @@ FrontActor::behavior_type front_actor(Self self, const FrontActorSettings& setti
         self->state.stream_places.erase(signal.reader);
       },
       [self](const HandGathered&) { hand_gathered(self); },
-      [self](const FrontTick&) {
+      [self, on_slowest = settings.on_slowest_stream](const FrontTick&) {
         give_up_waiting(self);
         self->state.searches.turn_away(self->state.limits.search_turn_max);
         self->state.feed->tick();
+        on_slowest(self->state.feed->slowest());
         if (++self->state.ticks % keep_alive_ticks == 0) self->state.feed->keep_alive();
         if (self->state.ticks % bank_history_ticks == 1) note_banks(self);
         self->delayed_send(self, poll_every, FrontTick{});

@@ -20,6 +20,7 @@
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
 #include "messages/connectors.hpp"
+#include "messages/nats.hpp"
 #include "messages/payouts.hpp"
 #include "messages/statements.hpp"
 #include "messages/webhooks.hpp"
@@ -53,6 +54,7 @@ struct FrontActors {
   CertifierActor certifier = {};
   PayoutReaderActor payouts = {};
   WebhookDeskActor webhooks = {};
+  NatsBridgeActor nats = {};  // null: NATS is not configured
 };
 
 struct FrontLimits {
@@ -137,10 +139,14 @@ struct FrontState {
   static inline const char* name = "front";
 };
 
+/// Once a second, with EventFeed::slowest.
+using OnSlowestStream = std::function<void(std::optional<std::int64_t>)>;
+
 struct FrontActorSettings {
   FrontLimits limits;
   std::shared_ptr<Turn> turn;
   std::shared_ptr<const KeyRing> keys;
+  OnSlowestStream on_slowest_stream;
 };
 FrontActor::behavior_type front_actor(FrontActor::stateful_pointer<FrontState> self,
                                       const FrontActorSettings& settings);

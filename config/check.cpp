@@ -155,6 +155,7 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
   if (config.server.http_port != 0 && config.server.http_port == config.server.grpc_port)
     out.push_back("server.http_port and server.grpc_port are both " +
                   std::to_string(config.server.http_port) + ". Give each its own, or 0 for a free one.");
+  for (auto& wrong : problems_of(config.nats)) out.push_back(std::move(wrong));
   if (config.settlement.inquiry_first > config.settlement.inquiry_max)
     out.emplace_back("settlement.inquiry_first_ms is greater than settlement.inquiry_max_ms.");
   for (const auto& wrong : AmountLimits{}.set(config.settlement.amount_limits))

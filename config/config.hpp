@@ -4,6 +4,7 @@
 #pragma once
 #include "config/connector_config.hpp"
 #include "config/environment.hpp"
+#include "config/nats.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/rules/limits.hpp"
@@ -283,6 +284,7 @@ struct Config {
   SecurityConfig security;
   JwtConfig jwt;
   OidcConfig oidc;
+  NatsConfig nats;
   TelemetryConfig telemetry;
   SupervisionConfig supervision;
   VaultSettings vault;

@@ -256,6 +256,12 @@ std::vector<Setting<Config>> make_config_settings() {
       secret<Config>("oidc.client_secret", AT(oidc.client_secret)),
       text<Config>("oidc.redirect_uri", AT(oidc.redirect_uri), "https://…/console"),
       path<Config>("oidc.ca_file", AT(oidc.ca_file), "a PEM file | empty: those that this machine trusts"),
+      secret_in("NATS_URL", "nats.url", AT(nats.url)),
+      text<Config>("nats.stream", AT(nats.stream), "the name of a stream"),
+      text<Config>("nats.subject", AT(nats.subject), "the beginning of each subject"),
+      number<Config>("nats.first_event", AT(nats.first_event), 1, 1'000'000'000'000),
+      path<Config>("nats.credentials_file", AT(nats.credentials_file), "a .creds file | empty"),
+      path<Config>("nats.ca_file", AT(nats.ca_file), "a PEM file | empty: those that this machine trusts"),
       also(text<Config>("vault.address", AT(vault.address),
                         "https://… (http:// to this machine) | empty: no Vault"),
            {"VAULT_ADDR"}),
@@ -315,7 +321,7 @@ const std::vector<Setting<Config>>& config_settings() {
 }
 
 const std::vector<std::string_view>& unused_variables() {
-  static const std::vector<std::string_view> names{"NATS_URL", "REDIS_URL", "CELERY_BROKER_URL"};
+  static const std::vector<std::string_view> names{"REDIS_URL", "CELERY_BROKER_URL"};
   return names;
 }
 

@@ -21,6 +21,9 @@ std::vector<std::string> warnings(const Config& config, const std::vector<Connec
   };
   if (has_production_rules(config.environment)) {
     add(problem_of_database_tls(config.database.url, environment));
+    if (is_far_without_tls(config.nats))
+      add("nats.url (NATS_URL) leads to another machine without TLS, so events travel as plain text. Write "
+          "tls://….");
     if (is_open_without_tls(config.server))
       add("server.http_host = \"" + config.server.http_host +
           "\" can be reached from other machines without TLS, so keys and payments travel as plain text. Set "

@@ -37,9 +37,10 @@ enum class ActorKind : std::uint8_t {
   exchange_log,
   certifier,
   courier,
-  webhooks
+  webhooks,
+  nats
 };
-inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::webhooks) + 1;
+inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::nats) + 1;
 std::string_view to_string(ActorKind kind);
 
 /// What happens to an actor that has failed too often.

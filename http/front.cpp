@@ -171,7 +171,8 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
                                 impl_->settings.gate.tokens.names.issuer);
   // If the port admits only some machines, those are its proxies.
   impl_->throttle = std::make_unique<Throttle>(impl_->door.rates, impl_->settings.access.admits);
-  const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->door.turn, impl_->door.keys};
+  const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->door.turn, impl_->door.keys,
+                                    impl_->settings.on_slowest_stream};
   impl_->door.actor =
       caf::actor_cast<FrontActor>(impl_->settings.supervise([&system, of_actor, known = impl_->known] {
         const auto actor = system.spawn(front_actor, of_actor);

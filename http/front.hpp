@@ -37,6 +37,7 @@ struct FrontSettings {
   std::function<std::string()> metrics_text = [] { return std::string(); };
   /// Told of every answer, on threads of the port and of the actor system: for metrics and the log.
   OnRequest on_request;
+  OnSlowestStream on_slowest_stream = [](std::optional<std::int64_t>) {};
   /// Starts the front actor with `spawn`, again after each failure, and returns a handle that stays valid.
   /// Without it, the actor is spawned once.
   std::function<caf::actor(const std::function<caf::actor()>& spawn)> supervise =

@@ -89,7 +89,11 @@ void System::Impl::start_ledger() {
                      return std::shared_ptr<const std::vector<RailRule>>(now, &now->rules);
                    },
                .works = [this](const std::string& name) { return board.works(name); }},
-      .on_take_over = [this](const LedgerSnapshot& taken) { books.took_over(taken); },
+      .on_take_over =
+          [this](const LedgerSnapshot& taken) {
+            books.took_over(taken);
+            log_readers.log_ends_at(taken.last_seq);
+          },
       .prove_every = 1s,
       .beside_commit = true,
       .on_records =
@@ -111,6 +115,7 @@ void System::Impl::start_ledger() {
           [this, listener = front->listener()](const LedgerWriterSettings::Commit& commit) {
             metrics.committed(commit.settlements, commit.seconds, commit.oldest_waited, commit.waiting);
             books.saw({commit.last_seq, commit.last_hash});
+            log_readers.log_ends_at(commit.last_seq);
             caf::anon_send(listener, EventsCommitted{0, commit.last_seq, commit.only_settlements});
           }};
   ledger = caf::actor_cast<LedgerActor>(

@@ -12,6 +12,19 @@ std::string disk_trouble(const std::string& data_dir) {
   if (unreadable || disk.available >= disk.capacity / 20) return {};
   return "only " + std::to_string(disk.available / 1'000'000) + " MB are free for " + data_dir;
 }
+
+void add_lag(const LogReaders& readers, std::vector<HealthItem>& items) {
+  for (std::size_t i = 0; i < LogReaders::names.size(); ++i) {
+    const auto place = readers.get(i);
+    if (!place.after) continue;
+    const auto lag = readers.lag_of(place);
+    auto detail = "lag " + std::to_string(lag) + ", at event " + std::to_string(*place.after);
+    if (lag > 0 && !place.slowest.empty()) detail += "; the slowest is " + place.slowest;
+    if (!place.trouble.empty()) detail += "; " + place.trouble;
+    items.push_back(
+        {"events:" + std::string(LogReaders::names.at(i)), place.trouble.empty(), std::move(detail)});
+  }
+}
 }  // namespace
 
 HealthActor System::Impl::start_health() {
@@ -32,6 +45,7 @@ HealthActor System::Impl::start_health() {
   if (certificate) sources.certificate = [this] { return certificate->health(clock()); };
   sources.side_parts = [this] {
     auto items = health_of_setups();
+    add_lag(log_readers, items);
     if (auto why = grpc_trouble.get(); !why.empty()) items.push_back({"grpc", false, std::move(why)});
     return items;
   };

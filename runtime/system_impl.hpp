@@ -29,6 +29,7 @@
 #include "security/secrets/file_cipher.hpp"
 #include "storage/connectors/exchange_queue.hpp"
 #include "storage/database_url.hpp"
+#include "telemetry/log_readers.hpp"
 #include "telemetry/metrics.hpp"
 
 #include <caf/actor_system.hpp>
@@ -62,6 +63,7 @@ struct System::Impl {
   Config config;
   std::string program_dir;
   Metrics metrics;
+  LogReaders log_readers;
   const Clock clock = system_clock();
   const Clock steady = steady_clock();
   MoneyFigures money_figures{metrics, clock};
@@ -189,6 +191,8 @@ struct System::Impl {
 
   /// The desk and the sender.
   WebhookDeskActor start_webhooks();
+  /// Null without NATS_URL.
+  NatsBridgeActor start_nats();
 
   // The statements of banks.
   void start_statements();

@@ -65,7 +65,7 @@ void System::Impl::open_port() {
     front->start({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(),
                   hub, start_bulk(), start_supervisor(), reconciler_actor, statement_reader,
                   start_rail_yard(), start_exchange_log(), start_certifier(), start_payout_reader(),
-                  start_webhooks()});
+                  start_webhooks(), start_nats()});
     own_url.set(http_url());
   } catch (const std::system_error& e) {
     throw StartFailure(EX_UNAVAILABLE, why_no_port(config.server, e.code()));
@@ -132,6 +132,8 @@ void System::Impl::make_front() {
             if (seen.status == 500)
               log_error("request_failed", {{"route", seen.route}, {"trace_id", seen.trace_id}});
           },
+      .on_slowest_stream =
+          [this](std::optional<std::int64_t> after) { log_readers.set(LogReaders::streams, {after}); },
       .supervise =
           [this](const std::function<caf::actor()>& spawn) {
             return supervised(ActorKind::front, [spawn](caf::event_based_actor*) { return spawn(); });
@@ -143,6 +145,9 @@ void System::Impl::make_front() {
 
 std::string System::Impl::exposition() {
   metrics.queue_depth(front->pending());
+  for (std::size_t i = 0; i < LogReaders::names.size(); ++i)
+    metrics.reader_lag(LogReaders::names.at(i), log_readers.lag_of(log_readers.get(i)));
+  metrics.nats_failing(!log_readers.get(LogReaders::nats).trouble.empty());
   if (certificate)
     metrics.certificate_ends(static_cast<double>(certificate->now().certificate.ends_at) / 1e6);
   return metrics.expose();

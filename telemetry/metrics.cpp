@@ -275,6 +275,10 @@ struct Metrics::Impl {
                                      "Calls to receivers, by the state of their delivery afterwards"),
                             {"state"}};
 
+  Gauges<1> reader_lag{
+      gauges("settled_event_reader_lag", "Events of the log that a reader does not have yet"), {"reader"}};
+  prometheus::Gauge& nats_failing =
+      gauges("settled_nats_failing", "1 while events cannot be published to NATS").Add({});
   Counters<1> hub_events{counters("settled_hub_events_total", "Events about settlements of the hub"),
                          {"kind"}};
   Gauges<1> hub_reachable{gauges("settled_hub_reachable", "1 while the hub answers"), {"hub"}};
@@ -432,6 +436,12 @@ void Metrics::connector_failed(std::string_view connector, std::string_view erro
 }
 
 void Metrics::webhook_call(std::string_view state) { impl_->webhook_calls({state}).Increment(); }
+
+void Metrics::reader_lag(std::string_view reader, std::int64_t events) {
+  impl_->reader_lag({reader}).Set(static_cast<double>(events));
+}
+
+void Metrics::nats_failing(bool is) { impl_->nats_failing.Set(is ? 1 : 0); }
 
 void Metrics::hub_event(std::string_view kind) { impl_->hub_events({kind}).Increment(); }
 void Metrics::hub_reachable(bool is) { impl_->hub_reachable({"mojaloop"}).Set(is ? 1 : 0); }

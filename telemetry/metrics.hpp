@@ -107,6 +107,8 @@ class Metrics {
 
   /// One call to a receiver. `state` is that of its delivery afterwards.
   void webhook_call(std::string_view state);
+  void reader_lag(std::string_view reader, std::int64_t events);
+  void nats_failing(bool is);
 
   enum class Breaker { closed = 0, half_open = 1, open = 2 };
   /// Also counts each time that it opens after it was closed. REQUIRES: one thread at a time per connector.

@@ -38,6 +38,7 @@ void add_transfers(CLI::App& app, Line& line);  // send, refund, transfers
 void add_payments(CLI::App& app, Line& line);   // pay, payment
 void add_payouts(CLI::App& app, Line& line);
 void add_webhooks(CLI::App& app, Line& line);
+void add_nats(CLI::App& app, Line& line);
 void add_listen(CLI::App& app, Line& line);
 void add_merchant(CLI::App& app, Line& line);
 void add_bank_files(CLI::App& app, Line& line);

@@ -379,6 +379,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_payments(app, line);
   add_payouts(app, line);
   add_webhooks(app, line);
+  add_nats(app, line);
   add_listen(app, line);
   add_merchant(app, line);
   add_bank_files(app, line);

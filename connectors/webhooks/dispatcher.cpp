@@ -142,6 +142,12 @@ bool WebhookDispatcher::serve(Lane& lane) {
   return lane.has_backlog && !lane.down && !progress.tried.empty();
 }
 
+LogReaders::Place WebhookDispatcher::slowest() const {
+  const auto last = std::ranges::min_element(lanes_, {}, [](const auto& one) { return one.second.cursor; });
+  if (last == lanes_.end()) return {};
+  return {last->second.cursor, last->first.text()};
+}
+
 std::chrono::milliseconds WebhookDispatcher::round() {
   using namespace std::chrono_literals;
   try {
@@ -162,6 +168,7 @@ std::chrono::milliseconds WebhookDispatcher::round() {
       if (store_->purge()) purge_at_ = now + micros(200ms);
     }
     in_trouble_ = false;
+    links_.on_slowest(slowest());
     return busy ? 10ms : lanes_.empty() ? 200ms : 40ms;
   } catch (const std::exception& e) {
     // A commit may have happened or not. The store knows which.

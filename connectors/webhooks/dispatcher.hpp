@@ -7,6 +7,7 @@
 #pragma once
 #include "connectors/webhooks/receiver.hpp"
 #include "messages/delivery_store.hpp"
+#include "telemetry/log_readers.hpp"
 
 #include <map>
 
@@ -27,6 +28,7 @@ struct DispatcherLinks {
   /// Nothing: there is no such participant, and its events wait.
   std::function<std::optional<EventAudience>(const std::string& participant)> audience_of;
   std::function<void(const WebhookDelivery&)> on_tried;
+  std::function<void(const LogReaders::Place&)> on_slowest;
 };
 
 /// For one thread.
@@ -58,6 +60,7 @@ class WebhookDispatcher {
   };
 
   void load();
+  LogReaders::Place slowest() const;
   /// Each returns true if more work is near.
   bool read_log();
   bool serve(Lane& lane);

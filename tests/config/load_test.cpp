@@ -465,7 +465,9 @@ BOOST_AUTO_TEST_CASE(the_short_names_of_variables_work_and_foreign_services_are_
   BOOST_TEST(loaded.config.database.url == "postgresql://u:hunter2@h:5433/d?sslmode=require");
   BOOST_TEST(entry(loaded, "database.url").value == "postgresql://u:***@h:5433/d?sslmode=require");
   BOOST_TEST(loaded.config.settlement.transaction_timeout.count() == 60);
-  BOOST_TEST(loaded.notes.size() == 4U);
+  BOOST_TEST(loaded.config.nats.url.reveal() == "nats://hunter2");
+  BOOST_TEST(!contains(entry(loaded, "nats.url").value, "hunter2"));
+  BOOST_TEST(loaded.notes.size() == 2U);
   for (const auto& note : loaded.notes) BOOST_TEST(!contains(note, "hunter2"));
 }
 

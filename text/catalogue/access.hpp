@@ -115,6 +115,13 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
     {"rpc_all_accounts", "an empty request lists them all", "une requête vide les liste tous"},
     {"rpc_stream_ended", "The stream was closed. Call again, with the id of your last event as after.",
      "Le flux a été fermé. Rappelez, avec l'identifiant de votre dernier événement dans after."},
+
+    // NATS.
+    {"nats_not_set", "no events go to NATS here", "aucun événement n'est envoyé à NATS ici"},
+    {"nats_not_sent", "event {event} was never sent, so it cannot be sent again",
+     "l'événement {event} n'a jamais été envoyé : il ne peut pas être renvoyé"},
+    {"nats_resent", "The events from {event} on go to NATS again: {count}.",
+     "Les événements à partir de {event} repartent vers NATS : {count}."},
 });
 
 /// say_access("id", values…)

@@ -4,10 +4,12 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/gate.hpp"
+#include "http/json/json_values.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "http/server_sent_events.hpp"
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -32,6 +34,33 @@ Task stream(Call& call) {
   return [wanted = std::move(wanted)](Desk desk, const TicketPtr& ticket) {
     follow_events(desk, ticket, wanted,
                   [ticket](const StreamSignals& signals) { return open_event_stream(*ticket, signals); });
+  };
+}
+
+ResendEvents read_resending(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+  const auto text = fields.digits("from", true).value_or("1");
+  const auto from = event_seq_from(text);
+  if (!from)
+    fields.refuse("from", {Errc::invalid_value, "", say("not_an_event", excerpt(text)), say("event_form")});
+  return {from.value_or(1)};
+}
+
+Task resend_to_nats(Call& call) {
+  const auto wish = body_of(call, parse_object<ResendEvents>(call.request.body, {"from"}, read_resending));
+  if (!wish) return {};
+  return [wish = *wish, caller = call.acting()](Desk desk, const TicketPtr& ticket) {
+    if (!desk.self->state.actors.nats)
+      return ticket->decline({Errc::not_found, "", say_access("nats_not_set"), verbatim("NATS_URL")});
+    desk.ask<EventsResent>(&FrontActors::nats, wish, ticket, [=](Ticket& t, const EventsResent& resent) {
+      if (refused(t, resent.refusal)) return;
+      const auto told =
+          JsonObject{}.text("from", event_id(0, wish.from)).number("count", resent.count).done();
+      desk.ask<EventNoted>(&FrontActors::ledger,
+                           NoteEvent{.kind = "nats.resent", .payload = told, .caller = caller}, ticket,
+                           [told](Ticket& last, const EventNoted&) {
+                             answer_json(last, 202, [&](std::string& out) { out = told; });
+                           });
+    });
   };
 }
 }  // namespace
@@ -65,6 +94,9 @@ Resource event_resource() {
   "data": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}, "next_cursor": {"type": ["string", "null"]},
   "exchanges": {"type": "array", "items": {"$ref": "#/components/schemas/Exchange"},
     "description": "On the first page, for the house: the first and the last 50 calls to banks, if there are any."}}},
+"NatsResend": {"type": "object", "additionalProperties": false, "required": ["from"], "properties": {
+  "from": {"type": ["string", "integer"], "description": "The id or the number of the first event that goes again."}}},
+"NatsResent": {"type": "object", "required": ["from", "count"], "properties": {"from": {"type": "string"}, "count": {"type": "integer"}}},
 "Event": {"type": "object", "required": ["id", "kind", "subject", "at", "payload"], "properties": {
   "id": {"type": "string", "examples": ["0-17"]}, "kind": {"type": "string", "examples": ["settlement.completed"]},
   "subject": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}, "payload": {"type": "object"}}}
@@ -75,6 +107,16 @@ Resource event_resource() {
                       .needs = Scope::events_read,
                       .answer = "text/event-stream",
                       .parameters = {"after", "kind_prefix", "Last-Event-ID"},
-                      .read = stream}}};
+                      .read = stream},
+                     {.method = "POST",
+                      .pattern = "/api/v1/nats/resend",
+                      .summary = "Publish events to NATS again",
+                      .needs = Scope::operations_write,
+                      .control = Control::free,
+                      .body = "NatsResend",
+                      .status = 202,
+                      .answer = "NatsResent",
+                      .refusals = {Errc::not_found},
+                      .read = resend_to_nats}}};
 }
 }  // namespace settled

@@ -1,0 +1,15 @@
+// NATS BRIDGE: follows the log, and publishes each event (connectors/nats/publisher.hpp).
+//
+// Spawned by   runtime/, detached, because it blocks on NATS and the database. No payment waits for it.
+// Remembers    nothing that the store does not have.
+// On failure   the next one goes on from the stored place. NATS drops what it has already.
+#pragma once
+#include "connectors/nats/publisher.hpp"
+
+#include <caf/actor_system.hpp>
+
+namespace settled {
+
+/// It answers as a NatsBridgeActor.
+caf::actor spawn_nats_bridge(caf::actor_system& system, const std::shared_ptr<NatsPublisher>& publisher);
+}  // namespace settled

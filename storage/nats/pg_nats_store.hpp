@@ -1,0 +1,10 @@
+// The event log and the place of one stream of NATS in it, in PostgreSQL.
+#pragma once
+#include "messages/nats.hpp"
+#include "storage/database_url.hpp"
+
+namespace settled {
+
+/// It connects when it is first used. `owner` is this process, as in ledger_writers.
+std::unique_ptr<NatsStore> pg_nats_store(DatabaseUrl database, std::string owner, std::string stream);
+}  // namespace settled
