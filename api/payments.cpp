@@ -16,8 +16,10 @@ void follow_leg(const Desk& desk, const RequesterPtr& requester, SettlementId le
   using namespace std::chrono;
   const auto go_on = [=](const PaymentPage& found) {
     const PaymentView payment = as_seen(requester->viewer, found.payments.at(0));
-    const SettlementId last = last_leg(payment).id;
-    if (!refund_in(payment, leg) && last != leg && !payment_ended(payment) && steady_clock::now() < until)
+    const auto refund = refund_in(payment.legs, leg);
+    const SettlementId last = refund ? refund->last.id : last_leg(payment.legs).id;
+    const bool ended = refund ? has_ended(refund->outcome()) : payment_ended(payment);
+    if (last != leg && !ended && steady_clock::now() < until)
       return follow_leg(desk, requester, last, until, then);
     then(&payment);
   };
@@ -43,38 +45,14 @@ Refusal in_words_of_payments(const PaymentView& payment, SettlementId id, const 
   if (answered.refusal.code != Errc::already_resolved && status != Status::EXECUTING &&
       status != Status::CONFIRMING)
     return answered.refusal;
-  const Settlement* refund = refund_in(payment, id);
+  const auto refund = refund_in(payment.legs, id);
   return {answered.refusal.code, "path:id",
           say_payment("too_late_to_cancel", (refund ? id : payment.legs[0].id).text(),
-                      refund ? public_state(*refund) : payment_state(payment.legs)),
+                      refund ? refund->state() : payment_state(payment.legs)),
           say_payment("not_sent_yet_payment")};
 }
 
-/// What the customer has paid: after a refusal, another operator may have collected it.
-SettlementId collected(const PaymentView& payment) {
-  for (const Settlement& leg : payment.legs)
-    if (collects(leg.order) && leg.status == Status::COMPLETED) return leg.id;
-  return payment.legs.at(0).id;  // the ledger says why it cannot be refunded
-}
 }  // namespace
-
-bool payment_ended(const PaymentView& payment) {
-  const auto state = payment_state(payment.legs);
-  return state != "PROCESSING" && state != "PENDING" && state != "VALIDATING";
-}
-
-const Settlement& last_leg(const PaymentView& payment) {
-  const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(),
-                               [](const Settlement& leg) { return leg.order.flow != Flow::repayment; });
-  return at == payment.legs.rend() ? payment.legs.at(0) : *at;
-}
-
-const Settlement* refund_in(const PaymentView& payment, SettlementId id) {
-  const auto at = std::find_if(payment.legs.begin(), payment.legs.end(), [&](const Settlement& leg) {
-    return leg.id == id && leg.order.flow == Flow::repayment;
-  });
-  return at == payment.legs.end() ? nullptr : &*at;
-}
 
 NewSettlement new_payment(const Client& client, SettlementOrder order, std::string key,
                           const std::string& trace_id, std::string_view refund_of) {
@@ -101,7 +79,7 @@ void cancel_payment(const Desk& desk, const RequesterPtr& requester, const Cance
                     const WithPayment& then) {
   find_payment(desk, requester, wish.id, [=](const PaymentView& payment) {
     auto of_leg = wish;
-    if (!refund_in(payment, wish.id)) of_leg.id = last_leg(payment).id;
+    if (!refund_in(payment.legs, wish.id)) of_leg.id = last_leg(payment.legs).id;
     desk.ask<ActionAnswered>(&FrontActors::intake, std::move(of_leg), requester,
                              [=](Requester& asker, const ActionAnswered& answered) {
                                const auto now = after_cancellation(asker.viewer, payment, answered);
@@ -117,8 +95,10 @@ void refund_payment(const Desk& desk, const RequesterPtr& requester, const Calle
                     const std::function<void(SettlementId, const Submission&)>& then) {
   find_payment(desk, requester, id, [=](const PaymentView& payment) {
     SubmitSettlements question{caller, {refund}};
+    SettlementOrder& order = question.orders[0].order;
     // The ledger refuses the refund of a refund.
-    question.orders[0].order.parent = refund_in(payment, id) ? id : collected(payment);
+    order.parent = refund_in(payment.legs, id) ? id : refundable_leg(payment.legs).id;
+    if (payment.legs.at(0).order.flow == Flow::operator_collection) order.flow = Flow::refund_collection;
     desk.ask<Submissions>(&FrontActors::intake, std::move(question), requester,
                           [then, first = payment.legs.at(0).id](Requester&, const Submissions& answer) {
                             then(first, answer.results.at(0));

@@ -2,16 +2,11 @@
 // the client may read it.
 #pragma once
 #include "api/desk.hpp"
+#include "domain/settlements/payment_legs.hpp"
 
 namespace settled {
 
-/// True if nothing more happens to the payment by itself.
-bool payment_ended(const PaymentView& payment);
-/// The settlement that decides about the state: the newest one that is no refund. REQUIRES: the payment has
-/// legs.
-const Settlement& last_leg(const PaymentView& payment);
-/// The refund with this id; null if the id is that of the payment or of another of its settlements.
-const Settlement* refund_in(const PaymentView& payment, SettlementId id);
+inline bool payment_ended(const PaymentView& payment) { return has_ended(payment_outcome(payment.legs)); }
 
 /// The payment as the intake takes it. `refund_of`: the id that the client has named.
 NewSettlement new_payment(const Client& client, SettlementOrder order, std::string key,

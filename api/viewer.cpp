@@ -139,8 +139,9 @@ std::vector<std::string> parties_of(const Viewer& viewer) {
 }
 
 void only_settlements_of(const Viewer& viewer, ListSettlements& question) {
-  question.flows =
-      flows_where([](const FlowRow& row) { return row.carrier != Carrier::ledger && !row.gives_back; });
+  question.flows = flows_where([](const FlowRow& row) {
+    return row.carrier != Carrier::ledger && !row.gives_back && !row.follows_refund;
+  });
   question.only_bank = viewer.bank;
   // The beneficiary's bank is no party to a payout.
   if (!viewer.of_the_house()) std::erase(question.flows, Flow::payout_slice);

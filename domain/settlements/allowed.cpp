@@ -74,7 +74,8 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
       if (s.status != Status::COMPLETED)
         return Refusal{Errc::illegal_transition, "path:id", say("not_paid", id, status),
                        say("a_completed_one")};
-      if (collects(s.order) && (into_transit(s.order) || s.refunded != 0 || after.goes_on))
+      if ((collects(s.order) || s.order.flow == Flow::operator_payout) &&
+          (into_transit(s.order) || s.refunded != 0 || after.goes_on))
         return Refusal{Errc::illegal_transition, "path:id", say_control("money_has_moved_on", id),
                        say_control("close_with_difference")};
       return std::nullopt;

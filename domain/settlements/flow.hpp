@@ -29,6 +29,9 @@ enum class Flow : std::uint8_t {
   operator_payout,      // its second leg
   operator_reversal,    // gives back to a wallet at an operator what is in transit
   payout_slice,         // from an account of this ledger to an account at a bank: a payout, or a part of one
+  refund_collection,    // gives back a payment between two wallets at operators: its payee pays into transit
+  refund_payout,        // takes that on to the first payer
+  refund_reversal,      // gives it back to the payee, who has approved it after we gave it up
 };
 
 /// What the API and the events call a settlement. Several flows share one kind.
@@ -55,6 +58,8 @@ struct FlowRow {
   bool pays_obligation = false;
   /// Its parent is the payment that it gives back. That payment has passed the limits and the rules.
   bool gives_back = false;
+  /// It follows one that gives back. Clients know them together as one refund.
+  bool follows_refund = false;
   /// After a refusal another connector may take it. Clients know a refund or a transfer as one settlement, so
   /// these end with their first refusal.
   bool tries_elsewhere = false;
@@ -150,6 +155,30 @@ inline constexpr auto flow_rows = std::array{
             .kind = OrderKind::payout,
             .carrier = Carrier::treasury,
             .tries_elsewhere = true},
+    FlowRow{.flow = Flow::refund_collection,
+            .name = "refund_collection",
+            .kind = OrderKind::collection,
+            .carrier = Carrier::operators,
+            .transit = ViaTransit::in,
+            .gives_back = true,
+            .if_paid = Flow::refund_payout,
+            .if_paid_late = Flow::refund_reversal},
+    FlowRow{.flow = Flow::refund_payout,
+            .name = "refund_payout",
+            .kind = OrderKind::reversal,
+            .carrier = Carrier::operators,
+            .transit = ViaTransit::out,
+            .follows_refund = true,
+            .tries_elsewhere = true,
+            .if_unpaid = Flow::refund_payout},
+    FlowRow{.flow = Flow::refund_reversal,
+            .name = "refund_reversal",
+            .kind = OrderKind::reversal,
+            .carrier = Carrier::operators,
+            .transit = ViaTransit::out,
+            .follows_refund = true,
+            .tries_elsewhere = true,
+            .if_unpaid = Flow::refund_reversal},
 };
 
 constexpr const FlowRow& row_of(Flow flow) { return flow_rows.at(static_cast<std::size_t>(flow)); }

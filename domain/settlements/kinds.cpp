@@ -22,14 +22,16 @@ std::optional<SettlementOrder> successor_of(const Settlement& s, bool booked_lat
   SettlementOrder order = s.order;
   order.flow = *flow;
   order.parent = s.id;
+  order.amount.minor = gross_amount(s);
   order.tried.clear();
-  if (reverses(order) && !reverses(s.order)) std::swap(order.payer, order.payee);
+  if (turns_round(order) && !reverses(s.order)) std::swap(order.payer, order.payee);
   return order;
 }
 
 SettlementOrder next_try_of(const Settlement& s) {
   auto order = s.order;
   order.parent = s.id;
+  order.amount.minor = gross_amount(s);
   order.tried.append(s.connector).append(1, ' ');
   if (at_operators(order) && !order.named_operator) outer_party(order).bank.clear();
   return order;
@@ -61,19 +63,6 @@ std::string_view public_state(const Settlement& s) {
   if (s.failure_code == to_string(Errc::expired)) return "EXPIRED";
   if (s.failure_code == to_string(Errc::cancelled)) return "CANCELLED";
   return public_state(s.status);
-}
-
-std::string_view payment_state(std::span<const Settlement> legs) {
-  const Settlement* last = nullptr;
-  for (const Settlement& leg : legs)
-    if (leg.order.flow != Flow::repayment) last = &leg;
-  if (!last) return "";
-  if (last->failure_code == to_string(Errc::booked_elsewhere)) return "FAILED";
-  if (reverses(last->order)) return last->status == Status::COMPLETED ? "REFUNDED" : "PROCESSING";
-  // The customer has paid, and the payee does not have the money yet.
-  if (last->status == Status::COMPLETED ? into_transit(last->order) : out_of_transit(last->order))
-    return "PROCESSING";
-  return public_state(*last);
 }
 
 std::string successor_key(const Settlement& s) { return "after " + s.reference; }

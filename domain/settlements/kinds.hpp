@@ -4,7 +4,6 @@
 #include "domain/settlements/settlement.hpp"
 
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -24,15 +23,26 @@ inline constexpr std::string_view house_connector = "house";
 
 /// Money comes in.
 inline bool collects(const SettlementOrder& order) { return order.kind() == OrderKind::collection; }
-/// Money in transit goes back to where it came from. No client has ordered it, and it never gives up.
+/// Money in transit goes back to a payer. No client has ordered it, and it never gives up.
 inline bool reverses(const SettlementOrder& order) { return order.kind() == OrderKind::reversal; }
+/// And it leaves by the account of ours on which it came in.
+inline bool turns_round(const SettlementOrder& order) {
+  return reverses(order) && order.flow != Flow::refund_payout;
+}
 inline bool gives_back(const SettlementOrder& order) { return row_of(order.flow).gives_back; }
+inline bool of_a_refund(const SettlementOrder& order) {
+  return gives_back(order) || row_of(order.flow).follows_refund;
+}
 inline bool pays_obligation(const SettlementOrder& order) { return row_of(order.flow).pays_obligation; }
 inline bool into_transit(const SettlementOrder& order) {
   return row_of(order.flow).transit == ViaTransit::in;
 }
 inline bool out_of_transit(const SettlementOrder& order) {
   return row_of(order.flow).transit == ViaTransit::out;
+}
+/// The amount before a fee was taken out of it in transit.
+inline std::int64_t gross_amount(const Settlement& s) {
+  return s.order.amount.minor + (out_of_transit(s.order) ? s.fee : 0);
 }
 /// A customer has to approve it at an operator.
 inline bool needs_approval(const SettlementOrder& order) { return collects(order) && at_operators(order); }
@@ -72,10 +82,6 @@ SettlementOrder next_try_of(const Settlement& s);
 /// The state as the routes of transfers and payments name it: "CONFIRMED", "REFUNDED" …
 std::string_view public_state(const Settlement& s);
 std::string_view public_state(Status status);
-
-/// The state of a payment over operators. `legs` are all its settlements, the oldest first. A payment that
-/// has just been recorded is INITIATED in its receipt.
-std::string_view payment_state(std::span<const Settlement> legs);
 
 /// Its idempotency key. It is made of the reference, which is made of the key before. So it is the same after
 /// a crash, and after a backup was restored. Clients cannot send a key with a blank.

@@ -11,14 +11,17 @@ enum class PaymentOutcome : std::uint8_t {
   in_doubt,   // a bank may have paid it
   succeeded,  // the payee has the money
   partial,    // of a payout or a file: it has ended, and only a part is paid
-  failed,     // the payee never had the money
-  reversed,   // it was paid, and has gone back
+  failed,     // it was not paid
+  reversed,   // the payer has paid, and the money has gone back
 };
 inline constexpr std::array<std::string_view, 6> payment_outcome_names{"pending", "in_doubt", "succeeded",
                                                                        "partial", "failed",   "reversed"};
 constexpr std::string_view to_string(PaymentOutcome outcome) {
   return payment_outcome_names.at(static_cast<std::size_t>(outcome));
 }
+
+/// Nothing more happens to it by itself.
+constexpr bool has_ended(PaymentOutcome outcome) { return outcome > PaymentOutcome::in_doubt; }
 
 PaymentOutcome outcome_of(const Settlement& s);
 }  // namespace settled

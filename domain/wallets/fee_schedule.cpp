@@ -69,7 +69,7 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
 }
 
 /// By Charged.
-constexpr std::array<std::string_view, 3> name_endings{"", "-collect", "-payout"};
+constexpr std::array<std::string_view, 4> name_endings{"", "-collect", "-payout", "-transfer"};
 
 void check_schedule(const RecordCheck& check) {
   const auto hyphen = check.name.find('-');
@@ -84,7 +84,7 @@ void check_schedule(const RecordCheck& check) {
                                      say_payment("schedule_names", currency->code())});
   const auto schedule = schedule_from(*currency, check.value, check.problems);
   // The customer approves one amount, and pays exactly that.
-  if (ending == name_endings[1] && !schedule.payee_pays)
+  if ((ending == name_endings[1] || ending == name_endings[3]) && !schedule.payee_pays)
     check.problems.push_back(
         {Errc::invalid_value, "/paid_by", say_payment("collection_fee_payer"), verbatim("receiver")});
   if (ending == name_endings[2] && schedule.payee_pays)
@@ -129,7 +129,7 @@ Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Cha
                    say("amount_too_large", format_amount(amount.minor, currency)),
                    say("at_most", format_amount(largest_balance, currency))};
   const auto schedule = fee_schedule(records, currency, now, what);
-  if (!schedule) return Fee{.payee_pays = what == Charged::collection};
+  if (!schedule) return Fee{.payee_pays = what == Charged::collection || what == Charged::between_operators};
   const Fee fee{fee_of(*schedule, amount.minor), schedule->payee_pays};
   if (fee.payee_pays && fee.minor >= amount.minor)
     return Refusal{Errc::amount_below_min, "/amount",

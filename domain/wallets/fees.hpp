@@ -27,10 +27,10 @@ struct FeeSchedule {
   std::vector<FeeBand> bands;  // ascending by `up_to`; only the last one may have none
 };
 
-enum class Charged : std::uint8_t { transfer, collection, payout };
+enum class Charged : std::uint8_t { transfer, collection, payout, between_operators };
 /// The schedules are records (domain/wallets/fee_schedule.cpp). The one for transfers has the name of its
-/// currency, "XOF"; the ones for payments from and to wallets at operators are "XOF-collect" and
-/// "XOF-payout".
+/// currency, "XOF"; the ones for payments from and to wallets at operators are "XOF-collect", "XOF-payout"
+/// and "XOF-transfer".
 extern const RecordType fee_schedule_type;
 /// What a transfer costs.
 struct Fee {

@@ -10,19 +10,19 @@ bool fits_pattern(std::string_view type, std::string_view pattern) {
                                                    : type == pattern;
 }
 
-/// Of a payment over operators, whose money may go through several settlements.
-std::string payment_event_type(const SettlementEnd& end, bool paid) {
+/// Of a payment over operators or of a refund, whose money may go through several settlements.
+std::string chain_event_type(const std::string& family, const SettlementEnd& end, bool paid) {
   const FlowRow& row = row_of(end.flow);
   if (paid && row.transit == ViaTransit::in) return {};
-  if (paid) return row.kind == OrderKind::reversal ? "payment.refunded" : "payment.succeeded";
+  if (paid) return family + (end.flow == Flow::operator_reversal ? ".refunded" : ".succeeded");
   const bool goes_on = row.transit == ViaTransit::out ? !end.booked_elsewhere : end.tried_elsewhere;
-  return goes_on ? "" : "payment.failed";
+  return goes_on ? "" : family + ".failed";
 }
 
 std::string family_of(const FlowRow& row) {
   if (row.carrier == Carrier::banks) return "settlement";
   if (row.carrier == Carrier::treasury) return "payout";
-  if (row.gives_back) return "refund";
+  if (row.gives_back || row.follows_refund) return "refund";
   return row.flow == Flow::transfer || row.flow == Flow::to_another_house ? "transfer" : "payment";
 }
 }  // namespace
@@ -58,10 +58,11 @@ bool EventChoice::takes(const LoggedEvent& one) const {
 }
 
 std::string client_event_type(const SettlementEnd& end) {
+  if (end.flow == Flow::refund_reversal) return {};  // its refund has failed before
   const auto family = family_of(row_of(end.flow));
   const bool paid = end.kind == "settlement.completed";
   if (end.kind == "settlement.compensated" || end.kind == "settlement.returned") return family + ".reversed";
-  if (family == "payment") return payment_event_type(end, paid);
+  if (family == "payment" || family == "refund") return chain_event_type(family, end, paid);
   if (family != "payout") return family + (paid ? ".succeeded" : ".failed");
   if (!end.ends_payout) return {};
   return !end.some_paid ? "payout.failed" : end.some_unpaid ? "payout.partial" : "payout.succeeded";

@@ -48,6 +48,7 @@ inline constexpr char payment_schemas[] = R"json({
   "legs": {"type": "array", "items": {"$ref": "#/components/schemas/PaymentLeg"}}, "links": {"$ref": "#/components/schemas/PaymentLinks"}}},
 "PaymentLeg": {"type": "object", "description": "A settlement of the payment. The next one follows when it has ended.", "required": ["id", "kind", "status", "amount", "currency", "reference"], "properties": {
   "id": {"type": "string"}, "kind": {"enum": ["collection", "payout", "reversal", "repayment"], "description": "reversal: the money could not be paid on, and goes back. repayment: a refund."},
+  "flow": {"type": "string", "description": "The refund of a transfer is a refund_collection and then a refund_payout."}, "follows": {"type": ["string", "null"]},
   "status": {"$ref": "#/components/schemas/PaymentState"}, "operator": {"type": ["string", "null"]}, "connector": {"type": ["string", "null"]},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "reference": {"type": "string", "description": "Ours at the operator."}, "operator_reference": {"type": ["string", "null"]},

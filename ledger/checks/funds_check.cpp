@@ -13,7 +13,7 @@ namespace settled {
 std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
   const SettlementOrder& order = s.order;
   // Money that goes back is what the others leave untouched.
-  if (account.kind != AccountKind::nostro || reverses(order)) return available(account);
+  if (account.kind != AccountKind::nostro || turns_round(order)) return available(account);
   const auto free = available(account) - transit_.kept_from(account.id, s.id);
   if (order.kind() != OrderKind::payout || order.owner.empty() || order.job) return free;
   return shares_.left(order.owner, account.id, free, settings_.operator_share_percent,

@@ -30,6 +30,10 @@ Objection plan(const PlanFacts& facts, Draft& draft) {
       return plan_operator_collection(facts, draft);
     case Flow::operator_payout:
       return plan_operator_payout(facts, draft);
+    case Flow::refund_collection:
+      return plan_refund_collection(facts, draft);
+    case Flow::refund_payout:
+    case Flow::refund_reversal:
     case Flow::operator_reversal:
       return plan_operator_reversal(facts, draft);
     case Flow::payout_slice:

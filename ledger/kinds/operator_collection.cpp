@@ -2,24 +2,9 @@
 // can go on.
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/kinds/plan_steps.hpp"
-#include "text/catalogue/controls.hpp"
 #include "text/catalogue/payments.hpp"
 
 namespace settled {
-namespace {
-Objection no_way_on(const PlanFacts& facts, const Settlement& collection) {
-  Settlement on = collection;
-  on.order.flow = Flow::operator_payout;
-  Draft draft{on};
-  if (auto refusal = plan(facts, draft)) return refusal;
-  // At the same operator the payer's own money pays. In quarantine the payer may have been asked already.
-  if (on.order.payee.bank == on.order.payer.bank || facts.settings.quarantined()) return std::nullopt;
-  if (facts.funds.spendable(facts.core.accounts().at(on.credit_account), on) >= on.order.amount.minor)
-    return std::nullopt;
-  return Refusal{Errc::operator_funds, "/amount", say_control("cannot_pay_on", on.order.payee.bank),
-                 say_control("later_or_less")};
-}
-}  // namespace
 
 Objection plan_operator_collection(const PlanFacts& facts, Draft& draft) {
   Settlement& s = draft.s;

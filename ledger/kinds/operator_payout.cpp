@@ -1,9 +1,15 @@
-// Debits the transit account, and credits our account at the payee's operator. It has no fee.
+// Debits the transit account, and credits our account at the payee's operator. The fee comes out of what was
+// collected, so it is earned only when the payee is paid.
 #include "ledger/kinds/plan_steps.hpp"
 
 namespace settled {
 
 Objection plan_operator_payout(const PlanFacts& facts, Draft& draft) {
+  Settlement& s = draft.s;
+  if (auto refusal = charge(facts, s, Charged::between_operators)) return refusal;
+  // The amount of a settlement is what its operator pays.
+  s.order.amount.minor -= s.fee;
+  s.payee_pays_fee = false;
   return from_transit_to_a_wallet(facts, draft);
 }
 }  // namespace settled

@@ -3,6 +3,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "domain/wallets/fees.hpp"
 #include "ledger/checks/account_checks.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 
@@ -88,6 +89,41 @@ Objection take_refund_amount(SettlementOrder& order, const Settlement& paid) {
         say("refund_too_large", format_for_people(amount.minor, currency), format_for_people(left, currency)),
         say("at_most", format_amount(left, currency))};
   return std::nullopt;
+}
+
+// One after the other, so that the parts of the fee add up to the fee.
+Objection take_next_refund(const PlanFacts& facts, SettlementOrder& order, const Settlement& paid) {
+  if (const auto other = facts.open.opened_after(paid.id); other->id)
+    return Refusal{Errc::illegal_transition, "path:id", say_payment("refund_under_way", other->id.text()),
+                   say_payment("after_that_refund")};
+  return take_refund_amount(order, paid);
+}
+
+Objection leaves_too_little(const PlanFacts& facts, const SettlementOrder& order, const Settlement& paid) {
+  const Currency currency = order.amount.currency;
+  const auto left = paid.order.amount.minor - paid.refunded, rest = left - order.amount.minor;
+  for (const Operator& one : facts.ways.operators_now())
+    if ((one.code == paid.order.payer.bank || one.code == paid.order.payee.bank) && rest != 0 &&
+        rest < one.min)
+      return Refusal{
+          Errc::amount_below_min, "/amount",
+          say_control("rest_too_small", format_for_people(rest, currency), one.code,
+                      format_for_people(one.min, currency)),
+          say_control("all_or_less", format_amount(std::max<std::int64_t>(0, left - one.min), currency))};
+  return std::nullopt;
+}
+
+Objection no_way_on(const PlanFacts& facts, const Settlement& collection) {
+  Settlement on = collection;
+  on.order.flow = row_of(on.order.flow).if_paid.value();
+  Draft draft{on};
+  if (auto refusal = plan(facts, draft)) return refusal;
+  // At the same operator the payer's own money pays. In quarantine the payer may have been asked already.
+  if (on.order.payee.bank == on.order.payer.bank || facts.settings.quarantined()) return std::nullopt;
+  if (facts.funds.spendable(facts.core.accounts().at(on.credit_account), on) >= on.order.amount.minor)
+    return std::nullopt;
+  return Refusal{Errc::operator_funds, "/amount", say_control("cannot_pay_on", on.order.payee.bank),
+                 say_control("later_or_less")};
 }
 
 Objection over_an_operator(const PlanFacts& facts, Draft& draft) {

@@ -26,6 +26,13 @@ Objection charge(const PlanFacts& facts, Settlement& s, Charged what);
 /// Without an amount, the order gives back all that is left of `paid`. Refuses more than that.
 Objection take_refund_amount(SettlementOrder& order, const Settlement& paid);
 
+/// The same over operators, where refunds take their time: one after the other, and none that leaves a rest
+/// which an operator would not move.
+Objection take_next_refund(const PlanFacts& facts, SettlementOrder& order, const Settlement& paid);
+Objection leaves_too_little(const PlanFacts& facts, const SettlementOrder& order, const Settlement& paid);
+/// Why the money that this brings into transit could not go on now.
+Objection no_way_on(const PlanFacts& facts, const Settlement& collection);
+
 /// Chooses operator and connector, and notes our account at that operator.
 Objection over_an_operator(const PlanFacts& facts, Draft& draft);
 /// From the named account to a wallet at an operator, with the fee of a payout.

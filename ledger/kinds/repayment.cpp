@@ -2,7 +2,6 @@
 // proportion.
 #include "domain/wallets/fees.hpp"
 #include "ledger/kinds/plan_steps.hpp"
-#include "text/catalogue/controls.hpp"
 #include "text/catalogue/payments.hpp"
 
 #include <algorithm>
@@ -19,26 +18,7 @@ Objection cannot_repay(const PlanFacts& facts, SettlementOrder& order, const Set
         Errc::illegal_transition, "path:id",
         say_payment("no_repayment", paid.id.text(), to_string(paid.order.kind()), to_string(paid.status)),
         say_payment("collected_payment")};
-  // One after the other, so that the parts of the fee add up to the fee.
-  if (const auto other = facts.open.opened_after(paid.id); other->id)
-    return Refusal{Errc::illegal_transition, "path:id", say_payment("refund_under_way", other->id.text()),
-                   say_payment("after_that_refund")};
-  return take_refund_amount(order, paid);
-}
-
-/// A rest that the operator does not pay could never be given back.
-Objection leaves_too_little(const PlanFacts& facts, const SettlementOrder& order, const Settlement& paid) {
-  const Currency currency = order.amount.currency;
-  const auto left = paid.order.amount.minor - paid.refunded, rest = left - order.amount.minor;
-  const auto& known = facts.ways.operators_now();
-  const auto one = std::find_if(known.begin(), known.end(),
-                                [&](const Operator& o) { return o.code == paid.order.payer.bank; });
-  if (one == known.end() || rest == 0 || rest >= one->min) return std::nullopt;
-  return Refusal{
-      Errc::amount_below_min, "/amount",
-      say_control("rest_too_small", format_for_people(rest, currency), one->code,
-                  format_for_people(one->min, currency)),
-      say_control("all_or_less", format_amount(std::max<std::int64_t>(0, left - one->min), currency))};
+  return take_next_refund(facts, order, paid);
 }
 }  // namespace
 

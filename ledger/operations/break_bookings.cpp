@@ -26,7 +26,7 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_transit(SettlementId firs
     return Refusal{Errc::illegal_transition, "path:id",
                    say_control("transit_under_way", leg.text(), to_string(s.status)),
                    say_control("after_its_outcome")};
-  Difference found{.posting = {s.debit_account, s.order.amount.minor}, .leg = leg};
+  Difference found{.posting = {s.debit_account, gross_amount(s)}, .leg = leg};
   if (book_to == to_suspense) return found;
   const AccountRow* to = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
   if (!to || to->currency != s.order.amount.currency || to->status != AccountStatus::open ||

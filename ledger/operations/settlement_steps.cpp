@@ -151,7 +151,8 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
 }
 
 void SettlementSteps::count_repayment(const Settlement& s, LedgerBatch& batch) {
-  if (s.order.flow == Flow::repayment) batch.repaid.push_back({s.order.parent, s.order.amount.minor});
+  if (gives_back(s.order) && at_operators(s.order))
+    batch.repaid.push_back({s.order.parent, s.order.amount.minor});
 }
 
 void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch) {

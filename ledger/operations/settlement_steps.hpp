@@ -50,7 +50,7 @@ class SettlementSteps {
   void record_failed(Settlement& s, const Refusal& refusal);
   /// Opens the accounts of the house that the settlement needs for the first time.
   void open_house_accounts(Settlement& s, LedgerBatch& batch);
-  /// `s` was paid. If it is a repayment, its collection counts it.
+  /// `s` was paid. If it gives back a payment over operators, that payment counts it.
   static void count_repayment(const Settlement& s, LedgerBatch& batch);
   /// An order that holds nothing fails. Its money in transit, if any, goes back.
   SettlementPtr fail_waiting(const Settlement& waiting, const Refusal& refusal, LedgerBatch& batch);

@@ -55,10 +55,11 @@ std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const Se
   if (a.kind == ActionKind::recall && !settings_.terms_of(s.connector)->recalls)
     return Refusal{Errc::illegal_transition, "path:id", say_payout("cannot_recall", s.connector),
                    say_payout("ask_the_bank_yourself")};
-  return cannot_decide(a.kind, a.verdict, s,
-                       {.may_be_paid = past.may_be_paid || breaks_.find(Breaks::late_success, s.id),
-                        .may_be_unpaid = past.may_be_unpaid || breaks_.find(Breaks::late_refusal, s.id),
-                        .goes_on = collects(s.order) && open_.opened_after(s.id)->id});
+  return cannot_decide(
+      a.kind, a.verdict, s,
+      {.may_be_paid = past.may_be_paid || breaks_.find(Breaks::late_success, s.id),
+       .may_be_unpaid = past.may_be_unpaid || breaks_.find(Breaks::late_refusal, s.id),
+       .goes_on = (collects(s.order) || out_of_transit(s.order)) && open_.opened_after(s.id)->id});
 }
 
 ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,

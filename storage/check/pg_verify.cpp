@@ -101,15 +101,19 @@ constexpr SqlCheck checks[] = {
       select 'acc:' || a.id, 'as much as open payouts and reversals take out: ' || coalesce(o.total, 0),
              'balance ' || a.balance
       from accounts a
-      left join (select debit_account, sum(amount) as total from settlement_transactions
+      left join (select debit_account, sum(amount + fee) as total from settlement_transactions
                  where kind in ('payout','reversal') and status not in ('COMPLETED','FAILED','ROLLED_BACK')
                  group by debit_account) o on o.debit_account = a.id
       where a.kind = 'transit' and a.balance <> coalesce(o.total, 0))"},
+    // A collection that was paid in time and goes on as a reversal is the refund of a transfer. (Older
+    // schemas have no flow.)
     {"refunded", R"(
       select 'set:' || s.id, 'refunds of ' || coalesce(r.total, 0), 'refunded ' || s.refunded
       from settlement_transactions s
-      left join (select parent, sum(amount) as total from settlement_transactions
-                 where kind in ('refund','repayment') and status = 'COMPLETED' and compensated_by is null
+      left join (select parent, sum(amount) as total from settlement_transactions back
+                 where parent is not null and status = 'COMPLETED' and compensated_by is null
+                   and (kind in ('refund','repayment') or kind = 'collection' and failure_code = '' and exists (
+                     select from settlement_transactions next where next.parent = back.id and next.kind = 'reversal' offset 0))
                  group by parent) r on r.parent = s.id
       where s.refunded <> coalesce(r.total, 0))"},
     {"funding entries", R"(

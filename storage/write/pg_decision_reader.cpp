@@ -67,7 +67,7 @@ TransitLegs read_transit(pqxx::transaction_base& tx) {
   // that was compensated.
   const auto rows = tx.exec(R"(
       with recursive chain(leg, amount, since, step) as (
-          select id, amount, created_at, parent from settlement_transactions
+          select id, amount + fee, created_at, parent from settlement_transactions
           where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
             and )" + flow_where([](const FlowRow& row) { return row.transit == ViaTransit::out; }) +
                             R"(

@@ -269,7 +269,7 @@ TransitLegs MemoryBooks::in_transit() const {
          s = &*settlements.at(s->order.parent).settlement)
       since = s->created_at;
     legs.emplace(id, InTransit{s->id, collects(s->order) ? s->debit_account : s->credit_account,
-                               s->order.amount.minor, since});
+                               gross_amount(row.settlement), since});
   }
   return legs;
 }

@@ -1,6 +1,7 @@
 // A ledger in memory with two operators of wallets and a shop, led by hand.
 #pragma once
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/payment_legs.hpp"
 #include "tests/ledger/ledger_by_hand.hpp"
 
 namespace settled::tests {

@@ -69,7 +69,7 @@ std::string wrong_with_transit(const MemoryBooks& books) {
   for (const auto& [id, row] : books.settlements) {
     const Settlement& s = row.settlement;
     const bool pays_on = s.order.kind() == OrderKind::payout || reverses(s.order);
-    if (pays_on && !final_status(s.status)) on_the_way[s.debit_account] += s.order.amount.minor;
+    if (pays_on && !final_status(s.status)) on_the_way[s.debit_account] += s.order.amount.minor + s.fee;
   }
   for (const auto& [id, a] : books.accounts)
     if (a.kind == AccountKind::transit && a.balance != on_the_way[id])
@@ -83,8 +83,9 @@ std::string wrong_with_refunds(const MemoryBooks& books) {
   std::map<SettlementId, std::int64_t> given_back;
   for (const auto& [id, row] : books.settlements) {
     const Settlement& s = row.settlement;
-    const bool gives_back = s.order.flow == Flow::refund || s.order.flow == Flow::repayment;
-    if (gives_back && s.status == Status::COMPLETED) given_back[s.order.parent] += s.order.amount.minor;
+    const bool approved_too_late = !s.failure_code.empty();
+    if (gives_back(s.order) && s.status == Status::COMPLETED && !approved_too_late)
+      given_back[s.order.parent] += s.order.amount.minor;
   }
   for (const auto& [id, row] : books.settlements)
     if (row.settlement->refunded != given_back[id])

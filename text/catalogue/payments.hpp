@@ -34,8 +34,8 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"above_min", "not less than min", "pas moins que min"},
     {"no_weight", "all weights are 0", "tous les poids sont à 0"},
     {"default_or_currency", "default, or a currency such as GHS", "default, ou une devise telle que GHS"},
-    {"schedule_names", "{currency}, {currency}-collect or {currency}-payout",
-     "{currency}, {currency}-collect ou {currency}-payout"},
+    {"schedule_names", "{currency}, {currency}-collect, {currency}-payout or {currency}-transfer",
+     "{currency}, {currency}-collect, {currency}-payout ou {currency}-transfer"},
     {"collection_fee_payer", "the receiver pays the fee of a collection: the customer approves one amount",
      "le destinataire paie les frais d'un encaissement : le client approuve un seul montant"},
     {"operator_full",
@@ -101,8 +101,10 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
      "Cette clé a servi le {date} à {time} pour un autre paiement, de {amount}. Pour un nouveau paiement, "
      "utilisez une "
      "nouvelle clé. Pour lire le premier : GET /api/v1/payments/{payment}"},
-    {"collected_payment", "a payment that was collected to an account and is CONFIRMED",
-     "un paiement encaissé sur un compte et CONFIRMED"},
+    {"collected_payment", "a collection or a transfer that is CONFIRMED",
+     "un encaissement ou un transfert CONFIRMED"},
+    {"transfer_not_arrived", "{id} is no transfer whose payee has the money: there is nothing to give back",
+     "{id} n'est pas un transfert dont le bénéficiaire a les fonds : il n'y a rien à rendre"},
     {"refund_under_way", "the refund {id} of this payment is under way",
      "le remboursement {id} de ce paiement est en cours"},
     {"after_that_refund", "another refund when that one has ended",

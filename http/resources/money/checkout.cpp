@@ -43,7 +43,7 @@ void answer_checkout(Desk desk, const TicketPtr& ticket, const Submission& submi
       append_json_member(out, "id", first->id.text());
       append_json_member(out, "status", now ? payment_state(now->legs) : "INITIATED");
       append_json_bool(out, "final", ended);
-      append_json_nullable(out, "decline", ended ? to_string(last_leg(*now).decline) : "");
+      append_json_nullable(out, "decline", ended ? to_string(last_leg(now->legs).decline) : "");
       out += '}';
     });
   };

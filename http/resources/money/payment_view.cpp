@@ -45,8 +45,9 @@ void append_links(std::string& out, SettlementId id) {
 
 /// The newest settlement of a kind: after a refusal, another operator may have taken the payment.
 const Settlement* newest_leg(const PaymentView& payment, OrderKind kind) {
-  const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(),
-                               [&](const Settlement& leg) { return leg.order.kind() == kind; });
+  const auto at = std::find_if(payment.legs.rbegin(), payment.legs.rend(), [&](const Settlement& leg) {
+    return leg.order.kind() == kind && !of_a_refund(leg.order);
+  });
   return at == payment.legs.rend() ? nullptr : &*at;
 }
 
@@ -60,9 +61,9 @@ std::string waits_for(const Settlement& leg, Lang lang) {
 void append_failure(std::string& out, const PaymentView& payment, Lang lang) {
   append_json_name(out, "failure");
   const auto failed = std::find_if(payment.legs.rbegin(), payment.legs.rend(), [](const Settlement& leg) {
-    return leg.order.flow != Flow::repayment && !leg.failure_code.empty();
+    return !of_a_refund(leg.order) && !leg.failure_code.empty();
   });
-  const Settlement& last = last_leg(payment);
+  const Settlement& last = last_leg(payment.legs);
   const bool paid = last.status == Status::COMPLETED && !reverses(last.order);
   if (paid || !payment_ended(payment) || failed == payment.legs.rend())
     out += "null";
@@ -71,7 +72,7 @@ void append_failure(std::string& out, const PaymentView& payment, Lang lang) {
 }
 
 void append_state(std::string& out, const PaymentView& payment, Lang lang) {
-  const Settlement& last = last_leg(payment);
+  const Settlement& last = last_leg(payment.legs);
   append_json_member(out, "status", payment_state(payment.legs));
   append_json_bool(out, "in_doubt", std::any_of(payment.legs.begin(), payment.legs.end(), in_doubt));
   append_json_nullable(out, "waiting", waits_for(last, lang));
@@ -79,8 +80,8 @@ void append_state(std::string& out, const PaymentView& payment, Lang lang) {
 }
 
 /// The same of one settlement.
-void append_state(std::string& out, const Settlement& leg, Lang lang) {
-  append_json_member(out, "status", public_state(leg));
+void append_state(std::string& out, std::string_view state, const Settlement& leg, Lang lang) {
+  append_json_member(out, "status", state);
   append_json_bool(out, "in_doubt", in_doubt(leg));
   append_json_nullable(out, "waiting", waits_for(leg, lang));
   append_json_name(out, "failure");
@@ -99,13 +100,15 @@ void append_fee(std::string& out, const Settlement& s, bool payee_pays) {
 
 /// The settlement that has the fee and the refunds.
 const Settlement& own_leg(const PaymentView& payment) {
-  return *newest_leg(payment, payment.legs.at(0).order.kind());
+  const Settlement* paid_on = newest_leg(payment, OrderKind::payout);
+  return paid_on ? *paid_on : *newest_leg(payment, payment.legs.at(0).order.kind());
 }
 
 void append_refunded_and_legs(std::string& out, const PaymentView& payment, Lang lang) {
   const Settlement& own = own_leg(payment);
-  append_amount(out, "refunded", own,
-                payment_state(payment.legs) == "REFUNDED" ? own.order.amount.minor : own.refunded);
+  append_amount(
+      out, "refunded", own,
+      payment_state(payment.legs) == "REFUNDED" && own.refunded == 0 ? gross_amount(own) : own.refunded);
   append_json_name(out, "legs");
   out += '[';
   for (const Settlement& leg : payment.legs) {
@@ -118,7 +121,7 @@ void append_refunded_and_legs(std::string& out, const PaymentView& payment, Lang
 
 std::string_view payment_type(const SettlementOrder& order) {
   if (order.flow == Flow::disbursement || order.flow == Flow::to_another_house) return "disburse";
-  if (order.flow == Flow::repayment) return "refund";
+  if (gives_back(order)) return "refund";
   return order.flow == Flow::operator_collection ? "transfer" : "collect";
 }
 
@@ -150,9 +153,9 @@ void append_payment(std::string& out, const PaymentView& payment, Lang lang) {
   append_json_nullable(out, "payer_operator", in ? in->order.payer.bank : "");
   append_json_nullable(out, "payee_operator", on ? on->order.payee.bank : first.order.payee.bank);
   append_json_nullable(out, "account", named_account(first.order) ? named_account(first.order).text() : "");
-  append_fee(out, own, own.payee_pays_fee);
+  append_fee(out, own, own.payee_pays_fee || (out_of_transit(own.order) && own.fee != 0));
   append_json_time(out, "created_at", first.created_at);
-  append_json_time(out, "ended_at", payment_ended(payment) ? last_leg(payment).finalized_at : 0);
+  append_json_time(out, "ended_at", payment_ended(payment) ? last_leg(payment.legs).finalized_at : 0);
   append_refunded_and_legs(out, payment, lang);
   append_links(out, first.id);
   out += '}';
@@ -187,30 +190,35 @@ void append_refund_receipt(std::string& out, SettlementId payment, const Settlem
   out += "}}";
 }
 
-void append_refund(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang) {
+void append_refund_state(std::string& out, const RefundLegs& refund, Lang lang) {
+  append_state(out, refund.state(), refund.deciding(), lang);
+}
+
+void append_refund(std::string& out, const PaymentView& payment, const RefundLegs& legs, Lang lang) {
+  const Settlement& refund = legs.first;
   out += '{';
   append_json_member(out, "id", refund.id.text());
   append_json_member(out, "refund_of", payment.legs.at(0).id.text());
-  append_state(out, refund, lang);
+  append_refund_state(out, legs, lang);
   append_order(out, refund);
   append_json_nullable(out, "reason", refund.order.purpose);
-  append_json_nullable(out, "payer_operator", "");
+  append_json_nullable(out, "payer_operator", collects(refund.order) ? refund.order.payer.bank : "");
   append_json_nullable(out, "payee_operator", refund.order.payee.bank);
-  append_json_nullable(out, "account", named_account(refund.order).text());
+  append_json_nullable(out, "account", named_account(refund.order) ? named_account(refund.order).text() : "");
   append_fee(out, refund, own_leg(payment).payee_pays_fee);
   append_json_time(out, "created_at", refund.created_at);
-  append_json_time(out, "ended_at", refund.finalized_at);
+  append_json_time(out, "ended_at", legs.deciding().finalized_at);
   append_refunded_and_legs(out, payment, lang);
   append_links(out, refund.id);
   out += '}';
 }
 
-void append_refund_status(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang) {
+void append_refund_status(std::string& out, const PaymentView& payment, const RefundLegs& refund, Lang lang) {
   out += '{';
-  append_json_member(out, "id", refund.id.text());
+  append_json_member(out, "id", refund.first.id.text());
   append_json_member(out, "refund_of", payment.legs.at(0).id.text());
-  append_state(out, refund, lang);
-  append_json_bool(out, "final", final_status(refund.status));
+  append_refund_state(out, refund, lang);
+  append_json_bool(out, "final", has_ended(refund.outcome()));
   out += '}';
 }
 
@@ -219,7 +227,9 @@ void append_leg(std::string& out, const Settlement& leg, Lang lang) {
   out += '{';
   append_json_member(out, "id", leg.id.text());
   append_json_member(out, "kind", to_string(order.kind()));
-  append_state(out, leg, lang);
+  append_json_member(out, "flow", to_string(order.flow));
+  append_json_nullable(out, "follows", order.parent ? order.parent.text() : "");
+  append_state(out, public_state(leg), leg, lang);
   append_json_nullable(out, "operator", outer_party(order).bank);
   append_json_nullable(out, "connector", leg.connector);
   append_amount(out, "amount", leg, order.amount.minor);

@@ -2,6 +2,7 @@
 // settlement that it is made of.
 #pragma once
 #include "api/payments.hpp"
+#include "domain/settlements/payment_legs.hpp"
 #include "messages/payments.hpp"
 #include "text/text.hpp"
 
@@ -23,8 +24,10 @@ void append_payment_status(std::string& out, const PaymentView& payment, Lang la
 /// The answer to a new refund: a function of the first commit and the language.
 void append_refund_receipt(std::string& out, SettlementId payment, const Settlement& refund, Lang lang);
 /// A refund has the members of a payment. Only `refunded` and `legs` are about the whole payment.
-void append_refund(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang);
-void append_refund_status(std::string& out, const PaymentView& payment, const Settlement& refund, Lang lang);
+void append_refund(std::string& out, const PaymentView& payment, const RefundLegs& legs, Lang lang);
+/// The members status, in_doubt, waiting and failure.
+void append_refund_state(std::string& out, const RefundLegs& refund, Lang lang);
+void append_refund_status(std::string& out, const PaymentView& payment, const RefundLegs& refund, Lang lang);
 
 /// A settlement of a payment.
 void append_leg(std::string& out, const Settlement& leg, Lang lang);

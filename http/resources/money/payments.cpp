@@ -66,7 +66,7 @@ template <auto of_payment, auto of_refund>
 WithPayment show_to(const TicketPtr& ticket, SettlementId id) {
   return [=](const PaymentView& payment) {
     answer_json(*ticket, 200, [&](std::string& out) {
-      if (const Settlement* refund = refund_in(payment, id))
+      if (const auto refund = refund_in(payment.legs, id))
         of_refund(out, payment, *refund, ticket->lang);
       else
         of_payment(out, payment, ticket->lang);
@@ -132,9 +132,9 @@ void answer_refund_receipt(Ticket& ticket, const NewRefund& made) {
 /// After Prefer: wait. `payment` is null if it could not be read.
 void answer_waited(Ticket& ticket, const NewRefund& made, const PaymentView* payment,
                    std::chrono::seconds patience) {
-  const Settlement* now = payment ? refund_in(*payment, made.refund->id) : nullptr;
+  const auto now = payment ? refund_in(payment->legs, made.refund->id) : std::nullopt;
   if (!now) return answer_refund_receipt(ticket, made);
-  auto response = made.response(final_status(now->status) ? 200 : 202);
+  auto response = made.response(has_ended(now->outcome()) ? 200 : 202);
   response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(patience.count()));
   append_refund(response.body, *payment, *now, ticket.lang);
   ticket.answer(std::move(response));
@@ -281,7 +281,7 @@ Resource payment_resource() {
            .read = stop_payment},
           {.method = "POST",
            .pattern = "/api/v1/payments/{id}/refund",
-           .summary = "Give a collected payment back, in full or in part",
+           .summary = "Give a collection or a transfer back, in full or in part",
            .needs = Scope::transfers_write,
            .control = Control::own_money,
            .moves_money = true,
@@ -291,7 +291,8 @@ Resource payment_resource() {
            .parameters = {"Prefer", "traceparent"},
            .refusals = with_amount(with_key(
                {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::amount_above_max,
-                Errc::currency_mismatch, Errc::insufficient_funds, Errc::no_operator, Errc::blocked_party})),
+                Errc::currency_mismatch, Errc::insufficient_funds, Errc::no_operator, Errc::blocked_party,
+                Errc::operator_funds, Errc::amount_below_min})),
            .other_answers = {{202, "Recorded, and on its way. With Prefer: wait, the refund as it stands",
                               "PaymentRefund|Payment"},
                              {200, "With Prefer: wait, the final state of the refund", "Payment"}},

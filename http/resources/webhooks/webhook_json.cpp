@@ -23,7 +23,7 @@ struct ObjectWriter {
   }
   void operator()(const PaymentView& whole) const {
     const PaymentView payment = as_seen(viewer, whole);
-    if (const Settlement* refund = refund_in(payment, SettlementId::from(event.subject).value()))
+    if (const auto refund = refund_in(payment.legs, SettlementId::from(event.subject).value()))
       append_refund(out, payment, *refund, viewer.lang);
     else
       append_payment(out, payment, viewer.lang);
