@@ -157,6 +157,6 @@ std::string connector_types_json(const std::vector<ConnectorSchema>& types) {
         .raw("settings", json_array(record_settings(types, type), row))
         .done();
   };
-  return JsonObject{}.raw("data", json_array(types, described)).done();
+  return JsonObject{}.raw("data", json_array(types, described)).raw("next_cursor", "null").done();
 }
 }  // namespace settled

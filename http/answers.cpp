@@ -50,4 +50,12 @@ bool failed_at_once(Ticket& ticket, const Settlement& s, const std::string& id) 
   ticket.refuse(problem);
   return true;
 }
+
+bool refused_or_failed(Ticket& ticket, const Submission& submission) {
+  const auto seen = as_seen(ticket.viewer, submission.settlement);
+  if (submission.kind != Submission::Kind::refused) return failed_at_once(ticket, seen, seen->id.text());
+  ticket.refuse(problem_of(submission));
+  return true;
+}
+
 }  // namespace settled

@@ -28,18 +28,14 @@ void answer_page(Ticket& ticket, const Items& items, const std::string& next, Ap
   answer_json(ticket, 200, [&](std::string& out) { append_page(out, items, next, append); });
 }
 
-/// {"name":[…]}
+/// A list of one page. Released clients read its items under `name`, so they stand there, too.
 template <class Items, class Append>
 void answer_list(Ticket& ticket, std::string_view name, const Items& items, Append append) {
   answer_json(ticket, 200, [&](std::string& out) {
-    out += '{';
-    append_json_name(out, name);
-    out += '[';
-    for (const auto& item : items) {
-      if (out.back() != '[') out += ',';
-      append(out, item);
-    }
-    out += "]}";
+    append_page(out, items, "", append);
+    if (name == "data") return;
+    const auto begin = out.find('[');
+    out.insert(1, json_string(name) + ':' + out.substr(begin, out.rfind(']') + 1 - begin) + ',');
   });
 }
 
@@ -55,4 +51,6 @@ void answer_bytes(Ticket& ticket, const std::string& name, std::string bytes);
 /// A payment that failed at once was recorded, and yet no money moved. So the client gets an error, with this
 /// id. False: it has not failed, and nothing is answered.
 bool failed_at_once(Ticket& ticket, const Settlement& s, const std::string& id);
+/// The same, and also for an order that was refused.
+bool refused_or_failed(Ticket& ticket, const Submission& submission);
 }  // namespace settled

@@ -43,6 +43,8 @@ const std::vector<Resource>& resources() {
       transfer_resource(),
       action_resource(),
       payment_resource(),
+      refund_resource(),
+      fee_resource(),
       checkout_resource(),
       payout_resource(),
       bank_file_resource(),

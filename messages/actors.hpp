@@ -104,8 +104,8 @@ using ReaderActor = caf::typed_actor<
     caf::replies_to<SumRecords>::with<GroupSums>, caf::replies_to<FindText>::with<FoundThings>,
     caf::replies_to<ReadShift>::with<ShiftReport>, caf::replies_to<ReadDay>::with<DayReport>,
     caf::replies_to<ReadStatement>::with<StatementFound>, caf::replies_to<ReadPayment>::with<PaymentPage>,
-    caf::replies_to<ListPayments>::with<PaymentPage>, caf::replies_to<ReadPaymentTimeline>::with<EventPage>,
-    caf::replies_to<ReadWays>::with<WaysFound>>;
+    caf::replies_to<ListPayments>::with<PaymentPage>, caf::replies_to<ListRefunds>::with<RefundPage>,
+    caf::replies_to<ReadPaymentTimeline>::with<EventPage>, caf::replies_to<ReadWays>::with<WaysFound>>;
 
 /// storage/check/pg_keeper: checks the ledger, archives old holds and records when each job ran.
 using KeeperActor =

@@ -7,6 +7,7 @@
 #include "domain/bulk/file_bytes.hpp"
 #include "messages/hub.hpp"
 #include "messages/operating.hpp"
+#include "messages/reading.hpp"
 
 #include <caf/typed_actor.hpp>
 
@@ -74,6 +75,7 @@ struct ReadBulk {
 struct ListBulks {
   Uuid before;
   int limit = 50;
+  ListFilter filter = {};
 };
 struct BulkPage {
   std::vector<BulkView> jobs;

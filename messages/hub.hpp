@@ -4,6 +4,7 @@
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "messages/local.hpp"
+#include "messages/reading.hpp"
 
 #include <cstdint>
 #include <string>
@@ -33,6 +34,7 @@ struct ListHubCases {
   bool only_open = false;
   std::int64_t before = 0;  // 0: from the newest on
   int limit = 50;
+  ListFilter filter = {};
 };
 struct HubCasesFound {
   std::vector<HubCase> cases;

@@ -19,10 +19,27 @@ struct ListPayments {  // answer: PaymentPage
   std::string currency, operator_code;
   std::string reference;  // the client's
   AccountId account;
-  TimeRange created;
+  ListFilter filter;
   Uuid before;
   int limit = 50;
   std::string only_owner = {};
+};
+/// Of transfers and of payments, newest first.
+struct ListRefunds {     // answer: RefundPage
+  SettlementId id = {};  // only this one
+  SettlementId of = {};  // only those of this payment
+  ListFilter filter = {};
+  std::string only_owner = {};
+  Uuid before = {};
+  int limit = 1;
+};
+struct RefundView {
+  SettlementId id;
+  std::shared_ptr<const PaymentView> payment;
+};
+struct RefundPage {
+  std::vector<RefundView> refunds;
+  Uuid next;
 };
 struct PaymentPage {
   std::vector<PaymentView> payments;

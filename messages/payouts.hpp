@@ -15,6 +15,11 @@ struct SliceView {
 };
 /// The first slice comes first.
 using PayoutView = std::vector<SliceView>;
+inline PaymentOutcome outcome_of(const PayoutView& payout) {
+  OutcomeOfParts slices;
+  for (const SliceView& slice : payout) slices.add(outcome_of(slice.settlement()), !slice.followed);
+  return slices.get();
+}
 
 /// The newest first. What is empty is no filter.
 struct ListPayouts {
@@ -24,6 +29,7 @@ struct ListPayouts {
   std::string reference = {};
   Uuid before = {};
   int limit = 1;
+  ListFilter filter = {};
 };
 struct PayoutPage {
   std::vector<PayoutView> payouts;

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/rails/exchange.hpp"
 #include "domain/settlements/allowed.hpp"
+#include "domain/settlements/payment_outcome.hpp"
 #include "domain/written/amount_range.hpp"
 #include "messages/settling.hpp"
 #include "messages/views.hpp"
@@ -18,6 +19,13 @@ struct ReadSettlement {
 /// From the first moment on, and before the second. 0: no limit.
 struct TimeRange {
   Micros from = 0, to = 0;
+};
+/// What each list of payments can be narrowed by. What is empty matches everything.
+struct ListFilter {
+  std::optional<PaymentOutcome> outcome = {};
+  std::vector<Flow> flows = {};  // of its first settlement
+  TimeRange created = {};
+  bool takes(PaymentOutcome found) const { return !outcome || outcome == found; }
 };
 /// Newest first. Empty filters match everything. `before` is the cursor: only smaller ids match. Zero starts
 /// at the newest.
@@ -38,6 +46,7 @@ struct ListSettlements {  // answer: SettlementPage
   bool still_owed = false;  // its payee has no money, and it was not sent again
   bool is_retry = false;    // took the place of an order that ended unpaid
   TimeRange created = {}, finalized = {};
+  std::optional<PaymentOutcome> outcome = {};
   bool with_aftermaths = false;
 };
 /// How many settlements match, and how much money that is, by status and currency. `before` and `limit` mean

@@ -33,6 +33,17 @@ std::optional<BulkPolicy> bulk_policy_from(std::string_view text) {
 }
 std::string_view to_string(BulkItemStatus status) { return item_states.at(static_cast<std::size_t>(status)); }
 
+PaymentOutcome outcome_of(const BulkJob& job, const BulkCounts& counts) {
+  const bool given_up = job.state == BulkState::REFUSED || job.state == BulkState::STOPPED;
+  OutcomeOfParts rows;
+  rows.add(PaymentOutcome::in_doubt, counts.in_doubt > 0);
+  rows.add(PaymentOutcome::pending,
+           counts.open > 0 || (job.ended_at == 0 && job.state != BulkState::REFUSED));
+  rows.add(PaymentOutcome::succeeded, counts.paid > 0);
+  rows.add(PaymentOutcome::failed, counts.failed > 0 || job.wrong > 0 || given_up);
+  return rows.get();
+}
+
 std::string_view public_status(BulkState state) {
   switch (state) {
     case BulkState::CHECKING:

@@ -7,6 +7,7 @@
 #include "domain/access/caller.hpp"
 #include "domain/bulk/file_choices.hpp"
 #include "domain/digest.hpp"
+#include "domain/settlements/payment_outcome.hpp"
 #include "domain/settlements/settlement.hpp"
 
 #include <array>
@@ -190,6 +191,10 @@ struct BulkCounts {
   std::int64_t all() const { return open + paid + failed; }
   friend bool operator==(const BulkCounts&, const BulkCounts&) = default;
 };
+
+/// Of each count it matters only whether it is 0. A file with a wrong row, or that was stopped, has not
+/// succeeded.
+PaymentOutcome outcome_of(const BulkJob& job, const BulkCounts& counts);
 
 enum class BulkItemStatus : std::uint8_t {
   REJECTED,   // the file has an error here

@@ -7,6 +7,7 @@
 #include "domain/hub/hub_amount.hpp"
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
+#include "domain/settlements/payment_outcome.hpp"
 #include "text/time.hpp"
 
 #include <chrono>
@@ -29,6 +30,11 @@ enum class HubState : std::uint8_t {
   ABORTED,
 };
 std::string_view to_string(HubState state);
+constexpr PaymentOutcome outcome_of(HubState state) {
+  return state == HubState::SETTLED   ? PaymentOutcome::succeeded
+         : state == HubState::ABORTED ? PaymentOutcome::failed
+                                      : PaymentOutcome::pending;
+}
 std::optional<HubState> hub_state_from(std::string_view text);
 constexpr bool is_final(HubState state) { return state == HubState::SETTLED || state == HubState::ABORTED; }
 

@@ -11,4 +11,14 @@ PaymentOutcome outcome_of(const Settlement& s) {
   if (s.status != Status::COMPLETED || state == "FAILED") return failed;
   return state == "REFUNDED" || s.returned != 0 ? reversed : succeeded;
 }
+
+PaymentOutcome OutcomeOfParts::get() const {
+  using enum PaymentOutcome;
+  const auto has = [&](PaymentOutcome part) { return seen_.at(static_cast<std::size_t>(part)); };
+  if (has(in_doubt)) return in_doubt;
+  if (has(pending)) return pending;
+  if (has(succeeded)) return has(failed) || has(reversed) ? partial : succeeded;
+  return has(reversed) && !has(failed) ? reversed : failed;
+}
+
 }  // namespace settled

@@ -24,4 +24,17 @@ constexpr std::string_view to_string(PaymentOutcome outcome) {
 constexpr bool has_ended(PaymentOutcome outcome) { return outcome > PaymentOutcome::in_doubt; }
 
 PaymentOutcome outcome_of(const Settlement& s);
+
+/// Of a payout or a file, from the outcomes of its parts.
+class OutcomeOfParts {
+ public:
+  void add(PaymentOutcome part, bool is_there = true) {
+    seen_.at(static_cast<std::size_t>(part)) |= is_there;
+  }
+  PaymentOutcome get() const;
+
+ private:
+  std::array<bool, payment_outcome_names.size()> seen_{};
+};
+
 }  // namespace settled

@@ -112,9 +112,12 @@ const RecordType fee_schedule_type{.name = "fee_schedule",
                                    .check = check_schedule,
                                    .two_people = true};
 
+std::string fee_schedule_name(Currency currency, Charged what) {
+  return std::string(currency.code()).append(name_endings.at(static_cast<std::size_t>(what)));
+}
+
 std::optional<FeeSchedule> fee_schedule(const Records& records, Currency currency, Micros now, Charged what) {
-  const auto name = std::string(currency.code()).append(name_endings.at(static_cast<std::size_t>(what)));
-  const Record* found = records.in_force(fee_schedule_type.name, name, now);
+  const Record* found = records.in_force(fee_schedule_type.name, fee_schedule_name(currency, what), now);
   if (!found) return std::nullopt;
   std::vector<Refusal> problems;
   auto schedule = schedule_from(currency, json_value_from(found->value).value_or(JsonValue{}), problems);

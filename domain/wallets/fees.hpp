@@ -32,6 +32,7 @@ enum class Charged : std::uint8_t { transfer, collection, payout, between_operat
 /// currency, "XOF"; the ones for payments from and to wallets at operators are "XOF-collect", "XOF-payout"
 /// and "XOF-transfer".
 extern const RecordType fee_schedule_type;
+std::string fee_schedule_name(Currency currency, Charged what);
 /// What a transfer costs.
 struct Fee {
   std::int64_t minor = 0;

@@ -24,12 +24,10 @@ struct BatchIn {
   std::vector<Parsed<OrderIn>> orders;  // 1 to 1,000
 };
 
-
 /// `today` is YYYY-MM-DD. `body` may move in memory, its text stays.
 Parsed<OrderIn> parse_order(std::string& body, std::string_view today);
 /// Errors are those of the whole; a wrong element is in its own place.
 Parsed<BatchIn> parse_batch(std::string& body, std::string_view today);
 Parsed<FundingIn> parse_funding(std::string& body);
-
 
 }  // namespace settled

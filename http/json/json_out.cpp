@@ -3,6 +3,7 @@
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/order_fields.hpp"
+#include "domain/settlements/payment_outcome.hpp"
 #include "telemetry/version.hpp"
 #include "text/json/json_text.hpp"
 
@@ -154,6 +155,7 @@ void append_settlement(std::string& out, const Settlement& s, const Viewer& view
   append_json_nullable(out, "bank_reference", view.bank_reference);
   append_json_number(out, "attempts", view.attempts);
   append_json_nullable(out, "outcome", view.last_outcome);
+  append_json_member(out, "payment_outcome", to_string(outcome_of(view)));
   append_json_bool(out, "unknown", view.unknown_since != 0 && !final_status(view.status));
   append_json_name(out, "checkpoints");
   out += '[';

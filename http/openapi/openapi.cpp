@@ -1,6 +1,7 @@
 #include "http/openapi/openapi.hpp"
 
 #include "domain/settlements/order_fields.hpp"
+#include "domain/settlements/payment_outcome.hpp"
 #include "formats/workbook.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/openapi/openapi_schemas.hpp"
@@ -68,6 +69,12 @@ Json parameters() {
                  "Items of a page.")},
       {"cursor", parameter("query", "cursor", text, "next_cursor of the page before.")},
       {"status", list_of_statuses()},
+      {"outcome",
+       parameter("query", "outcome", ref("Outcome"),
+                 "Only with this outcome. A page may then be short: go on until next_cursor is null.")},
+      {"type",
+       parameter("query", "type", text, "Only of this type, such as collect. Of a settlement: its kind.")},
+      {"payment", parameter("query", "payment", text, "Only of this payment or transfer, set_….")},
       {"connector", parameter("query", "connector", text, "Only by this connector.")},
       {"amount", parameter("query", "amount", ref("AmountText"), "Exactly this amount.")},
       {"amount_min", parameter("query", "amount_min", ref("AmountText"), "At least this amount.")},
@@ -388,6 +395,30 @@ void widen_settlement(Json& schemas) {
   members["kind"] = {{"enum", kinds}, {"description", "Left out: settlement."}};
 }
 
+void add_outcomes(Json& schemas) {
+  schemas["Outcome"] = {{"enum", payment_outcome_names},
+                        {"description",
+                         "What has become of the money. in_doubt: it may be paid, so do not order it again. "
+                         "partial: of a payout or a file. reversed: the money has gone back."}};
+  for (const char* name : {"Payment", "PaymentStatus", "Checkout", "Transfer", "RefundObject", "Payout",
+                           "Slice", "Bulk", "BulkSummary", "HubSettlement", "ExternalSettlementStatus"})
+    schemas.at(name).at("properties")["outcome"] = ref("Outcome");
+}
+
+/// An answer that has nothing but an array is a list of one page (answer_list).
+void add_page_members(Json& schemas) {
+  for (const Route& route : routes()) {
+    const auto schema = schemas.find(std::string(route.answer));
+    if (schema == schemas.end() || !schema->contains("properties")) continue;
+    Json& members = schema->at("properties");
+    if (members.size() != 1 || !members.front().contains("items")) continue;
+    if (!members.contains("data")) (*schema)["required"].push_back("data");
+    members["data"] = Json(members.front());
+    members["next_cursor"] = {{"type", "null"}};
+    (*schema)["required"].push_back("next_cursor");
+  }
+}
+
 void add_account_fields(Json& schemas) {
   for (const AccountField& field : account_fields()) {
     const auto add = [&](Json& schema, std::string_view of_field) {
@@ -440,6 +471,8 @@ std::string make_document() {
   add_order_fields(schemas);
   widen_settlement(schemas);
   add_account_fields(schemas);
+  add_outcomes(schemas);
+  add_page_members(schemas);
   for (auto& [name, schema] : schemas.items()) describe_defaults(schema);
   document["components"] = {{"securitySchemes",
                              {{"ApiKey", {{"type", "apiKey"}, {"in", "header"}, {"name", "X-API-Key"}}},

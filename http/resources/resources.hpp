@@ -32,6 +32,8 @@ Resource key_resource();
 Resource event_resource();
 Resource session_resource();
 Resource provider_resource();
+Resource refund_resource();
+Resource fee_resource();
 Resource checkout_resource();
 Resource webhook_resource();
 Resource bank_history_resource();

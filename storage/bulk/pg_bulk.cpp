@@ -6,6 +6,7 @@
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
 
@@ -118,16 +119,41 @@ BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
   return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
 }
 
+/// Enough for the outcome: each count is 0 or 1, and an index has the few rows that decide it.
+BulkCounts rough_counts(pqxx::work& tx, const BulkJob& job) {
+  if (job.approved_by.empty()) return {};
+  const auto row = tx.exec_params1(R"(
+      with open as materialized (
+        select job, unknown_since from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING'))
+      select exists (select from open where job = $1)::int, exists (select from open where job = $1 and unknown_since is not null)::int,
+        exists (select from settlement_transactions where job = $1 and status = 'COMPLETED' and compensated_by is null and returned = 0)::int,
+        exists (select from settlement_transactions s
+                where job = $1 and (status in ('FAILED','ROLLED_BACK') or compensated_by is not null or returned <> 0)
+                  and not exists (select from settlement_transactions next where next.parent = s.id and next.job = s.job offset 0))::int)",
+                                   to_string(job.id.uuid));
+  return {.open = row[0].as<int>(),
+          .in_doubt = row[1].as<int>(),
+          .paid = row[2].as<int>(),
+          .failed = row[3].as<int>() + job.refused};
+}
+
 BulkPage answer(pqxx::work& tx, const ListBulks& q) {
+  tx.exec0("set local enable_seqscan = off; set local enable_bitmapscan = off; set local jit = off");
+  const auto read = [&](Uuid before, int most) {
+    std::vector<BulkView> jobs;
+    for (BulkJob& job : read_bulk_jobs(tx, "(state <> 'CHECKING' or announced) and " +
+                                               in_period("uploaded_at", q.filter.created) +
+                                               (before ? " and id < '" + to_string(before) + "'" : "") +
+                                               " order by id desc limit " + std::to_string(most))) {
+      const auto counts = rough_counts(tx, job);
+      jobs.push_back({.job = std::move(job), .counts = counts, .available = {}});
+    }
+    return jobs;
+  };
   BulkPage page;
-  const auto before = q.before ? " and id < '" + to_string(q.before) + "'" : std::string();
-  for (BulkJob& job : read_bulk_jobs(tx, "(state <> 'CHECKING' or announced)" + before +
-                                             " order by id desc limit " + std::to_string(q.limit + 1)))
-    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
-  if (page.jobs.size() > static_cast<std::size_t>(q.limit)) {
-    page.jobs.resize(static_cast<std::size_t>(q.limit));
-    page.next = page.jobs.back().job.id.uuid;
-  }
+  page.next = fill_page(
+      page.jobs, q.before, q.limit, read, [](const BulkView& one) { return one.job.id.uuid; },
+      [&](const BulkView& one) { return q.filter.takes(outcome_of(one.job, one.counts)); });
   return page;
 }
 

@@ -3,6 +3,7 @@
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
+#include "storage/rows/pg_filter.hpp"
 
 #include <pqxx/pqxx>
 
@@ -109,14 +110,18 @@ HubCasesFound answer(pqxx::work& tx, const ReadHubCase& q) {
 HubCasesFound answer(pqxx::work& tx, const ListHubCases& q) {
   HubCasesFound found;
   const std::string open = q.only_open ? "and state not in ('SETTLED', 'ABORTED') " : "";
-  for (const auto& row : tx.exec_params("select * from hub_settlements where ($1::bigint = 0 or id < $1) " +
-                                            open + "order by id desc limit $2",
-                                        q.before, q.limit + 1))
-    found.cases.push_back(case_from(row));
-  if (found.cases.size() > static_cast<std::size_t>(q.limit)) {
-    found.cases.resize(static_cast<std::size_t>(q.limit));
-    found.next = found.cases.back().id;
-  }
+  const auto read = [&](std::int64_t before, int most) {
+    std::vector<HubCase> cases;
+    for (const auto& row :
+         tx.exec_params("select * from hub_settlements where ($1::bigint = 0 or id < $1) " + open + "and " +
+                            in_period("created_at", q.filter.created) + " order by id desc limit $2",
+                        before, most))
+      cases.push_back(case_from(row));
+    return cases;
+  };
+  found.next = fill_page(
+      found.cases, q.before, q.limit, read, [](const HubCase& one) { return one.id; },
+      [&](const HubCase& one) { return q.filter.takes(outcome_of(one.hub.state)); });
   read_parts(tx, found.cases);
   return found;
 }

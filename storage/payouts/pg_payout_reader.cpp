@@ -8,6 +8,7 @@
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_event.hpp"
+#include "storage/rows/pg_filter.hpp"
 #include "text/catalogue/bank_files.hpp"
 
 #include <pqxx/pqxx>
@@ -50,16 +51,25 @@ std::vector<PayoutView> payouts_with(pqxx::work& tx, const std::string& ids, con
 }
 
 PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
-  constexpr const char* slices_of_page = R"(
+  auto may_fit = ids_around("payout", q.filter.created) + " and " + in_period("created_at", q.filter.created);
+  if (!q.filter.takes(PaymentOutcome::succeeded))
+    may_fit += " and exists (select from settlement_transactions where payout = first.id and not (" +
+               has_outcome(PaymentOutcome::succeeded) + ") offset 0)";
+  const auto slices_of_page = R"(
       select id from settlement_transactions where payout = any(array(
-        select payout from settlement_transactions
-        where payout = id and ($1::uuid is null or payout = (select payout from settlement_transactions where id = $1))
+        select payout from settlement_transactions first where payout = id and ($1::uuid is null or payout = (select payout from settlement_transactions where id = $1))
           and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3) and ($4 = '' or obligation_id = $4)
           and ($5::uuid is null or payout < $5)
-        order by payout desc limit $6)))";
-  PayoutPage page{payouts_with(tx, slices_of_page, or_null(q.with_slice), q.only_owner,
-                               or_null(q.account.uuid), q.reference, or_null(q.before), q.limit + 1)};
-  if (cut_to(page.payouts, q.limit)) page.next = page.payouts.back().front().settlement().id.uuid;
+        and )" + may_fit + " order by payout desc limit $6))";
+  const auto read = [&](Uuid before, int most) {
+    return payouts_with(tx, slices_of_page, or_null(q.with_slice), q.only_owner, or_null(q.account.uuid),
+                        q.reference, or_null(before), most);
+  };
+  PayoutPage page;
+  page.next = fill_page(
+      page.payouts, q.before, q.limit, read,
+      [](const PayoutView& one) { return one.front().settlement().id.uuid; },
+      [&](const PayoutView& one) { return q.filter.takes(outcome_of(one)); });
   return page;
 }
 

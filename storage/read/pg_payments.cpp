@@ -1,15 +1,19 @@
 #include "storage/read/pg_payments.hpp"
 
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/payment_legs.hpp"
 #include "ledger/settlement_events.hpp"
 #include "storage/connectors/pg_exchanges.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/rows/pg_event.hpp"
+#include "storage/rows/pg_filter.hpp"
+#include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
 #include <pqxx/pqxx>
 
 #include <algorithm>
+#include <map>
 
 namespace settled {
 namespace {
@@ -31,6 +35,16 @@ std::string array_of(const std::vector<Uuid>& ids) {
   std::string out = "{";
   for (const Uuid& id : ids) out += (out.size() > 1 ? "," : "") + to_string(id);
   return out + '}';
+}
+
+/// For the first settlement `p` of a payment or a refund. If others follow it, they decide about the outcome.
+std::string may_fit(const ListFilter& filter) {
+  auto all = ids_around("id", filter.created) + " and " + in_period("created_at", filter.created);
+  if (!filter.flows.empty()) all += " and " + flow_in(filter.flows);
+  if (filter.outcome)
+    all += " and (" + has_outcome(*filter.outcome) +
+           " or exists (select from settlement_transactions next where next.parent = p.id offset 0))";
+  return all;
 }
 
 }  // namespace
@@ -58,7 +72,9 @@ PaymentPage read_payment(pqxx::transaction_base& tx, const ReadPayment& q) {
   return page;
 }
 
-PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
+namespace {
+std::vector<PaymentView> payments_before(pqxx::transaction_base& tx, const ListPayments& q, Uuid before,
+                                         int most) {
   const auto phone = [](PhoneNumber number) { return static_cast<std::int64_t>(number.digits()); };
   const auto rows = tx.exec_params(
       R"(
@@ -71,20 +87,65 @@ PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
         and ($6 = '' or $6 in (from_bank, to_bank) or exists (
           select from settlement_transactions next where next.parent = p.id and $6 in (next.from_bank, next.to_bank)))
         and ($7 = '' or obligation_id = $7) and ($8::uuid is null or own_account = $8::uuid)
-        and ($9::bigint = 0 or created_at >= to_timestamp(0) + $9::bigint * interval '1 microsecond')
-        and ($10::bigint = 0 or created_at < to_timestamp(0) + $10::bigint * interval '1 microsecond')
-        and ($12 = '' or owner = $12)
-      order by id desc limit $11)",
-      or_null(q.before), phone(q.payer), phone(q.payee), phone(q.either), q.currency, q.operator_code,
-      q.reference, or_null(q.account.uuid), q.created.from, q.created.to, q.limit + 1, q.only_owner);
+        and ($9 = '' or owner = $9) and )" +
+          may_fit(q.filter) + " order by id desc limit $10",
+      or_null(before), phone(q.payer), phone(q.payee), phone(q.either), q.currency, q.operator_code,
+      q.reference, or_null(q.account.uuid), q.only_owner, most);
   std::vector<Uuid> first;
   for (const auto& row : rows) first.push_back(uuid_from(row[0].c_str()).value());
+  return whole_payments(tx, first);
+}
+
+std::vector<RefundView> refunds_before(pqxx::transaction_base& tx, const ListRefunds& q, Uuid before,
+                                       int most) {
+  const auto rows =
+      tx.exec_params(R"(
+      select id, (with recursive up(id, parent) as (
+                    select p.id, p.parent union all select s.id, s.parent from up join settlement_transactions s on s.id = up.parent)
+                  select id from up where parent is null) as first
+      from settlement_transactions p
+      where parent is not null and kind in ('refund','repayment','collection')
+        and ($1::uuid is null or id < $1) and ($2::uuid is null or id = $2)
+        and ($3::uuid is null or parent = any(array(
+          with recursive chain(id) as (select $3 union all select s.id from chain join settlement_transactions s on s.parent = chain.id)
+          select id from chain)))
+        and ($4 = '' or owner = $4 or payee_owner = $4 and status = 'COMPLETED') and )" +
+                         flow_where([](const FlowRow& row) { return row.gives_back; }) + " and " +
+                         may_fit(q.filter) + " order by id desc limit $5",
+                     or_null(before), or_null(q.id.uuid), or_null(q.of.uuid), q.only_owner, most);
+  const auto id_in = [](const pqxx::field& field) { return uuid_from(field.c_str()).value(); };
+  std::map<Uuid, std::shared_ptr<const PaymentView>> payments;
+  std::vector<Uuid> first;
+  for (const auto& row : rows)
+    if (payments.emplace(id_in(row[1]), nullptr).second) first.push_back(id_in(row[1]));
+  auto whole = whole_payments(tx, first);
+  for (std::size_t i = 0; i < first.size(); ++i)
+    payments[first[i]] = std::make_shared<const PaymentView>(std::move(whole[i]));
+  std::vector<RefundView> refunds;
+  for (const auto& row : rows) refunds.push_back({{id_in(row[0])}, payments[id_in(row[1])]});
+  return refunds;
+}
+}  // namespace
+
+PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
   PaymentPage page;
-  if (first.size() > static_cast<std::size_t>(q.limit)) {
-    first.resize(static_cast<std::size_t>(q.limit));
-    page.next = first.back();
-  }
-  if (!first.empty()) page.payments = whole_payments(tx, first);
+  page.next = fill_page(
+      page.payments, q.before, q.limit,
+      [&](Uuid before, int most) { return payments_before(tx, q, before, most); },
+      [](const PaymentView& one) { return one.legs.at(0).id.uuid; },
+      [&](const PaymentView& one) { return q.filter.takes(payment_outcome(one.legs)); });
+  return page;
+}
+
+RefundPage list_refunds(pqxx::transaction_base& tx, const ListRefunds& q) {
+  RefundPage page;
+  page.next = fill_page(
+      page.refunds, q.before, q.limit,
+      [&](Uuid before, int most) { return refunds_before(tx, q, before, most); },
+      [](const RefundView& one) { return one.id.uuid; },
+      [&](const RefundView& one) {
+        return q.filter.takes(refund_in(one.payment->legs, one.id).value().outcome());
+      });
   return page;
 }
 

@@ -155,6 +155,7 @@ StatementFound read(pqxx::work& tx, const ReadStatement& q) { return read_statem
 
 PaymentPage read(pqxx::work& tx, const ReadPayment& q) { return read_payment(tx, q); }
 PaymentPage read(pqxx::work& tx, const ListPayments& q) { return list_payments(tx, q); }
+RefundPage read(pqxx::work& tx, const ListRefunds& q) { return list_refunds(tx, q); }
 EventPage read(pqxx::work& tx, const ReadPaymentTimeline& q) { return read_payment_timeline(tx, q); }
 WaysFound read(pqxx::work& tx, const ReadWays& q) { return read_ways(tx, q); }
 
@@ -164,7 +165,7 @@ constexpr bool is_one_of = (std::is_same_v<Question, Others> || ...);
 template <class Question>
 constexpr bool is_search =
     is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
-              ReadShift, ReadDay, ReadStatement, ListPayments, ReadWays>;
+              ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays>;
 
 /// For a question that searches among the settlements, the filters that need the index settlement_search.
 const ListSettlements* filters_of(const ListSettlements& q) { return &q; }
@@ -243,6 +244,7 @@ ReaderActor::behavior_type pg_reader(PgReaderSelf self, DatabaseUrl database_url
       [=](const ReadStatement& q) { return ask(self, q); },
       [=](const ReadPayment& q) { return ask(self, q); },
       [=](const ListPayments& q) { return ask(self, q); },
+      [=](const ListRefunds& q) { return ask(self, q); },
       [=](const ReadPaymentTimeline& q) { return ask(self, q); },
       [=](const ReadWays& q) { return ask(self, q); },
   };

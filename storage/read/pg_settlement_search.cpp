@@ -1,8 +1,8 @@
 #include "storage/read/pg_settlement_search.hpp"
 
 #include "domain/bank.hpp"
+#include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
-#include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/rows/pg_sums.hpp"
 
@@ -47,8 +47,6 @@ class Conditions {
   void equal(const char* column, const std::string& value) {
     if (!value.empty()) other(std::string(column) + " = " + parameter(value));
   }
-  void within(const char* column, const TimeRange& period);
-  void created(const TimeRange& period);
   void of_amount(const AmountRange& range, const std::string& currency);
   void of_bank(const std::string& bank);
   /// What follows a column that must have this bank, in either spelling.
@@ -91,7 +89,9 @@ const std::string paid_after_the_end =
 
 Conditions::Conditions(const ListSettlements& q) {
   if (q.before) in_order("id < " + parameter(to_string(q.before)) + "::uuid");
-  created(q.created);
+  in_order(ids_around("id", q.created));
+  other(in_period("created_at", q.created));
+  if (q.outcome) in_order(has_outcome(*q.outcome));
   // Each of these three has an index that holds few rows.
   if (!q.status.empty())
     in_order("status = any(" + parameter('{' + q.status + '}') + "::settlement_status[])");
@@ -134,7 +134,7 @@ Conditions::Conditions(const ListSettlements& q) {
     other("not exists (" + same_order_later + ") and id not in (" + paid_after_the_end + ")");
   }
   of_amount(q.amount, q.currency);
-  within("finalized_at", q.finalized);
+  other(in_period("finalized_at", q.finalized));
   if (!q.flows.empty()) other(flow_in(q.flows));
 }
 
@@ -142,21 +142,6 @@ void Conditions::of_bank(const std::string& bank) {
   if (bank.empty()) return;
   const auto condition = is_bank(bank);
   other("(from_bank" + condition + " or to_bank" + condition + ')');
-}
-
-void Conditions::within(const char* column, const TimeRange& period) {
-  if (period.from != 0) other(std::string(column) + " >= " + moment(period.from));
-  if (period.to != 0) other(std::string(column) + " < " + moment(period.to));
-}
-
-/// An id has the time at which it was made. That is a little before the row's own time, or long before if the
-/// database was away.
-void Conditions::created(const TimeRange& period) {
-  constexpr Micros most_apart = 3'600'000'000;
-  const auto id_at = [](Micros at) { return to_string(make_uuid_v7(std::max<Micros>(at, 0) / 1000, 0, 0)); };
-  if (period.from != 0) in_order("id >= '" + id_at(period.from - most_apart) + "'");
-  if (period.to != 0) in_order("id < '" + id_at(period.to + most_apart) + "'");
-  within("created_at", period);
 }
 
 /// The same text is another number of minor units for each number of decimals.

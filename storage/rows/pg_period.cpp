@@ -8,12 +8,9 @@
 #include <algorithm>
 
 namespace settled {
-namespace {
-/// The smallest id that was made at this time.
 std::string id_at(Micros at) {
   return '\'' + to_string(make_uuid_v7(std::max<Micros>(at, 0) / 1000, 0, 0)) + '\'';
 }
-}  // namespace
 
 std::string moment(Micros at) { return "timestamptz '" + rfc3339(at) + "'"; }
 

@@ -11,6 +11,8 @@ namespace settled {
 
 /// As SQL: timestamptz '2026-12-17T06:20:00.000000Z'.
 std::string moment(Micros at);
+/// The smallest id that was made at this time, in quotes.
+std::string id_at(Micros at);
 
 /// Rows and times of events, and of the entries of an account, rise together, and their numbers have no gaps.
 /// Returns the first number up to `last` whose row is not before this time, else the one after `last`.

@@ -600,6 +600,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
               if (at_operators(s.order) && !s.order.parent) page.payments.push_back({{s}});
             return page;
           },
+          [](const ListRefunds&) { return RefundPage{}; },
           [=](const ReadPaymentTimeline&) -> EventPage {
             const std::lock_guard lock(books->mutex);
             return {books->events, 0};

@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(every_filter_of_the_payments_reaches_the_search) {
   BOOST_TEST(asked.operator_code == "MTN-GH");
   BOOST_TEST(asked.reference == "invoice 7");
   BOOST_TEST(asked.account.text() == account);
-  BOOST_TEST(rfc3339(asked.created.to) == "2026-12-18T00:00:00.000000Z");
+  BOOST_TEST(rfc3339(asked.filter.created.to) == "2026-12-18T00:00:00.000000Z");
   for (const char* bad :
        {"payer_msisdn=1", "operator=mtn", "account=x", "currency=x", "created_from=x", "colour=red"}) {
     const auto refused = http->Get("/api/v1/payments?" + std::string(bad));

@@ -200,6 +200,8 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"ctl_chosen", "chosen", "choisi"},
     {"ctl_score", "score", "note"},
     {"ctl_our_account", "account {account}", "compte {account}"},
+    {"no_such_refund", "there is no refund with this id",
+     "il n'y a pas de remboursement avec cet identifiant"},
 });
 
 /// say_payment("id", values…)

@@ -8,6 +8,7 @@
 #include "http/gate.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
+#include "http/list_filter.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
 #include "http/resources/bulk/bulk_sheets.hpp"
 #include "http/resources/bulk/bulk_upload.hpp"
@@ -25,9 +26,11 @@ void show_now(Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 200
 void show_new(Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }
 
 Task list_files(Call& call) {
-  const auto query = query_of(call, {"limit", "cursor"});
+  const auto query = query_of(call, with_filter({"limit", "cursor"}));
   if (!query) return {};
-  const ListBulks question{.before = cursor_of(call, *query), .limit = limit_of(call, *query)};
+  const ListBulks question{.before = cursor_of(call, *query),
+                           .limit = limit_of(call, *query),
+                           .filter = filter_of(call, *query, "bulk")};
   return ask<BulkPage>(&FrontActors::bulk, question, [](Ticket& ticket, const BulkPage& page) {
     answer_page(ticket, page.jobs, page.next ? base32(page.next) : "",
                 [](std::string& out, const BulkView& view) {
@@ -37,6 +40,7 @@ Task list_files(Call& call) {
                   append_json_member(out, "file_name", job.file_name);
                   append_json_member(out, "status", public_status(job.state));
                   append_json_member(out, "state", to_string(job.state));
+                  append_outcome(out, outcome_of(job, view.counts));
                   append_json_number(out, "rows", job.rows);
                   append_json_number(out, "wrong", job.wrong);
                   append_json_member(out, "needed", format_amount(job.needed().minor, job.currency));
@@ -272,22 +276,17 @@ Route change_route(std::string_view pattern, std::string_view summary, Task (*re
 }
 
 Route question(std::string_view pattern, std::string_view summary, std::string_view answer,
-               Task (*read)(Call&)) {
+               Task (*read)(Call&), std::vector<std::string_view> parameters = {}) {
   return {.method = "GET",
           .pattern = pattern,
           .summary = summary,
           .needs = house_only(Scope::transfers_read),
           .answer = answer,
+          .parameters = std::move(parameters),
           .refusals = {Errc::not_found},
           .read = read};
 }
 
-Route download_route(std::string_view pattern, std::string_view summary, std::string_view answer,
-                     Task (*read)(Call&), std::vector<std::string_view> parameters) {
-  auto route = question(pattern, summary, answer, read);
-  route.parameters = std::move(parameters);
-  return route;
-}
 }  // namespace
 
 Resource bulk_resource() {
@@ -297,13 +296,14 @@ Resource bulk_resource() {
               upload_route("/api/v1/bulk"),
               upload_route("/bulk/upload/"),
               upload_route("/bulk/upload"),
-              question("/api/v1/bulk", "Files of payments, newest first", "[BulkSummary]", list_files),
+              question("/api/v1/bulk", "Files of payments, newest first", "[BulkSummary]", list_files,
+                       with_filter({})),
               question("/api/v1/bulk/{id}", "A file of payments, and how far it is", "Bulk", show_one),
               question("/api/v1/bulk/{id}/rows", "Its rows: first those with a problem", "[BulkRow]", rows),
-              download_route("/api/v1/bulk/{id}/result", "All its rows with their results, as CSV",
-                             "text/csv", bulk_result, {"lang"}),
-              download_route("/api/v1/bulk/template", "An empty payroll to fill in", csv_or_workbook,
-                             bulk_template, {"template_format", "lang"}),
+              question("/api/v1/bulk/{id}/result", "All its rows with their results, as CSV", "text/csv",
+                       bulk_result, {"lang"}),
+              question("/api/v1/bulk/template", "An empty payroll to fill in", csv_or_workbook, bulk_template,
+                       {"template_format", "lang"}),
               question("/api/v1/bulk/{id}/progress", "How far it is, as it happens (SSE)",
                        "text/event-stream", progress),
               {.method = "POST",

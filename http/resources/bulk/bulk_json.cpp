@@ -2,6 +2,7 @@
 
 #include "domain/payouts/payout.hpp"
 #include "http/json/json_out.hpp"
+#include "http/list_filter.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
@@ -93,6 +94,7 @@ void append_bulk(std::string& out, const BulkView& view, Lang lang) {
   append_json_member(out, "file_name", job.file_name);
   append_json_member(out, "status", public_status(job.state));
   append_json_member(out, "state", to_string(job.state));
+  append_outcome(out, outcome_of(job, view.counts));
   append_json_member(out, "policy", to_string(job.policy));
   append_json_member(out, "digest", hex_of(job.digest));
   append_json_member(out, "account", job.account.text());

@@ -7,6 +7,7 @@
 #include "http/desk.hpp"
 #include "http/gate.hpp"
 #include "http/json/json_in_payment.hpp"
+#include "http/list_filter.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/general.hpp"
@@ -42,6 +43,7 @@ void answer_checkout(Desk desk, const TicketPtr& ticket, const Submission& submi
       out += '{';
       append_json_member(out, "id", first->id.text());
       append_json_member(out, "status", now ? payment_state(now->legs) : "INITIATED");
+      append_outcome(out, now ? payment_outcome(now->legs) : PaymentOutcome::pending);
       append_json_bool(out, "final", ended);
       append_json_nullable(out, "decline", ended ? to_string(last_leg(now->legs).decline) : "");
       out += '}';

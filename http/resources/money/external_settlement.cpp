@@ -4,6 +4,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_values.hpp"
+#include "http/list_filter.hpp"
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
@@ -149,6 +150,7 @@ void append_status(std::string& out, const HubCase& one, const HubPolicy& policy
   out += '{';
   append_json_number(out, "settlementId", one.id);
   append_json_nullable(out, "state", state_of(one));
+  append_outcome(out, outcome_of(one.hub.state));
   append_json_bool(out, "quorum", one.quorum_at != 0 || progress.quorum);
   append_json_time(out, "cutOff", cut_off_of(one, policy));
   append_some(out, "notified", one.notices, with(HubVerdict::accepted),
@@ -233,6 +235,7 @@ void append_case(std::string& out, const HubCase& one, const HubPolicy& policy, 
   out += '{';
   append_json_number(out, "id", one.id);
   append_json_nullable(out, "state", state_of(one));
+  append_outcome(out, outcome_of(one.hub.state));
   append_json_time(out, "created_at", one.hub.created_at);
   append_json_time(out, "cut_off", cut_off_of(one, policy));
   append_json_member(out, "rule", rule_of(policy).in(lang));
@@ -266,13 +269,16 @@ void append_case(std::string& out, const HubCase& one, const HubPolicy& policy, 
 }
 
 Task list_hub_cases(Call& call) {
-  const auto query = query_of(call, {"state", "limit", "cursor"});
+  const auto query = query_of(call, with_filter({"state", "limit", "cursor"}));
   if (!query) return {};
   const auto& state = (*query)["state"];
   if (!state.empty() && state != "open" && state != "all")
     call.errors.push_back(not_allowed("state", state, verbatim("open, all")));
-  const ListHubCases question{
-      .only_open = state != "all", .before = number_cursor_of(call, *query), .limit = limit_of(call, *query)};
+  const auto filter = filter_of(call, *query, "hub_settlement");
+  const ListHubCases question{.only_open = state.empty() ? !filter.outcome : state == "open",
+                              .before = number_cursor_of(call, *query),
+                              .limit = limit_of(call, *query),
+                              .filter = filter};
   return ask_hub<HubCasesFound>(question, [](Ticket& ticket, const HubCasesFound& found) {
     answer_page(
         ticket, found.cases, found.next == 0 ? "" : std::to_string(found.next),
@@ -356,7 +362,7 @@ Resource external_settlement_resource() {
            .summary = "Settlements of the hub, newest first",
            .needs = Scope::operations_read,
            .answer = "[HubSettlement]",
-           .parameters = {"hub_state"},
+           .parameters = with_filter({"hub_state"}),
            .refusals = {Errc::not_found},
            .read = list_hub_cases},
           {.method = "GET",

@@ -2,6 +2,7 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "http/json/json_out.hpp"
+#include "http/list_filter.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -74,6 +75,7 @@ void append_failure(std::string& out, const PaymentView& payment, Lang lang) {
 void append_state(std::string& out, const PaymentView& payment, Lang lang) {
   const Settlement& last = last_leg(payment.legs);
   append_json_member(out, "status", payment_state(payment.legs));
+  append_outcome(out, payment_outcome(payment.legs));
   append_json_bool(out, "in_doubt", std::any_of(payment.legs.begin(), payment.legs.end(), in_doubt));
   append_json_nullable(out, "waiting", waits_for(last, lang));
   append_failure(out, payment, lang);
@@ -180,7 +182,7 @@ void append_refund_receipt(std::string& out, SettlementId payment, const Settlem
   append_json_member(out, "currency", order.amount.currency.code());
   append_json_member(out, "payee_msisdn", order.payee.phone.text());
   append_json_nullable(out, "reason", order.purpose);
-  append_json_nullable(out, "waiting", waits_for(refund, lang));
+  append_json_nullable(out, "waiting", holds_nothing(refund.opened_as) ? waits_for(refund, lang) : "");
   append_json_time(out, "created_at", refund.created_at);
   append_json_name(out, "links");
   out += '{';
@@ -192,6 +194,7 @@ void append_refund_receipt(std::string& out, SettlementId payment, const Settlem
 
 void append_refund_state(std::string& out, const RefundLegs& refund, Lang lang) {
   append_state(out, refund.state(), refund.deciding(), lang);
+  append_outcome(out, refund.outcome());
 }
 
 void append_refund(std::string& out, const PaymentView& payment, const RefundLegs& legs, Lang lang) {

@@ -25,7 +25,7 @@ void append_payment_status(std::string& out, const PaymentView& payment, Lang la
 void append_refund_receipt(std::string& out, SettlementId payment, const Settlement& refund, Lang lang);
 /// A refund has the members of a payment. Only `refunded` and `legs` are about the whole payment.
 void append_refund(std::string& out, const PaymentView& payment, const RefundLegs& legs, Lang lang);
-/// The members status, in_doubt, waiting and failure.
+/// The members status, in_doubt, waiting, failure and outcome.
 void append_refund_state(std::string& out, const RefundLegs& refund, Lang lang);
 void append_refund_status(std::string& out, const PaymentView& payment, const RefundLegs& refund, Lang lang);
 

@@ -9,6 +9,7 @@
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_in_payment.hpp"
+#include "http/list_filter.hpp"
 #include "http/openapi/payment_schemas.hpp"
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/operating/timelines.hpp"
@@ -140,16 +141,6 @@ void answer_waited(Ticket& ticket, const NewRefund& made, const PaymentView* pay
   ticket.answer(std::move(response));
 }
 
-/// Answers the client if no refund is on its way.
-bool refund_refused(Ticket& ticket, const Submission& submission) {
-  const auto seen = as_seen(ticket.viewer, submission.settlement);
-  if (submission.kind != Submission::Kind::refused) return failed_at_once(ticket, seen, seen->id.text());
-  auto problem = problem_of(submission.refusal, money_after(submission.refusal));
-  if (seen->id) problem.existing_id = seen->id.text();
-  ticket.refuse(problem);
-  return true;
-}
-
 Task read_repayment(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
@@ -160,7 +151,7 @@ Task read_repayment(Call& call) {
   return [id = *id, caller = call.acting(), order = std::move(order),
           patience = preferred_wait(call.request)](Desk desk, const TicketPtr& ticket) {
     refund_payment(desk, ticket, caller, id, order, [=](SettlementId first, const Submission& one) {
-      if (refund_refused(*ticket, one)) return;
+      if (refused_or_failed(*ticket, one)) return;
       const NewRefund made{first, as_seen(ticket->viewer, one.settlement),
                            one.kind == Submission::Kind::replayed};
       if (!patience) return answer_refund_receipt(*ticket, made);
@@ -182,9 +173,8 @@ PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) 
 }
 
 Task list_payments(Call& call) {
-  const auto query =
-      query_of(call, {"payer_msisdn", "payee_msisdn", "msisdn", "operator", "currency", "reference",
-                      "account", "created_from", "created_to", "limit", "cursor"});
+  const auto query = query_of(call, with_filter({"payer_msisdn", "payee_msisdn", "msisdn", "operator",
+                                                 "currency", "reference", "account", "limit", "cursor"}));
   if (!query) return {};
   ListPayments question;
   only_own(call.viewer(), question);
@@ -201,8 +191,10 @@ Task list_payments(Call& call) {
     if (!question.account)
       call.errors.push_back(not_allowed("account", account, say_payment("an_account_id")));
   }
-  question.created = {time_filter(call, *query, "created_from"),
-                      time_filter(call, *query, "created_to", true)};
+  question.filter = filter_of(call, *query, [](Flow flow) {
+    const SettlementOrder first{.flow = flow};
+    return at_operators(first) && !of_a_refund(first) && !out_of_transit(first) ? payment_type(first) : "";
+  });
   question.limit = limit_of(call, *query);
   question.before = cursor_of(call, *query);
   return search<PaymentPage>(
@@ -244,8 +236,8 @@ Resource payment_resource() {
            .summary = "Payments over operators, newest first",
            .needs = Scope::transfers_read,
            .answer = "[Payment]",
-           .parameters = {"payer_msisdn", "payee_msisdn", "either_msisdn", "operator", "currency",
-                          "own_reference", "account", "created_from", "created_to"},
+           .parameters = with_filter({"payer_msisdn", "payee_msisdn", "either_msisdn", "operator", "currency",
+                                      "own_reference", "account"}),
            .refusals = {Errc::search_too_long},
            .read = list_payments},
           {.method = "GET",

@@ -4,6 +4,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/list_filter.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
@@ -13,11 +14,10 @@
 
 namespace settled {
 namespace {
-const std::vector<std::string_view> filters{
-    "status",         "connector",     "bank",         "from_bank",    "to_bank",
-    "currency",       "amount",        "amount_min",   "amount_max",   "reference",
-    "bank_reference", "obligation_id", "failure_code", "created_from", "created_to",
-    "finalized_from", "finalized_to",  "in_doubt",     "still_owed",   "is_retry"};
+const auto filters =
+    with_filter({"status", "connector", "bank", "from_bank", "to_bank", "currency", "amount", "amount_min",
+                 "amount_max", "reference", "bank_reference", "obligation_id", "failure_code",
+                 "finalized_from", "finalized_to", "in_doubt", "still_owed", "is_retry"});
 
 void check_statuses(Call& call, std::string_view all) {
   while (!all.empty()) {
@@ -68,7 +68,8 @@ ListSettlements read_filters(Call& call, const Query& query) {
   question.failure_code = query["failure_code"];
   if (!question.failure_code.empty() && !errc_from(question.failure_code))
     call.errors.push_back(not_allowed("failure_code", question.failure_code, say("a_failure_code")));
-  question.created = {time_filter(call, query, "created_from"), time_filter(call, query, "created_to", true)};
+  add_filter(
+      call, query, [](Flow flow) { return to_string(row_of(flow).kind); }, question);
   question.finalized = {time_filter(call, query, "finalized_from"),
                         time_filter(call, query, "finalized_to", true)};
   question.in_doubt = flag_filter(call, query, "in_doubt");
@@ -153,7 +154,8 @@ Resource settlement_resource() {
   "properties": {"id": {"type": "string"}, "status": {"$ref": "#/components/schemas/Status"},
     "debit_account": {"type": ["string", "null"]}, "credit_account": {"type": ["string", "null"]},
     "connector": {"type": "string"}, "reference": {"type": "string"}, "bank_reference": {"type": ["string", "null"]},
-    "attempts": {"type": "integer"}, "outcome": {"type": ["string", "null"]},
+    "attempts": {"type": "integer"}, "outcome": {"type": ["string", "null"], "description": "The bank's last answer."},
+  "payment_outcome": {"$ref": "#/components/schemas/Outcome", "description": "What other kinds call outcome."},
     "unknown": {"type": "boolean", "description": "The bank has given no verdict: it may have paid. We keep asking; do not send a new order."},
     "checkpoints": {"type": "array", "items": {"$ref": "#/components/schemas/Checkpoint"}},
     "failure": {"$ref": "#/components/schemas/Failure"}, "value_date": {"type": ["string", "null"], "format": "date", "description": "The business day that it counts for."},

@@ -1,14 +1,14 @@
-// Transfers between wallets: send, refund, look up; and what one costs. They have other names and states
+// Transfers between wallets: send, refund, look up. They have other names and states
 // than settlements (docs/api/wallets.md).
 #include "api/transfers.hpp"
 
 #include "domain/settlements/kinds.hpp"
-#include "domain/wallets/fees.hpp"
 #include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
+#include "http/list_filter.hpp"
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
@@ -42,6 +42,7 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
   if (!s.order.purpose.empty()) append_json_member(out, "purpose", s.order.purpose);
   if (s.order.flow == Flow::refund) append_json_member(out, "refund_of", s.order.parent.text());
   if (!as_opened) append_json_member(out, "refunded", format_amount(s.refunded, currency));
+  if (!as_opened) append_outcome(out, outcome_of(s));
   append_json_time(out, "created_at", s.created_at);
   append_json_name(out, "failure");
   if (failed)
@@ -165,7 +166,8 @@ Task stop_transfer(Call& call) {
 }
 
 Task list_transfers(Call& call) {
-  const auto query = query_of(call, {"sender_msisdn", "receiver_msisdn", "currency", "limit", "cursor"});
+  const auto query =
+      query_of(call, with_filter({"sender_msisdn", "receiver_msisdn", "currency", "limit", "cursor"}));
   if (!query) return {};
   ListSettlements question;
   only_transfers_of(call.viewer(), question);
@@ -179,6 +181,8 @@ Task list_transfers(Call& call) {
     else
       call.errors.push_back(not_allowed(name, text, phone.refusal().allowed));
   }
+  add_filter(
+      call, *query, [](Flow flow) { return flow == Flow::refund ? "refund" : "transfer"; }, question);
   question.currency = currency_filter(call, *query);
   question.limit = limit_of(call, *query);
   question.before = cursor_of(call, *query);
@@ -192,35 +196,6 @@ Task list_transfers(Call& call) {
       say("also_number"));
 }
 
-Task quote(Call& call) {
-  const auto amount =
-      body_of(call, parse_object<Money>(call.request.body, {"amount", "currency"},
-                                        [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-                                          return read_amount(fields, read_currency(fields)).value_or(Money{});
-                                        }));
-  if (!amount) return {};
-  ReadRecords schedule{.kind = std::string(fee_schedule_type.name),
-                       .name = std::string(amount->currency.code())};
-  return ask<RecordsFound>(
-      &FrontActors::ledger, std::move(schedule),
-      [asked = *amount, now = call.now](Ticket& ticket, const RecordsFound& found) {
-        const auto charged = fee_for(found.records, asked, now);
-        if (!charged) return ticket.refuse(problem_of(charged.refusal(), MoneyState::none));
-        const std::int64_t fee = charged->minor;
-        const bool payee_pays = charged->payee_pays;
-        const auto show = [&](std::int64_t minor) { return format_amount(minor, asked.currency); };
-        answer_json(ticket, 200, [&](std::string& out) {
-          out += '{';
-          append_json_member(out, "amount", show(asked.minor));
-          append_json_member(out, "currency", asked.currency.code());
-          append_json_member(out, "fee", show(fee));
-          append_json_member(out, "fee_paid_by", payee_pays ? "receiver" : "sender");
-          append_json_member(out, "sender_pays", show(payee_pays ? asked.minor : must_add(asked.minor, fee)));
-          append_json_member(out, "receiver_gets", show(payee_pays ? asked.minor - fee : asked.minor));
-          out += '}';
-        });
-      });
-}
 }  // namespace
 
 void append_transfer_now(std::string& out, const Settlement& transfer, const Viewer& viewer) {
@@ -246,13 +221,7 @@ Resource transfer_resource() {
   "created_at": {"$ref": "#/components/schemas/Time"}, "failure": {"$ref": "#/components/schemas/Failure"}, "links": {"$ref": "#/components/schemas/Links"}}},
 "Refund": {"type": "object", "additionalProperties": false, "properties": {
   "amount": {"$ref": "#/components/schemas/Amount", "description": "Without it: all that is left."}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "reason": {"type": "string", "minLength": 1, "maxLength": 140}}},
-"QuoteRequest": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"}}},
-"Quote": {"type": "object", "required": ["amount", "currency", "fee", "sender_pays", "receiver_gets"], "properties": {
-  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "fee": {"$ref": "#/components/schemas/AmountText"}, "fee_paid_by": {"enum": ["sender", "receiver"]},
-  "sender_pays": {"$ref": "#/components/schemas/AmountText"}, "receiver_gets": {"$ref": "#/components/schemas/AmountText"}}}
+  "reason": {"type": "string", "minLength": 1, "maxLength": 140}}}
 })json",
       .routes = {
           {.method = "POST",
@@ -277,7 +246,7 @@ Resource transfer_resource() {
            .summary = "Transfers and refunds, newest first",
            .needs = Scope::transfers_read,
            .answer = "[Transfer]",
-           .parameters = {"sender_msisdn", "receiver_msisdn", "currency"},
+           .parameters = with_filter({"sender_msisdn", "receiver_msisdn", "currency"}),
            .refusals = {Errc::search_too_long},
            .read = list_transfers},
           {.method = "GET",
@@ -317,15 +286,6 @@ Resource transfer_resource() {
            .answer = "Transfer",
            .refusals = {Errc::not_found, Errc::illegal_transition, Errc::already_resolved},
            .read = stop_transfer},
-          {.method = "POST",
-           .pattern = "/api/v1/fees/quote",
-           .summary = "What a transfer would cost",
-           .needs = Scope::transfers_read,
-           .control = Control::free,
-           .body = "QuoteRequest",
-           .answer = "Quote",
-           .refusals = with_amount({}),
-           .read = quote},
       }};
 }
 }  // namespace settled

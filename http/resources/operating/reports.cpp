@@ -2,6 +2,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_out.hpp"
 #include "http/json/sums.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
@@ -31,6 +32,7 @@ void append_found(std::string& out, const FoundThings& found) {
     out += '}';
   }
   out += ']';
+  append_json_nullable(out, "next_cursor", "");
   append_json_bool(out, "more", found.more);
   out += '}';
 }
@@ -159,6 +161,7 @@ Resource report_resource() {
     "type": {"type": "string", "examples": ["settlement", "transfer", "account", "action", "break", "client"]}, "id": {"type": "string"},
     "matched": {"type": "string", "description": "The field that has the text.", "examples": ["bank_reference"]},
     "title": {"type": "string"}, "status": {"type": ["string", "null"]}, "at": {"$ref": "#/components/schemas/Time"}}}},
+  "next_cursor": {"type": "null"},
   "more": {"type": "boolean", "description": "There may be more. The list of settlements has filters that search further."}}},
 "CountAndAmount": {"type": "object", "required": ["count", "amount"], "properties": {"count": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}}},
 "ShiftNote": {"type": "object", "required": ["by", "text"], "properties": {"by": {"type": "string"}, "text": {"type": "string"}}},

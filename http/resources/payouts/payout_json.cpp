@@ -8,6 +8,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "http/answers.hpp"
 #include "http/json/json_out.hpp"
+#include "http/list_filter.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/json/json_text.hpp"
 
@@ -79,6 +80,7 @@ void append_slice(std::string& out, const SliceView& slice, const Viewer& viewer
   append_json_member(out, "id", s.id.text());
   append_json_nullable(out, "payout", is_slice(s.order) ? s.order.payout.id.text() : "");
   append_json_nullable(out, "status", slice.status);
+  append_outcome(out, outcome_of(s));
   append_terms(out, s, s.order.amount.minor);
   append_json_member(out, "end_to_end_id", s.reference);
   append_json_nullable(out, "bank_reference", s.bank_reference);
@@ -107,6 +109,7 @@ void append_payout(std::string& out, const PayoutView& payout, const Viewer& vie
   const Settlement& first = payout.at(0).settlement();
   std::int64_t paid = 0, returned = 0, fee = 0;
   append_payout_head(out, first, payout_state(payout));
+  append_outcome(out, outcome_of(payout));
   append_json_bool(out, "final", open_slice_of(payout) == nullptr);
   append_json_name(out, "slices");
   out += '[';
@@ -142,7 +145,7 @@ const char* const payout_schemas = R"json({
   "priority": {"$ref": "#/components/schemas/Priority"}, "settlement_date": {"type": "string", "format": "date"}, "metadata": {"type": "object"}}},
 "PayoutCorrection": {"type": "object", "additionalProperties": false, "description": "What is left out stays.", "properties": {
   "beneficiary": {"$ref": "#/components/schemas/Beneficiary"}, "purpose": {"type": "string", "maxLength": 140}, "method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"]}}},
-"Payout": {"type": "object", "required": ["id", "status", "account", "amount", "currency", "beneficiary", "method", "created_at"], "description": "The receipt of a new one lacks final, slices and the sums.", "properties": {
+"Payout": {"type": "object", "required": ["id", "status", "account", "amount", "currency", "beneficiary", "method", "created_at"], "description": "The receipt of a new one lacks outcome, final, slices and the sums.", "properties": {
   "id": {"type": "string", "examples": ["out_01m7z0ved7fa29z9vrpd70s9f6"]}, "status": {"enum": ["PENDING", "PROCESSING", "COMPLETED", "PARTIAL", "FAILED", "CANCELLED", "RETURNED"]},
   "account": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "beneficiary": {"$ref": "#/components/schemas/Beneficiary"}, "purpose": {"type": ["string", "null"]}, "method": {"$ref": "#/components/schemas/Method"},

@@ -5,6 +5,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/list_filter.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/payouts/payout_body.hpp"
 #include "http/resources/payouts/payout_json.hpp"
@@ -84,14 +85,15 @@ Task stop_payout(Call& call) {
 }
 
 Task list_payouts(Call& call) {
-  const auto query = query_of(call, {"account", "reference", "limit", "cursor"});
+  const auto query = query_of(call, with_filter({"account", "reference", "limit", "cursor"}));
   if (!query) return {};
   const ListPayouts question{
       .only_owner = call.viewer().owner,
       .account = {id_in_query<AccountId>(call, *query, "account", say_payment("an_account_id"))},
       .reference = (*query)["reference"],
       .before = cursor_of(call, *query),
-      .limit = limit_of(call, *query)};
+      .limit = limit_of(call, *query),
+      .filter = filter_of(call, *query, "payout")};
   return ask_for_much<PayoutPage>(
       &FrontActors::payouts, question, [](Ticket& ticket, const PayoutPage& page) {
         answer_page(ticket, page.payouts, page.next ? base32(page.next) : "",
@@ -148,7 +150,7 @@ Resource payout_resource() {
                .summary = "Payouts, newest first",
                .needs = Scope::transfers_read,
                .answer = "[Payout]",
-               .parameters = {"account", "own_reference"},
+               .parameters = with_filter({"account", "own_reference"}),
                .read = list_payouts},
               {.method = "GET",
                .pattern = "/api/v1/payouts/{id}",

@@ -1,0 +1,23 @@
+// What all lists of payments have in common: the filters outcome, type, created_from and created_to.
+#pragma once
+#include "http/call.hpp"
+#include "messages/reading.hpp"
+#include "text/json/json_text.hpp"
+
+namespace settled {
+
+/// The parameters of a list, with those four.
+std::vector<std::string_view> with_filter(std::vector<std::string_view> own);
+
+/// What a list calls the things of a flow. Empty: it has none of them.
+using TypeOfFlow = std::function<std::string_view(Flow)>;
+ListFilter filter_of(Call& call, const Query& query, const TypeOfFlow& type_of);
+/// For a list that has one type.
+ListFilter filter_of(Call& call, const Query& query, std::string_view type);
+/// REQUIRES: the question has the flows that the client may see.
+void add_filter(Call& call, const Query& query, const TypeOfFlow& type_of, ListSettlements& question);
+
+inline void append_outcome(std::string& out, PaymentOutcome outcome) {
+  append_json_member(out, "outcome", to_string(outcome));
+}
+}  // namespace settled

@@ -1,0 +1,40 @@
+#include "storage/rows/pg_filter.hpp"
+
+#include "storage/rows/pg_period.hpp"
+
+namespace settled {
+
+std::string has_outcome(PaymentOutcome outcome) {
+  const std::string open = "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
+  const std::string denied = "(compensated_by is not null and kind in ('collection','repayment'))";
+  const std::string went_back = "(compensated_by is not null or refunded = amount or returned <> 0)";
+  switch (outcome) {
+    case PaymentOutcome::pending:
+      return open + " and unknown_since is null";
+    case PaymentOutcome::in_doubt:
+      return open + " and unknown_since is not null";
+    case PaymentOutcome::succeeded:
+      return "status = 'COMPLETED' and not " + went_back;
+    case PaymentOutcome::failed:
+      return "(status in ('FAILED','ROLLED_BACK') or " + denied + ')';
+    case PaymentOutcome::reversed:
+      return "status = 'COMPLETED' and " + went_back + " and not " + denied;
+    case PaymentOutcome::partial:
+      break;
+  }
+  return "false";
+}
+
+std::string in_period(const std::string& column, const TimeRange& period) {
+  return (period.from == 0 ? "true" : column + " >= " + moment(period.from)) +
+         (period.to == 0 ? "" : " and " + column + " < " + moment(period.to));
+}
+
+// An id has the time at which it was made. That is a little before the row's own time, or long before if the
+// database was away.
+std::string ids_around(const std::string& column, const TimeRange& period) {
+  constexpr Micros most_apart = 3'600'000'000;
+  return (period.from == 0 ? "true" : column + " >= " + id_at(period.from - most_apart)) +
+         (period.to == 0 ? "" : " and " + column + " < " + id_at(period.to + most_apart));
+}
+}  // namespace settled
