@@ -14,7 +14,7 @@ Result<std::shared_ptr<const Client>> client_of(const KeyRing& keys, const std::
 }
 
 std::optional<Refusal> not_admitted(const Client& client, Needs needs, bool by_person) {
-  if (!client.scopes.has(needs.scope))
+  if (!client.scopes.has(needs.scope) && !(needs.or_own && client.participant != house))
     return Refusal{Errc::forbidden, "", say("no_scope", client.id, to_string(needs.scope)),
                    client.participant == house || for_participants(needs.scope)
                        ? say("client_with_scope")

@@ -18,11 +18,19 @@ struct Needs {
   constexpr Needs(Scope needed) : scope(needed) {}
   Scope scope;
   bool of_house = false;
+  bool or_own = false;
 };
 /// For clients of the house only, although others can have the scope.
 constexpr Needs house_only(Scope scope) {
   Needs needs(scope);
   needs.of_house = true;
+  return needs;
+}
+
+/// A client of a participant needs no scope for it. The route gives it only what is its own.
+constexpr Needs or_own(Scope scope) {
+  Needs needs(scope);
+  needs.or_own = true;
   return needs;
 }
 

@@ -25,9 +25,9 @@ std::string random_letters() {
 }
 }  // namespace
 
-NewKey make_access_key() {
+NewKey make_access_key(bool test) {
   const auto body = random_letters();
-  return {.text = std::string(key_start) + body, .id = body.substr(0, 8)};
+  return {.text = std::string(test ? test_key_start : key_start) + body, .id = body.substr(0, 8)};
 }
 
 std::string make_second_half() { return '.' + random_letters(); }
@@ -36,7 +36,8 @@ Digest digest_of_halves(const Digest& first, const Digest& second) { return sha2
 
 Digest digest_of_key(std::string_view key) {
   constexpr auto half = key_start.size() + key_letters;
-  if (key.size() != half + 1 + key_letters || !key.starts_with(key_start) || key[half] != '.')
+  if (key.size() != half + 1 + key_letters ||
+      !(key.starts_with(key_start) || key.starts_with(test_key_start)) || key[half] != '.')
     return sha256(key);
   return digest_of_halves(sha256(key.substr(0, half)), sha256(key.substr(half)));
 }

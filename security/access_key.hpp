@@ -7,10 +7,10 @@
 
 namespace settled {
 struct NewKey {
-  std::string text;  // sk_live_ and 36 letters and digits, of which 140 bits are secret
+  std::string text;  // sk_live_ or sk_test_, and 36 letters and digits, of which 140 bits are secret
   std::string id;    // the first 8 of them, which may be shown
 };
-NewKey make_access_key();
+NewKey make_access_key(bool test = false);
 /// Two people make the key of a third. The first gets a key as above, which proves nothing alone. The second
 /// gets this: a point and 36 letters and digits. The holder writes one behind the other.
 std::string make_second_half();

@@ -51,7 +51,7 @@ export const all = {
     "Avec votre propre clé. Elle ouvre une session de 8 heures au plus, dans ce navigateur seulement.",
   ],
   sign_out: ["Sign out, let somebody else in", "Se déconnecter, laisser la place"],
-  your_key: ["Your key (sk_live_…)", "Votre clé (sk_live_…)"],
+  your_key: ["Your key (sk_…)", "Votre clé (sk_…)"],
   signed_out_in_form: [
     "Your session had ended. Nothing was sent. What you wrote is still here: sign in, then try again.",
     "Votre session était terminée. Rien n'a été envoyé. Votre texte est toujours là : connectez-vous, puis réessayez.",

@@ -2,6 +2,7 @@
 
 #include "domain/access/access.hpp"
 #include "domain/records/record_fields.hpp"
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
@@ -31,6 +32,10 @@ bool is_key_of_another_person(const Record& change, const Records& records) {
   return client != change.changed_by && (is_built_in(client) || (holder && is_person(*holder)));
 }
 
+bool is_replaced(const std::string& id, const std::vector<AccessKey>& keys) {
+  return std::ranges::count(keys, id, &AccessKey::replaces) > 0;
+}
+
 Micros micros_in(const JsonValue& value, std::string_view name) {
   const auto digits = text_of(value, name);
   Micros micros = 0;
@@ -40,7 +45,7 @@ Micros micros_in(const JsonValue& value, std::string_view name) {
 
 void check_key(const RecordCheck& check) {
   RecordFields fields(check.value, "",
-                      {"client", "digest", "expires_at", "made_alone_by", "replaces", "overlap"},
+                      {"client", "digest", "expires_at", "made_alone_by", "replaces", "overlap", "test"},
                       check.problems);
   const auto before = access_key_from(check.records, check.name);
   const JsonValue* digest = check.value.member("digest");
@@ -69,6 +74,7 @@ std::string value_of(const AccessKey& key) {
       .number("expires_at", key.expires_at)
       .text("made_alone_by", key.made_alone_by);
   if (!key.replaces.empty()) value.text("replaces", key.replaces).number("overlap", key.overlap);
+  if (key.test) value.raw("test", "true");
   return value.done();
 }
 
@@ -91,6 +97,7 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
     key.expires_at = micros_in(value, "expires_at");
     key.replaces = text_of(value, "replaces");
     key.overlap = micros_in(value, "overlap");
+    key.test = value.member("test") != nullptr;
     // An older record does not say it: its maker has seen the key.
     key.made_alone_by = value.member("made_alone_by")  ? text_of(value, "made_alone_by")
                         : key.created_by == key.client ? ""
@@ -109,4 +116,26 @@ std::vector<AccessKey> access_keys(const Records& records) {
             [](const auto& a, const auto& b) { return a.created_at < b.created_at; });
   return keys;
 }
+
+std::optional<Refusal> cannot_change_own_keys(const Caller& caller, const std::vector<AccessKey>& own) {
+  if (std::ranges::count(own, caller.key, &AccessKey::id) > 0 && !is_replaced(caller.key, own))
+    return std::nullopt;
+  return Refusal{Errc::forbidden, "header:X-API-Key", say_access("not_with_this_key"),
+                 say_access("your_newest_key")};
+}
+
+std::optional<Refusal> cannot_rotate_own(const AccessKey& key, const std::vector<AccessKey>& own,
+                                         Micros now) {
+  constexpr int in_a_day_max = 10;  // each stays in memory
+  if (is_replaced(key.id, own) || (key.expires_at != 0 && key.expires_at <= now))
+    return Refusal{Errc::already_resolved, "path:name", say_access("key_is_over", key.id),
+                   say_access("your_newest_key")};
+  const auto is_recent = [&](const AccessKey& one) {
+    return one.created_by == one.client && one.created_at > now - micros(std::chrono::days(1));
+  };
+  if (std::ranges::count_if(own, is_recent) < in_a_day_max) return std::nullopt;
+  return Refusal{Errc::forbidden, "", say_access("too_many_rotations", in_a_day_max),
+                 say_access("tomorrow_or_house")};
+}
+
 }  // namespace settled

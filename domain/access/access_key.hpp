@@ -1,6 +1,7 @@
 // The key that proves a client to the API. A client may have several, so that a new one can be in use before
 // the old one ends. Nothing else depends on a key: orders and decisions belong to the client.
 #pragma once
+#include "domain/access/caller.hpp"
 #include "domain/digest.hpp"
 #include "domain/records/record.hpp"
 
@@ -28,10 +29,11 @@ struct AccessKey {
   /// Of a rotation: the key before, and how long that one stays valid beside this one.
   std::string replaces = {};
   Micros overlap = 0;
+  bool test = false;  // it was made outside production
 
   void end_by(Micros at) { expires_at = expires_at == 0 ? at : std::min(expires_at, at); }
 };
-inline constexpr std::string_view key_start = "sk_live_";
+inline constexpr std::string_view key_start = "sk_live_", test_key_start = "sk_test_";
 
 /// The value of its record, as JSON.
 std::string value_of(const AccessKey& key);
@@ -39,6 +41,13 @@ std::string value_of(const AccessKey& key);
 std::optional<AccessKey> access_key_from(const Records& records, std::string_view id);
 /// All keys that ever were, the oldest first.
 std::vector<AccessKey> access_keys(const Records& records);
+
+// A client of a participant looks after its own keys. `own` are all that it ever had.
+
+/// A key that is being replaced may have leaked, so it decides about none. Nor does a token.
+std::optional<Refusal> cannot_change_own_keys(const Caller& caller, const std::vector<AccessKey>& own);
+/// A rotation does not add to the keys that the house has given.
+std::optional<Refusal> cannot_rotate_own(const AccessKey& key, const std::vector<AccessKey>& own, Micros now);
 
 /// A removed client takes its keys with it. If a client of this name comes back, it gets new ones. So does a
 /// system that two people have made a person: one admin has seen its keys.

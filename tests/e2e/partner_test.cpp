@@ -111,7 +111,8 @@ std::string body_of(const Route& route) {
   if (route.body == "NewPaymentToken")
     return R"({"amount":"5","currency":"GHS","account":")" + Running::abidjan_wallet + "\"}";
   if (route.body == "NewWebhook") return R"({"url":"http://127.0.0.1/events","enabled":false})";
-  if (route.body == "PayoutCorrection") return "{}";
+  if (route.body == "PayoutCorrection" || route.body == "KeyRotation") return "{}";
+  if (route.body == "NewRefund") return R"({"payment":")" + Running::abidjan_payment + "\"}";
   if (route.body == "NewPayout")
     return R"({"account":")" + Running::abidjan_wallet +
            R"(","amount":"5","currency":"GHS",)"
@@ -137,7 +138,7 @@ BOOST_AUTO_TEST_CASE(no_route_shows_or_changes_anything_of_another_participant) 
                                  body_of(route));
     const auto told =
         std::string(route.method) + ' ' + path + ' ' + std::to_string(reply.status) + ' ' + reply.body;
-    if (!for_participants(route.needs.scope)) {
+    if (!for_participants(route.needs.scope) && !route.needs.or_own) {
       BOOST_TEST(reply.status == 403, told);
       BOOST_TEST(reply.body.find(to_string(route.needs.scope)) != std::string::npos, told);
     }
@@ -152,9 +153,10 @@ BOOST_AUTO_TEST_CASE(no_route_shows_or_changes_anything_of_another_participant) 
       BOOST_TEST(reply.json().at("accepted") == 0, told);
       continue;
     }
-    for (const auto& foreign : {std::string("ABIDCIAB"), std::string("DAKRSNDA"), Running::abidjan_account,
-                                Running::abidjan_order, Running::nostro, Running::abidjan_wallet,
-                                Running::other_wallet, Running::abidjan_transfer, Running::abidjan_payment})
+    for (const auto& foreign :
+         {std::string("ABIDCIAB"), std::string("abidjan-erp"), std::string("DAKRSNDA"),
+          Running::abidjan_account, Running::abidjan_order, Running::nostro, Running::abidjan_wallet,
+          Running::other_wallet, Running::abidjan_transfer, Running::abidjan_payment})
       BOOST_TEST(reply.body.find(foreign) == std::string::npos, told);
   }
   BOOST_TEST(refused > 40);
@@ -242,7 +244,7 @@ BOOST_AUTO_TEST_CASE(a_stream_ends_when_its_key_is_revoked) {
 BOOST_AUTO_TEST_CASE(a_key_is_rotated_with_an_overlap_and_revoked_at_once) {
   const auto old = Running::settlectl("key create abidjan-erp --days 30");
   const auto old_key = old.at("key").get<std::string>(), old_id = old.at("id").get<std::string>();
-  BOOST_TEST(old_key.starts_with("sk_live_" + old_id));
+  BOOST_TEST(old_key.starts_with("sk_test_" + old_id));
   const auto id = Running::pay(old_key, "rotated", "ABIDCIAB").text("id");
 
   const auto fresh = Running::settlectl("key rotate " + old_id + " --overlap-hours 1");

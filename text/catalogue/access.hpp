@@ -122,6 +122,17 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
      "l'événement {event} n'a jamais été envoyé : il ne peut pas être renvoyé"},
     {"nats_resent", "The events from {event} on go to NATS again: {count}.",
      "Les événements à partir de {event} repartent vers NATS : {count}."},
+
+    // A participant's own keys.
+    {"not_with_this_key", "a token, or a key that was replaced, cannot change keys",
+     "un jeton, ou une clé qui a été remplacée, ne peut pas modifier de clés"},
+    {"your_newest_key", "your newest key. If you do not have it, ask the house",
+     "votre clé la plus récente. Si vous ne l'avez pas, adressez-vous à la maison"},
+    {"key_is_over", "the key {id} was replaced, or has expired", "la clé {id} a été remplacée, ou a expiré"},
+    {"too_many_rotations", "you have rotated {count} keys in one day",
+     "vous avez renouvelé {count} clés en un jour"},
+    {"tomorrow_or_house", "the same request tomorrow, or a key from the house",
+     "la même requête demain, ou une clé fournie par la maison"},
 });
 
 /// say_access("id", values…)

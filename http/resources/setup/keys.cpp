@@ -2,6 +2,7 @@
 // records (http/resources/setup/records.cpp).
 #include "http/call.hpp"
 #include "http/desk.hpp"
+#include "http/gate.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
@@ -23,7 +24,8 @@ void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros
   if (!itself.empty()) append_json_member(out, key.proposed ? "first_half" : "key", itself);
   append_json_member(out, "id", key.id);
   append_json_member(out, "client", key.client);
-  append_json_member(out, "begins_with", std::string(key_start) + key.id);
+  append_json_member(out, "begins_with", std::string(key.test ? test_key_start : key_start) + key.id);
+  append_json_bool(out, "test", key.test);
   append_json_member(out, "state",
                      key.revoked_at != 0 ? "revoked"
                      : key.proposed      ? "proposed"
@@ -61,7 +63,8 @@ AccessKey new_key(const NewKey& made, const std::string& client, const Caller& m
           .client = client,
           .digest = sha256(made.text),
           .created_by = {},
-          .made_alone_by = client == maker.client ? maker.key_made_by : maker.client};
+          .made_alone_by = client == maker.client ? maker.key_made_by : maker.client,
+          .test = made.text.starts_with(test_key_start)};
 }
 
 /// The only answer that has the key itself, or its first half.
@@ -73,14 +76,25 @@ void show_new(Ticket& ticket, const RecordsFound& found, const NewKey& made, Mic
   ticket.answer(std::move(response));
 }
 
+NewKey make_key_for(const Call& call) { return make_access_key(call.gate.environment != "production"); }
+
+/// A client of a participant sees only its own.
+std::vector<AccessKey> keys_seen_by(const Caller& caller, const Records& records) {
+  auto keys = access_keys(records);
+  if (!caller.participant.empty())
+    std::erase_if(keys, [&](const AccessKey& key) { return key.client != caller.client; });
+  return keys;
+}
+
 Task list_keys(Call& call) {
   const auto query = query_of(call, {"client"});
   if (!query) return {};
-  return [client = (*query)["client"], now = call.now](Desk desk, const TicketPtr& ticket) {
+  return [client = (*query)["client"], caller = call.acting(), now = call.now](Desk desk,
+                                                                               const TicketPtr& ticket) {
     desk.ask<RecordsFound>(
         &FrontActors::ledger, ReadRecords{std::string(key_type.name), ""}, ticket,
         [=, keys = desk.self->state.keys](Ticket& t, const RecordsFound& found) {
-          auto all = access_keys(found.records);
+          auto all = keys_seen_by(caller, found.records);
           std::erase_if(all, [&](const AccessKey& key) { return !client.empty() && key.client != client; });
           answer_list(t, "keys", all, [&](std::string& out, const AccessKey& key) {
             append_key(out, key, keys->last_used(key.id), now);
@@ -102,7 +116,7 @@ Task create(Call& call) {
   const auto in =
       body_of(call, parse_object<NewKeyIn>(call.request.body, {"client", "expires_in_days"}, read));
   if (!in) return {};
-  const auto made = make_access_key();
+  const auto made = make_key_for(call);
   auto key = new_key(made, in->client, call.acting());
   if (in->days > 0) key.expires_at = call.now + in->days * one_day;
   return ask<RecordsFound>(&FrontActors::ledger, change_of(call, made.id, value_of(key), ""),
@@ -111,15 +125,16 @@ Task create(Call& call) {
                            });
 }
 
-/// Finds the key of the path. `next(key)` makes the task that follows.
+/// Finds the key of the path. `next(key, all that the caller sees)` makes the task that follows.
 template <class Next>
-Task with_key(const std::string& id, Next next) {
+Task with_key(const Caller& caller, const std::string& id, Next next) {
   return [=](Desk desk, const TicketPtr& ticket) {
     desk.ask<RecordsFound>(
-        &FrontActors::ledger, ReadRecords{std::string(key_type.name), id}, ticket,
+        &FrontActors::ledger, ReadRecords{std::string(key_type.name), ""}, ticket,
         [=](Ticket& t, const RecordsFound& found) {
-          const auto key = access_key_from(found.records, id);
-          if (!key)
+          const auto seen = keys_seen_by(caller, found.records);
+          const auto key = std::ranges::find(seen, id, &AccessKey::id);
+          if (key == seen.end())
             return t.refuse(
                 problem_of({Errc::not_found, "path:name", say("no_key", excerpt(id)), say("id_of_a_key")},
                            MoneyState::untouched));
@@ -129,7 +144,9 @@ Task with_key(const std::string& id, Next next) {
           if (key->revoked_at != 0)
             return t.refuse(problem_of({Errc::already_resolved, "path:name", say("key_was_revoked", id)},
                                        MoneyState::untouched));
-          next (*key)(desk, ticket);
+          if (auto refusal = caller.participant.empty() ? std::nullopt : cannot_change_own_keys(caller, seen))
+            return t.decline(std::move(*refusal));
+          next(*key, seen)(desk, ticket);
         });
   };
 }
@@ -142,38 +159,44 @@ Task rotate(Call& call) {
   };
   const auto overlap = body_of(call, parse_object<int>(call.request.body, {"overlap_hours"}, read));
   if (!call.errors.empty()) return {};
-  const auto made = make_access_key();
+  const auto made = make_key_for(call);
   const auto store = change_of(call, made.id, "", "replaces " + id),
              end = change_of(call, id, "", "replaced by " + made.id);
-  return with_key(id, [=, overlap = *overlap * hour, now = call.now](AccessKey old) {
-    auto fresh = new_key(made, old.client, store.caller);
-    fresh.replaces = old.id;
-    fresh.overlap = overlap;
-    auto stored = store;
-    // A key for 90 days is followed by one for 90 days.
-    if (old.made_until != 0) fresh.expires_at = now + (old.made_until - old.created_at);
-    stored.value = value_of(fresh);
-    old.end_by(now + overlap);
-    auto ended = end;
-    ended.value = value_of(old);
-    return Task([=](Desk desk, const TicketPtr& ticket) {
-      desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
-        if (refused(t, kept)) return;
-        // The approval ends the old key.
-        if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
-        desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
-                               [=, records = kept](Ticket& last, const RecordsFound& found) {
-                                 if (!refused(last, found)) show_new(last, records, made, now);
-                               });
+  return with_key(
+      call.acting(), id,
+      [=, overlap = *overlap * hour, now = call.now](AccessKey old, const std::vector<AccessKey>& seen) {
+        if (auto refusal =
+                store.caller.participant.empty() ? std::nullopt : cannot_rotate_own(old, seen, now))
+          return Task([why = *refusal](Desk, const TicketPtr& ticket) { ticket->decline(why); });
+        auto fresh = new_key(made, old.client, store.caller);
+        fresh.replaces = old.id;
+        fresh.overlap = overlap;
+        auto stored = store;
+        // A key for 90 days is followed by one for 90 days.
+        if (old.made_until != 0) fresh.expires_at = now + (old.made_until - old.created_at);
+        stored.value = value_of(fresh);
+        old.end_by(now + overlap);
+        auto ended = end;
+        ended.value = value_of(old);
+        return Task([=](Desk desk, const TicketPtr& ticket) {
+          desk.ask<RecordsFound>(
+              &FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
+                if (refused(t, kept)) return;
+                // The approval ends the old key.
+                if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
+                desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
+                                       [=, records = kept](Ticket& last, const RecordsFound& found) {
+                                         if (!refused(last, found)) show_new(last, records, made, now);
+                                       });
+              });
+        });
       });
-    });
-  });
 }
 
 Task revoke(Call& call) {
   const auto id = name_in_path(call);
   if (!call.errors.empty()) return {};
-  return with_key(id, [change = change_of(call, id, "", "revoked")](const AccessKey&) {
+  return with_key(call.acting(), id, [change = change_of(call, id, "", "revoked")](const auto&...) {
     return ask<RecordsFound>(&FrontActors::ledger, change, [](Ticket& ticket, const RecordsFound& found) {
       if (!refused(ticket, found)) ticket.answer(json_response(204));
     });
@@ -195,6 +218,7 @@ Resource key_resource() {
   "key": {"type": "string", "description": "The key itself. Only the answer to its creation has it."},
   "first_half": {"type": "string", "description": "In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve gives that person the second half."},
   "id": {"type": "string"}, "client": {"type": "string"}, "begins_with": {"type": "string", "examples": ["sk_live_a1b2c3d4"]},
+  "test": {"type": "boolean", "description": "It was made outside production, and begins with sk_test_."},
   "state": {"enum": ["valid", "expired", "revoked", "proposed"]}, "created_by": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
   "expires_at": {"$ref": "#/components/schemas/Time"}, "revoked_at": {"$ref": "#/components/schemas/Time"},
   "last_used_at": {"$ref": "#/components/schemas/Time", "description": "To the minute. Null: not since the last start."}}},
@@ -203,8 +227,8 @@ Resource key_resource() {
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/keys",
-               .summary = "The keys of all clients, without the keys themselves",
-               .needs = Scope::clients_write,
+               .summary = "The keys of all clients, or a participant's own, without the keys themselves",
+               .needs = or_own(Scope::clients_write),
                .answer = "Keys",
                .parameters = {"client"},
                .read = list_keys},
@@ -221,7 +245,7 @@ Resource key_resource() {
               {.method = "POST",
                .pattern = "/api/v1/keys/{name}/rotate",
                .summary = "Make a new key for the same client; the old one stays valid for a while",
-               .needs = Scope::clients_write,
+               .needs = or_own(Scope::clients_write),
                .control = Control::two_people,
                .body = "KeyRotation",
                .status = 201,
@@ -232,7 +256,7 @@ Resource key_resource() {
               {.method = "DELETE",
                .pattern = "/api/v1/keys/{name}",
                .summary = "Revoke a key at once",
-               .needs = Scope::clients_write,
+               .needs = or_own(Scope::clients_write),
                .control = Control::free,
                .status = 204,
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
