@@ -120,6 +120,12 @@ Scenario::Scenario(std::uint64_t seed, Verdict& verdict)
                                .version = 1,
                                .value = R"({"bands":[{"flat":"3","percent":"1"}]})",
                                .valid_from = 1});
+  if (seed % 2 == 0)
+    books_->records.push_back({.kind = "fee_schedule",
+                               .name = "XOF-transfer",
+                               .version = 1,
+                               .value = R"({"paid_by":"receiver","bands":[{"percent":"2"}]})",
+                               .valid_from = 1});
   const Capability capability{.idempotent_by_reference = chance.per_mille(400),
                               .status_by_reference = true,
                               .not_found_final_after = milliseconds(chance.one_of(200, 2'000, 2'000, 30'000)),

@@ -24,7 +24,8 @@ std::size_t SimClients::wish(std::string caller, NewSettlement order) {
 }
 
 bool SimClients::all_answered() const {
-  return std::all_of(wishes_.begin(), wishes_.end(), [](const Wish& w) { return w.answered; });
+  return undecided_ == 0 &&
+         std::all_of(wishes_.begin(), wishes_.end(), [](const Wish& w) { return w.answered; });
 }
 
 /// Each call is made by an actor of its own, like a request of the front, but without a port.
@@ -100,15 +101,27 @@ void SimClients::answered(std::size_t i, const Submission& answer) {
 /// Some transfers and payments are given back in parts. All parts together may be more than was paid. A
 /// payment may not have come in yet; then its refund is refused.
 void SimClients::maybe_refund(const std::string& caller, const Settlement& paid) {
-  const bool collected = needs_approval(paid.order) && named_account(paid.order);
-  if ((paid.order.flow != Flow::transfer && !collected) || !world_.chance().per_mille(500)) return;
+  const Flow flow = paid.order.flow;
+  if (flow == Flow::operator_collection) {  // it is given back by its second leg
+    ++undecided_;
+    world_.after(8s, [this, caller, first = paid.id] {
+      --undecided_;
+      for (const auto& [id, row] : settings_.books->settlements)
+        if (row.settlement->order.parent == first) maybe_refund(caller, row.settlement);
+    });
+  }
+  if ((flow != Flow::transfer && flow != Flow::collection && flow != Flow::operator_payout) ||
+      !world_.chance().per_mille(500))
+    return;
   std::vector<std::size_t> parts;
   for (const char* part : {"first", "second"}) {
     const auto amount = world_.chance().between(1, paid.order.amount.minor);
     NewSettlement order{.idempotency_key = part + (" of " + std::to_string(amount) + ' ') + paid.id.text(),
                         .request_digest = {},
                         .order = {.amount = {amount, paid.order.amount.currency},
-                                  .flow = collected ? Flow::repayment : Flow::refund},
+                                  .flow = flow == Flow::transfer     ? Flow::refund
+                                          : flow == Flow::collection ? Flow::repayment
+                                                                     : Flow::refund_collection},
                         .trace_id = {}};
     order.order.parent = paid.id;
     parts.push_back(wish(caller, std::move(order)));

@@ -51,6 +51,7 @@ class SimClients {
   Verdict& verdict_;
   SimClientsSettings settings_;
   std::vector<Wish> wishes_;
+  int undecided_ = 0;  // transfers whose client may still want a refund
   caf::actor actor_;
 };
 

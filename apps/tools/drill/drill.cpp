@@ -132,6 +132,7 @@ void Drill::await_progress() {
 
 void Drill::load(const Plan& plan, std::mt19937_64 chance, int round, int orders) {
   std::vector<Call> calls{draw_funding(history_, town_, chance, round)};
+  for (auto& call : draw_refunds(history_, site_, round)) calls.push_back(std::move(call));
   for (auto& call : draw_calls(history_, town_, chance, round, orders)) calls.push_back(std::move(call));
   plan_ = plan;
   set_faults(plan);

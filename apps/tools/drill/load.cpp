@@ -183,6 +183,21 @@ void spoil(Order& order, std::mt19937_64& chance) {
   }
   order.body = body.dump();
 }
+
+/// None for the smallest amounts, which an operator would not pay on.
+void charge_transfers(const Site& site) {
+  const auto send = [&](const char* method, const char* more, const char* person, const std::string& body) {
+    const auto key = content_of(site.data() / person);
+    return site.web()->send(
+        method, std::string("/api/v1/records/fee_schedule/GHS-transfer") + more,
+        {{"X-API-Key", key.substr(0, key.find('\n'))}, {"Content-Type", "application/json"}}, body);
+  };
+  const auto asked = send("PUT", "", "api_key",
+                          R"({"value":{"paid_by":"receiver","bands":[{"up_to":"2"},{"percent":"2"}]}})");
+  const auto approved = send("POST", "/approve", "approver_key",
+                             ordered_json{{"digest", asked.text("proposal/digest")}}.dump());
+  if (approved.status != 200) throw Broken("the fee of transfers was not set: " + asked.body + approved.body);
+}
 }  // namespace
 
 Order draw_payment(const Town& town, std::mt19937_64& chance, int round, int number,
@@ -253,6 +268,21 @@ std::vector<Call> draw_calls(History& history, const Town& town, std::mt19937_64
   return calls;
 }
 
+std::vector<Call> draw_refunds(History& history, const Site& site, int round) {
+  std::vector<Call> calls;
+  const auto paid = site.web()->get("/api/v1/payments?outcome=succeeded&limit=10");
+  if (paid.status != 200) return calls;
+  for (const auto page = ordered_json::parse(paid.body); const auto& payment : page.at("data")) {
+    const auto id = payment.value("id", "");
+    if (payment.at("type") == "disburse" ||
+        std::ranges::count(history.orders(), "back-" + id, &Order::key) > 0)
+      continue;
+    calls.push_back({{&history.add(
+        {.round = round, .key = "back-" + id, .path = "/api/v1/payments/" + id + "/refund", .body = "{}"})}});
+  }
+  return calls;
+}
+
 Call draw_funding(History& history, const Town& town, std::mt19937_64& chance, int round) {
   Order order;
   order.kind = Order::Kind::funding;
@@ -304,6 +334,7 @@ Town Town::build(const Site& site) {
   if (site.web()->get("/api/v1/connectors/mtn_momo").status != 200) return town;
   for (const char* wallet_operator : {"MTN-GH", "TELECEL-GH", "AT-GH"})
     open_account(site, "nostro", wallet_operator, "GHS", "1000000000.00");
+  charge_transfers(site);
   town.shop = open_account(site, "wallet", "+233551112223", "GHS", "1000000000.00");
   return town;
 }

@@ -44,6 +44,8 @@ std::vector<Call> draw_calls(History& history, const Town& town, std::mt19937_64
                              int orders, int batch_max = 20);
 /// Puts some money into the account with too little: less than its orders in a round need.
 Call draw_funding(History& history, const Town& town, std::mt19937_64& chance, int round);
+/// Of the newest payments over operators that are paid and have no refund yet.
+std::vector<Call> draw_refunds(History& history, const Site& site, int round);
 
 class Load {
  public:
