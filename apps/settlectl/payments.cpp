@@ -20,7 +20,8 @@ namespace settled::ctl {
 namespace {
 struct PaymentFlags {
   std::string id, amount, currency, from, to, account, reference, description, key;
-  std::string payer_operator, payee_operator;
+  std::string payer_operator, payee_operator, reason, type, outcome, since, until;
+  std::size_t limit = 50;
   bool wait = false;
 };
 
@@ -120,6 +121,29 @@ json followed(const Context& context, ApiClient& client, const std::string& id) 
   return fetch(client, path);
 }
 
+/// Orders a payment or a refund, and shows it.
+int submit_payment(const Context& context, const PaymentFlags& o, const char* path, const json& body) {
+  const auto key = o.key.empty() ? fresh_key() : o.key;
+  ApiClient client(context);
+  const auto answer = with_patience(context, client, [&] { return client.post(path, dumped(body), key); });
+  if (answer.transient()) std::fprintf(stderr, "%s\n", in_own(say_payment("ctl_same_key", key)).c_str());
+  auto payment = parsed(answer, client.url());
+  const auto id = text(payment, "id");
+  if (o.wait)
+    payment = followed(context, client, id);
+  else if (payment.contains("refund_of"))
+    payment = fetch(client, "/api/v1/payments/" + id);
+  if (context.json) {
+    std::puts(dumped(payment).c_str());
+    return o.wait ? exit_code_of_payment(payment) : exit_ok;
+  }
+  print_payment(payment);
+  if (o.wait) return exit_code_of_payment(payment);
+  const bool approves = !text(payment, "payer_msisdn").empty();
+  print_line(approves ? say_payment("ctl_approve_on_phone", id) : say_payment("ctl_follow_payment", id));
+  return exit_ok;
+}
+
 int pay(const Context& context, const PaymentFlags& o, const char* type) {
   json body{{"type", type}, {"amount", o.amount}, {"currency", o.currency}};
   for (const auto& [name, value] : {std::pair("payer_msisdn", &o.from),
@@ -130,23 +154,57 @@ int pay(const Context& context, const PaymentFlags& o, const char* type) {
                                     {"payer_operator", &o.payer_operator},
                                     {"payee_operator", &o.payee_operator}})
     if (!value->empty()) body[name] = *value;
-  const auto key = o.key.empty() ? fresh_key() : o.key;
+  return submit_payment(context, o, "/api/v1/payments/initiate", body);
+}
+
+int refund_payment(const Context& context, const PaymentFlags& o, bool in_part) {
   ApiClient client(context);
-  const auto answer = with_patience(
-      context, client, [&] { return client.post("/api/v1/payments/initiate", dumped(body), key); });
-  if (answer.transient()) std::fprintf(stderr, "%s\n", in_own(say_payment("ctl_same_key", key)).c_str());
-  auto payment = parsed(answer, client.url());
-  const auto id = text(payment, "id");
-  if (o.wait) payment = followed(context, client, id);
-  if (context.json) {
-    std::puts(dumped(payment).c_str());
-    return o.wait ? exit_code_of_payment(payment) : exit_ok;
-  }
-  print_payment(payment);
-  if (o.wait) return exit_code_of_payment(payment);
-  const bool approves = !text(payment, "payer_msisdn").empty();
-  print_line(approves ? say_payment("ctl_approve_on_phone", id) : say_payment("ctl_follow_payment", id));
+  fetch(client, "/api/v1/payments/" +
+                    percent_encoded(o.id));  // a transfer between our wallets has `settlectl refund`
+  json body{{"payment", o.id}};
+  if (in_part) body["amount"] = o.amount;
+  if (!o.reason.empty()) body["reason"] = o.reason;
+  return submit_payment(context, o, "/api/v1/refunds", body);
+}
+
+int list_payments(const Context& context, const PaymentFlags& o) {
+  ApiClient client(context);
+  const auto payments =
+      all_pages(client,
+                "/api/v1/payments?limit=200" + filter("outcome", o.outcome) + filter("type", o.type) +
+                    filter("created_from", o.since) + filter("created_to", o.until),
+                o.limit);
+  if (context.json)
+    print_json(payments);
+  else if (payments.empty())
+    print(say_ctl("ctl_empty_list"));
+  else
+    std::ranges::for_each(payments, print_payment);
   return exit_ok;
+}
+
+void add_refund_and_list(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o) {
+  auto* back = command(parent, "refund", "Give a collection or a transfer back, in full or in part",
+                       "  settlectl pay refund set_01j9… --amount 10 --wait\n");
+  back->add_option("ID", o->id)->required();
+  const auto* amount = back->add_option("--amount", o->amount, "Without it: all that is left");
+  back->add_option("--reason", o->reason, "For the record");
+  back->add_option("--key", o->key, "Idempotency key: the same key never refunds twice");
+  back->add_flag("--wait", o->wait, "Wait for the end. Exit codes: 0 paid, 1 not paid, 2 still open");
+  back->callback([&line, o, amount] {
+    line.run = [&line, o, in_part = amount->count() > 0] {
+      return refund_payment(line.context, *o, in_part);
+    };
+  });
+
+  auto* many = command(parent, "list", "The newest payments",
+                       "  settlectl pay list --outcome failed --since 2026-12-01\n");
+  many->add_option("--outcome", o->outcome, "pending, in_doubt, succeeded, failed or reversed");
+  many->add_option("--type", o->type, "collect, disburse or transfer");
+  many->add_option("--since", o->since, "A day or a time");
+  many->add_option("--until", o->until, "A day or a time");
+  many->add_option("--limit", o->limit, "At most so many")->capture_default_str();
+  many->callback([&line, o] { line.run = [&line, o] { return list_payments(line.context, *o); }; });
 }
 
 CLI::App* add_way_to_pay(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o,
@@ -190,6 +248,8 @@ void add_payments(CLI::App& app, Line& line) {
   for (CLI::App* to : {disburse, send})
     to->add_option("--to-operator", o->payee_operator,
                    "Such as TELECEL-GH. Without it, the best one is chosen");
+
+  add_refund_and_list(*p, line, o);
 
   auto* one =
       command(app, "payment", "A payment over operators: its state, where the money went, and why that way",

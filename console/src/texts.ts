@@ -915,6 +915,7 @@ export const all = {
   leg_collection: ["collected", "encaissé"],
   leg_payout: ["paid out", "versé"],
   leg_reversal: ["sent back", "renvoyé"],
+  leg_taken_back: ["given back by the payee", "rendu par le bénéficiaire"],
   leg_repayment: ["refund", "remboursement"],
   way_of_money: ["The way of the money", "Le trajet de l'argent"],
   our_ledger: ["our ledger", "nos livres"],
@@ -943,6 +944,10 @@ export const all = {
   refund_verb: ["Refund it", "Rembourser"],
   refund_of: ["Refund of", "Remboursement de"],
   refund_title: ["Refund the customer {phone}?", "Rembourser le client {phone} ?"],
+  refund_of_transfer: [
+    "{phone} must approve it on the phone. The money then goes back to the payer, and the fee stays.",
+    "{phone} doit l'approuver sur son téléphone. L'argent retourne alors au payeur, et les frais restent dus.",
+  ],
   refund_effect: [
     "The money goes back to the customer's wallet, and leaves the account {account}.",
     "L'argent retourne dans le portefeuille du client et quitte le compte {account}.",

@@ -24,7 +24,7 @@ export function OneWalletPayment({ id }: { id: string }) {
     timeline.again();
   };
   const events = timeline.data?.data ?? [];
-  const refundable = payment.type === "collect" && payment.status === "CONFIRMED";
+  const refundable = (payment.type === "collect" || payment.type === "transfer") && payment.status === "CONFIRMED";
   return (
     <>
       <Answer tone={payment.in_doubt ? "doubt" : undefined} note={payment.failure?.detail ?? payment.waiting ?? payment.description}>
@@ -52,7 +52,7 @@ export function OneWalletPayment({ id }: { id: string }) {
         </Section>
       ))}
       {payment.legs.map((leg) => (
-        <Section key={leg.id} title={`${t("what_happened")} · ${t(`leg_${leg.kind}`)}${leg.operator ? `, ${leg.operator}` : ""}`}>
+        <Section key={leg.id} title={`${t("what_happened")} · ${nameOf(leg)}${leg.operator ? `, ${leg.operator}` : ""}`}>
           <Story events={events.filter((event) => event.subject === leg.id)} payment={parties(payment, leg)} />
         </Section>
       ))}
@@ -66,7 +66,7 @@ export function OneWalletPayment({ id }: { id: string }) {
             payment.reference && [t("your_reference"), <Copied text={payment.reference} />],
             payment.account && [t("account"), <Copied text={payment.account} />],
             ...payment.legs.map((leg): [string, ComponentChildren] => [
-              `${t(`leg_${leg.kind}`)} ${leg.operator ?? ""}`,
+              `${nameOf(leg)} ${leg.operator ?? ""}`,
               <Copied text={leg.operator_reference ?? leg.reference} />,
             ]),
             [t("fee"), money(payment.fee, payment.currency)],
@@ -83,12 +83,25 @@ export function OneWalletPayment({ id }: { id: string }) {
 }
 
 /** A refund comes with all the legs of its payment. */
-const withOwnLegs = (payment: WalletPayment): WalletPayment =>
-  payment.refund_of ? { ...payment, legs: payment.legs.filter(({ id }) => id === payment.id) } : payment;
-const goesBack = (leg: Leg): boolean => leg.kind === "reversal" || leg.kind === "repayment";
+function withOwnLegs(payment: WalletPayment): WalletPayment {
+  if (!payment.refund_of) return payment;
+  const legs: Leg[] = [];
+  for (const leg of payment.legs) if (leg.id === payment.id || legs.some(({ id }) => id === leg.follows)) legs.push(leg);
+  return { ...payment, legs };
+}
+const beginsRefund = (leg: Leg): boolean => leg.kind === "repayment" || leg.flow === "refund_collection";
+/** Between our ledger and the payee of a transfer that is refunded. */
+const atPayee = (leg: Leg): boolean => leg.flow === "refund_collection" || leg.flow === "refund_reversal";
+const goesBack = (leg: Leg): boolean => leg.kind === "reversal" || beginsRefund(leg);
+const nameOf = (leg: Leg): string => t(leg.flow === "refund_collection" ? "leg_taken_back" : `leg_${leg.kind}`);
+const arrowOf = (leg: Leg): string =>
+  leg.flow === "refund_reversal" ? "payout" : atPayee(leg) ? "back payout" : goesBack(leg) ? "back" : leg.kind;
 /** Who pays whom in this leg, as the sentences name them. */
 function parties(payment: WalletPayment, leg: Leg) {
-  const [from, payee] = goesBack(leg) && !payment.refund_of ? [t("our_ledger"), payerOf(payment)] : [payerOf(payment), payeeOf(payment)];
+  const sides = [payerOf(payment), payeeOf(payment)] as const;
+  // A refund names the two the other way round.
+  const other = sides[atPayee(leg) === !payment.refund_of ? 1 : 0];
+  const [from, payee] = !goesBack(leg) ? sides : leg.kind === "collection" ? [other, t("our_ledger")] : [t("our_ledger"), other];
   return { amount: leg.amount, currency: leg.currency, from_bank: from, to_bank: payee };
 }
 
@@ -99,16 +112,13 @@ function Way({ payment }: { payment: WalletPayment }) {
       <p>
         <span>{payment.refund_of ? payment.payee_msisdn : payment.payer_msisdn}</span>
         <span>{payment.account ?? t("our_ledger")}</span>
-        <span>{payment.refund_of ? "" : (payment.payee_msisdn ?? payment.payee_id)}</span>
+        <span>{payment.refund_of ? payment.payer_msisdn : (payment.payee_msisdn ?? payment.payee_id)}</span>
       </p>
       <ol>
         {payment.legs.map((leg) => (
-          <li
-            key={leg.id}
-            class={`${goesBack(leg) ? "back" : leg.kind}${leg.status === "CONFIRMED" || leg.status === "REFUNDED" ? "" : " open"}`}
-          >
+          <li key={leg.id} class={`${arrowOf(leg)}${leg.status === "CONFIRMED" || leg.status === "REFUNDED" ? "" : " open"}`}>
             <div>
-              <b>{leg.operator}</b> <Money amount={leg.amount} currency={leg.currency} /> <small>{t(`leg_${leg.kind}`)}</small>{" "}
+              <b>{leg.operator}</b> <Money amount={leg.amount} currency={leg.currency} /> <small>{nameOf(leg)}</small>{" "}
               <WalletState status={leg.status} in_doubt={leg.in_doubt} />
             </div>
           </li>
@@ -195,16 +205,21 @@ function Cancel({ payment, close, done }: ChangeProps) {
 }
 
 function Refund({ payment, close, done }: ChangeProps) {
-  const left = add(payment.amount, `-${payment.refunded}`);
+  const ofTransfer = payment.type === "transfer";
+  const left = add(ofTransfer ? add(payment.amount, `-${payment.fee}`) : payment.amount, `-${payment.refunded}`);
   const [amount, setAmount] = useState(left);
   // The same key however often it is pressed, and another one for the next refund.
-  const [key] = useState(`refund-${payment.id}-${payment.legs.filter((leg) => leg.kind === "repayment").length}`);
+  const [key] = useState(`refund-${payment.id}-${payment.legs.filter(beginsRefund).length}`);
   return (
     <Dialog
       title={t("refund_title", { phone: payment.payer_msisdn ?? "" })}
       verb={t("refund_verb")}
       close={close}
-      effects={[t("refund_effect", { account: payment.account ?? "" })]}
+      effects={[
+        ofTransfer
+          ? t("refund_of_transfer", { phone: payment.payee_msisdn ?? "" })
+          : t("refund_effect", { account: payment.account ?? "" }),
+      ]}
       missing={amount.trim() ? undefined : t("refund_missing")}
       act={async () => {
         const digits = amount.replace(/[\s\u202f]/g, "").replace(",", ".");
