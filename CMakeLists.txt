@@ -70,6 +70,7 @@ settled_library(port LINK settled_domain fmt::fmt Boost::headers OpenSSL::SSL)
 settled_library(api LINK settled_messages settled_security settled_telemetry)
 settled_library(http LINK settled_api settled_port settled_formats settled_messages settled_security settled_telemetry
                 simdjson::simdjson nlohmann_json::nlohmann_json)
+include(cmake/examples.cmake)
 settled_library(rpc LINK settled_api settled_port)
 target_link_libraries(settled_rpc PRIVATE settled_proto)
 settled_library(runtime LINK settled_actors settled_storage settled_http settled_rpc settled_config)

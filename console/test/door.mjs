@@ -1,12 +1,13 @@
 // A settled with the settings of one test, for what comes in from outside: tokens and pages of other sites.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { until } from "./night.mjs";
 
 export const newSecret = () => randomBytes(32).toString("hex");
@@ -36,6 +37,8 @@ export class Door {
 
   log = () => readFileSync(join(this.folder, "settled.log"), "utf8");
 
+  endpoint = () => JSON.parse(readFileSync(join(this.folder, "data/endpoint.json"), "utf8"));
+
   async start(settings) {
     const { ASAN_OPTIONS, LSAN_OPTIONS, SETTLED_BIN } = process.env;
     const log = openSync(join(this.folder, "settled.log"), "a");
@@ -44,7 +47,7 @@ export class Door {
     const keys = { API_KEY: this.first, SECRET_KEY: this.#secret, SECOND: this.second, SETTLED_SECURITY_APPROVER_KEY: "env:SECOND" };
     this.#child = spawn(join(SETTLED_BIN, "settled"), ["--data-dir", join(this.folder, "data"), "--http-port", this.port], {
       stdio: ["ignore", log, log],
-      env: { PATH: "/usr/sbin:/usr/bin:/bin", ASAN_OPTIONS, LSAN_OPTIONS, ...keys, ...settings },
+      env: { PATH: "/usr/sbin:/usr/bin:/bin", ASAN_OPTIONS, LSAN_OPTIONS, GRPC_PORT: "0", ...keys, ...settings },
     });
     await until("settled starts", () => existsSync(endpoint) || this.#child.exitCode !== null, 120);
     assert.equal(this.#child.exitCode, null, this.log());
@@ -83,6 +86,28 @@ export class Door {
     const { status, body } = await this.call(...request);
     assert.ok(status < 300, `${request[2]}: ${JSON.stringify(body)}`);
     return body;
+  }
+
+  /** Returns what it prints. It must succeed. */
+  async settlectl(...words) {
+    const { ASAN_OPTIONS, LSAN_OPTIONS, SETTLED_BIN } = process.env;
+    const options = { cwd: this.folder, env: { LANG: "C.UTF-8", ASAN_OPTIONS, LSAN_OPTIONS } };
+    return (await promisify(execFile)(join(SETTLED_BIN, "settlectl"), ["--data-dir", "data", ...words], options)).stdout;
+  }
+
+  /** Returns the text of the sandbox's answer. */
+  async sandbox(path, body) {
+    const request = body && { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
+    const answer = await fetch(this.endpoint().sandbox + path, request);
+    assert.ok(answer.ok, await answer.clone().text());
+    return answer.text();
+  }
+
+  /** Returns its id. */
+  async openAccount(account, amount) {
+    const { id } = await this.ask(this.first, "POST", "accounts", account);
+    await this.ask(this.first, "POST", `accounts/${id}/fund`, { amount, currency: account.currency });
+    return id;
   }
 
   /** With the second person, if the change needs one. */

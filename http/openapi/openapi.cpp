@@ -4,6 +4,7 @@
 #include "domain/settlements/payment_outcome.hpp"
 #include "formats/workbook.hpp"
 #include "http/json/account_fields.hpp"
+#include "http/openapi/examples.hpp"
 #include "http/openapi/openapi_schemas.hpp"
 #include "http/problem.hpp"
 #include "http/routes.hpp"
@@ -331,7 +332,8 @@ std::string tag_of(std::string_view pattern) {
 }
 
 Json operation(const Route& route) {
-  Json op = {{"summary", route.summary}};
+  const auto example = example_of(route);
+  Json op = {{"summary", route.summary}, {"description", example.description}};
   op["operationId"] = operation_id(route);
   op["tags"] = Json::array({tag_of(route.pattern)});
   op["security"] = Json::array();
@@ -350,6 +352,9 @@ Json operation(const Route& route) {
     op["requestBody"] = {{"required", false},
                          {"description", "Nothing, or an empty object"},
                          {"content", json_content({{"type", "object"}, {"maxProperties", 0}})}};
+  // A variable that stands for a number is no JSON yet.
+  if (Json::accept(example.body))
+    op["requestBody"]["content"]["application/json"]["example"] = Json::parse(example.body);
   Json& responses = op["responses"];
   auto& good = responses[std::to_string(route.status)] = {{"description", description_of(route.status)}};
   if (!route.answer.empty()) good["content"] = answer_content(route.answer);
@@ -455,12 +460,7 @@ void describe_defaults(Json& schema) {
 std::string make_document() {
   Json document = {
       {"openapi", "3.1.0"},
-      {"info",
-       {{"title", "settled"},
-        {"version", "1"},
-        {"description",
-         "Settlement between banks. Amounts are decimal text, times are UTC, errors are problem documents "
-         "(RFC 9457). Every POST that moves money needs an Idempotency-Key."}}},
+      {"info", {{"title", "settled"}, {"version", "1"}, {"description", api_introduction()}}},
       {"servers", Json::array({{{"url", "/"}, {"description", "The one that gave you this document"}}})},
       {"paths", Json::object()}};
   for (const Route& r : routes()) {
