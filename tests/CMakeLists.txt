@@ -52,9 +52,9 @@ add_library(settled_json_schema STATIC json_schema.cpp)
 target_link_libraries(settled_json_schema PUBLIC settled_text nlohmann_json::nlohmann_json PRIVATE settled_test_options)
 settled_tests(http LINK settled_http settled_json_schema PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 settled_tests(tree ONE_THREAD LINK settled_domain settled_http)
-# A TypeScript client of the API's document. Needs npm; the first run fetches three packages.
-add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/http_tests $<TARGET_FILE:http_tests>
-                                 ${CMAKE_BINARY_DIR}/api_client)
+# The package clients/typescript. Needs npm.
+add_custom_target(client_tests DEPENDS settled settled-sandbox)
+add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/client_tests ${CMAKE_BINARY_DIR}/api_client)
 set_tests_properties(api_client PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} ENVIRONMENT "${test_environment}")
 # The connector mtn_momo against a model of MTN's API, which needs Node; and once more with Prism between them, which
 # the first run fetches with npm. The script has the name of the target that it needs (./dev).
@@ -133,8 +133,8 @@ set_tests_properties(install_connectors install_vault PROPERTIES TIMEOUT ${sweep
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
-  add_custom_target(console_tests DEPENDS settled settled-sandbox)
-  foreach(name console tokens browsers webhooks)
+  add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
+  foreach(name console tokens browsers webhooks nats one_api examples)
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
   endforeach()

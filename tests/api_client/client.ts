@@ -1,10 +1,9 @@
 // What a partner's engineer writes first. It only has to compile: a misspelt field is then an error.
-import createClient from "openapi-fetch";
-import type { components, paths } from "./api";
+import { connect, type Schemas } from "settled-client";
 
-type Order = components["schemas"]["Order"];
+type Order = Schemas["Order"];
 
-const client = createClient<paths>({ baseUrl: "http://127.0.0.1:8086", headers: { "X-API-Key": "key" } });
+const client = connect({ url: "http://127.0.0.1:8086", key: "key" });
 
 // Only what is required.
 const order: Order = {
