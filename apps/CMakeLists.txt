@@ -39,7 +39,7 @@ add_dependencies(settled-drill settled settled-sandbox)
 
 # The benchmark, and the slow disk that it preloads into PostgreSQL.
 settled_program(settled-bench SOURCES tools/bench
-                LINK ${allocator} settled_harness settled_runtime settled_sandbox ${client_libraries})
+                LINK ${allocator} settled_harness settled_runtime settled_sandbox settled_proto ${client_libraries})
 target_compile_definitions(settled-bench PRIVATE SETTLED_BENCH_FOLDER="${CMAKE_SOURCE_DIR}/bench")
 enable_language(C)
 add_library(settled-slow-sync MODULE ${CMAKE_SOURCE_DIR}/bench/slow_sync.c)

@@ -6,6 +6,7 @@ namespace settled::bench {
 
 std::vector<Result> http_single(Lab& lab);
 std::vector<Result> http_batch(Lab& lab);
+std::vector<Result> over_grpc(Lab& lab);
 std::vector<Result> with_tls(Lab& lab);
 std::vector<Result> hot_account(Lab& lab);
 std::vector<Result> sync_2ms(Lab& lab);

@@ -253,11 +253,15 @@ Stand::Run Stand::drive(const Load& load, Orders& orders, int batch, std::string
 }
 
 Stand::Run Stand::drive(const Load& load, Orders& orders, RequestText& text) {
+  return measure([&] { return bench::drive(load, orders, text); });
+}
+
+Stand::Run Stand::measure(const std::function<Traffic()>& client) {
   Run run;
   // Not within the measurement: counting a long history costs more than thousands of orders.
   const auto completed = count("status = 'COMPLETED'");
   const double cpu = server_->cpu_s() + lab_.cluster().cpu_s();
-  run.traffic = bench::drive(load, orders, text);
+  run.traffic = client();
   drain();
   const double used = server_->cpu_s() + lab_.cluster().cpu_s() - cpu;
   run.cpu_s = used;

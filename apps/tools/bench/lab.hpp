@@ -86,6 +86,8 @@ class Stand {
   /// `batch` 0: single orders.
   Run drive(const Load& load, Orders& orders, int batch = 0, std::string_view more_headers = {});
   Run drive(const Load& load, Orders& orders, RequestText& text);
+  /// The same with another client.
+  Run measure(const std::function<Traffic()>& client);
   /// With much money. Returns its id.
   std::string open_account(const std::string& kind, const std::string& holder, const std::string& currency);
   Orders orders(bool hot = false) const;

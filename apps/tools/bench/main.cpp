@@ -36,6 +36,7 @@ const std::vector<Case>& all_cases() {
       {"reconcile", "statements of 10,000 to 1,000,000 lines are imported and matched", false, reconcile},
       {"payouts", "100,000 payouts into signed files, against two-phase; the time to their end", false,
        payouts},
+      {"grpc", "single orders and batches over gRPC, next to REST", false, over_grpc},
       {"webhooks", "deliveries to one receiver; payments beside 100 dead ones", false, webhooks},
       {"readers", "the readers of statements, against aqbanking-cli and mt940js", false, statement_readers},
       {"transfers", "between wallets of the ledger, against http-single", false, transfers},

@@ -33,6 +33,7 @@ class Server {
   int port() const { return port_; }
   bool has_tls() const { return url_.starts_with("https://"); }
   const std::string& api_key() const { return api_key_; }
+  std::string grpc_address() const { return process_.endpoint("grpc"); }
   std::string approver_key() const { return process_.endpoint("approver_key"); }
   std::unique_ptr<tools::Web> web(std::chrono::seconds patience = std::chrono::seconds(30)) const;
   double cpu_s() const;
