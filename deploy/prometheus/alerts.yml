@@ -293,6 +293,16 @@ groups:
           console: "{{ $externalLabels.settled_url }}/console/connectors"
           runbook: docs/runbook.md#secrets
 
+      - alert: SettledNatsFailing
+        expr: settled_nats_failing == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Events do not reach NATS. They wait, and payments go on."
+          summary_fr: "Les événements n'arrivent pas à NATS. Ils attendent, et les paiements continuent."
+          console: "{{ $externalLabels.settled_url }}/console/connectors"
+          runbook: docs/runbook.md#nats
+
       - alert: SettledConnectorNotSetUp
         expr: settled_connectors_not_set_up > 0
         for: 5m
