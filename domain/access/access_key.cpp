@@ -89,6 +89,7 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
     key.proposed = version.state == RecordState::proposed;
     if (version.removed() || version.state == RecordState::rejected) {
       key.revoked_at = version.at;
+      if (version.state == RecordState::rejected) key.replaces.clear();
       continue;
     }
     const auto value = json_value_from(version.value).value();

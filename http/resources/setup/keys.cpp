@@ -8,6 +8,7 @@
 #include "http/resources/resources.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
@@ -31,6 +32,7 @@ void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros
                      : key.proposed      ? "proposed"
                      : expired           ? "expired"
                                          : "valid");
+  if (!key.replaces.empty()) append_json_member(out, "replaces", key.replaces);
   append_json_member(out, "created_by", key.created_by);
   append_json_time(out, "created_at", key.created_at);
   append_json_time(out, "expires_at", key.expires_at);
@@ -151,6 +153,22 @@ Task with_key(const Caller& caller, const std::string& id, Next next) {
   };
 }
 
+/// True if another request has rotated or revoked this key since we looked at it.
+bool overtaken(const Records& records, const std::string& id) {
+  return access_key_from(records, id).value().revoked_at != 0 ||
+         std::ranges::count(access_keys(records), id, &AccessKey::replaces) > 1;
+}
+
+/// Revokes a new key that nobody has seen, and refuses the rotation of `old`.
+void take_back(const Desk& desk, const TicketPtr& ticket, ChangeRecord stored, const std::string& old) {
+  stored.value.clear();
+  stored.reason = "never given out";
+  desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [old](Ticket& t, const RecordsFound&) {
+    t.decline(
+        {Errc::already_resolved, "path:name", say_access("key_is_over", old), say_access("your_newest_key")});
+  });
+}
+
 /// Makes a new key for the client, then lets the old one end after a while.
 Task rotate(Call& call) {
   const auto id = name_in_path(call);
@@ -165,15 +183,16 @@ Task rotate(Call& call) {
   return with_key(
       call.acting(), id,
       [=, overlap = *overlap * hour, now = call.now](AccessKey old, const std::vector<AccessKey>& seen) {
-        if (auto refusal =
-                store.caller.participant.empty() ? std::nullopt : cannot_rotate_own(old, seen, now))
+        const bool own = !store.caller.participant.empty();
+        if (auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt)
           return Task([why = *refusal](Desk, const TicketPtr& ticket) { ticket->decline(why); });
         auto fresh = new_key(made, old.client, store.caller);
         fresh.replaces = old.id;
         fresh.overlap = overlap;
         auto stored = store;
-        // A key for 90 days is followed by one for 90 days.
-        if (old.made_until != 0) fresh.expires_at = now + (old.made_until - old.created_at);
+        // A key for 90 days is followed by one for 90 days, but only the house prolongs an access.
+        if (old.made_until != 0)
+          fresh.expires_at = own ? old.made_until : now + (old.made_until - old.created_at);
         stored.value = value_of(fresh);
         old.end_by(now + overlap);
         auto ended = end;
@@ -182,6 +201,7 @@ Task rotate(Call& call) {
           desk.ask<RecordsFound>(
               &FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
                 if (refused(t, kept)) return;
+                if (own && overtaken(kept.records, id)) return take_back(desk, ticket, stored, id);
                 // The approval ends the old key.
                 if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
                 desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
@@ -219,6 +239,7 @@ Resource key_resource() {
   "first_half": {"type": "string", "description": "In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve gives that person the second half."},
   "id": {"type": "string"}, "client": {"type": "string"}, "begins_with": {"type": "string", "examples": ["sk_live_a1b2c3d4"]},
   "test": {"type": "boolean", "description": "It was made outside production, and begins with sk_test_."},
+  "replaces": {"type": "string", "description": "The id of the key whose rotation has made this one."},
   "state": {"enum": ["valid", "expired", "revoked", "proposed"]}, "created_by": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
   "expires_at": {"$ref": "#/components/schemas/Time"}, "revoked_at": {"$ref": "#/components/schemas/Time"},
   "last_used_at": {"$ref": "#/components/schemas/Time", "description": "To the minute. Null: not since the last start."}}},
