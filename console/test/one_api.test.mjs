@@ -121,6 +121,16 @@ describe("a transfer over operators", () => {
     assert.ok((await door.settlectl("pay", "list", "--outcome", "reversed", "--type", "transfer")).startsWith(id));
   });
 
+  it("keeps its fee if the schedule changes while the payer is asked", async () => {
+    const schedule = (percent) => door.record("fee_schedule/GHS-transfer", { paid_by: "receiver", bands: [{ percent }] });
+    const slow = { type: "transfer", payer_msisdn: "+233241299001", payee_msisdn: kwame, amount: "100", currency: "GHS" };
+    const { id } = await door.ask(shop.key, "POST", "payments/initiate", slow);
+    await schedule("5");
+    await becomes(`payments/${id}`, ({ outcome }) => outcome === "succeeded");
+    assert.equal((await get(`payments/${id}`)).fee, "2.00");
+    await schedule("2");
+  });
+
   it("leaves books that verify", () => door.settlectl("verify"));
 });
 
@@ -218,6 +228,14 @@ describe("a merchant's key", () => {
     assertRefused(await rotate(fresh, shop), 409, /was replaced/);
     await door.ask(fresh.key, "DELETE", `keys/${shop.id}`);
     assertRefused(await door.call(shop.key, "GET", "payments"), 401, /revoked/);
+  });
+
+  it("gets one successor that ends when it does, however many rotations come at once", async () => {
+    const brief = await door.ask(house, "POST", "keys", { client: "shop", expires_in_days: 7 });
+    const made = (await Promise.all([1, 2, 3, 4, 5].map(() => rotate(brief, brief)))).filter(({ status }) => status === 201);
+    assert.deepEqual([made.length, made[0].body.expires_at], [1, brief.expires_at]);
+    const { data } = await get("keys", house);
+    assert.equal(data.filter(({ replaces, state }) => replaces === brief.id && state === "valid").length, 1);
   });
 
   it("is rotated at most ten times a day", async () => {

@@ -38,10 +38,11 @@ std::string_view payment_state(Legs legs) {
   // The customer has paid, and the payee does not have the money yet.
   if (last.status == Status::COMPLETED ? into_transit(last.order) : out_of_transit(last.order))
     return "PROCESSING";
-  const auto on_its_way_back = [](const Settlement& leg) {
-    return leg.order.flow == Flow::refund_payout && !final_status(leg.status);
+  const auto has_not_arrived = [](const Settlement& leg) {
+    return leg.order.flow == Flow::refund_payout &&
+           (!final_status(leg.status) || leg.failure_code == to_string(Errc::booked_elsewhere));
   };
-  return std::ranges::any_of(legs, on_its_way_back) ? "CONFIRMED" : public_state(last);
+  return std::ranges::any_of(legs, has_not_arrived) ? "CONFIRMED" : public_state(last);
 }
 
 PaymentOutcome payment_outcome(Legs legs) { return outcome_in_state(payment_state(legs), last_leg(legs)); }

@@ -28,6 +28,7 @@ struct Draft {
   std::span<const std::string> full_rails = {};  // connectors that have no room for it
   std::string way = {};                          // the choice of its way with the reasons, for an event
   std::vector<SliceCut> slices = {};             // of a payout
+  const Settlement* before = nullptr;            // the settlement that it follows
 };
 
 using Objection = std::optional<Refusal>;

@@ -6,7 +6,12 @@ namespace settled {
 
 Objection plan_operator_payout(const PlanFacts& facts, Draft& draft) {
   Settlement& s = draft.s;
-  if (auto refusal = charge(facts, s, Charged::between_operators)) return refusal;
+  // The price is that of the moment when the payer was asked. Each further try keeps it.
+  Settlement priced = draft.before ? *draft.before : s;
+  if (!draft.before || collects(priced.order))
+    if (auto refusal = charge(facts, priced, Charged::between_operators)) return refusal;
+  s.fee = priced.fee;
+  s.fee_account = priced.fee_account;
   // The amount of a settlement is what its operator pays.
   s.order.amount.minor -= s.fee;
   s.payee_pays_fee = false;

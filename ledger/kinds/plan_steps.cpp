@@ -120,6 +120,8 @@ Objection no_way_on(const PlanFacts& facts, const Settlement& collection) {
   if (auto refusal = plan(facts, draft)) return refusal;
   // At the same operator the payer's own money pays. In quarantine the payer may have been asked already.
   if (on.order.payee.bank == on.order.payer.bank || facts.settings.quarantined()) return std::nullopt;
+  // A refund, too, must fit into the participant's share. Once it is collected, it is paid in any case.
+  on.order.flow = Flow::operator_payout;
   if (facts.funds.spendable(facts.core.accounts().at(on.credit_account), on) >= on.order.amount.minor)
     return std::nullopt;
   return Refusal{Errc::operator_funds, "/amount", say_control("cannot_pay_on", on.order.payee.bank),

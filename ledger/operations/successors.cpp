@@ -88,9 +88,9 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
     s.debit_account = goes_on ? ended->credit_account : ended->debit_account;
     s.credit_account = goes_on ? ended->debit_account : ended->credit_account;
   }
-  Draft draft{s};
+  Draft draft{.s = s, .before = &*ended};
   auto refusal = plan(facts_, draft);
-  if (s.fee != 0) open_house_accounts(s, batch);  // the fee schedule may be newer than the first try
+  if (s.fee != 0) open_house_accounts(s, batch);
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = closed_while_waiting(core_, s);
   if (!refusal) refusal = screener_.suspended_party(s);
