@@ -9,11 +9,17 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${proto})
 file(MAKE_DIRECTORY ${made}/new)
 execute_process(COMMAND ${PROTOC} -I ${CMAKE_SOURCE_DIR}/proto --cpp_out=${made}/new --grpc_out=${made}/new
                         --plugin=protoc-gen-grpc=${GRPC_PLUGIN} ${proto} COMMAND_ERROR_IS_FATAL ANY)
-foreach(ending pb.h pb.cc grpc.pb.h grpc.pb.cc)
-  file(COPY_FILE ${made}/new/settlement.${ending} ${made}/settlement.${ending} ONLY_IF_DIFFERENT)
+# gRPC serves its health calls without their description, which reflection needs.
+execute_process(COMMAND ${PROTOC} -I /usr/share/grpc-proto/grpc/health/v1 --cpp_out=${made}/new health.proto
+                COMMAND_ERROR_IS_FATAL ANY)
+foreach(name settlement.pb settlement.grpc.pb health.pb)
+  foreach(ending h cc)
+    file(COPY_FILE ${made}/new/${name}.${ending} ${made}/${name}.${ending} ONLY_IF_DIFFERENT)
+  endforeach()
 endforeach()
 
-add_library(settled_proto STATIC ${made}/settlement.pb.cc ${made}/settlement.grpc.pb.cc)
+add_library(settled_proto STATIC ${made}/settlement.pb.cc ${made}/settlement.grpc.pb.cc ${made}/health.pb.cc)
+set_source_files_properties(${made}/health.pb.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_compile_options(settled_proto PRIVATE -ffile-prefix-map=${CMAKE_SOURCE_DIR}=.)
 target_include_directories(settled_proto SYSTEM PUBLIC ${made})
 # The headers must agree with Debian's libraries, which are built without assertions.

@@ -12,6 +12,7 @@
 #include <grpcpp/resource_quota.h>
 #include <grpcpp/server.h>
 #include <grpcpp/server_builder.h>
+#include <health.pb.h>
 #include <settlement.grpc.pb.h>
 #include <unordered_map>
 
@@ -70,6 +71,7 @@ class Server::Impl {
     gpr_set_log_function([](gpr_log_func_args* line) { log_debug("grpc", {{"what", line->message}}); });
     google::protobuf::SetLogHandler(nullptr);
     grpc::EnableDefaultHealthCheckService(true);
+    grpc::health::v1::HealthCheckRequest::descriptor();  // links its description, for reflection
     grpc::reflection::InitProtoReflectionServerBuilderPlugin();
     grpc::ServerBuilder builder;
     set_limits(builder);

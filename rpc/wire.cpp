@@ -77,15 +77,20 @@ void put(const Problem& problem, Lang lang, pb::Problem& out) {
 
 grpc::Status status_of(const Problem& problem, Lang lang, const std::string& trace_id) {
   constexpr std::size_t bytes_max = 4'000;  // clients refuse trailers above 8 KiB
+  constexpr std::size_t words_max = 200;
   pb::Problem document;
   put(problem, lang, document);
   document.set_trace_id(trace_id);
   while (document.ByteSizeLong() > bytes_max && document.errors_size() > 0)
     document.mutable_errors()->RemoveLast();
+  std::string words = document.detail();  // all that many clients show
+  if (document.errors_size() > 1)
+    for (const auto& error : document.errors())
+      if (words.size() < words_max) words += ' ' + error.pointer();
   pb::StatusDetails details;
   details.set_code(code_of(problem));
-  details.set_message(document.detail());
+  details.set_message(words);
   details.add_details()->PackFrom(document);
-  return {code_of(problem), document.detail(), details.SerializeAsString()};
+  return {code_of(problem), words, details.SerializeAsString()};
 }
 }  // namespace settled::rpc

@@ -219,6 +219,9 @@ class Calls(Case):
         ask = reflection_pb2_grpc.ServerReflectionStub(channel).ServerReflectionInfo
         listed, = ask(iter([reflection_pb2.ServerReflectionRequest(list_services="")]))
         self.assertIn("settlement.SettlementService", [one.name for one in listed.list_services_response.service])
+        for one in listed.list_services_response.service:
+            described, = ask(iter([reflection_pb2.ServerReflectionRequest(file_containing_symbol=one.name)]))
+            self.assertTrue(described.HasField("file_descriptor_response"), one.name)
 
 
 class Stopping(Case):
