@@ -8,6 +8,9 @@ namespace settled {
 Objection plan_refund(const PlanFacts&, Draft& draft) {
   Settlement& s = draft.s;
   const Settlement& paid = draft.original;
+  if (at_operators(paid.order) && claim(s.order, paid.order.owner))
+    return Refusal{Errc::illegal_transition, "path:id", say("no_transfer"),
+                   verbatim("POST /api/v1/refunds, settlectl pay refund")};
   if (auto refusal = claim_refund(s.order, paid, paid.order.payee_owner)) return refusal;
   if (paid.order.flow != Flow::transfer || paid.status != Status::COMPLETED)
     return Refusal{Errc::illegal_transition, "path:id",

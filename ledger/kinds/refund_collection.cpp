@@ -17,6 +17,7 @@ Objection plan_refund_collection(const PlanFacts& facts, Draft& draft) {
   if (auto refusal = leaves_too_little(facts, s.order, paid)) return refusal;
   s.order.parent = paid.id;
   s.order.obligation_id = paid.order.obligation_id;
+  s.order.metadata = paid.order.metadata;  // its names are screened again
   s.order.payer = paid.order.payee;
   s.order.payee = paid.order.payer;
   if (auto refusal = over_an_operator(facts, draft)) return refusal;

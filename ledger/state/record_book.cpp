@@ -54,7 +54,7 @@ std::vector<Refusal> problems_of(const RecordType& type, const Record& change, c
   const auto before = problems.size();
   type.check({change.name, *value, records, now, problems});
   for (auto one = problems.begin() + static_cast<std::ptrdiff_t>(before); one != problems.end(); ++one)
-    one->field.insert(0, "/value");
+    if (!one->field.starts_with("path:")) one->field.insert(0, "/value");
   return problems;
 }
 }  // namespace

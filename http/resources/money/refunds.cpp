@@ -62,8 +62,7 @@ RefundWish read_refund_wish(JsonFields& fields, const JsonTree&, std::vector<Ref
   if (const auto id = fields.text("payment", true)) {
     wish.payment = SettlementId::from(*id).value_or(SettlementId{});
     if (!wish.payment)
-      fields.refuse("payment",
-                    {Errc::invalid_value, "", say("not_a_settlement_id", excerpt(*id)), say("id_form")});
+      fields.refuse("payment", {Errc::invalid_value, "", say_payment("no_such_payment"), say("id_form")});
   }
   wish.currency = read_currency(fields, false);
   // A client that has lost its amount must not give all back.
@@ -84,7 +83,8 @@ Task create_refund(Call& call) {
   wish->trace_id = call.request.trace_id;
   return [wish = *wish, patience = preferred_wait(call.request).value_or(std::chrono::seconds(0))](
              Desk desk, const TicketPtr& ticket) {
-    order_refund(desk, ticket, wish, [=](SettlementId payment, const Submission& made) {
+    order_refund(desk, ticket, wish, [=](SettlementId payment, Submission made) {
+      if (made.refusal.field == "path:id") made.refusal.field = "/payment";
       if (refused_or_failed(*ticket, made)) return;
       const auto answer = [=](const PaymentView* now) { answer_new_refund(*ticket, payment, made, now); };
       stays_inside(made.settlement->order)
