@@ -32,8 +32,9 @@ class RenewingTls final : public grpc::ServerCredentials {
     if (now == self.given_) return GRPC_SSL_CERTIFICATE_CONFIG_RELOAD_UNCHANGED;
     self.given_ = now;
     const grpc_ssl_pem_key_cert_pair pair{now.key.c_str(), now.certificate.c_str()};
-    *config = grpc_ssl_server_certificate_config_create(
-        now.client_ca.empty() ? nullptr : now.client_ca.c_str(), &pair, 1);
+    // gRPC aborts without roots, also if it asks no client for a certificate.
+    const std::string& roots = now.client_ca.empty() ? now.certificate : now.client_ca;
+    *config = grpc_ssl_server_certificate_config_create(roots.c_str(), &pair, 1);
     return GRPC_SSL_CERTIFICATE_CONFIG_RELOAD_NEW;
   }
 

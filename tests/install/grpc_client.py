@@ -237,6 +237,12 @@ class Stopping(Case):
         self.assertRaises(grpc.RpcError, list, stuck)
 
 
+class TlsForAll(Case):
+    def test_no_client_needs_a_certificate(self):
+        with grpc.secure_channel(endpoint["grpc"], grpc.ssl_channel_credentials(Path("port.pem").read_bytes())) as over:
+            eventually(lambda: serves(over))
+
+
 class Tls(Case):
     def test_only_the_right_certificates_get_in(self):
         def gets_in(*files):

@@ -33,6 +33,14 @@ test_with_tls_it_has_the_certificate_and_the_client_ca_of_the_port_also_when_ren
   stop_settled
 }
 
+test_with_tls_and_no_client_ca_it_asks_for_no_certificate() {
+  make_stubs
+  make_certificate port
+  SETTLED_SERVER_TLS_CERTIFICATE=port.pem SETTLED_SERVER_TLS_KEY=port.key start_development
+  client TlsForAll
+  stop_settled
+}
+
 test_without_tls_it_is_for_this_machine_and_a_port_that_is_taken_stops_nothing() {
   SETTLED_SERVER_HTTP_HOST=0.0.0.0 start_development
   local address
