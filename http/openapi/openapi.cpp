@@ -413,6 +413,7 @@ void add_outcomes(Json& schemas) {
 /// An answer that has nothing but an array is a list of one page (answer_list).
 void add_page_members(Json& schemas) {
   for (const Route& route : routes()) {
+    if (route.answer == "BankDirectory") continue;  // the value of one record
     const auto schema = schemas.find(std::string(route.answer));
     if (schema == schemas.end() || !schema->contains("properties")) continue;
     Json& members = schema->at("properties");
