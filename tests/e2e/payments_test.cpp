@@ -258,7 +258,8 @@ BOOST_AUTO_TEST_CASE(a_transfer_whose_money_came_back_is_no_success) {
   BOOST_TEST(payment.at("refunded") == "5.00");
   const auto refund = Running::it->http().post(
       "/api/v1/payments/" + payment.at("id").get<std::string>() + "/refund", "{}", "not-a-collect");
-  BOOST_TEST(refund.text("detail").find("start a collect") != std::string::npos, refund.body);
+  BOOST_TEST(refund.text("detail").find("is no transfer whose payee has the money") != std::string::npos,
+             refund.body);
 }
 
 BOOST_AUTO_TEST_CASE(what_no_operator_can_take_is_refused_by_name) {
