@@ -13,6 +13,8 @@
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
 
+#include <tuple>
+
 namespace settled {
 namespace {
 constexpr Micros hour = 3'600'000'000, one_day = 24 * hour;
@@ -153,20 +155,29 @@ Task with_key(const Caller& caller, const std::string& id, Next next) {
   };
 }
 
-/// True if another request has rotated or revoked this key since we looked at it.
-bool overtaken(const Records& records, const std::string& id) {
-  return access_key_from(records, id).value().revoked_at != 0 ||
-         std::ranges::count(access_keys(records), id, &AccessKey::replaces) > 1;
+/// True if another request has revoked the old key, or has rotated it first.
+bool overtaken(const Records& records, const std::string& new_id) {
+  const auto own = access_key_from(records, new_id).value();
+  return std::ranges::any_of(access_keys(records), [&](const AccessKey& other) {
+    if (other.id == own.replaces) return other.revoked_at != 0;
+    return other.replaces == own.replaces &&
+           std::tie(other.created_at, other.id) < std::tie(own.created_at, own.id);
+  });
 }
 
-/// Revokes a new key that nobody has seen, and refuses the rotation of `old`.
-void take_back(const Desk& desk, const TicketPtr& ticket, ChangeRecord stored, const std::string& old) {
+/// If this rotation of `old` was overtaken, its key is revoked before anybody has seen it.
+void unless_overtaken(const Desk& desk, const TicketPtr& ticket, ChangeRecord stored, const std::string& old,
+                      const std::function<void()>& then) {
   stored.value.clear();
   stored.reason = "never given out";
-  desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [old](Ticket& t, const RecordsFound&) {
-    t.decline(
-        {Errc::already_resolved, "path:name", say_access("key_is_over", old), say_access("your_newest_key")});
-  });
+  desk.ask<RecordsFound>(
+      &FrontActors::ledger, ReadRecords{stored.kind, ""}, ticket, [=](Ticket&, const RecordsFound& all) {
+        if (!overtaken(all.records, stored.name)) return then();
+        desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [old](Ticket& t, const RecordsFound&) {
+          t.decline({Errc::already_resolved, "path:name", say_access("key_is_over", old),
+                     say_access("your_newest_key")});
+        });
+      });
 }
 
 /// Makes a new key for the client, then lets the old one end after a while.
@@ -201,13 +212,15 @@ Task rotate(Call& call) {
           desk.ask<RecordsFound>(
               &FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
                 if (refused(t, kept)) return;
-                if (own && overtaken(kept.records, id)) return take_back(desk, ticket, stored, id);
                 // The approval ends the old key.
                 if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
-                desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
-                                       [=, records = kept](Ticket& last, const RecordsFound& found) {
-                                         if (!refused(last, found)) show_new(last, records, made, now);
-                                       });
+                const auto end_old = [=] {
+                  desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
+                                         [=, records = kept](Ticket& last, const RecordsFound& found) {
+                                           if (!refused(last, found)) show_new(last, records, made, now);
+                                         });
+                };
+                own ? unless_overtaken(desk, ticket, stored, id, end_old) : end_old();
               });
         });
       });
