@@ -11,7 +11,7 @@ class EventStream final : public EventSink {
  public:
   EventStream(const Call& call, const StreamSignals& signals) : remote_(call.remote), lang_(call.head.lang) {
     const auto life = std::make_shared<Life>(signals);
-    life_ = life;
+    life_ = life;  // cppcheck-suppress useInitializationList
     remote_.post([life](Exchange& exchange) {
       exchange.open_stream([life](std::size_t written) {
         if ((life->buffered -= written) == 0) life->signals.drained();

@@ -61,7 +61,7 @@ PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
           and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3) and ($4 = '' or obligation_id = $4)
           and ($5::uuid is null or payout < $5)
         and )" + may_fit + " order by payout desc limit $6))";
-  const auto read = [&](Uuid before, int most) {
+  const auto read = [&](const Uuid& before, int most) {
     return payouts_with(tx, slices_of_page, or_null(q.with_slice), q.only_owner, or_null(q.account.uuid),
                         q.reference, or_null(before), most);
   };
