@@ -277,8 +277,18 @@ std::vector<Call> draw_refunds(History& history, const Site& site, int round) {
     if (payment.at("type") == "disburse" ||
         std::ranges::count(history.orders(), "back-" + id, &Order::key) > 0)
       continue;
-    calls.push_back({{&history.add(
-        {.round = round, .key = "back-" + id, .path = "/api/v1/payments/" + id + "/refund", .body = "{}"})}});
+    const auto minor = [&](const char* member) {
+      auto digits = payment.at(member).get<std::string>();
+      std::erase(digits, '.');
+      return std::stoll(digits);
+    };
+    Order back{.round = round,
+               .key = "back-" + id,
+               .path = "/api/v1/payments/" + id + "/refund",
+               .body = "{}",
+               .currency = payment.value("currency", "")};
+    set_amount(back, minor("amount") - (payment.at("type") == "transfer" ? minor("fee") : 0));
+    calls.push_back({{&history.add(std::move(back))}});
   }
   return calls;
 }
