@@ -20,6 +20,10 @@ namespace {
 std::string strict_policies(const TempDir& folder, std::string_view ends) {
   const auto path = folder.path() / "settled.toml";
   std::ofstream file(path);
+  // The bridge exists only with an address. Nothing can listen at this one.
+  std::ofstream(folder.path() / "nats_url") << "nats://127.0.0.1:0";
+  std::filesystem::permissions(folder.path() / "nats_url", std::filesystem::perms::owner_read);
+  file << "[nats]\nurl = \"file:nats_url\"\n";
   for (std::size_t place = 0; place < actor_kind_count; ++place) {
     const auto kind = static_cast<ActorKind>(place);
     file << "[supervision." << to_string(kind) << "]\nrestarts_max = 1\nwindow_s = 3600\nthen = \""
