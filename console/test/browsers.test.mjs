@@ -64,7 +64,7 @@ describe("a page of another site", () => {
   it("collects the payment of a token once, also over a crash", async () => {
     const token = await newToken({ reference: "ORDER-1" });
     const [one, two] = await Promise.all([checkout(token), checkout(token)]);
-    assert.deepEqual(one.body, { id: two.body.id, status: "CONFIRMED", final: true, decline: null });
+    assert.deepEqual(one.body, { id: two.body.id, status: "CONFIRMED", outcome: "succeeded", final: true, decline: null });
     await door.stop("SIGKILL");
     await door.start(settings);
     assert.deepEqual((await checkout(token)).body, one.body);
