@@ -8,7 +8,7 @@ namespace settled {
 Objection plan_refund(const PlanFacts&, Draft& draft) {
   Settlement& s = draft.s;
   const Settlement& paid = draft.original;
-  if (at_operators(paid.order) && claim(s.order, paid.order.owner))
+  if (at_operators(paid.order) && !claim_refund(s.order, paid, paid.order.owner))
     return Refusal{Errc::illegal_transition, "path:id", say("no_transfer"),
                    verbatim("POST /api/v1/refunds, settlectl pay refund")};
   if (auto refusal = claim_refund(s.order, paid, paid.order.payee_owner)) return refusal;

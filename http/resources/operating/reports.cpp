@@ -67,9 +67,11 @@ void append_payments(std::string& out, const GroupSums& payments) {
     append_json_member(out, "connector", connector);
     append_json_member(out, "currency", currency.code());
     for (const auto group : groups) {
-      const auto sum = std::find_if(payments.rows.begin(), payments.rows.end(), [&](const GroupSum& one) {
-        return one.of == group && one.connector == connector && one.currency == currency;
-      });
+      const auto sum =
+          std::find_if(payments.rows.begin(), payments.rows.end(),
+                       [&, &connector = connector, &currency = currency](const GroupSum& one) {
+                         return one.of == group && one.connector == connector && one.currency == currency;
+                       });
       const bool any = sum != payments.rows.end();
       append_json_name(out, group);
       out += '{';
