@@ -281,6 +281,7 @@ void add_verify(CLI::App& app, Line& line, MainFlags& options) {
   c->add_option("--database-url", o.database_url, "Default: that of endpoint.json");
   c->add_option("--sandbox", o.sandbox,
                 "URL of the bank behind the connector \"sandbox\" (default: that of endpoint.json), or none");
+  c->add_flag("--all")->description("Read the sealed periods too, which is the default");
   c->add_option("--bank-log", o.bank_logs,
                 "A connector's name and the URL of the settled-sandbox that it leads to; once for each")
       ->type_name("CONNECTOR=URL")

@@ -1,64 +1,23 @@
 #include "storage/check/pg_keeper.hpp"
 
-#include "storage/check/pg_verify.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_daily.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
 #include <pqxx/pqxx>
 
-#include <algorithm>
 #include <chrono>
 #include <libpq-fe.h>
-#include <limits>
 
 namespace settled {
 namespace {
 using PgKeeperSelf = PgKeeperActor::stateful_pointer<PgKeeperState>;
-using Seconds = std::chrono::duration<double>;
-constexpr auto no_limit = Seconds(std::numeric_limits<double>::max());
+
 constexpr int watched_at_once = 200, abandoned_at_once = 2'000;
 constexpr int archived_at_once = 5'000;
 
 std::string time_of(std::int64_t micros) {
   return "to_timestamp(0) + " + std::to_string(micros) + " * interval '1 microsecond'";
-}
-
-/// Continues a check on a new connection: at least one rule, and more until they took `most`. With
-/// `stands_back`, the server gives it the lowest priority, and cancels a rule that takes longer than this. 0:
-/// normal priority, no limit.
-void check_on(const DatabaseUrl& database_url, InvariantReport& report, Seconds most,
-              std::chrono::milliseconds stands_back) {
-  const auto db = pg_connect(database_url);
-  const bool behind = stands_back.count() > 0 && stand_back(*db);
-  const auto started = std::chrono::steady_clock::now();
-  const auto took = [&] { return Seconds(std::chrono::steady_clock::now() - started); };
-  pqxx::nontransaction tx(*db);
-  tx.exec("set statement_timeout = " + std::to_string(behind ? stands_back.count() : 0));
-  tx.exec(for_whole_tables);
-  // One core at most, because payments need the others.
-  tx.exec("set max_parallel_workers_per_gather = 0");
-  if (!report.checked) {
-    report.at =
-        tx.exec1("select (extract(epoch from clock_timestamp()) * 1000000)::bigint")[0].as<std::int64_t>();
-    report.checked = report.ok = true;
-  }
-  const auto checks = sql_checks();
-  for (bool first = true; report.invariants.size() < checks.size() && (first || took() < most);
-       first = false) {
-    const auto& check = checks[report.invariants.size()];
-    const auto rows = tx.exec("with wrong(subject, expected, found) as (" + std::string(check.sql) +
-                              ") select subject, expected, found, count(*) over () from wrong limit 1");
-    InvariantView view{.name = check.name};
-    if (!rows.empty()) {
-      view.violations = rows[0][3].as<std::int64_t>();
-      view.example = with_type_ids(std::string(rows[0][0].c_str()) + ": expected " + rows[0][1].c_str() +
-                                   ", found " + rows[0][2].c_str());
-      report.ok = false;
-    }
-    report.invariants.push_back(std::move(view));
-  }
-  report.seconds += took().count();
 }
 
 /// Creates the archive's partition of each month before its first row comes.
@@ -208,43 +167,26 @@ auto ask(PgKeeperSelf self, const Question& q)
 }
 
 /// `stretch`: how long a part of the check may take if no client waits for it.
-void go_on_with_the_check(PgKeeperSelf self, Seconds stretch) {
+void go_on_with_the_check(PgKeeperSelf self, std::chrono::milliseconds stretch) {
   auto& state = self->state;
-  auto& check = *state.check;
-  const auto most = check.awaited ? no_limit : stretch;
-  const double before = check.report.seconds;
   const auto& settings = state.settings;
-  const auto stands_back = check.in_a_hurry ? std::chrono::milliseconds(0)
-                           : check.awaited  ? settings.stands_back_max / 4
-                                            : settings.stands_back_max;
-  const auto done = at_the_database(settings.database_url, [&] {
-    const auto began = std::chrono::steady_clock::now();
-    try {
-      check_on(settings.database_url, check.report, most, stands_back);
-    } catch (const pqxx::sql_error& e) {
-      const auto lost = std::chrono::steady_clock::now() - began;
-      if (check.in_a_hurry || e.sqlstate() != statement_cancelled || lost < stands_back) throw;
-      check.in_a_hurry = true;  // the machine is busy: normal priority from now on
-      check.report.seconds += Seconds(lost).count();
-    }
-    // If the ledger is wrong and no client waits for the whole report, it ends here: sends must stop now.
-    return (!check.report.ok && !check.awaited) || check.report.invariants.size() == sql_checks().size();
+  const auto pause = at_the_database(settings.database_url, [&] {
+    return state.check.go_on(
+        {settings.database_url, settings.period_events, stretch, settings.stands_back_max});
   });
-  if (done && !*done) {
-    constexpr double a_twentieth = 19, longest_s = 60;
-    const auto pause =
-        Seconds(check.awaited ? 0 : std::min(a_twentieth * (check.report.seconds - before), longest_s));
-    self->delayed_send(self, std::chrono::duration_cast<std::chrono::milliseconds>(pause),
+  if (pause && *pause) {
+    self->delayed_send(self, std::chrono::duration_cast<std::chrono::milliseconds>(**pause),
                        CheckOn{state.checks});
     return;
   }
-  for (auto& promise : check.waiting) {
-    if (done)
-      promise.deliver(check.report);
+  // A fault is told even if it could not be recorded.
+  const InvariantReport& report = state.check.report();
+  for (auto& promise : std::exchange(state.waiting, {})) {
+    if (pause || (report.checked && !report.ok))
+      promise.deliver(report);
     else
-      promise.deliver(done.error());
+      promise.deliver(pause.error());
   }
-  state.check.reset();
 }
 
 /// A check that a client waits for begins from the start, because rules that were checked before may have
@@ -252,15 +194,12 @@ void go_on_with_the_check(PgKeeperSelf self, Seconds stretch) {
 caf::result<InvariantReport> check(PgKeeperSelf self, const CheckInvariants& q) {
   auto& state = self->state;
   auto promise = self->make_response_promise<InvariantReport>();
-  const bool under_way = state.check.has_value();
-  if (!under_way) state.check.emplace();
-  state.check->waiting.push_back(promise);
+  const bool under_way = !state.waiting.empty();
+  state.waiting.push_back(promise);
   if (under_way && !q.at_once) return promise;
   ++state.checks;
-  state.check->report = {};
-  state.check->in_a_hurry = false;
-  state.check->awaited = q.at_once;
-  go_on_with_the_check(self, Seconds(state.settings.at_a_stretch));
+  state.check.begin(q.at_once);
+  go_on_with_the_check(self, state.settings.at_a_stretch);
   return promise;
 }
 }  // namespace
@@ -275,8 +214,7 @@ PgKeeperActor::behavior_type pg_keeper(PgKeeperSelf self, PgKeeperSettings setti
       [=](const KeepJob& q) { return ask(self, q); },
       [=](const ReadKeptJobs& q) { return ask(self, q); },
       [=](const CheckOn& on) {
-        // The check continues in parts of 20 ms. A part is at least one rule.
-        if (self->state.check && on.check == self->state.checks) go_on_with_the_check(self, Seconds(0.02));
+        if (on.check == self->state.checks) go_on_with_the_check(self, std::chrono::milliseconds(50));
       },
   };
 }

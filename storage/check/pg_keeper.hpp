@@ -5,19 +5,19 @@
 // Priority     A check runs at the server with the lowest priority. A rule that takes too long there is run
 //              again with normal priority. This happens sooner if a client waits: after a restart, the sends
 //              wait for the check.
-// Pauses       A check that no client waits for is made rule by rule, each in a snapshot of its own. After
-//              each part it pauses for 19 times as long as the part took, so it uses a twentieth of one core.
-//              A small ledger is checked without a pause.
+// Pauses       A check that no client waits for is made in steps (pg_books_check.hpp). After each it pauses
+//              for 19 times as long as the step took, so it uses a twentieth of one core. A small ledger is
+//              checked without a pause, and so are new periods while few payments are made.
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/actors.hpp"
+#include "storage/check/pg_books_check.hpp"
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>
 
 #include <chrono>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +30,8 @@ struct PgKeeperSettings {
   /// A rule that takes longer than this with the lowest priority is run again with normal priority. If a
   /// client waits, a quarter of this time.
   std::chrono::milliseconds stands_back_max{120'000};
+  /// A period is closed when it has this many events.
+  std::int64_t period_events = 10'000;
 };
 
 /// The keeper sends this to itself, to continue the check.
@@ -37,17 +39,10 @@ struct CheckOn {
   std::int64_t check = 0;  // its number; a check that began from the start has a new one
 };
 
-/// A check in progress.
-struct BooksCheck {
-  InvariantReport report;
-  bool awaited = false;     // a client waits for it: no pauses
-  bool in_a_hurry = false;  // the lowest priority was not enough: normal priority
-  std::vector<caf::typed_response_promise<InvariantReport>> waiting;
-};
-
 struct PgKeeperState {
   PgKeeperSettings settings;
-  std::optional<BooksCheck> check;
+  BooksCheck check;
+  std::vector<caf::typed_response_promise<InvariantReport>> waiting;  // none: no check is under way
   std::int64_t checks = 0;
   static inline const char* name = "keeper";
 };

@@ -20,29 +20,30 @@ constexpr SqlCheck checks[] = {
       left join settlement_transactions s on s.id = e.journal_id
       group by e.journal_id, s.id, a.currency having sum(e.amount) <> 0)"},
     {"balance", R"(
-      select 'acc:' || a.id, 'sum of entries ' || coalesce(e.total, 0) * )" SIGN R"(, 'balance ' || a.balance
-      from accounts a
+      select 'acc:' || a.id, 'sum of entries ' || a.balance_before + coalesce(e.total, 0) * )" SIGN R"(,
+             'balance ' || a.balance
+      from spans a
       left join (select account_id, sum(amount) as total from ledger_entries group by account_id) e
         on e.account_id = a.id
-      where a.balance <> coalesce(e.total, 0) * )" SIGN},
+      where a.balance <> a.balance_before + coalesce(e.total, 0) * )" SIGN},
     {"entries", R"(
-      select 'acc:' || a.id, 'version ' || a.version || ', entries 1 to ' || a.version,
+      select 'acc:' || a.id, 'version ' || a.version || ', entries ' || a.version_before + 1 || ' to ' || a.version,
              coalesce(e.n, 0) || ' entries, the last is ' || coalesce(e.last, 0)
-      from accounts a
+      from spans a
       left join (select account_id, count(*) as n, max(version) as last from ledger_entries group by account_id) e
         on e.account_id = a.id
-      where a.version <> coalesce(e.n, 0) or a.version <> coalesce(e.last, 0))"},
+      where a.version <> a.version_before + coalesce(e.n, 0) or a.version <> coalesce(e.last, a.version_before))"},
     // Only the first wrong entry of each account. The entries after it are wrong because of it.
     {"entry chain", R"(
       select distinct on (account_id) 'acc:' || account_id || ' entry ' || version,
              'balance ' || running || ' after it', 'balance_after ' || balance_after
-      from (select e.account_id, e.version, e.balance_after,
+      from (select e.account_id, e.version, e.balance_after, a.balance_before +
                    sum(e.amount) over (partition by e.account_id order by e.version) * )" SIGN R"( as running
-            from ledger_entries e join accounts a on a.id = e.account_id) chain
+            from ledger_entries e join spans a on a.id = e.account_id) chain
       where running <> balance_after order by account_id, version)"},
     {"held", R"(
       select 'acc:' || a.id, 'open holds ' || coalesce(h.total, 0), 'held ' || a.held
-      from accounts a
+      from accounts_now a
       left join (select p.account_id, sum(abs(p.amount)) as total
                  from fund_locks l join settlement_postings p on p.settlement_id = l.settlement_id
                  join accounts a on a.id = p.account_id
@@ -52,7 +53,7 @@ constexpr SqlCheck checks[] = {
     {"available", R"(
       select 'acc:' || a.id, 'available >= 0',
              'balance ' || a.balance || ', held ' || a.held || ', floor ' || a.floor
-      from accounts a
+      from accounts_now a
       where a.floor <> -9223372036854775808 and a.balance::numeric - a.held - a.floor < 0)"},
     {"orphan hold", R"(
       select 'set:' || l.settlement_id, 'an open settlement',
@@ -83,7 +84,8 @@ constexpr SqlCheck checks[] = {
             is distinct from (s.amount, s.currency, s.debit_account, s.credit_account))"},
     {"settlement entries", R"(
       select 'set:' || s.id,
-             case when s.status = 'COMPLETED' then wanted || ' entries: ' || s.amount || ' off each account'
+             case when b.id is not null then 'no further entries'
+                  when s.status = 'COMPLETED' then wanted || ' entries: ' || s.amount || ' off each account'
                   else 'no entries (' || s.status || ')' end,
              coalesce(e.n, 0) || ' entries' || case when e.n = wanted then ' of another amount or account' else '' end
       from settlement_transactions s
@@ -93,14 +95,15 @@ constexpr SqlCheck checks[] = {
                         count(*) filter (where e.amount = posting_of(x, e.account_id)) as as_wanted
                  from ledger_entries e join settlement_transactions x on x.id = e.journal_id
                  group by e.journal_id) e on e.journal_id = s.id
-      where case when s.status = 'COMPLETED' then (e.n, e.as_wanted) is distinct from (wanted::bigint, wanted::bigint)
+      left join booked_elsewhere b on b.id = s.id
+      where case when s.status = 'COMPLETED' and b.id is null then (e.n, e.as_wanted) is distinct from (wanted::bigint, wanted::bigint)
                  else e.n is not null end)"},
     // The invariant of chains: each franc that has come in and not arrived has one open settlement that takes
     // it out.
     {"transit", R"(
       select 'acc:' || a.id, 'as much as open payouts and reversals take out: ' || coalesce(o.total, 0),
              'balance ' || a.balance
-      from accounts a
+      from accounts_now a
       left join (select debit_account, sum(amount + fee) as total from settlement_transactions
                  where kind in ('payout','reversal') and status not in ('COMPLETED','FAILED','ROLLED_BACK')
                  group by debit_account) o on o.debit_account = a.id
@@ -110,10 +113,10 @@ constexpr SqlCheck checks[] = {
     {"refunded", R"(
       select 'set:' || s.id, 'refunds of ' || coalesce(r.total, 0), 'refunded ' || s.refunded
       from settlement_transactions s
-      left join (select parent, sum(amount) as total from settlement_transactions back
+      left join (select parent, sum(amount) as total from their_followers back
                  where parent is not null and status = 'COMPLETED' and compensated_by is null
                    and (kind in ('refund','repayment') or kind = 'collection' and failure_code = '' and exists (
-                     select from settlement_transactions next where next.parent = back.id and next.kind = 'reversal' offset 0))
+                     select from all_settlements next where next.parent = back.id and next.kind = 'reversal' offset 0))
                  group by parent) r on r.parent = s.id
       where s.refunded <> coalesce(r.total, 0))"},
     {"funding entries", R"(
@@ -181,14 +184,14 @@ constexpr SqlCheck checks[] = {
     {"event gap", R"(
       select 'stream ' || stream || ' event ' || seq, 'event ' || before + 1 || ' before it',
              'event ' || before || ' before it'
-      from (select stream, seq, coalesce(lag(seq) over (partition by stream order by seq), 0) as before
+      from (select stream, seq, coalesce(lag(seq) over (partition by stream order by seq), (select seq from chain_start)) as before
             from events) numbered
       where seq <> before + 1)"},
     {"event chain", R"(
       select 'stream ' || stream || ' event ' || seq || ' (' || kind || ')',
              'hash ' || left(encode(computed, 'hex'), 16), 'hash ' || left(encode(hash, 'hex'), 16)
       from (select stream, seq, kind, hash,
-                   sha256(coalesce(lag(hash) over (partition by stream order by seq), ''::bytea) ||
+                   sha256(coalesce(lag(hash) over (partition by stream order by seq), (select hash from chain_start)) ||
                           convert_to(event_text(seq, at, kind, subject, payload), 'UTF8')) as computed
             from events) chain
       where hash <> computed)"},
@@ -200,7 +203,8 @@ constexpr SqlCheck checks[] = {
       from ledger_writers w
       full join (select distinct on (stream) stream, seq, hash from events order by stream, seq desc) e
         on e.stream = w.writer
-      where (w.last_seq, w.last_hash) is distinct from (coalesce(e.seq, 0), coalesce(e.hash, ''::bytea)))"},
+      where (w.last_seq, w.last_hash) is distinct from
+            (coalesce(e.seq, (select seq from chain_start)), coalesce(e.hash, (select hash from chain_start))))"},
     // The first event reports the order, and the last one its state. Inquiries do not count.
     {"settlement events", R"(
       select 'set:' || s.id,
@@ -209,7 +213,7 @@ constexpr SqlCheck checks[] = {
       from settlement_transactions s
       left join (select subject, (array_agg(kind order by stream, seq))[1] as first,
                         (array_agg(kind order by stream desc, seq desc))[1] as last
-                 from events where kind like 'settlement.%' and kind not in
+                 from their_events where kind like 'settlement.%' and kind not in
                    ('settlement.inquired', 'settlement.waiting', 'settlement.compensated', 'settlement.routed',
                     'settlement.assessed', 'settlement.recalled', 'settlement.returned')
                  group by subject) e on e.subject = s.id
@@ -291,6 +295,11 @@ constexpr SqlCheck audits[] = {
       group by account_id, is_line, id having count(*) <> 2 or count(*) filter (where is_wanted) <> 1)"},
 };
 }  // namespace
+
+std::string select_findings(const SqlCheck& check, const std::string& scope, long most) {
+  return "with " + scope + ", wrong(subject, expected, found) as (" + check.sql +
+         ") select subject, expected, found, count(*) over () from wrong limit " + std::to_string(most);
+}
 
 std::span<const SqlCheck> sql_checks() { return checks; }
 std::span<const SqlCheck> sql_audits() { return audits; }

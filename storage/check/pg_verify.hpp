@@ -11,6 +11,8 @@ struct SqlCheck {
   const char* name;
   const char* sql;
 };
+/// Selects some of its findings in a scope (pg_scope.hpp), each with the number of all as a fourth column.
+std::string select_findings(const SqlCheck& check, const std::string& scope, long most);
 /// The rules of the ledger. The running service checks them too, and sends nothing while one is broken.
 std::span<const SqlCheck> sql_checks();
 /// What only `verify` looks for: a wrong payment in correct books. To stop all other payments would not mend
@@ -24,5 +26,8 @@ std::string with_type_ids(std::string text);
 
 /// The audits of payouts, returns and files. A database from before schema 44 lacks their columns.
 std::span<const SqlCheck> sql_payout_audits();
+
+/// Seals and kept sums against the rows, since schema 50.
+std::span<const SqlCheck> sql_seal_audits();
 
 }  // namespace settled

@@ -4,6 +4,7 @@
 #include "domain/rails/rail.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "ledger/bank_reference.hpp"
+#include "storage/check/pg_scope.hpp"
 #include "storage/check/pg_verify.hpp"
 #include "storage/pg/pg_connect.hpp"
 
@@ -39,15 +40,13 @@ void count_rows(Transaction& tx, Verdict& verdict) {
 
 /// A backup of an older release is checked as it is, without migrations.
 bool has_column(Transaction& tx, const char* table, const char* column) {
-  return !tx.exec_params("select from pg_attribute where attrelid = $1::regclass and attname = $2", table,
+  return !tx.exec_params("select from pg_attribute where attrelid = to_regclass($1) and attname = $2", table,
                          column)
               .empty();
 }
 
 void run(Transaction& tx, const SqlCheck& check, Verdict& verdict) {
-  const auto rows = tx.exec("with wrong(subject, expected, found) as (" + std::string(check.sql) +
-                            ") select subject, expected, found, count(*) over () from wrong limit " +
-                            std::to_string(findings_per_check));
+  const auto rows = tx.exec(select_findings(check, whole_ledger(), findings_per_check));
   if (rows.empty()) return;
   for (const auto& row : rows)
     report(verdict, {check.name, with_type_ids(row[0].as<std::string>("")),
@@ -291,6 +290,8 @@ Verdict verify(const VerifyInput& input) {
       for (const auto& audit : sql_audits()) run(tx, audit, verdict);
     if (has_column(tx, "settlement_transactions", "payout"))
       for (const auto& audit : sql_payout_audits()) run(tx, audit, verdict);
+    if (has_column(tx, "seals", "number"))
+      for (const auto& audit : sql_seal_audits()) run(tx, audit, verdict);
     if (has_column(tx, "installation", "quarantine"))
       verdict.quarantine = tx.exec1("select quarantine from installation")[0].c_str();
     verdict.orphan_holds =

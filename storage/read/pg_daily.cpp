@@ -1,6 +1,7 @@
 #include "storage/read/pg_daily.hpp"
 
 #include "storage/pg/pg_columns.hpp"
+#include "storage/rows/pg_kept_sums.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_sums.hpp"
 #include "text/json/json_value.hpp"
@@ -13,47 +14,28 @@ namespace settled {
 namespace {
 constexpr int days_max = 31;
 
-/// {ended}: the settlements that ended on the day, from {from} to {to}. A settlement stands under the bank or
-/// operator where our money moved, with the amount that moved there. So the sums can be compared with the
-/// entries.
+/// {sums}: those of the settlements that ended on the day, from {from} to {to}, or are open. A settlement
+/// stands under the bank or operator where our money moved, with the amount that moved there. So the sums can
+/// be compared with the entries.
 constexpr const char* report_as_json = R"(
-with found as (
-  select id from {ended}
-  union all
-  select id from settlement_transactions
-  where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING') and created_at < {to}),
-payments as (
-  select coalesce(d.bank, c.bank, '') as at, s.kind::text, s.currency,
-         case when s.status = 'COMPLETED' then 'CONFIRMED'
-              when s.status in ('FAILED','ROLLED_BACK') then
-                case s.failure_code when 'expired' then 'EXPIRED' when 'cancelled' then 'CANCELLED' else 'FAILED' end
-              when s.unknown_since is not null then 'IN_DOUBT'
-              when s.status in ('EXECUTING','CONFIRMING') then 'PROCESSING'
-              else 'PENDING' end as state,
-         count(*) as count,
-         sum(case when s.status = 'COMPLETED' then coalesce(abs(posting_of(s, coalesce(d.id, c.id))), s.amount)
-                  else s.amount end) as amount,
-         coalesce(sum(s.fee) filter (where s.status = 'COMPLETED'), 0) as fees
-  from found join settlement_transactions s on s.id = found.id
-  left join accounts d on d.id = s.debit_account and d.kind = 'nostro'
-  left join accounts c on c.id = s.credit_account and c.kind = 'nostro'
-  group by 1, 2, 3, 4),
+with payments as (
+  select bank as at, kind::text, currency, case outcome when 'completed' then 'CONFIRMED' else upper(outcome) end as state,
+         sum(count) as count, sum(moved) as amount, sum(fees) as fees
+  from ({sums}) sums group by 1, 2, 3, 4),
 days as (
-  select a.id, a.bank, a.currency, b.version as before, e.version as last,
-         coalesce(b.balance_after, 0) as opening, coalesce(e.balance_after, 0) as closing
-  from accounts a
-  left join lateral (select version, balance_after from ledger_entries
-                     where account_id = a.id and at < {from} order by version desc limit 1) b on true
-  left join lateral (select version, balance_after from ledger_entries
-                     where account_id = a.id and at < {to} order by version desc limit 1) e on true
-  where a.kind = 'nostro'),
+  select *, coalesce((select balance_after from ledger_entries where account_id = a.id and version = before), 0) as opening,
+            coalesce((select balance_after from ledger_entries where account_id = a.id and version = last), 0) as closing
+  from (select id, bank, currency, version_before(id, version, {from}) as before, version_before(id, version, {to}) as last
+        from accounts where kind = 'nostro' offset 0) a),
+kept as (
+  select account_id as id, max(last_version) as last, sum(came_in) as came_in, sum(went_out) as went_out, sum(other) as other
+  from seal_movements where minute >= {from} and minute < {to} group by 1),
+not_kept as (
+  select id as account_id, coalesce(kept.last, before) as version_before, days.last as version from days left join kept using (id)),
 moved as (
-  select days.id, coalesce(sum(e.amount) filter (where s.id is not null and e.amount > 0), 0) as came_in,
-         coalesce(-sum(e.amount) filter (where s.id is not null and e.amount < 0), 0) as went_out,
-         coalesce(sum(e.amount) filter (where s.id is null), 0) as other
-  from days
-  join ledger_entries e on e.account_id = days.id and e.version > coalesce(days.before, 0) and e.version <= days.last
-  left join settlement_transactions s on s.id = e.journal_id
+  select id, sum(came_in) as came_in, sum(went_out) as went_out, sum(other) as other
+  from (select id, came_in, went_out, other from kept
+        union all select account_id, came_in, went_out, other from ({movements}) counted) parts
   group by 1),
 money as (
   select days.bank as at, days.currency, sum(opening) as opening, coalesce(sum(came_in), 0) as came_in,
@@ -69,6 +51,10 @@ select json_build_object(
   'payments', coalesce((select json_agg(p order by at, currency, kind, state) from payments p), '[]'),
   'accounts', coalesce((select json_agg(c order by at, currency) from compared c), '[]'))::text)";
 
+constexpr const char* open_on_the_day = R"((
+  select * from settlement_transactions
+  where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING') and created_at < {to}))";
+
 void put(std::string& sql, std::string_view slot, const std::string& value) {
   for (auto at = sql.find(slot); at != sql.npos; at = sql.find(slot, at + value.size()))
     sql.replace(at, slot.size(), value);
@@ -76,9 +62,11 @@ void put(std::string& sql, std::string_view slot, const std::string& value) {
 
 std::string make_report(pqxx::transaction_base& tx, Micros from, Micros to) {
   std::string sql = report_as_json;
+  put(sql, "{sums}", sums_of_ended(tx, from, to) + " union all " + sums_by_minute(open_on_the_day));
+  put(sql, "{movements}", movements_by_minute("not_kept"));
   put(sql, "{to}", moment(to));
   put(sql, "{from}", moment(from));
-  put(sql, "{ended}", ended_between("id", from, to, events_between(tx, from, to)));
+
   return tx.exec1(sql)[0].c_str();
 }
 

@@ -2,6 +2,7 @@
 
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_event.hpp"
+#include "storage/rows/pg_kept_sums.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_sums.hpp"
 
@@ -12,10 +13,6 @@
 
 namespace settled {
 namespace {
-constexpr const char* how_it_ended =
-    "case when status = 'COMPLETED' then 'completed' when failure_code in ('expired', 'cancelled') "
-    "then failure_code else 'failed' end";
-
 void append(GroupSums& all, GroupSums more) {
   std::move(more.rows.begin(), more.rows.end(), std::back_inserter(all.rows));
   all.more = all.more || more.more;
@@ -26,9 +23,9 @@ ShiftReport read_shift(pqxx::transaction_base& tx, const ReadShift& q) {
   constexpr int events_max = 1000;
   const auto events = events_between(tx, q.from, q.to);
   ShiftReport report;
-  report.payments = sums_of(tx.exec(sum_up(
-      how_it_ended, "connector",
-      ended_between("status, failure_code, connector, currency, amount", q.from, q.to, events), count_all)));
+  report.payments =
+      sums_of(tx.exec("select outcome, connector, currency, sum(count), sum(amount), false from (" +
+                      sums_of_ended(tx, q.from, q.to) + ") sums group by 1, 2, 3 order by 2, 3, 1"));
   append(report.payments,
          sums_of(
              tx.exec(sum_up("case when status = 'CONFIRMING' then 'in_doubt' else 'waiting' end", "connector",

@@ -36,13 +36,4 @@ std::string events_between(pqxx::transaction_base& tx, Micros from, Micros to) {
          std::to_string(first_at(tx, at_seq, last, to));
 }
 
-std::string ended_between(const std::string& columns, Micros from, Micros to, const std::string& events) {
-  const auto in_time = "finalized_at >= " + moment(from) + " and finalized_at < " + moment(to);
-  return "(select " + columns + " from settlement_transactions where id >= " + id_at(from) + " and id < " +
-         id_at(to) + " and " + in_time + " union all select " + columns +
-         " from settlement_transactions where id in (select subject from events where " + events +
-         " and kind in ('settlement.completed', 'settlement.failed', 'settlement.rolled_back') and subject "
-         "< " +
-         id_at(from) + ") and " + in_time + ") ended";
-}
 }  // namespace settled

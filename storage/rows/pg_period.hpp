@@ -22,8 +22,4 @@ std::int64_t first_at(pqxx::transaction_base& tx, const std::string& at_number, 
 /// A condition that selects the events of the period, from its first moment and before its second one.
 std::string events_between(pqxx::transaction_base& tx, Micros from, Micros to);
 
-/// These columns of the settlements that ended in the period, as a table of a select. Orders that also came
-/// in it are read in the order of their ids; the older ones are found by the events of the period.
-std::string ended_between(const std::string& columns, Micros from, Micros to, const std::string& events);
-
 }  // namespace settled

@@ -64,6 +64,7 @@ BOOST_FIXTURE_TEST_CASE(lists_read_few_rows_of_a_large_table, ManySettlements) {
   expect("failed", 10, {.failure_code = "insufficient_funds"});
   expect("still owed", 10, {.still_owed = true});
   expect("one obligation", 1, {.obligation_id = "OB-77"});
+  expect("transfers", 0, {.flows = {Flow::transfer, Flow::refund, Flow::to_another_house}});
   expect("of a participant", 0, {.only_owner = "shop"});
   expect_of("payments over operators", 0,
             [](pqxx::work& tx) { return list_payments(tx, {}).payments.size(); });

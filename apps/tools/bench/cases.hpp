@@ -19,6 +19,7 @@ std::vector<Result> rollback(Lab& lab);
 std::vector<Result> recovery(Lab& lab);
 std::vector<Result> memory(Lab& lab);
 std::vector<Result> growth(Lab& lab);
+std::vector<Result> long_history(Lab& lab);
 std::vector<Result> edge(Lab& lab);
 std::vector<Result> core(Lab& lab);
 std::vector<Result> bulk(Lab& lab);

@@ -1,5 +1,6 @@
 #include "apps/tools/bench/cluster.hpp"
 
+#include "storage/check/pg_scope.hpp"
 #include "storage/check/pg_verify.hpp"
 #include "storage/check/verify.hpp"
 
@@ -203,7 +204,7 @@ std::string faults_in_reference(const Cluster& cluster, const std::string& datab
   for (const SqlCheck& check : sql_checks()) {
     const std::string name = check.name;
     if (name.find("event") != std::string::npos) continue;
-    const auto rows = tx.exec(std::string("select * from (") + check.sql + ") wrong");
+    const auto rows = tx.exec(select_findings(check, whole_ledger(), 1));
     if (!rows.empty()) return first_finding(name, rows[0]);
   }
   return {};

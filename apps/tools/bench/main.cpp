@@ -29,6 +29,7 @@ const std::vector<Case>& all_cases() {
       {"recovery", "kill -9 with 1,000, 10,000 and 100,000 in flight", true, recovery},
       {"memory", "idle, and with 50,000 orders in flight", false, memory},
       {"growth", "100 times the accounts and the history", false, growth},
+      {"history", "a restart and the reports after 1,500,000 settlements", false, long_history},
       {"edge", "orders that are known already, against nginx", false, edge},
       {"core", "actors and book without HTTP and database", false, core},
       {"bulk", "a file of 100,000 payments, against batches", false, bulk},

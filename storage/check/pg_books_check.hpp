@@ -1,0 +1,55 @@
+// The running service's check of the books, in steps. It reads the present, each period that is not proved,
+// and a part of one old period. A ledger without periods is read whole. Each step has a connection and a
+// snapshot of its own.
+#pragma once
+#include "messages/operating.hpp"
+#include "storage/database_url.hpp"
+
+#include <chrono>
+#include <deque>
+#include <optional>
+
+namespace settled {
+
+class BooksCheck {
+ public:
+  using Seconds = std::chrono::duration<double>;
+
+  /// Forgets a check that is under way. If it is `awaited`, it makes no pause and leaves out the old period.
+  void begin(bool awaited);
+
+  struct Step {
+    DatabaseUrl database_url;
+    std::int64_t period_events = 0;
+    /// A step over the whole ledger ends with the rule that passes this time.
+    Seconds stretch{};
+    /// A rule that takes longer than this with the lowest priority is run again with normal priority. 0: each
+    /// has normal priority.
+    std::chrono::milliseconds stands_back_max{};
+  };
+  /// Returns the pause before the next step, or nothing if the report is complete. Throws what libpqxx
+  /// throws.
+  std::optional<Seconds> go_on(const Step& step);
+  const InvariantReport& report() const { return report_; }
+
+ private:
+  struct Part {
+    enum Kind : std::uint8_t { whole, present, unproved, old } kind = whole;
+    int period = 0;
+    std::size_t next_rule = 0;
+    bool wrong = false;
+  };
+
+  void plan(const Step& step);
+  /// Returns how many events came in the meantime.
+  std::int64_t check_rules(const Step& step, Part& part);
+  void end_step(const Step& step);
+
+  InvariantReport report_;
+  std::deque<Part> parts_;
+  bool awaited_ = false, in_a_hurry_ = false;
+  /// An old period gets one step of a check, so these two outlast it.
+  Part old_;
+  std::chrono::steady_clock::time_point old_is_due_;
+};
+}  // namespace settled

@@ -1,0 +1,79 @@
+#include "storage/check/pg_seals.hpp"
+
+#include "storage/rows/pg_kept_sums.hpp"
+
+#include <fmt/format.h>
+#include <pqxx/pqxx>
+
+namespace settled {
+
+PeriodEnd end_of_period(pqxx::transaction_base& tx, int number) {
+  const auto rows = tx.exec_params(R"(
+    select last_seq, format('%L::bytea', last_hash), format('%L::uuid', last_settlement), format('%L::uuid', last_journal)
+    from seals where number = $1)",
+                                   number);
+  if (rows.empty()) return {};
+  return {rows[0][0].as<std::int64_t>(), rows[0][1].c_str(), rows[0][2].c_str(), rows[0][3].c_str()};
+}
+
+int last_period(pqxx::transaction_base& tx) {
+  return tx.exec1("select max(number) from seals")[0].as<int>(0);
+}
+
+std::int64_t last_event_number(pqxx::transaction_base& tx) {
+  return tx.exec1("select max(last_seq) from ledger_writers where writer = 0")[0].as<std::int64_t>(0);
+}
+
+void close_period(pqxx::transaction_base& tx, std::int64_t events_min) {
+  const int last = last_period(tx);
+  const PeriodEnd before = end_of_period(tx, last);
+  if (last_event_number(tx) - before.seq < events_min) return;
+  tx.exec0(fmt::format(R"(
+    insert into seals (number, last_seq, last_hash, last_settlement, last_journal)
+    select {0}, last_seq, last_hash, greatest({1}, (select id from settlement_transactions order by id desc limit 1)),
+           greatest({2}, (select id from journal_entries order by id desc limit 1),
+                    (select id from compensation_transactions order by id desc limit 1))
+    from ledger_writers where writer = 0;
+
+    with noted as (insert into seal_balances select {0}, * from {3} order by account_id returning account_id, version, balance)
+    insert into seal_accounts table noted
+    on conflict (account_id) do update set version = excluded.version, balance = excluded.balance)",
+                       last + 1, before.settlement, before.journal, accounts_changed_since_period));
+}
+
+std::vector<int> unproved_periods(pqxx::transaction_base& tx) {
+  std::vector<int> numbers;
+  for (const auto& row : tx.exec("select number from seals where checked_at is null order by number"))
+    numbers.push_back(row[0].as<int>());
+  return numbers;
+}
+
+int period_checked_longest_ago(pqxx::transaction_base& tx) {
+  return tx
+      .exec1("select (select number from seals where checked_at is not null order by checked_at limit 1)")[0]
+      .as<int>(0);
+}
+
+void note_period_right(pqxx::transaction_base& tx, int number) {
+  if (tx.exec_params("update seals set sealed_at = now() where number = $1 and sealed_at is null", number)
+          .affected_rows() > 0)
+    keep_sums_of_period(tx, number);
+  // It goes to the end of the line, also if the clock was set back.
+  tx.exec_params(
+      "update seals set checked_at = greatest(now(), (select max(checked_at) from seals) + '1 us') where "
+      "number = $1",
+      number);
+}
+
+void note_period_wrong(pqxx::transaction_base& tx, int number) {
+  if (tx.exec_params("update seals set checked_at = null where number = $1 and sealed_at is not null", number)
+          .affected_rows() > 0)
+    return;
+  tx.exec_params(R"(
+    with opened as (delete from seals where number >= $1),
+         gone as (delete from seal_balances where seal >= $1 returning *)
+    update seal_accounts k set version = first.version_before, balance = first.balance_before
+    from (select distinct on (account_id) * from gone order by account_id, seal) first where k.account_id = first.account_id)",
+                 number);
+}
+}  // namespace settled

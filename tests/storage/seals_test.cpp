@@ -1,0 +1,268 @@
+#include "storage/check/pg_books_check.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "storage/read/pg_daily.hpp"
+#include "storage/read/pg_shift.hpp"
+#include "tests/storage/books.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+#include <thread>
+
+using namespace settled;
+using namespace settled::tests;
+using namespace std::chrono_literals;
+
+namespace {
+std::optional<BooksServer> old_books;
+struct OldBooks {
+  void setup() { old_books.emplace(); }
+  void teardown() { old_books.reset(); }
+};
+}  // namespace
+
+BOOST_AUTO_TEST_SUITE(seals_test, *boost::unit_test::fixture<OldBooks>())
+
+namespace {
+std::string order(int n) { return '\'' + to_string(Books::settlement(n).uuid) + "'::uuid"; }
+std::string account(int n) { return '\'' + to_string(Books::account(n).uuid) + "'::uuid"; }
+constexpr std::int64_t never = 1'000'000;
+
+struct History {
+  const std::string database = old_books->fresh(), url = old_books->url(database);
+
+  void run(const std::string& sql) const { old_books->run(database, sql); }
+  void forge(const std::string& sql) const { run("set session_replication_role = replica; " + sql); }
+  std::int64_t number(const std::string& sql) const {
+    pqxx::connection db(url);
+    return pqxx::nontransaction(db).exec1(sql)[0].as<std::int64_t>();
+  }
+
+  /// Each as a new process would. Returns the broken rules, each between two bars.
+  std::string check(bool awaited, std::int64_t period_events) const {
+    BooksCheck books;
+    books.begin(awaited);
+    while (books.go_on({url, period_events, 1s, 0s})) continue;
+    std::string broken;
+    for (const auto& rule : books.report().invariants)
+      if (rule.violations > 0) broken += '|' + rule.name + '|';
+    BOOST_TEST(books.report().ok == broken.empty());
+    return broken;
+  }
+  std::string start() const { return check(true, never); }
+  std::string seal() const { return check(true, 1); }
+  /// Until each period was read again, or one is wrong.
+  std::string in_background() const {
+    const auto done = fmt::format("select count(*) from seals where checked_at > to_timestamp({} / 1e6)",
+                                  number("select (extract(epoch from now()) * 1e6)::bigint"));
+    std::string broken;
+    while (broken.empty() && number(done) < number("select count(*) from seals"))
+      broken = check(false, never);
+    return broken;
+  }
+
+  void complete(const std::string& which) const {
+    run(fmt::format(R"(
+      update settlement_transactions set status = 'COMPLETED', finalized_at = now() where {0};
+      select post(debit_account, id, amount), post(credit_account, id, -amount), say('settlement.completed', id, '{{}}')
+      from settlement_transactions where {0})",
+                    which));
+  }
+  void end_order(int n) const {
+    run(fmt::format(R"(
+      update accounts set held = held - amount from fund_locks
+      where settlement_id = {0} and state = 'held' and id in (debit_account, credit_account);
+      update fund_locks set state = 'posted', ended_at = now() where settlement_id = {0})",
+                    order(n)));
+    complete("id = " + order(n));
+  }
+  /// Payments of 10 XOF.
+  void pay(int first, int count = 1) const {
+    std::string ids;
+    for (int n = first; n < first + count; ++n) ids += (ids.empty() ? "" : ", ") + order(n);
+    run(fmt::format(R"(
+      insert into settlement_transactions
+      select paid.* from settlement_transactions s, unnest(array[{0}]) new,
+        jsonb_populate_record(s, jsonb_build_object('id', new, 'idem_key', new, 'amount', 10)) paid
+      where s.id = {1};
+      select hold(id, debit_account, credit_account, amount, currency, 'posted') from settlement_transactions where id in ({0}))",
+                    ids, order(1)));
+    complete("id in (" + ids + ')');
+  }
+
+  /// The report of the day, and of shifts whose bounds lie within a minute.
+  std::string reports() const {
+    const Micros began = number("select (extract(epoch from min(at)) * 1e6)::bigint from events") - 1,
+                 minute = 60'000'000;
+    const auto db = pg_connect(url);
+    pqxx::work tx(*db);
+    std::string all;
+    const auto day = read_day(tx, {tx.exec1("select current_date")[0].c_str(), "UTC"});
+    for (const auto& p : day.payments) all += fmt::format("{} {} {} {}\n", p.at, p.state, p.count, p.amount);
+    for (const auto& a : day.accounts)
+      all +=
+          fmt::format("{} {} -{} +{} = {} {}\n", a.at, a.opening, a.went_out, a.other, a.closing, a.agrees);
+    for (const ReadShift shift : {ReadShift{began, began + 60 * minute},
+                                  {began - 2 * minute, began + 60 * minute},
+                                  {began - 2 * minute, began}})
+      for (const auto& sum : read_shift(tx, shift).payments.rows)
+        all += fmt::format("{} {} {}\n", sum.of, sum.count, sum.amount);
+    return all;
+  }
+  std::string verdict() const {
+    std::string broken;
+    for (const auto& [rule, count] : verify({.database_url = url}).wrong_by_check) broken += '|' + rule + '|';
+    return broken;
+  }
+};
+
+bool names(const std::string& broken, const std::string& rule) {
+  return broken.find('|' + rule + '|') != std::string::npos;
+}
+
+/// Of the payment 10.
+std::vector<std::pair<std::string, std::string>> forgeries() {
+  const auto paid = order(10);
+  return {
+      {"sum", "update ledger_entries set amount = amount + 1 where journal_id = " + paid},
+      {"entry chain", "update ledger_entries set balance_after = 1 where journal_id = " + paid},
+      {"entries", "delete from ledger_entries where journal_id = " + paid},
+      {"orphan entry", "update ledger_entries set journal_id = " + order(-5) + " where journal_id = " + paid},
+      {"settlement entries", "update settlement_transactions set amount = 11 where id = " + paid},
+      {"refunded", "update settlement_transactions set refunded = 1 where id = " + paid},
+      {"orphan event", "delete from settlement_transactions where id = " + paid},
+      {"hold", "update fund_locks set state = 'released' where settlement_id = " + paid},
+      {"event chain", "update events set payload = '[]' where subject = " + paid},
+      {"event end", "delete from events where subject = " + paid},
+  };
+}
+}  // namespace
+
+BOOST_FIXTURE_TEST_CASE(payments_that_span_periods_and_a_clock_that_goes_back_break_no_rule, History) {
+  BOOST_TEST(seal() == "");
+  end_order(7);
+  pay(10);
+  BOOST_TEST(start() == "");
+  BOOST_TEST(seal() == "");
+  end_order(5);  // had ended unpaid
+  pay(-1);
+  run("select say('settlement.inquired', " + order(1) + ", '{}')");
+  BOOST_TEST(start() == "");
+  BOOST_TEST(seal() == "");
+  BOOST_TEST(number("select count(sealed_at) from seals") == 3);
+  BOOST_TEST(in_background() == "");
+  BOOST_TEST(verdict() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_start_finds_what_is_wrong_since_the_last_seal) {
+  auto cases = forgeries();
+  cases.insert(
+      cases.end(),
+      {{"balance", "update accounts set balance = balance + 1 where id = " + account(2)},
+       {"held", "update accounts set held = 1 where id = " + account(5)},
+       {"hold", "delete from fund_locks where settlement_id = " + order(6)},
+       {"settlement entries",
+        fmt::format("select post({0}, {2}, 2500), post({1}, {2}, -2500)", account(1), account(3), order(2))},
+       {"funding entries",
+        fmt::format(
+            "insert into journal_entries values ({}, 'funding', 'test', 'k', '', {}, 5, 'XOF', now())",
+            order(99), account(1))}});
+  for (const auto& [rule, change] : cases) {
+    const History history;
+    BOOST_TEST(history.seal() == "");
+    history.pay(10);
+    history.forge(change);
+    BOOST_TEST(names(history.start(), rule), change);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_change_in_an_old_period_is_found_in_the_background_and_then_by_each_start) {
+  for (const auto& [rule, change] : forgeries()) {
+    const History history;
+    for (const int n : {9, 10, 11}) {
+      history.pay(n);
+      BOOST_TEST(history.seal() == "");
+    }
+    history.forge(change);
+    BOOST_TEST(history.start() == "", change);
+    BOOST_TEST(history.in_background() != "", change);
+    BOOST_TEST(names(history.start(), rule), change);
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(wrong_books_are_not_sealed_and_a_correction_ends_the_fault, History) {
+  BOOST_TEST(seal() == "");
+  pay(10);
+  forge("update accounts set balance = balance + 1");
+  BOOST_TEST(seal() == "|balance|");
+  BOOST_TEST(number("select count(*) from seals") == 1);
+  forge("update accounts set balance = balance - 1");
+  BOOST_TEST(seal() == "");
+
+  forge("update ledger_entries set balance_after = balance_after + 1");
+  BOOST_TEST(in_background() == "|entry chain|");
+  BOOST_TEST(names(verdict(), "sealed balance"));
+  forge("update ledger_entries set balance_after = balance_after - 1");
+  BOOST_TEST(start() == "");
+  BOOST_TEST(verdict() == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_period_that_was_closed_before_a_crash_is_sealed_by_the_next_start, History) {
+  BooksCheck killed;
+  killed.begin(true);
+  BOOST_TEST(killed.go_on({url, 1, 1s, 0s}).has_value());
+  BOOST_TEST(number("select count(*) from seals where sealed_at is null") == 1);
+  pay(10);
+  BOOST_TEST(start() == "");
+  BOOST_TEST(number("select sum(count) from seal_sums") == 4);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_chain_that_was_rebuilt_to_its_end_differs_from_its_seal, History) {
+  BOOST_TEST(seal() == "");
+  forge(
+      R"(create temp table told as table events; delete from events; update ledger_writers set last_seq = 0, last_hash = '';
+           select say(kind, subject, '[]') from (table told order by seq) each)");
+  BOOST_TEST(start() == "|event end|");
+  BOOST_TEST(verdict() == "|seal|");
+}
+
+BOOST_FIXTURE_TEST_CASE(reports_are_the_same_from_kept_sums_as_from_rows_and_verify_compares_the_two,
+                        History) {
+  BOOST_TEST(seal() == "");
+  end_order(5);
+  end_order(7);
+  pay(10, 3);
+  const auto partly_kept = reports();
+  BOOST_TEST(partly_kept.find("DAKRSNDA CONFIRMED 7 162230\n") != std::string::npos, partly_kept);
+  BOOST_TEST(partly_kept.find("DAKRSNDA 0 -162230 +1000000 = 837770 true\n") != std::string::npos,
+             partly_kept);
+  BOOST_TEST(seal() == "");
+  BOOST_TEST(reports() == partly_kept);
+  run("update seal_sums set fees = 1; delete from seal_movements where seal = 1");
+  BOOST_TEST(verdict() == "|kept movements||kept sums|");
+  run("truncate seals, seal_balances, seal_accounts, seal_sums, seal_movements");
+  BOOST_TEST(reports() == partly_kept);
+  BOOST_TEST(seal() == "");
+  BOOST_TEST(verdict() == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_start_reads_no_more_rows_after_a_long_history, History) {
+  const auto rows_read = [&] {
+    // A session reports what it has read before it leaves this list.
+    while (number("select count(*) from pg_stat_activity where datname = current_database()") > 1)
+      std::this_thread::yield();
+    return number("select sum(seq_tup_read + idx_tup_fetch) from pg_stat_user_tables");
+  };
+  const auto read_by_start = [&](int next) {
+    BOOST_TEST(seal() == "");
+    pay(next);
+    const auto before = rows_read();
+    BOOST_TEST(start() == "");
+    return rows_read() - before;
+  };
+  const auto young = read_by_start(10);
+  pay(11, 2'000);
+  BOOST_TEST(young > 0);
+  BOOST_TEST(read_by_start(3'000) < 2 * young);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
