@@ -5,6 +5,8 @@
 #include "http/answers.hpp"
 #include "http/resources/money/orders.hpp"
 
+#include <caf/send.hpp>
+
 namespace settled {
 
 Ticket::Ticket(const Request& request, Responder responder, std::shared_ptr<std::atomic<std::size_t>> pending,
@@ -23,6 +25,24 @@ Ticket::Ticket(const Request& request, Responder responder, std::shared_ptr<std:
       received_at_(request.received_at) {
   if (const auto* sent = request.header("traceparent")) traceparent_ = *sent;
   pending_->fetch_add(1);
+}
+
+Ticket::Ticket(const Ticket& before, Responder responder)
+    : Requester(before.viewer),
+      route(before.route),
+      lang(before.lang),
+      responder_(std::move(responder)),
+      pending_(before.pending_) {
+  pending_->fetch_add(1);
+}
+
+std::function<void(Responder)> Ticket::continued(const Desk& desk, Task next) {
+  return [before = shared_from_this(), front = caf::actor_cast<FrontActor>(desk.self),
+          next = std::move(next)](Responder responder) {
+    const auto ticket = std::make_shared<Ticket>(*before, std::move(responder));
+    ticket->task = next;
+    caf::anon_send(front, RequesterPtr(ticket));
+  };
 }
 
 Ticket::~Ticket() {

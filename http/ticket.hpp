@@ -40,6 +40,8 @@ class Ticket final : public Requester, public std::enable_shared_from_this<Ticke
   /// REQUIRES: the request passed the gate.
   Ticket(const Request& request, Responder responder, std::shared_ptr<std::atomic<std::size_t>> pending,
          OnRequest on_request);
+  /// For the next piece of the answer to `before`.
+  Ticket(const Ticket& before, Responder responder);
   /// Without an answer, the client learns that the outcome is unknown: the front actor has failed.
   ~Ticket() override;
 
@@ -49,6 +51,8 @@ class Ticket final : public Requester, public std::enable_shared_from_this<Ticke
   void fail(NoAnswer why) override;
 
   void answer(Response response);
+  /// A Response::rest that runs `next` at the front.
+  std::function<void(Responder)> continued(const Desk& desk, Task next);
   void refuse(const Problem& problem);
   StreamWriter stream(Response head, StreamEvents events);
   void seen(int status) const;

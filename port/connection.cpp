@@ -19,6 +19,7 @@
 #include <boost/asio/redirect_error.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/parser.hpp>
+#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -114,7 +115,10 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   PortTask<std::size_t> wait_for_head(std::optional<HeadRefusal>& refusal);
   PortTask<bool> serve_one();
   PortTask<Body> read_body(http::request_parser<CountedBody>& parser);
-  PortTask<bool> answer_request(Request request, bool keep_alive);
+  PortTask<bool> answer_request(Request request, bool keep_alive, bool reads_chunks);
+  void ask_for_answer(const std::function<void(Responder)>& ask);
+  PortTask<void> wait_for_answer();
+  PortTask<void> write_in_pieces(Response piece, bool with_body, bool chunked);
   PortTask<bool> write(Response response, bool keep_alive, bool with_body);
   PortTask<void> write_last(Response response, bool with_body);
   PortTask<void> run_stream(Response head);
@@ -241,24 +245,62 @@ PortTask<void> Connection::write_last(Response response, bool with_body) {
   }
 }
 
-PortTask<bool> Connection::answer_request(Request request, bool keep_alive) {
+void Connection::ask_for_answer(const std::function<void(Responder)>& ask) {
   answer_.reset();
-  const bool with_body = request.method != "HEAD";
-  {
-    auto exchange =
-        std::make_shared<PortExchange>(loop_.weak_from_this(), weak_from_this(), limits_.stream_buffer_bytes);
-    try {
-      shared_->settings.handle(std::move(request), Responder(exchange));
-    } catch (const std::exception&) {
-      exchange->answer(refused(500, say("http_fault")));
-    }
+  const auto exchange =
+      std::make_shared<PortExchange>(loop_.weak_from_this(), weak_from_this(), limits_.stream_buffer_bytes);
+  try {
+    ask(Responder(exchange));
+  } catch (const std::exception&) {
+    exchange->answer(refused(500, say("http_fault")));
   }
+}
+
+PortTask<void> Connection::wait_for_answer() {
   while (!answer_ && !abandoned_) {
     error_code ignored;
     wake_.expires_at(std::chrono::steady_clock::time_point::max());
     co_await wake_.async_wait(asio::redirect_error(use_task, ignored));
   }
+}
+
+// Unless all is written, the connection is reset. So no client takes a part for the whole.
+PortTask<void> Connection::write_in_pieces(Response piece, bool with_body, bool chunked) {
+  if (chunked) piece.headers.emplace_back("Transfer-Encoding", "chunked");
+  auto before = head_of(piece, false, false);
+  if (!with_body) piece = {};
+  error_code ec;
+  stream_.socket().set_option(asio::socket_base::linger(true, 0), ec);
+  for (;;) {
+    if (chunked && !piece.body.empty()) {
+      before += fmt::format("{:x}\r\n", piece.body.size());
+      piece.body += "\r\n";
+    }
+    if (chunked && with_body && !piece.rest) piece.body += "0\r\n\r\n";
+    stream_.expires_after(limits_.write_max);
+    co_await wire_.write(before, piece.body, ec);
+    if (ec) co_return;
+    if (!piece.rest) break;
+    ask_for_answer(piece.rest);
+    co_await wait_for_answer();
+    if (!answer_ || answer_->status != 200) co_return;
+    piece = std::move(*answer_);
+    before.clear();
+  }
+  stream_.socket().set_option(asio::socket_base::linger(false, 0), ec);
+  co_await wire_.end_tls();
+}
+
+PortTask<bool> Connection::answer_request(Request request, bool keep_alive, bool reads_chunks) {
+  const bool with_body = request.method != "HEAD";
+  ask_for_answer(
+      [&](Responder responder) { shared_->settings.handle(std::move(request), std::move(responder)); });
+  co_await wait_for_answer();
   if (!answer_) co_return false;
+  if (answer_->rest) {
+    co_await write_in_pieces(std::move(*answer_), with_body, reads_chunks);
+    co_return false;
+  }
   if (sink_) {
     co_await run_stream(std::move(*answer_));
     co_return false;
@@ -364,7 +406,7 @@ PortTask<bool> Connection::serve_one() {
     co_await write_last(std::move(*screened), with_body);
     co_return false;
   }
-  co_return co_await answer_request(std::move(request), head.keep_alive);
+  co_return co_await answer_request(std::move(request), head.keep_alive, head.reads_chunks);
 }
 
 // Ends the stream as soon as the client closes the connection, and not only at the next write.

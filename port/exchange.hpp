@@ -55,11 +55,16 @@ struct Request {
   }
 };
 
+class Responder;
+
 struct Response {
   int status = 200;
   std::string content_type = "application/json";
   std::vector<std::pair<std::string, std::string>> headers;
   std::string body;
+  /// For a body of any size. When the client has taken this piece, the port calls it for the next one, which
+  /// may have a `rest` again. An error in its place cuts the connection. It must not block.
+  std::function<void(Responder)> rest = {};
 };
 
 /// Called on a thread of the port, so neither function may block.

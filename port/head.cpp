@@ -50,7 +50,7 @@ std::optional<HeadRefusal> read_request_line(std::string_view line, Head& head) 
     const bool http = version.starts_with("HTTP/");
     return bad(say("http_version"), http ? 505 : 400);
   }
-  head.keep_alive = version == "HTTP/1.1";
+  head.keep_alive = head.reads_chunks = version == "HTTP/1.1";
   if (method.empty() || method.size() > 32 || !std::all_of(method.begin(), method.end(), name_char))
     return bad(say("http_method"));
   const auto visible = [](char c) { return c > 0x20 && c < 0x7f; };

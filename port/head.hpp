@@ -33,6 +33,7 @@ struct Head {
   bool chunked = false;
   bool expects_continue = false;
   bool keep_alive = true;
+  bool reads_chunks = true;  // not in HTTP/1.0
 };
 
 /// For the answer to a head that cannot be read: a request with only its Accept-Language.
