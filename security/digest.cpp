@@ -50,4 +50,16 @@ Digest sha256_of_file(const FileBytes& file) { return hash_of(file); }
 bool same_digest(const Digest& a, const Digest& b) {
   return CRYPTO_memcmp(a.data(), b.data(), a.size()) == 0;
 }
+
+RunningSha256::RunningSha256() : context_(EVP_MD_CTX_new(), EVP_MD_CTX_free) {
+  ensure(context_ && EVP_DigestInit_ex2(context_.get(), EVP_sha256(), nullptr) == 1, "SHA-256 works");
+}
+void RunningSha256::add(std::string_view bytes) {
+  ensure(add_to_hash(context_.get(), bytes), "SHA-256 works");
+}
+Digest RunningSha256::finish() {
+  Digest digest{};
+  ensure(EVP_DigestFinal_ex(context_.get(), digest.data(), nullptr) == 1, "SHA-256 works");
+  return digest;
+}
 }  // namespace settled

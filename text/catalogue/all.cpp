@@ -10,6 +10,7 @@
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/history.hpp"
 #include "text/catalogue/hub.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/payments.hpp"
@@ -26,7 +27,7 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 22> all{catalogue,
+  static constexpr std::array<std::span<const Phrase>, 23> all{catalogue,
                                                                payment_catalogue,
                                                                risk_catalogue,
                                                                bulk_catalogue,
@@ -47,7 +48,8 @@ std::span<const std::span<const Phrase>> catalogues() {
                                                                bank_file_catalogue,
                                                                reason_catalogue,
                                                                access_catalogue,
-                                                               webhook_catalogue};
+                                                               webhook_catalogue,
+                                                               history_catalogue};
   return all;
 }
 

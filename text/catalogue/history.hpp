@@ -1,0 +1,84 @@
+// Texts about the archive and about evidence. text/catalogue/general.hpp says how one is written.
+#pragma once
+#include "text/say.hpp"
+
+namespace settled {
+
+inline constexpr auto history_catalogue = std::to_array<Phrase>({
+    {"in_archive", "this has left the database for the archive",
+     "ces données ont quitté la base pour les archives"},
+    {"ask_for_archive", "a later time; the house has the files of the archive",
+     "une date plus récente ; la maison détient les fichiers d'archive"},
+    {"key_of_archived", "this was ordered before as {id}, which is archived. Nothing was paid now",
+     "cet ordre a déjà été donné sous {id}, qui est archivé. Rien n'a été payé cette fois"},
+    {"new_key_for_new_payment", "another key, only if you mean another payment",
+     "une autre clé, seulement s'il s'agit d'un autre paiement"},
+    {"obligation_of_archived", "obligation {obligation} of {bank} was paid by {id}, which is archived",
+     "l'obligation {obligation} de {bank} a été payée par {id}, qui est archivé"},
+    {"statement_of_archived", "the file has a line of {day}, and the payments of that day are archived",
+     "le fichier contient une ligne du {day}, et les paiements de ce jour sont archivés"},
+    {"days_after", "a statement that begins after {day}", "un relevé qui commence après le {day}"},
+    {"verified_without_archive",
+     "Archived settlements: {count}. To check them: settlectl evidence check MANIFEST",
+     "Règlements archivés : {count}. Pour les vérifier : settlectl evidence check MANIFEST"},
+    {"download_cut", "The statement is incomplete, because the connection has ended. Ask for it again.",
+     "Le relevé est incomplet, car la connexion a été coupée. Demandez-le à nouveau."},
+
+    // settlectl evidence
+    {"evidence_of_what", "Name a payment by its id (set_…), or a period: --from 2026-11-01 --to 2026-11-30",
+     "Indiquez un paiement par son identifiant (set_…), ou une période : --from 2026-11-01 --to 2026-11-30"},
+    {"evidence_in_archive",
+     "This is archived, in whole or in part. The files of its month are its evidence: settlectl evidence "
+     "check MANIFEST",
+     "Ces données sont archivées, en tout ou en partie. Les fichiers de leur mois en sont la preuve : "
+     "settlectl evidence check MANIFEST"},
+    {"no_seal_key",
+     "Evidence is signed with SECRET_KEY, which neither the configuration nor {folder} has. Run this on the "
+     "server, with --config.",
+     "Les preuves sont signées avec SECRET_KEY, absente de la configuration et de {folder}. Lancez la "
+     "commande sur le serveur, avec --config."},
+    {"evidence_unwritten", "{file} cannot be written: {why}. Name a new file with --out.",
+     "Impossible d'écrire {file} : {why}. Indiquez un nouveau fichier avec --out."},
+    {"evidence_intact", "{file} is intact: {about}, exported at {time}.",
+     "{file} est intact : {about}, exporté le {time}."},
+    {"evidence_sealed",
+     "Records that are as they were sealed: {records}. Seals: {seals}, the last of {time}.",
+     "Enregistrements conformes à leur sceau : {records}. Sceaux : {seals}, le dernier du {time}."},
+    {"evidence_rows", "Rows that only the export has signed: {rows}.",
+     "Lignes signées seulement lors de l'export : {rows}."},
+    {"evidence_signed_by", "Signed by {key}", "Signé par {key}"},
+    {"compare_the_key",
+     "Anybody can sign a file. To be sure that the house did, name its public key with --key.",
+     "N'importe qui peut signer un fichier. Pour être sûr qu'il vient de la maison, indiquez sa clé publique "
+     "avec --key."},
+    {"details_missing",
+     "The files with names and numbers are not here. That is right only if the month was made anonymous.",
+     "Les fichiers des noms et des numéros sont absents. Ce n'est normal que si le mois a été anonymisé."},
+    {"evidence_refused", "{file} is NOT VALID: {why}.", "{file} n'est PAS VALABLE : {why}."},
+    {"no_evidence", "it is no file of evidence, or an editor has saved it. Of an archive, name the manifest",
+     "ce n'est pas un fichier de preuve, ou un éditeur l'a enregistré. Pour une archive, indiquez le "
+     "manifeste"},
+    {"evidence_line", "line {line} is not as an export writes it. Get another copy",
+     "la ligne {line} n'a pas la forme d'un export. Demandez une autre copie"},
+    {"evidence_changed", "it was changed after its export. Get another copy",
+     "il a été modifié après son export. Demandez une autre copie"},
+    {"evidence_cut", "its end is missing. Get another copy; of an archive, name the manifest",
+     "sa fin manque. Demandez une autre copie ; pour une archive, indiquez le manifeste"},
+    {"part_changed", "{part} is changed or missing. Put a good copy beside the manifest",
+     "{part} est modifié ou absent. Placez une copie intacte à côté du manifeste"},
+    {"evidence_of_other_key", "another key has signed it: {key}", "une autre clé l'a signé : {key}"},
+    {"seal_not_signed", "seal {number} has a wrong signature", "la signature du sceau {number} est fausse"},
+    {"seal_of_other_key",
+     "a seal is signed by the unknown key {key}. If the house has used it before, add it to "
+     "history.former_keys",
+     "un sceau est signé par la clé inconnue {key}. Si la maison l'a utilisée autrefois, ajoutez-la à "
+     "history.former_keys"},
+    {"records_changed",
+     "an event, entry or payment of period {number} was changed after it was sealed at {time}",
+     "un événement, une écriture ou un paiement de la période {number} a été modifié après son scellement du "
+     "{time}"},
+});
+
+/// say_history("id", values…)
+inline constexpr Says<history_catalogue> say_history{};
+}  // namespace settled
