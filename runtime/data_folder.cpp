@@ -1,10 +1,12 @@
 #include "runtime/data_folder.hpp"
 
 #include "config/places.hpp"
+#include "security/openssl_owner.hpp"
 
 #include <cerrno>
 #include <chrono>
 #include <cstring>
+#include <dirent.h>
 #include <fcntl.h>
 #include <fstream>
 #include <stdexcept>
@@ -34,11 +36,19 @@ CannotWrite::CannotWrite(const std::filesystem::path& file)
 void write_whole_file(const std::filesystem::path& file, const std::string& text) {
   const auto part = file.string() + ".part";
   const int fd = ::open(part.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  const bool good = fd >= 0 && ::write(fd, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
-                    ::fsync(fd) == 0;
-  if (fd >= 0) ::close(fd);
-  if (!good) throw std::runtime_error("cannot write " + part);
+  if (fd < 0) throw CannotWrite(part);
+  errno = ENOSPC;  // a short write names no cause
+  const bool good =
+      ::write(fd, text.data(), text.size()) == static_cast<ssize_t>(text.size()) && ::fsync(fd) == 0;
+  ::close(fd);
+  if (!good) {
+    ::unlink(part.c_str());
+    throw CannotWrite(part);
+  }
   std::filesystem::rename(part, file);
+  const OpensslOwner<DIR, ::closedir> folder(
+      ::opendir(std::filesystem::absolute(file).parent_path().c_str()));
+  if (!folder || (::fsync(::dirfd(folder.get())) != 0 && errno != EINVAL)) throw CannotWrite(file);
 }
 
 DataFolder::DataFolder(const std::filesystem::path& folder) {
