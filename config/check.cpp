@@ -83,16 +83,35 @@ std::vector<std::string> problems_of_hub(const HubConfig& hub, Environment envir
   return out;
 }
 
-void check_statements(const StatementsConfig& store, Environment environment, std::vector<std::string>& out) {
+void check_bucket(const std::string& section, const BucketConfig& store, Environment environment,
+                  std::vector<std::string>& out) {
   const std::string& url = store.s3_url;
   if (url.empty()) return;
   if ((!url.starts_with("https://") && !url.starts_with("http://")) || url.find_first_of("@?# ") != url.npos)
-    out.emplace_back("statements.s3_url is not the address of a bucket. Write https://s3.example/BUCKET.");
+    out.push_back(section + ".s3_url is not the address of a bucket. Write https://s3.example/BUCKET.");
   else if (url.starts_with("http://") && has_production_rules(environment))
-    out.push_back(refused_in(environment, "statements.s3_url uses plain HTTP. Set it to https://…."));
+    out.push_back(refused_in(environment, section + ".s3_url uses plain HTTP. Set it to https://…."));
   if (store.s3_access_key.empty() || store.s3_secret_key.empty())
+    out.push_back(section + ".s3_url needs a key. Set " + section + ".s3_access_key and " + section +
+                  ".s3_secret_key.");
+}
+
+void check_history(const Config& config, std::vector<std::string>& out) {
+  const ArchiveConfig& archive = config.archive;
+  check_bucket("archive", archive, config.environment, out);
+  if (!archive.folder.empty() && !archive.s3_url.empty())
+    out.emplace_back("archive.folder and archive.s3_url are both set. Choose one.");
+  if (archive.after < std::chrono::days(35) && has_production_rules(config.environment))
+    out.push_back(
+        refused_in(config.environment,
+                   "archive.after_days leaves no time for statements and returns. Set it to 35 or more."));
+  if (std::min(archive.retain, archive.anonymous_after) < archive.after)
     out.emplace_back(
-        "statements.s3_url needs a key. Set statements.s3_access_key and statements.s3_secret_key.");
+        "only what is archived can be purged. Set archive.after_days to at most archive.retain_days and "
+        "archive.anonymous_after_days.");
+  if (config.history.former_keys.find_first_not_of("0123456789abcdef, ") != std::string::npos)
+    out.emplace_back(
+        "history.former_keys takes public keys as `settlectl evidence key` prints them, not secrets.");
 }
 
 void check_vault(const Config& config, std::vector<std::string>& out) {
@@ -188,7 +207,8 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
     for (auto& problem : problems_of_connector(c, types, config.environment))
       out.push_back(std::move(problem));
   }
-  check_statements(config.statements, config.environment, out);
+  check_history(config, out);
+  check_bucket("statements", config.statements, config.environment, out);
   check_vault(config, out);
   if (const HsmSettings& hsm = config.hsm;
       hsm.module.empty() != hsm.token.empty() || hsm.module.empty() != hsm.pin.empty())

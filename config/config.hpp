@@ -174,17 +174,36 @@ struct JobsConfig {
   std::chrono::days keep_exchanges{90};
 };
 
-/// [statements]: where the files of the banks' statements are kept.
-struct StatementsConfig {
-  /// A bucket with object lock, perhaps with a folder: https://s3.example/bucket/folder. Empty: the database.
+struct BucketConfig {
+  /// A bucket with object lock, perhaps with a folder: https://s3.example/bucket/folder. Empty: none.
   std::string s3_url;
   std::string s3_region = "us-east-1";
   std::string s3_access_key;
   Secret s3_secret_key;
   /// Who signs its certificate. Empty: those that the machine trusts.
   std::string s3_ca_file;
+};
+
+/// [statements]: where the files of the banks' statements are kept. Without a bucket, in the database.
+struct StatementsConfig : BucketConfig {
   /// Nobody can delete a file for so long: seven years.
   int s3_retain_days = 2'557;
+};
+
+/// [history]
+struct HistoryConfig {
+  /// A period with few events ends after this time.
+  std::chrono::seconds seal_every{3'600};
+  /// The public keys of earlier SECRET_KEYs, with commas between them.
+  std::string former_keys;
+};
+
+/// [archive]. Without a folder or a bucket, everything stays in the database.
+struct ArchiveConfig : BucketConfig {
+  std::string folder;
+  /// Each from the end of a month: when it leaves the database, when its names and numbers are purged, and
+  /// when the rest is.
+  std::chrono::days after{400}, anonymous_after{36'500}, retain{2'557};
 };
 
 /// [breaker]
@@ -281,6 +300,8 @@ struct Config {
   std::vector<ConnectorConfig> connectors;
   HubConfig hub;
   StatementsConfig statements;
+  HistoryConfig history;
+  ArchiveConfig archive;
   SecurityConfig security;
   JwtConfig jwt;
   OidcConfig oidc;

@@ -38,12 +38,9 @@ class UnmatchedLines {
 
 std::shared_ptr<ObjectStore> object_store_of(const StatementsConfig& c) {
   if (c.s3_url.empty()) return nullptr;
-  return make_s3_store({.url = c.s3_url,
-                        .region = c.s3_region,
-                        .access_key = c.s3_access_key,
-                        .secret_key = c.s3_secret_key,
-                        .ca_file = c.s3_ca_file,
-                        .retain = std::chrono::days(c.s3_retain_days)});
+  auto settings = s3_settings_of(c);
+  settings.retain = std::chrono::days(c.s3_retain_days);
+  return make_s3_store(std::move(settings));
 }
 }  // namespace
 

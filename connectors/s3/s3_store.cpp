@@ -1,5 +1,6 @@
 #include "connectors/s3/s3_store.hpp"
 
+#include "security/digest.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/base64.hpp"
 #include "text/encoding/hex.hpp"
@@ -46,6 +47,8 @@ class S3Call {
     set(CURLOPT_READFUNCTION, &S3Call::give);
     set(CURLOPT_READDATA, this);
   }
+
+  void remove() { set(CURLOPT_CUSTOMREQUEST, "DELETE"); }
 
   /// Returns the body of a good answer, of at most so many bytes.
   std::string perform(std::size_t bytes_max) {
@@ -107,43 +110,70 @@ class S3Call {
   std::string answer_;
 };
 
-class S3Store final : public ObjectStore {
+class S3Store final : public ObjectStore, public ArchiveStore {
  public:
   explicit S3Store(S3Settings settings) : settings_(std::move(settings)) {
     while (settings_.url.ends_with('/')) settings_.url.pop_back();
   }
 
   Object put(const Digest& hash, const FileBytes& content) override {
-    const auto name = hex_of(hash), address = settings_.url + '/' + name;
-    S3Call call(settings_, address, name);
-    call.add_header("x-amz-checksum-sha256: " + base64_text(std::string(hash.begin(), hash.end())));
-    call.add_header("x-amz-object-lock-mode: COMPLIANCE");
-    call.add_header("x-amz-object-lock-retain-until-date: " +
-                    rfc3339(wall_time() + micros(settings_.retain)).substr(0, 19) + 'Z');
-    call.put(content);
-    call.perform(0);
-    auto version = call.header("x-amz-version-id");
-    if (version.empty() || version == "null") throw std::runtime_error("the bucket has no object lock");
-    return {address, std::move(version)};
+    return {settings_.url + '/' + hex_of(hash),
+            put_locked(hex_of(hash), hash, content, wall_time() + micros(settings_.retain))};
   }
 
   std::string read(const Object& object, std::size_t at, std::size_t count) override {
     // The address of the bucket may have changed since.
-    const auto name = object.address.substr(object.address.rfind('/'));
-    S3Call call(settings_, settings_.url + name + "?versionId=" + percent_encoded(object.version),
-                sha256_hex(""));
+    auto call = call_about(object.address.substr(object.address.rfind('/') + 1), object.version);
     call.add_header("Range: bytes=" + std::to_string(at) + '-' + std::to_string(at + count - 1));
     auto bytes = call.perform(count);
     if (bytes.size() != count) throw std::runtime_error("the object has another size");
     return bytes;
   }
 
+  std::string put(const std::string& name, const std::string& bytes, Micros locked_until) override {
+    return put_locked(name, sha256(bytes), FileBytes(bytes), locked_until);
+  }
+
+  std::string get(const std::string& name, const std::string& version, std::size_t size) override {
+    return call_about(name, version).perform(size);
+  }
+
+  void remove(const std::string& name, const std::string& version) override {
+    auto call = call_about(name, version);
+    call.remove();
+    call.perform(0);
+  }
+
  private:
+  S3Call call_about(const std::string& name, const std::string& version) const {
+    return {settings_,
+            settings_.url + '/' + name + (version.empty() ? "" : "?versionId=" + percent_encoded(version)),
+            sha256_hex("")};
+  }
+
+  /// Returns its version.
+  std::string put_locked(const std::string& name, const Digest& hash, const FileBytes& content,
+                         Micros until) const {
+    S3Call call(settings_, settings_.url + '/' + name, hex_of(hash));
+    call.add_header("x-amz-checksum-sha256: " + base64_text(std::string(hash.begin(), hash.end())));
+    call.add_header("x-amz-object-lock-mode: COMPLIANCE");
+    call.add_header("x-amz-object-lock-retain-until-date: " + rfc3339(until).substr(0, 19) + 'Z');
+    call.put(content);
+    call.perform(0);
+    auto version = call.header("x-amz-version-id");
+    if (version.empty() || version == "null") throw std::runtime_error("the bucket has no object lock");
+    return version;
+  }
+
   S3Settings settings_;
 };
 }  // namespace
 
 std::shared_ptr<ObjectStore> make_s3_store(S3Settings settings) {
+  return std::make_shared<S3Store>(std::move(settings));
+}
+
+std::shared_ptr<ArchiveStore> make_s3_archive(S3Settings settings) {
   return std::make_shared<S3Store>(std::move(settings));
 }
 }  // namespace settled

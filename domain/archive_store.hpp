@@ -1,0 +1,20 @@
+// Where the files of the archive lie: a folder, or a bucket with object lock.
+#pragma once
+#include "text/time.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace settled {
+
+/// Each function blocks, and throws std::runtime_error with the cause.
+class ArchiveStore {
+ public:
+  virtual ~ArchiveStore() = default;
+  /// Returns when the file is durable: with its version, if the store can lock it.
+  virtual std::string put(const std::string& name, const std::string& bytes, Micros locked_until) = 0;
+  virtual std::string get(const std::string& name, const std::string& version, std::size_t size) = 0;
+  /// A file that is not there is no error.
+  virtual void remove(const std::string& name, const std::string& version) = 0;
+};
+}  // namespace settled
