@@ -96,6 +96,7 @@ constexpr std::array problem_rows{
     Row{Errc::peer_unavailable, 502, {"Another system has failed", "Un autre système a échoué"}},
     Row{Errc::connector_exists, 409, {"The connector exists already", "Le connecteur existe déjà"}},
     Row{Errc::connector_in_use, 409, {"The connector is in use", "Le connecteur est utilisé"}},
+    Row{Errc::archived, 410, {"It is archived", "Données archivées"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -103,7 +104,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::connector_in_use) + 1,
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::archived) + 1,
               "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }

@@ -74,6 +74,7 @@ constexpr std::array names{
     ErrcName{Errc::peer_unavailable, "peer_unavailable", true},
     ErrcName{Errc::connector_exists, "connector_exists", false},
     ErrcName{Errc::connector_in_use, "connector_in_use", false},
+    ErrcName{Errc::archived, "archived", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

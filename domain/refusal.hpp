@@ -78,6 +78,7 @@ enum class Errc : std::uint8_t {
   peer_unavailable = 60,       // a bank or a store that the request needs has not answered as it should
   connector_exists = 61,       // the name is taken
   connector_in_use = 62,       // payments or the configuration need it
+  archived = 63,               // it has left the database
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

@@ -101,7 +101,7 @@ std::vector<Errc> with_amount(const std::vector<Errc>& own) {
 }
 
 std::vector<Errc> with_key(const std::vector<Errc>& own) {
-  return joined({Errc::idempotency_key_missing, Errc::idempotency_mismatch}, own);
+  return joined({Errc::idempotency_key_missing, Errc::idempotency_mismatch, Errc::archived}, own);
 }
 
 std::string_view slot_name(std::string_view pattern, int n) {

@@ -232,6 +232,8 @@ struct Settlement {
   /// What its bank has sent back after it was paid, in minor units, and the bank's code for the reason.
   std::int64_t returned = 0;
   std::string return_reason = {};
+  /// Then it has only its id, and what it was looked up by.
+  bool archived = false;
 };
 
 /// Sets why it waits, or why it failed. The English words are recorded as they are now: a receipt is repeated

@@ -8,6 +8,7 @@
 #include "text/card_numbers.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/history.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/time.hpp"
@@ -24,10 +25,16 @@ std::string text_of(std::string_view client, std::string_view key) {
   return std::string(client).append("\n").append(key);
 }
 
+Submission ordered_before_the_archive(const Settlement& first) {
+  return {.refusal = {Errc::archived, "", say_history("key_of_archived", first.id.text()),
+                      say_history("new_key_for_new_payment")}};
+}
+
 /// The key was used before: the same order gets the first answer again, another order is refused.
 Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_digest,
                               const NewSettlement& order) {
   const Settlement& s = first;
+  if (s.archived) return ordered_before_the_archive(s);
   if (first_digest == order.request_digest)
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
   const auto date = rfc3339(s.created_at).substr(0, 10), time = clock_time(s.created_at);
@@ -66,6 +73,11 @@ bool same_payment(const SettlementOrder& a, const SettlementOrder& b) {
 Submission paid_before(const SettlementPtr& first) {
   const Settlement& s = first;
   const auto& order = s.order;
+  if (s.archived)
+    return {
+        .refusal = {Errc::obligation_exists, "/obligation_id",
+                    say_history("obligation_of_archived", order.obligation_id, order.payer.bank, s.id.text()),
+                    say("or_allow_repeat")}};
   return {.kind = Submission::Kind::refused,
           .settlement = first,
           .refusal = {Errc::obligation_exists, "/obligation_id",
@@ -81,6 +93,7 @@ bool has_transfer_id(const SettlementOrder& order) {
 
 /// The wallet has used the transfer_id before: the same transfer gets the first answer again.
 Submission same_transfer_or_not(const SettlementPtr& first, const SettlementOrder& order) {
+  if (first->archived) return ordered_before_the_archive(first);
   const SettlementOrder& was = first->order;
   if (was.payer.phone == order.payer.phone && was.payee.phone == order.payee.phone &&
       was.amount.minor == order.amount.minor && without_card_numbers(was.purpose) == order.purpose)
