@@ -90,6 +90,14 @@ void reconcile(SchedulerSelf self) {
           [=](const caf::error& why) { ended(self, "reconcile", false, self->system().render(why)); });
 }
 
+/// The export of a large month takes hours.
+template <class Question>
+void ask_archivist(SchedulerSelf self, const std::string& name, const ArchivistActor& archivist) {
+  self->request(archivist, std::chrono::seconds(86'400), Question{self->state.settings.clock()})
+      .then([=](const HistoryDone& done) { ended(self, name, done.ok, done.result); },
+            [=](const caf::error& why) { ended(self, name, false, self->system().render(why)); });
+}
+
 /// True if three more checks should have run since the last one.
 bool stale(const SchedulerState& state) {
   const auto took =
@@ -224,6 +232,15 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   if (s.reconciler)
     add(self, "reconcile", "fetch the banks' statements, and compare the books with them", s.reconcile_every,
         [=] { reconcile(self); });
+  if (s.historian)
+    add(self, "history", "make the partitions of the next month, and watch over the seals",
+        std::chrono::minutes(1),
+        [=] { ask_archivist<LookAfterHistory>(self, "history", self->state.settings.historian); });
+  if (s.archivist)
+    add(self, "archive",
+        "move old months to the archive, read its files again, and purge them after the retention",
+        std::chrono::hours(24),
+        [=] { ask_archivist<MoveToArchive>(self, "archive", self->state.settings.archivist); });
   add(self, check_invariants, "check that the books are right; stop sending when they are not", s.check_every,
       [=] { check(self); });
   plan(self);

@@ -5,7 +5,8 @@
 //              cleanup (archives ended holds), escalate_unknowns (opens breaks for payments that are in doubt
 //              too long), lock_expiry (ends overdue holds whose settlement has no actor), daily_report (keeps
 //              the report of each day that has ended), reconcile (compares the books
-//              with the statements), check_invariants (checks the ledger).
+//              with the statements), check_invariants (checks the ledger), history (partitions and seals),
+//              archive.
 // Remembers    nothing that the database does not have. A job that was due while no process ran is run at
 //              once.
 // Stops sends  when the ledger is wrong: each check reports to `on_invariants`, before any client hears of
@@ -18,6 +19,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/history.hpp"
 #include "messages/statements.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
@@ -60,9 +62,10 @@ struct SchedulerSettings {
   IntakeActor intake;
   LedgerActor ledger;
   KeeperActor keeper;
-  ReconcilerActor reconciler = {};  // null: there is no such job
-  Clock clock;                      // for what is recorded
-  Clock steady;                     // for waiting: never set back or forward
+  ReconcilerActor reconciler = {};                // null: there is no such job
+  ArchivistActor historian = {}, archivist = {};  // the same
+  Clock clock;                                    // for what is recorded
+  Clock steady;                                   // for waiting: never set back or forward
   /// After this many checks in a row that could not run, sends stop.
   int failed_checks_max = 3;
   /// Called with the reason when the ledger could not be checked for too long. The next `on_invariants` ends

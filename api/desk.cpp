@@ -1,5 +1,7 @@
 #include "api/desk.hpp"
 
+#include "text/catalogue/history.hpp"
+
 namespace settled {
 
 NoAnswer no_answer(const caf::error& why) {
@@ -16,4 +18,8 @@ void Desk::await(SettlementId id, std::chrono::milliseconds patience,
             [then](caf::error&) { then(nullptr); });
 }
 
+void answer_error(Requester& asker, const caf::error& why) {
+  if (why != in_archive) return asker.fail(no_answer(why));
+  asker.decline({Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")});
+}
 }  // namespace settled

@@ -11,6 +11,8 @@ namespace settled {
 /// What an actor's error means for the client.
 NoAnswer no_answer(const caf::error& why);
 
+void answer_error(Requester& asker, const caf::error& why);
+
 /// Copy it into whatever runs later.
 class Desk {
  public:
@@ -26,7 +28,7 @@ class Desk {
     if (!actor) return asker->fail(NoAnswer::away);
     self->request(actor, self->state.limits.*most, std::move(question))
         .then([asker, then](Answer& answer) { guarded(asker, [&] { then(*asker, answer); }); },
-              [asker](caf::error& why) { asker->fail(no_answer(why)); });
+              [asker](caf::error& why) { answer_error(*asker, why); });
   }
 
   /// A list from the database. One list is read at a time. `narrower` is what a client can add if the list
@@ -43,7 +45,7 @@ class Desk {
               },
               [=](const caf::error& why) {
                 front->state.searches.ended();
-                why == search_too_long ? asker->decline(too_long(narrower)) : asker->fail(no_answer(why));
+                why == search_too_long ? asker->decline(too_long(narrower)) : answer_error(*asker, why);
               });
     });
   }

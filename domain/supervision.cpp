@@ -6,7 +6,7 @@ constexpr std::array<std::string_view, actor_kind_count> actor_kinds{
     "front",      "intake",        "settlement", "ledger_writer",  "reader",    "connector",  "breaker",
     "bank_watch", "scheduler",     "keeper",     "health",         "figures",   "bulk_desk",  "bulk_job",
     "bulk_store", "bulk_recorder", "hub_desk",   "hub_settlement", "hub_books", "reconciler", "secret_watch",
-    "rail_yard",  "exchange_log",  "certifier",  "courier",        "webhooks",  "nats"};
+    "rail_yard",  "exchange_log",  "certifier",  "courier",        "webhooks",  "nats",       "archivist"};
 }  // namespace
 
 std::string_view to_string(ActorKind kind) { return actor_kinds.at(static_cast<std::size_t>(kind)); }
@@ -24,6 +24,7 @@ RestartPolicy default_policy(ActorKind kind) {
       return {.window = 24h, .backoff = {.initial = 1s, .max = 1s}, .then = GiveUp::park};
     case ActorKind::hub_settlement:  // it fails while the database is away, and must outlast that
       return {.restarts_max = 100, .backoff = {.initial = 1s, .max = 1s}, .then = GiveUp::park};
+    case ActorKind::archivist:
     case ActorKind::nats:
     case ActorKind::webhooks:  // payments go on without them
       return {.then = GiveUp::park};

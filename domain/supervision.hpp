@@ -38,9 +38,10 @@ enum class ActorKind : std::uint8_t {
   certifier,
   courier,
   webhooks,
-  nats
+  nats,
+  archivist
 };
-inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::nats) + 1;
+inline constexpr std::size_t actor_kind_count = static_cast<std::size_t>(ActorKind::archivist) + 1;
 std::string_view to_string(ActorKind kind);
 
 /// What happens to an actor that has failed too often.

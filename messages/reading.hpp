@@ -81,10 +81,16 @@ struct ShiftReport {
   std::vector<EventView> events;  // all but the steps of settlements; the oldest first
   bool more = false;              // there are more events
 };
-/// The entries of an account in a period, the oldest first.
+/// The versions after the first one, up to the second.
+struct EntrySpan {
+  std::int64_t after = 0, last = 0;
+  bool empty() const { return after >= last; }
+};
+/// The entries of an account in a period, the oldest first. An answer has a page of them.
 struct ReadStatement {  // answer: StatementFound
   AccountId account;
   Micros from = 0, to = 0;
+  EntrySpan rest = {};  // of the answer before; empty: begin with the period
 };
 struct StatementLine {
   EntryView entry;
@@ -94,9 +100,8 @@ struct StatementLine {
 struct StatementFound {
   std::int64_t opening = 0, closing = 0;  // balances in minor units
   std::vector<StatementLine> lines;
-  bool too_long = false;  // more than `statement_lines_max` entries; `lines` is empty
+  EntrySpan rest = {};
 };
-inline constexpr int statement_lines_max = 100'000;
 struct SettlementPage {
   std::vector<Settlement> settlements;
   Uuid next;                                          // zero on the last page
@@ -104,6 +109,8 @@ struct SettlementPage {
 };
 /// The error of a search that would have to read too many rows. Searches are all questions about many rows.
 inline constexpr auto search_too_long = caf::sec::unavailable_or_would_block;
+/// The error of a question about rows that have left for the archive.
+inline constexpr auto in_archive = caf::sec::end_of_stream;
 /// The events of one subject, oldest first. `after` is the cursor: only events with a higher number.
 struct ReadTimeline {  // answer: EventPage
   Uuid subject;

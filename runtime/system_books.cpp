@@ -139,15 +139,18 @@ ReaderActor System::Impl::start_reader(const char* name, const std::string& whos
 }
 
 void System::Impl::start_scheduler() {
-  const auto keeper = caf::actor_cast<KeeperActor>(
-      supervised(ActorKind::keeper, [url = database_url](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(
-            self->spawn<caf::detached>(pg_keeper, PgKeeperSettings{.database_url = url}));
+  const PgKeeperSettings keeping{
+      .database_url = database_url, .key = seal_key(), .period_max = config.history.seal_every};
+  const auto keeper =
+      caf::actor_cast<KeeperActor>(supervised(ActorKind::keeper, [keeping](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_keeper, keeping));
       }));
   auto settings = scheduler_settings(config);
   settings.intake = intake_actor;
   settings.ledger = ledger;
   settings.keeper = keeper;
+  settings.historian = start_archivist("history");
+  settings.archivist = start_archivist("archive");
   settings.reconciler = reconciler_actor;
   settings.clock = clock;
   settings.steady = steady;
@@ -158,7 +161,8 @@ void System::Impl::start_scheduler() {
     books.checked(report);
   };
   books.wait_for_first_check();
-  settings.on_job = [](const JobView& job) {
+  settings.on_job = [this](const JobView& job) {
+    metrics.job_failing(job.name, !job.last_ok);
     if (!job.last_ok) log_warning("job_failed", {{"job", job.name}, {"why", job.last_result}});
   };
   scheduler_actor = caf::actor_cast<SchedulerActor>(

@@ -6,6 +6,7 @@
 #include "connectors/http_client.hpp"
 #include "domain/bulk/bulk_check.hpp"
 #include "http/front.hpp"
+#include "messages/history.hpp"
 #include "messages/payouts.hpp"
 #include "postgres/private_postgres.hpp"
 #include "rpc/server.hpp"
@@ -25,6 +26,7 @@
 #include "runtime/system.hpp"
 #include "runtime/time_zone.hpp"
 #include "runtime/trace_export.hpp"
+#include "security/evidence/seal_key.hpp"
 #include "security/hmac.hpp"
 #include "security/secrets/file_cipher.hpp"
 #include "storage/connectors/exchange_queue.hpp"
@@ -145,6 +147,8 @@ struct System::Impl {
   /// one to which a lost order went. The hold outlasts the quarantine.
   void hold_rails_after_restore();
   void start_scheduler();
+  SealKey seal_key() const;
+  ArchivistActor start_archivist(const char* name);
   /// Waits 0.5 s at most. If the ledger is small, its first check is then over, and the first order can leave
   /// at once. If it is large, orders are accepted and leave after the check.
   void wait_for_the_first_check();

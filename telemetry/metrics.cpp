@@ -231,6 +231,8 @@ struct Metrics::Impl {
   prometheus::Gauge& secrets_readable =
       gauges("settled_secrets_readable", "0 while Vault or a file does not give a secret that is in use")
           .Add({});
+  prometheus::Family<prometheus::Gauge>& job_failing =
+      gauges("settled_job_failing", "1 if the last run of this job has failed");
   /// Of the settings that exist now.
   struct SettingGauges {
     prometheus::Family<prometheus::Gauge>& family;
@@ -382,6 +384,9 @@ void Metrics::books_checked(double at, double seconds) {
 }
 void Metrics::database_up(bool is) { impl_->database_up.Set(is ? 1 : 0); }
 void Metrics::secrets_readable(bool are) { impl_->secrets_readable.Set(are ? 1 : 0); }
+void Metrics::job_failing(const std::string& name, bool is) {
+  impl_->job_failing.Add({{"name", name}}).Set(is ? 1 : 0);
+}
 void Metrics::exchanges_dropped(std::size_t calls) {
   impl_->exchanges_dropped.Increment(static_cast<double>(calls));
 }

@@ -67,6 +67,7 @@ class Metrics {
 
   void database_up(bool is);
   void secrets_readable(bool are);
+  void job_failing(const std::string& name, bool is);
   /// Of the disk that has the data folder.
   void disk(double free_bytes, double size_bytes);
   /// When the certificate of the port ends, in seconds since 1970.

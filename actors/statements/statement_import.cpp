@@ -4,6 +4,7 @@
 #include "domain/statements/account_number.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/history.hpp"
 #include "text/catalogue/reconciliation.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -20,7 +21,10 @@ struct FileRefused : std::exception {
 class Import {
  public:
   Import(const ReconcilerSettings& settings, StatementStore& store)
-      : settings_(settings), store_(store), ours_(store.our_accounts()) {}
+      : settings_(settings),
+        store_(store),
+        ours_(store.our_accounts()),
+        archived_day_(store.last_archived_day()) {}
 
   /// Null for none.
   const Account* account(AccountId id) const {
@@ -109,6 +113,11 @@ class Import {
     });
     const auto take_entry = [&](const BankEntry& entry) {
       if (!settings_.keep_going()) throw std::runtime_error("settled stops");
+      // Its entry is gone, so it would look like money that our books lack.
+      if (const auto day = std::max(entry.booking_date, entry.value_date);
+          !day.empty() && day <= archived_day_)
+        throw FileRefused({Errc::archived, "", say_history("statement_of_archived", day),
+                           say_history("days_after", archived_day_)});
       writer.add(entry);
     };
     std::optional<Refusal> no_account;
@@ -145,6 +154,7 @@ class Import {
   const ReconcilerSettings& settings_;
   StatementStore& store_;
   const std::vector<Account> ours_;
+  const std::string archived_day_;
 };
 }  // namespace
 

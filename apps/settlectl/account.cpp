@@ -5,6 +5,7 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/history.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <nlohmann/json.hpp>
@@ -184,9 +185,11 @@ int account_statement(const Context& context, const StatementOptions& o) {
   const auto path = "/api/v1/accounts/" + percent_encoded(o.id) + "/statement?" + filter("date", o.date) +
                     filter("from", o.from) + filter("to", o.to);
   if (o.csv) {
-    const auto answer = client.get(path + "&format=csv");
+    const auto answer = client.stream(path + "&format=csv", "", [](std::string_view bytes) {
+      return std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size();
+    });
     require(answer, client.url());
-    std::fwrite(answer.body.data(), 1, answer.body.size(), stdout);
+    if (!answer.error.empty()) throw Stop(exit_away, say_history("download_cut"));
     return exit_ok;
   }
   const auto statement = fetch(client, path);

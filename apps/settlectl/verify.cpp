@@ -9,6 +9,7 @@
 #include "formats/csv.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/history.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <nlohmann/json.hpp>
@@ -203,6 +204,7 @@ void print_numbers(const Verdict& v) {
   print(say_ctl("ctl_books_size", n(v.accounts), n(v.wallets), n(v.entries), n(v.journals), n(v.open_holds),
                 by_status.empty() ? say_ctl("ctl_none") : verbatim(by_status)),
         Colour::dim);
+  if (v.archived > 0) print(say_history("verified_without_archive", n(v.archived)), Colour::dim);
   if (v.bank) print_not_compared(v.bank->not_compared);
 }
 
@@ -231,6 +233,7 @@ json as_json(const Verdict& v) {
            {"journals", v.journals},
            {"events", v.events},
            {"recorded", v.recorded},
+           {"archived", v.archived},
            {"settlements", v.settlements},
            {"open_holds", v.open_holds},
            {"orphan_holds", v.orphan_holds},

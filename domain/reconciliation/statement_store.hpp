@@ -53,6 +53,8 @@ class StatementStore {
   virtual std::optional<Refusal> withdraw(StatementFileId id) = 0;
   /// The last day for which a statement of the account was fetched.
   virtual std::optional<DayNumber> last_fetched(AccountId account) = 0;
+  /// The last day of which entries are archived. Empty: none.
+  virtual std::string last_archived_day() = 0;
   /// Makes evidence of the files that two people have accepted, and notes which notices to the hub a line of
   /// evidence shows.
   virtual void take_evidence() = 0;

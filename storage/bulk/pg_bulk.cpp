@@ -66,7 +66,7 @@ std::vector<BulkRow> paid_meanwhile(pqxx::work& tx, const BulkJob& job) {
            select s.parent, s.idem_key from tries join settlement_transactions s on s.id = tries.parent)
          select distinct n from tries, substr(idem_key, length($2::text) + 1) as n
          where parent is null
-           and not exists (select from settlement_transactions s where s.caller = $3 and s.idem_key = $2::text || n))",
+           and not exists (select from settlement_keys s where s.caller = $3 and s.idem_key = $2::text || n))",
                                         to_string(job.rerun_of.uuid), start, job.approved_by))
     rows.push_back({.number = row[0].as<std::int64_t>(),
                     .errors = {{.code = Errc::already_resolved, .reason = say_bulk("bulk_paid_after_all")}}});

@@ -151,7 +151,8 @@ std::unordered_map<std::int64_t, SettlementPtr> payments_of(pqxx::transaction_ba
            "n) "
            "wanted, lateral (select " +
                settlement_columns +
-               " from settlement_transactions where caller = $1 and idem_key = wanted.key limit 1) s",
+               " from settlement_transactions where id = (select id from settlement_keys where caller = $1 "
+               "and idem_key = wanted.key) limit 1) s",
            job.approved_by, pqxx::binarystring(keys.bytes()), bulk_row_numbers(places)))
     note(found, found["bulk_row"].as<std::int64_t>());
   while (!tried.empty()) {

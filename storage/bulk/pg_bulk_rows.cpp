@@ -308,7 +308,7 @@ pqxx::result select_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const
              or ((refused or ($5 and errors = '' and not exists (
                     select from bulk_portions p
                     where p.job = r.job and r.n between p.first_row and coalesce(p.last_row, r.n))))
-                 and not exists (select from settlement_transactions s
+                 and not exists (select from settlement_keys s
                                  where s.caller = $3 and s.idem_key = $4::text || r.n
                                  offset 0))) )" +
           more,

@@ -3,6 +3,8 @@
 #include "storage/check/pg_scope.hpp"
 #include "storage/check/pg_seals.hpp"
 #include "storage/check/pg_verify.hpp"
+#include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_sealed_records.hpp"
 #include "storage/pg/pg_connect.hpp"
 
 #include <pqxx/pqxx>
@@ -20,22 +22,16 @@ constexpr BooksCheck::Seconds pause_max{60};
 constexpr double busy_events_per_s = 200;
 
 std::unique_ptr<PgConnection> connect_for_check(const DatabaseUrl& url) {
-  auto db = pg_connect(url);
-  // One core at most, because payments need the others.
-  pqxx::nontransaction(*db).exec(std::string(for_whole_tables) +
-                                 "; set statement_timeout = 0; set max_parallel_workers_per_gather = 0");
+  auto db = connect_for_history(url);
+  pqxx::nontransaction(*db).exec(for_whole_tables);
   return db;
 }
 
-/// Adds what it finds to `view`. False: the rule is broken.
-bool rule_holds(pqxx::transaction_base& tx, const SqlCheck& rule, const std::string& scope,
-                InvariantView& view) {
-  const auto rows = tx.exec(select_findings(rule, scope, 1));
-  if (rows.empty()) return true;
-  view.violations += rows[0][3].as<std::int64_t>();
-  view.example = with_type_ids(std::string(rows[0][0].c_str()) + ": expected " + rows[0][1].c_str() +
-                               ", found " + rows[0][2].c_str());
-  return false;
+/// One statement for all rules reads the rows only once. But it cannot pause, so a very large period gets one
+/// for each.
+bool is_small(pqxx::transaction_base& tx, int period) {
+  constexpr std::int64_t events_max = 500'000;
+  return period == 0 || end_of_period(tx, period).seq - end_of_period(tx, period - 1).seq <= events_max;
 }
 }  // namespace
 
@@ -44,6 +40,7 @@ void BooksCheck::begin(bool awaited) {
   parts_.clear();
   awaited_ = awaited;
   in_a_hurry_ = false;
+  rest_ = {};
 }
 
 // Periods are closed between the steps too, so that they stay small under load. Those are for the next check.
@@ -51,16 +48,45 @@ void BooksCheck::plan(const Step& step) {
   if (report_.checked && awaited_) return;
   const auto db = connect_for_check(step.database_url);
   Snapshot tx(*db);
-  close_period(tx, step.period_events);
+  close_period(tx, step.period_events, step.period_max);
   if (!report_.checked) {
     report_.at = tx.exec1("select (extract(epoch from clock_timestamp()) * 1000000)::bigint")[0].as<Micros>();
     report_.checked = report_.ok = true;
-    parts_.push_back({last_period(tx) == 0 ? Part::whole : Part::present});
+    for (const SqlCheck& rule : sql_checks()) report_.invariants.push_back({.name = rule.name});
+    parts_.push_back(
+        {last_period(tx) == 0 || last_event_number(tx) < step.whole_below ? Part::whole : Part::present});
     for (const int number : unproved_periods(tx)) parts_.push_back({Part::unproved, number});
     if (const int oldest = period_checked_longest_ago(tx); oldest != old_.period) old_ = {Part::old, oldest};
     if (!awaited_ && old_.period != 0 && steady_clock::now() >= old_is_due_) parts_.push_back(old_);
   }
   tx.commit();
+}
+
+void BooksCheck::judge(pqxx::transaction_base& tx, const PgConnection& db, const Step& step, Part& part) {
+  const auto began = steady_clock::now();
+  const auto scope = part.kind == Part::whole     ? whole_ledger(tx)
+                     : part.kind == Part::present ? scope_of_present(tx)
+                                                  : scope_of_period(tx, part.period);
+  // Each step makes its scope again, which must not be most of its work.
+  const auto most =
+      part.kind == Part::whole ? step.stretch : Seconds(0.5) + 5 * Seconds(steady_clock::now() - began);
+  const bool together = part.kind != Part::whole && is_small(tx, part.period);
+  const auto found = [&](InvariantView& rule, std::int64_t times, const std::string& example) {
+    part.wrong = true;
+    rule.violations += times;
+    rule.example = with_type_ids(example);
+  };
+  while (part.next_rule < sql_checks().size()) {
+    const auto rules = sql_checks().subspan(part.next_rule, together ? std::dynamic_extent : 1);
+    for (const auto& row : tx.exec(select_findings(rules, scope, 1)))
+      found(report_.invariants.at(part.next_rule + row[4].as<std::size_t>()), row[3].as<std::int64_t>(),
+            std::string(row[0].c_str()) + ": expected " + row[1].c_str() + ", found " + row[2].c_str());
+    part.next_rule += rules.size();
+    if (!awaited_ && part.next_rule < sql_checks().size() && steady_clock::now() - began >= most) return;
+  }
+  if (part.wrong) return;
+  if (const auto fault = fault_of_seal(tx, db, part.period); !fault.empty())
+    found(report_.invariants.back(), 1, "period " + std::to_string(part.period) + " has " + fault);
 }
 
 std::int64_t BooksCheck::check_rules(const Step& step, Part& part) {
@@ -71,21 +97,12 @@ std::int64_t BooksCheck::check_rules(const Step& step, Part& part) {
   try {
     Snapshot tx(*db);
     if (behind) tx.exec0("set local statement_timeout = " + std::to_string(patience.count()));
+    keep_partitions_in_place(tx);
     const auto events_before = last_event_number(tx);
-    const auto scope = part.kind == Part::whole     ? whole_ledger()
-                       : part.kind == Part::present ? scope_of_present(tx)
-                                                    : scope_of_period(tx, part.period);
-    // Each step makes its scope again, which must not be most of its work.
-    const auto most =
-        part.kind == Part::whole ? step.stretch : Seconds(0.5) + 5 * Seconds(steady_clock::now() - began);
-    const auto rules = sql_checks();
-    while (part.next_rule < rules.size()) {
-      const SqlCheck& rule = rules[part.next_rule];
-      if (report_.invariants.size() == part.next_rule) report_.invariants.push_back({.name = rule.name});
-      if (!rule_holds(tx, rule, scope, report_.invariants[part.next_rule])) part.wrong = true;
-      ++part.next_rule;
-      if (!awaited_ && part.kind != Part::present && steady_clock::now() - began >= most) break;
-    }
+    if (part.period != 0 && part.period <= end_of_archive(tx).seal)
+      part.next_rule = sql_checks().size();  // it has left meanwhile
+    else
+      judge(tx, *db, step, part);
     tx.commit();
     pqxx::nontransaction after(*db);
     return last_event_number(after) - events_before;
@@ -111,13 +128,14 @@ void BooksCheck::end_step(const Step& step) {
   // With normal priority, because a writer holds locks that commits need.
   const auto db = connect_for_check(step.database_url);
   pqxx::work tx(*db);
-  part.wrong ? note_period_wrong(tx, part.period) : note_period_right(tx, part.period);
+  part.wrong ? note_period_wrong(tx, part.period) : note_period_right(tx, *db, part.period, step.key);
   tx.commit();
 }
 
 std::optional<BooksCheck::Seconds> BooksCheck::go_on(const Step& step) {
   const auto began = steady_clock::now();
   plan(step);
+  if (rest_ > Seconds()) return piece_of_rest();
   const auto kind = parts_.front().kind;
   const auto events = static_cast<double>(check_rules(step, parts_.front()));
   end_step(step);
@@ -127,6 +145,13 @@ std::optional<BooksCheck::Seconds> BooksCheck::go_on(const Step& step) {
   if (parts_.empty()) return std::nullopt;
   const bool catches_up =
       parts_.front().kind == Part::unproved && events < busy_events_per_s * Seconds(took).count();
-  return awaited_ || catches_up ? Seconds() : std::min(Seconds(rest_per_work * took), pause_max);
+  if (!awaited_ && !catches_up) rest_ = std::min(Seconds(rest_per_work * took), pause_max);
+  return piece_of_rest();
+}
+
+BooksCheck::Seconds BooksCheck::piece_of_rest() {
+  const auto piece = std::min(rest_, Seconds(5));
+  rest_ -= piece;
+  return piece;
 }
 }  // namespace settled

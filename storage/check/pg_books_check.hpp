@@ -1,9 +1,11 @@
 // The running service's check of the books, in steps. It reads the present, each period that is not proved,
-// and a part of one old period. A ledger without periods is read whole. Each step has a connection and a
+// and a part of one old period. A small ledger is read whole. Each step has a connection and a
 // snapshot of its own.
 #pragma once
 #include "messages/operating.hpp"
+#include "security/evidence/seal_key.hpp"
 #include "storage/database_url.hpp"
+#include "storage/pg/pg_connect.hpp"
 
 #include <chrono>
 #include <deque>
@@ -20,12 +22,16 @@ class BooksCheck {
 
   struct Step {
     DatabaseUrl database_url;
+    SealKey key;
     std::int64_t period_events = 0;
+    std::chrono::seconds period_max{};
     /// A step over the whole ledger ends with the rule that passes this time.
     Seconds stretch{};
     /// A rule that takes longer than this with the lowest priority is run again with normal priority. 0: each
     /// has normal priority.
     std::chrono::milliseconds stands_back_max{};
+    /// A ledger with fewer events is read whole, whatever is sealed.
+    std::int64_t whole_below = 0;
   };
   /// Returns the pause before the next step, or nothing if the report is complete. Throws what libpqxx
   /// throws.
@@ -43,10 +49,14 @@ class BooksCheck {
   void plan(const Step& step);
   /// Returns how many events came in the meantime.
   std::int64_t check_rules(const Step& step, Part& part);
+  void judge(pqxx::transaction_base& tx, const PgConnection& db, const Step& step, Part& part);
+  Seconds piece_of_rest();
   void end_step(const Step& step);
 
   InvariantReport report_;
   std::deque<Part> parts_;
+  /// What is left of a pause. It is made in pieces, so that periods are closed meanwhile.
+  Seconds rest_{};
   bool awaited_ = false, in_a_hurry_ = false;
   /// An old period gets one step of a check, so these two outlast it.
   Part old_;

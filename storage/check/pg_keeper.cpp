@@ -160,8 +160,8 @@ auto at_the_database(const DatabaseUrl& database_url, Work work) -> caf::expecte
 template <class Question>
 auto ask(PgKeeperSelf self, const Question& q)
     -> caf::result<decltype(answer(std::declval<pqxx::connection_base&>(), q))> {
-  return at_the_database(self->state.settings.database_url, [&] {
-    const auto db = pg_connect(self->state.settings.database_url);
+  return at_the_database(self->state.settings->database_url, [&] {
+    const auto db = pg_connect(self->state.settings->database_url);
     return answer(*db, q);
   });
 }
@@ -169,10 +169,11 @@ auto ask(PgKeeperSelf self, const Question& q)
 /// `stretch`: how long a part of the check may take if no client waits for it.
 void go_on_with_the_check(PgKeeperSelf self, std::chrono::milliseconds stretch) {
   auto& state = self->state;
-  const auto& settings = state.settings;
+  const auto& settings = *state.settings;
   const auto pause = at_the_database(settings.database_url, [&] {
-    return state.check.go_on(
-        {settings.database_url, settings.period_events, stretch, settings.stands_back_max});
+    return state.check.go_on({settings.database_url, settings.key, settings.period_events,
+                              settings.period_max, stretch, settings.stands_back_max,
+                              settings.period_events});
   });
   if (pause && *pause) {
     self->delayed_send(self, std::chrono::duration_cast<std::chrono::milliseconds>(**pause),
@@ -199,13 +200,13 @@ caf::result<InvariantReport> check(PgKeeperSelf self, const CheckInvariants& q) 
   if (under_way && !q.at_once) return promise;
   ++state.checks;
   state.check.begin(q.at_once);
-  go_on_with_the_check(self, state.settings.at_a_stretch);
+  go_on_with_the_check(self, state.settings->at_a_stretch);
   return promise;
 }
 }  // namespace
 
 PgKeeperActor::behavior_type pg_keeper(PgKeeperSelf self, PgKeeperSettings settings) {
-  self->state.settings = std::move(settings);
+  self->state.settings = std::make_unique<const PgKeeperSettings>(std::move(settings));
   return {
       [=](const CheckInvariants& q) { return check(self, q); },
       [=](const ArchiveFinished& q) { return ask(self, q); },

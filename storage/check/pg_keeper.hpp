@@ -25,13 +25,15 @@ namespace settled {
 
 struct PgKeeperSettings {
   DatabaseUrl database_url;
+  SealKey key;
   /// A ledger that is checked within this time needs no pause.
   std::chrono::milliseconds at_a_stretch{200};
   /// A rule that takes longer than this with the lowest priority is run again with normal priority. If a
   /// client waits, a quarter of this time.
   std::chrono::milliseconds stands_back_max{120'000};
-  /// A period is closed when it has this many events.
+  /// A period is closed when it has this many events, or has lasted so long.
   std::int64_t period_events = 10'000;
+  std::chrono::seconds period_max{3'600};
 };
 
 /// The keeper sends this to itself, to continue the check.
@@ -40,7 +42,7 @@ struct CheckOn {
 };
 
 struct PgKeeperState {
-  PgKeeperSettings settings;
+  std::unique_ptr<const PgKeeperSettings> settings;
   BooksCheck check;
   std::vector<caf::typed_response_promise<InvariantReport>> waiting;  // none: no check is under way
   std::int64_t checks = 0;

@@ -24,6 +24,7 @@ constexpr const char* entries_and_events = R"(
       select * from ledger_entries where account_id = m.id and version > m.version_before and version <= m.version
       offset 0) e),
   events as (select * from events where stream = 0 and seq > {first} and seq <= {last} offset 0),
+  own_seals as (select * from seals where last_seq = {last} and sealed_at is not null),
   chain_start(seq, hash) as (values ({first}::bigint, {hash})))";
 
 /// The ids outside the period's own, which its rows name.
@@ -42,7 +43,7 @@ constexpr const char* named_ids = R"(
 constexpr const char* settlements = R"(,
   their_followers as ({followers}),
   their_events as ({events}),
-  settlement_transactions as not materialized ({settlements}),
+  settlement_transactions as ({settlements}),
   settlement_attempts as ({attempts}),
   fund_locks as ({locks}),
   all_fund_locks as ({all_locks}),
@@ -72,6 +73,27 @@ constexpr const char* accounts = R"(,
   accounts as (select * from accounts where id = any((select {ids})::uuid[]) offset 0),
   spans as (select m.*, a.kind from moved m join accounts a using (id)),
   nettings as (select * from nettings where id = any((table journal_ids)::uuid[]) offset 0))";
+
+constexpr const char* nothing_archived = R"(
+  spans as (select id, kind, 0 as version_before, 0 as balance_before, version, balance from accounts),
+  chain_start(seq, hash) as (values (0::bigint, ''::bytea)),
+  booked_elsewhere(id) as (select null::uuid where false),
+  last_archived as (select null::uuid),)";
+
+/// A settlement that has stayed has all its events, but only its later entries.
+constexpr const char* after_the_archive = R"(
+  spans as (select id, kind, coalesce(k.version, 0) as version_before, coalesce(k.balance, 0) as balance_before, a.version, a.balance
+            from accounts a left join archived_accounts k on k.account_id = a.id),
+  chain_start(seq, hash) as (select last_seq, last_hash from archive_end),
+  booked_elsewhere(id) as (select distinct subject from events where kind = 'settlement.completed' and seq <= (select seq from chain_start)),
+  last_archived as (select last_id from archive_end),
+  events as not materialized (select * from events where seq > (select seq from chain_start)),
+  ledger_entries as not materialized (
+    select e.* from ledger_entries e left join archived_accounts k using (account_id) where e.version > coalesce(k.version, 0)),
+  late_journals as (select journal_id from ledger_entries where journal_id <= (select last_journal from archive_end)),
+  journal_entries as (select * from journal_entries where id > (select last_journal from archive_end) or id in (table late_journals)),
+  compensation_transactions as (
+    select * from compensation_transactions where id > (select last_journal from archive_end) or id in (table late_journals)),)";
 
 class ScopeMaker {
  public:
@@ -146,15 +168,17 @@ class ScopeMaker {
 };
 }  // namespace
 
-std::string whole_ledger() {
-  return R"(
-    spans as (select id, kind, 0 as version_before, 0 as balance_before, version, balance from accounts),
-    chain_start(seq, hash) as (values (0::bigint, ''::bytea)),
-    their_events as (table events),
-    booked_elsewhere(id) as (select null::uuid where false),
-    their_followers as (table settlement_transactions),
-    all_settlements as (table settlement_transactions),
-    accounts_now as (table accounts))";
+std::string whole_ledger(pqxx::transaction_base& tx) {
+  const std::string tables = R"(
+    their_events as not materialized (table events), their_followers as (table settlement_transactions),
+    all_settlements as (table settlement_transactions), accounts_now as (table accounts),)";
+  if (tx.exec1("select to_regclass('archives')")[0].is_null())
+    return tables + nothing_archived +
+           "missing_partitions(name) as (select '' where false), own_seals(number, last_seq, last_hash) as "
+           "(select 0, 0, ''::bytea where false)";
+  return tables + (tx.exec("table archive_end").empty() ? nothing_archived : after_the_archive) +
+         "own_seals as (select * from seals where sealed_at is not null and last_seq > (select seq from "
+         "chain_start))";
 }
 
 std::string scope_of_period(pqxx::transaction_base& tx, int number) {

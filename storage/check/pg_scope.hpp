@@ -7,6 +7,7 @@
 //   their_events      all events of its settlements, also those of other periods
 //   booked_elsewhere  its settlements whose entries another period has
 //   their_followers   the settlements whose parent it has
+//   own_seals         those that end in it
 //   all_settlements   to look up one row
 //   accounts_now      all accounts, if it has all open settlements; otherwise none
 #pragma once
@@ -16,7 +17,9 @@
 
 namespace settled {
 
-std::string whole_ledger();
+/// All that is not archived. It also has `last_archived`, the highest id that may be. It takes the schema of
+/// any release.
+std::string whole_ledger(pqxx::transaction_base& tx);
 
 // These two hold for the snapshot of `tx` only, and choose how the server reads until its end.
 

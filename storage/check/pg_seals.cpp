@@ -1,6 +1,9 @@
 #include "storage/check/pg_seals.hpp"
 
+#include "storage/history/pg_sealed_records.hpp"
 #include "storage/rows/pg_kept_sums.hpp"
+#include "storage/rows/pg_search_index.hpp"
+#include "telemetry/failpoint.hpp"
 
 #include <fmt/format.h>
 #include <pqxx/pqxx>
@@ -24,13 +27,19 @@ std::int64_t last_event_number(pqxx::transaction_base& tx) {
   return tx.exec1("select max(last_seq) from ledger_writers where writer = 0")[0].as<std::int64_t>(0);
 }
 
-void close_period(pqxx::transaction_base& tx, std::int64_t events_min) {
+void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chrono::seconds age_max) {
   const int last = last_period(tx);
   const PeriodEnd before = end_of_period(tx, last);
-  if (last_event_number(tx) - before.seq < events_min) return;
+  if (last_event_number(tx) - before.seq < events_min &&
+      tx.exec_params(
+            "select from events where stream = 0 and seq = $1 and abs(extract(epoch from now() - at)) >= $2",
+            before.seq + 1, age_max.count())
+          .empty())
+    return;
   tx.exec0(fmt::format(R"(
-    insert into seals (number, last_seq, last_hash, last_settlement, last_journal)
-    select {0}, last_seq, last_hash, greatest({1}, (select id from settlement_transactions order by id desc limit 1)),
+    insert into seals (number, last_seq, last_hash, last_at, last_settlement, last_journal)
+    select {0}, last_seq, last_hash, coalesce((select max(at) from events where stream = 0 and seq > {4}), now()),
+           greatest({1}, (select id from settlement_transactions order by id desc limit 1)),
            greatest({2}, (select id from journal_entries order by id desc limit 1),
                     (select id from compensation_transactions order by id desc limit 1))
     from ledger_writers where writer = 0;
@@ -38,31 +47,40 @@ void close_period(pqxx::transaction_base& tx, std::int64_t events_min) {
     with noted as (insert into seal_balances select {0}, * from {3} order by account_id returning account_id, version, balance)
     insert into seal_accounts table noted
     on conflict (account_id) do update set version = excluded.version, balance = excluded.balance)",
-                       last + 1, before.settlement, before.journal, accounts_changed_since_period));
+                       last + 1, before.settlement, before.journal, accounts_changed_since_period,
+                       before.seq));
 }
 
 std::vector<int> unproved_periods(pqxx::transaction_base& tx) {
   std::vector<int> numbers;
-  for (const auto& row : tx.exec("select number from seals where checked_at is null order by number"))
+  for (const auto& row : tx.exec("select number from seals where checked_at is null and number > all(select "
+                                 "seal from archive_end) order by number"))
     numbers.push_back(row[0].as<int>());
   return numbers;
 }
 
 int period_checked_longest_ago(pqxx::transaction_base& tx) {
   return tx
-      .exec1("select (select number from seals where checked_at is not null order by checked_at limit 1)")[0]
+      .exec1(
+          "select (select number from seals where checked_at is not null and number > all(select seal from "
+          "archive_end) order by checked_at limit 1)")[0]
       .as<int>(0);
 }
 
-void note_period_right(pqxx::transaction_base& tx, int number) {
+void note_period_right(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key) {
   if (tx.exec_params("update seals set sealed_at = now() where number = $1 and sealed_at is null", number)
-          .affected_rows() > 0)
+          .affected_rows() > 0) {
+    tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
+    sign_period(tx, db, number, key);
     keep_sums_of_period(tx, number);
+    index_period(tx, number);
+    failpoint("in_seal_commit");
+  }
   // It goes to the end of the line, also if the clock was set back.
-  tx.exec_params(
-      "update seals set checked_at = greatest(now(), (select max(checked_at) from seals) + '1 us') where "
-      "number = $1",
-      number);
+  tx.exec_params(R"(
+    update seals set checked_at = greatest(now(), (select max(checked_at) from seals where checked_at < 'infinity') + '1 us')
+    where number = $1)",
+                 number);
 }
 
 void note_period_wrong(pqxx::transaction_base& tx, int number) {

@@ -2,8 +2,12 @@
 // when its end is recorded, and *sealed* when all rules have held for it. They are numbered from 1, and
 // sealed in this order.
 #pragma once
+#include "security/evidence/seal_key.hpp"
+#include "storage/pg/pg_connect.hpp"
+
 #include <pqxx/transaction_base>
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -27,15 +31,15 @@ inline constexpr const char* accounts_changed_since_period = R"((
   from accounts a left join seal_accounts k on k.account_id = a.id
   where (a.version, a.balance) is distinct from (k.version, k.balance)) changed)";
 
-/// Does nothing if the period would have fewer events. REQUIRES: `tx` has one snapshot.
-void close_period(pqxx::transaction_base& tx, std::int64_t events_min);
+/// If it has so many events, or its first one is so old. REQUIRES: `tx` has one snapshot.
+void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chrono::seconds age_max);
 /// Those that are not sealed yet, or were found wrong. The oldest first.
 std::vector<int> unproved_periods(pqxx::transaction_base& tx);
 /// 0: none is sealed.
 int period_checked_longest_ago(pqxx::transaction_base& tx);
 
-/// All rules hold. The first time, this keeps its sums.
-void note_period_right(pqxx::transaction_base& tx, int number);
+/// All rules hold. The first time, this signs it, keeps its sums and adds it to the index of searches.
+void note_period_right(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key);
 /// A sealed period is then read by each check until it is right. Of another, the recorded end may itself be
 /// what is wrong, so it is opened again, with all after it.
 void note_period_wrong(pqxx::transaction_base& tx, int number);

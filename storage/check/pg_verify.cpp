@@ -1,5 +1,7 @@
 #include "storage/check/pg_verify.hpp"
 
+#include <fmt/format.h>
+
 namespace settled {
 namespace {
 
@@ -228,6 +230,13 @@ constexpr SqlCheck checks[] = {
       left join accounts a on a.id = e.subject
       where ((e.kind like 'settlement.%' or e.kind = 'settlement->waiting') and s.id is null)
          or (e.kind like 'account.%' and a.id is null))"},
+    {"partition", "select name, 'a partition', 'none' from missing_partitions"},
+    // The last one. Signatures and records are checked after it, outside the database.
+    {"seal", R"(
+      select 'seal ' || number, 'event ' || last_seq || ' with hash ' || left(encode(last_hash, 'hex'), 16),
+             coalesce('hash ' || left(encode(hash, 'hex'), 16), 'no such event')
+      from (select *, (select hash from events where stream = 0 and seq = last_seq) from own_seals) s
+      where hash is distinct from last_hash)"},
 };
 #undef SIGN
 #undef OPEN
@@ -251,7 +260,7 @@ constexpr SqlCheck audits[] = {
         select p.id, p.from_bank, p.obligation_id, p.allow_repeat, min(e.seq) as opened,
                max(e.seq) filter (where e.kind = 'settlement.completed') as completed,
                min(e.seq) filter (where e.kind = 'settlement.rolled_back') as ended_unpaid
-        from paid p join events e on e.subject = p.id where p.payments > 1 and p.once group by 1, 2, 3, 4)
+        from paid p join their_events e on e.subject = p.id where p.payments > 1 and p.once group by 1, 2, 3, 4)
       select distinct on (later.id) 'set:' || later.id,
              'one payment of obligation ' || later.obligation_id || ' by ' || later.from_bank,
              'paid before by set:' || earlier.id
@@ -296,9 +305,14 @@ constexpr SqlCheck audits[] = {
 };
 }  // namespace
 
-std::string select_findings(const SqlCheck& check, const std::string& scope, long most) {
-  return "with " + scope + ", wrong(subject, expected, found) as (" + check.sql +
-         ") select subject, expected, found, count(*) over () from wrong limit " + std::to_string(most);
+std::string select_findings(std::span<const SqlCheck> rules, const std::string& scope, long most) {
+  std::string sql = "with " + scope;
+  for (std::size_t i = 0; i < rules.size(); ++i)
+    sql += fmt::format(
+        "{} (select subject::text, expected::text, found::text, count(*) over (), {} from ({}) "
+        "wrong(subject, expected, found) limit {})",
+        i == 0 ? "" : " union all", i, rules[i].sql, most);
+  return sql;
 }
 
 std::span<const SqlCheck> sql_checks() { return checks; }

@@ -11,8 +11,9 @@ struct SqlCheck {
   const char* name;
   const char* sql;
 };
-/// Selects some of its findings in a scope (pg_scope.hpp), each with the number of all as a fourth column.
-std::string select_findings(const SqlCheck& check, const std::string& scope, long most);
+/// Selects some findings of each rule in a scope (pg_scope.hpp). The fourth column is the number of all its
+/// findings, and the fifth its place.
+std::string select_findings(std::span<const SqlCheck> rules, const std::string& scope, long most);
 /// The rules of the ledger. The running service checks them too, and sends nothing while one is broken.
 std::span<const SqlCheck> sql_checks();
 /// What only `verify` looks for: a wrong payment in correct books. To stop all other payments would not mend

@@ -14,11 +14,12 @@ constexpr SqlCheck payout_audits[] = {
       select 'set:' || s.id, 'ended unpaid before set:' || next.id, s.status::text
       from settlement_transactions s join settlement_transactions next on next.parent = s.id
       where s.payout is not null and not exists (
-        select from events e where e.subject = s.id and e.kind in ('settlement.failed', 'settlement.rolled_back')))"},
+        select from their_events e where e.subject = s.id and e.kind in ('settlement.failed', 'settlement.rolled_back')))"},
     {"return", R"(
       select coalesce('set:' || s.id, 'jrn:' || j.id), 'one return of ' || coalesce(s.returned, 0) || ' to the payer of a payment',
              'a journal of ' || coalesce(j.amount, 0)
-      from (select * from settlement_transactions where returned <> 0) s
+      from (select * from settlement_transactions where returned <> 0 and not exists (
+              select from their_events e where e.subject = id and e.kind = 'settlement.returned' and seq <= (select seq from chain_start))) s
       full join (select * from journal_entries where kind = 'return') j on j.idem_key = 'return of ' || type_id('set', s.id)
       where (s.status = 'COMPLETED' and s.compensated_by is null and s.returned <= s.amount and j.account_id = s.credit_account
              and exists (select from ledger_entries e
@@ -29,7 +30,7 @@ constexpr SqlCheck payout_audits[] = {
       left join settlement_transactions s
         on s.id = p.settlement_id and p.reference = s.reference and s.connector = f.connector and s.accepted_at is not null
       where not f.incoming and f.state <> 'withdrawn'
-      group by f.id having count(s.id) <> f.payments)"},
+      group by f.id having count(*) filter (where s.id is not null or p.settlement_id <= (table last_archived)) <> f.payments)"},
 };
 
 }  // namespace

@@ -6,6 +6,8 @@
 #include "ledger/bank_reference.hpp"
 #include "storage/check/pg_scope.hpp"
 #include "storage/check/pg_verify.hpp"
+#include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_sealed_records.hpp"
 #include "storage/pg/pg_connect.hpp"
 
 #include <pqxx/pqxx>
@@ -33,7 +35,8 @@ void count_rows(Transaction& tx, Verdict& verdict) {
   verdict.open_holds = count(tx, "select count(*) from fund_locks where state = 'held'");
   for (const auto& row : tx.exec("select status, count(*) from settlement_transactions group by 1"))
     verdict.recorded += verdict.settlements[row[0].c_str()] = row[1].as<std::int64_t>();
-  for (const auto& row : tx.exec("select a.currency, coalesce(sum(e.amount), 0) from accounts a left join "
+  for (const auto& row : tx.exec("with " + whole_ledger(tx) +
+                                 " select a.currency, coalesce(sum(e.amount), 0) from accounts a left join "
                                  "ledger_entries e on e.account_id = a.id group by 1 order by 1 desc"))
     verdict.sums.push_back({row[0].c_str(), row[1].c_str()});
 }
@@ -46,7 +49,7 @@ bool has_column(Transaction& tx, const char* table, const char* column) {
 }
 
 void run(Transaction& tx, const SqlCheck& check, Verdict& verdict) {
-  const auto rows = tx.exec(select_findings(check, whole_ledger(), findings_per_check));
+  const auto rows = tx.exec(select_findings({&check, 1}, whole_ledger(tx), findings_per_check));
   if (rows.empty()) return;
   for (const auto& row : rows)
     report(verdict, {check.name, with_type_ids(row[0].as<std::string>("")),
@@ -54,6 +57,16 @@ void run(Transaction& tx, const SqlCheck& check, Verdict& verdict) {
   const auto more = rows[0][3].as<std::int64_t>() - static_cast<std::int64_t>(rows.size());
   verdict.wrong += more;
   verdict.wrong_by_check[check.name] += more;
+}
+
+void check_seals(Transaction& tx, const PgConnection& db, Verdict& verdict) {
+  verdict.archived = count(tx, "select coalesce(sum(settlements), 0) from archives");
+  for (const auto& audit : sql_seal_audits()) run(tx, audit, verdict);
+  for (const auto& seal :
+       tx.exec("select number from seals where number > all(select seal from archive_end) order by number"))
+    if (const auto fault = fault_of_seal(tx, db, seal[0].as<int>()); !fault.empty())
+      report(verdict, {"seal", std::string("period ") + seal[0].c_str(), "what was signed", fault});
+  tx.exec0(std::string("reset enable_seqscan; ") + for_whole_tables);
 }
 
 /// What a bank has executed under one reference of ours.
@@ -216,7 +229,25 @@ void compare_one(const pqxx::row& row, KnownBanks& banks, Verdict& verdict) {
                    "executed: " + shown(e.first)});
 }
 
+/// Of an archived settlement only the key is left. Its first execution is taken as right.
+void leave_out_archived(Transaction& tx, KnownBanks& banks, Verdict& verdict) {
+  pqxx::icursorstream keys(tx, R"(
+    select id, caller, idem_key from settlement_keys k
+    where id <= (select last_id from archive_end) and not exists (select from settlement_transactions where id = k.id))",
+                           "archived_keys", 10'000);
+  for (pqxx::result page; keys >> page;)
+    for (const auto& key : page)
+      for (KnownBank& bank : banks) {
+        Executed* e = bank.of(bank_reference_of(key[1].c_str(), key[2].c_str()));
+        if (!e) e = bank.of(bank_reference_of({uuid_from(key[0].c_str()).value()}));
+        if (!e || e->times > 1) continue;
+        e->matched = true;
+        --verdict.bank->effects;
+      }
+}
+
 void compare_with_banks(Transaction& tx, KnownBanks& banks, Verdict& verdict) {
+  if (verdict.archived > 0) leave_out_archived(tx, banks, verdict);
   pqxx::icursorstream rows(
       tx,
       "select id, caller, idem_key, reference, connector, kind, status, amount, currency, from_bank, "
@@ -274,15 +305,15 @@ Verdict verify(const VerifyInput& input) {
   if (!banks.empty()) verdict.bank = Verdict::Bank{};
   for (KnownBank& bank : banks) take_new_effects(bank, true, *verdict.bank);
   try {
-    const auto db = pg_connect(input.database_url, PgServer::primary);
+    const auto db = connect_for_history(input.database_url, PgServer::primary);
     {
-      // A check of a large ledger takes longer than the running program allows a statement.
       pqxx::nontransaction setup(*db);
-      setup.exec("set statement_timeout = 0");
+      setup.exec("reset max_parallel_workers_per_gather");
       setup.exec(for_whole_tables);
       setup.exec("set lock_timeout = '10s'; set idle_in_transaction_session_timeout = 0");
     }
     Transaction tx(*db);
+    keep_partitions_in_place(tx);
     count_rows(tx, verdict);  // the first query takes the snapshot
     check_connectors(tx, banks);
     for (const auto& check : sql_checks()) run(tx, check, verdict);
@@ -290,8 +321,7 @@ Verdict verify(const VerifyInput& input) {
       for (const auto& audit : sql_audits()) run(tx, audit, verdict);
     if (has_column(tx, "settlement_transactions", "payout"))
       for (const auto& audit : sql_payout_audits()) run(tx, audit, verdict);
-    if (has_column(tx, "seals", "number"))
-      for (const auto& audit : sql_seal_audits()) run(tx, audit, verdict);
+    if (has_column(tx, "archives", "seal")) check_seals(tx, *db, verdict);
     if (has_column(tx, "installation", "quarantine"))
       verdict.quarantine = tx.exec1("select quarantine from installation")[0].c_str();
     verdict.orphan_holds =

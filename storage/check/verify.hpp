@@ -57,7 +57,8 @@ struct Verdict {
   std::vector<Sum> sums;
   std::int64_t accounts = 0, wallets = 0, entries = 0, journals = 0, events = 0;
   std::map<std::string, std::int64_t> settlements;  // by status
-  std::int64_t recorded = 0;                        // settlements in all
+  std::int64_t recorded = 0;                        // settlements in all, without the archived ones
+  std::int64_t archived = 0;
   std::int64_t open_holds = 0, orphan_holds = 0;
   std::optional<std::int64_t> acknowledged, acknowledged_recorded;
   struct Bank {

@@ -51,14 +51,15 @@ std::vector<PayoutView> payouts_with(pqxx::work& tx, const std::string& ids, con
 }
 
 PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
-  auto may_fit = ids_around("payout", q.filter.created) + " and " + in_period("created_at", q.filter.created);
+  auto may_fit = ids_around("payout", q.filter.created) + " and " +
+                 in_period("created_at", q.filter.created) + " and ($4 = '' or " + has_obligation("$4") + ')';
   if (!q.filter.takes(PaymentOutcome::succeeded))
     may_fit += " and exists (select from settlement_transactions where payout = first.id and not (" +
                has_outcome(PaymentOutcome::succeeded) + ") offset 0)";
   const auto slices_of_page = R"(
       select id from settlement_transactions where payout = any(array(
         select payout from settlement_transactions first where payout = id and ($1::uuid is null or payout = (select payout from settlement_transactions where id = $1))
-          and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3) and ($4 = '' or obligation_id = $4)
+          and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3) 
           and ($5::uuid is null or payout < $5)
         and )" + may_fit + " order by payout desc limit $6))";
   const auto read = [&](const Uuid& before, int most) {

@@ -23,6 +23,24 @@ void expect_end(pg_conn* db, const std::string& copy) {
   if (PQresultStatus(ended.get()) != PGRES_COMMAND_OK) fail(db, ended.get(), copy);
 }
 
+void each_copied_line(pg_conn* db, const std::string& query, auto f) {
+  const auto copy = "copy (" + query + ") to stdout";
+  if (const Answer begun(PQexec(db, copy.c_str()), PQclear); PQresultStatus(begun.get()) != PGRES_COPY_OUT)
+    fail(db, begun.get(), copy);
+  for (char* line = nullptr;;) {
+    const int size = PQgetCopyData(db, &line, 0);
+    if (size < 0) break;  // the end, or an error: the next answer says which
+    const std::unique_ptr<char, decltype(&PQfreemem)> owned(line, PQfreemem);
+    try {
+      f(std::span(line, static_cast<std::size_t>(size) - 1));
+    } catch (...) {
+      PQrequestCancel(db);  // the rollback would wait for all other rows
+      throw;
+    }
+  }
+  expect_end(db, copy);
+}
+
 /// The character that a backslash and this letter stand for. All others stand for themselves.
 char unescaped(char letter) {
   constexpr std::string_view letters = "bfnrtv", characters = "\b\f\n\r\t\v";
@@ -56,18 +74,15 @@ void split_copy_line(std::span<char> line, std::vector<PgText>& values) {
 }
 
 void copy_out(pg_conn* db, const std::string& query, const std::function<void(std::span<const PgText>)>& f) {
-  const auto copy = "copy (" + query + ") to stdout";
-  if (const Answer begun(PQexec(db, copy.c_str()), PQclear); PQresultStatus(begun.get()) != PGRES_COPY_OUT)
-    fail(db, begun.get(), copy);
   std::vector<PgText> values;
-  for (char* line = nullptr;;) {
-    const int size = PQgetCopyData(db, &line, 0);
-    if (size < 0) break;  // the end, or an error: the next answer says which
-    const std::unique_ptr<char, decltype(&PQfreemem)> owned(line, PQfreemem);
-    split_copy_line({line, static_cast<std::size_t>(size) - 1}, values);
+  each_copied_line(db, query, [&](std::span<char> line) {
+    split_copy_line(line, values);
     f(values);
-  }
-  expect_end(db, copy);
+  });
+}
+
+void copy_lines(pg_conn* db, const std::string& query, const std::function<void(std::string_view)>& f) {
+  each_copied_line(db, query, [&](std::span<char> line) { f({line.data(), line.size()}); });
 }
 
 CopyIn& CopyIn::text(std::string_view value) {

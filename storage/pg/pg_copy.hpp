@@ -22,6 +22,9 @@ void split_copy_line(std::span<char> line, std::vector<PgText>& values);
 /// uses the session in the meantime. Throws pqxx::sql_error or pqxx::broken_connection.
 void copy_out(pg_conn* db, const std::string& query, const std::function<void(std::span<const PgText>)>& f);
 
+/// The same with each line as COPY has written it, without its line feed.
+void copy_lines(pg_conn* db, const std::string& query, const std::function<void(std::string_view)>& f);
+
 /// Calls `f` with each row. `from` is the query behind its columns, such as "from accounts". The row is used
 /// again for the next one.
 template <class Row, class F>

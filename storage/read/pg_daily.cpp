@@ -1,5 +1,6 @@
 #include "storage/read/pg_daily.hpp"
 
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_kept_sums.hpp"
 #include "storage/rows/pg_period.hpp"
@@ -62,7 +63,8 @@ void put(std::string& sql, std::string_view slot, const std::string& value) {
 
 std::string make_report(pqxx::transaction_base& tx, Micros from, Micros to) {
   std::string sql = report_as_json;
-  put(sql, "{sums}", sums_of_ended(tx, from, to) + " union all " + sums_by_minute(open_on_the_day));
+  put(sql, "{sums}",
+      sums_between(tx, SumsBy::end, from, to) + " union all " + sums_by_minute(open_on_the_day));
   put(sql, "{movements}", movements_by_minute("not_kept"));
   put(sql, "{to}", moment(to));
   put(sql, "{from}", moment(from));
@@ -150,6 +152,7 @@ DayReport read_day(pqxx::transaction_base& tx, const ReadDay& q) {
   const Micros from = midnight(tx, q.date, q.zone), to = midnight(tx, q.date, q.zone, 1);
   const auto kept = tx.exec_params(
       "select report, kept_at from daily_reports where zone = $1 and date = $2::date", q.zone, q.date);
+  if (kept.empty() && from <= end_of_archive(tx).at) throw InArchive();
   auto report = report_from(kept.empty() ? make_report(tx, from, to) : kept[0][0].c_str());
   report.from = from;
   report.to = to;

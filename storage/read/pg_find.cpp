@@ -5,8 +5,10 @@
 #include "domain/written/written_phone.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_settlement_search.hpp"
+#include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
+#include <fmt/format.h>
 #include <pqxx/pqxx>
 
 #include <algorithm>
@@ -59,7 +61,7 @@ class Finder {
  private:
   void by_id() {
     if (const auto id = SettlementId::from(text_)) settlement(id->uuid, "id");
-    if (const auto id = PayoutId::from(text_)) slices("payout = $1", to_string(id->uuid), "id");
+    if (const auto id = PayoutId::from(text_)) slices("payout = $1", to_string(id->uuid), "id", {});
     if (const auto id = AccountId::from(text_)) accounts("id = $1", to_string(id->uuid), "id");
     if (const auto id = JournalId::from(text_)) journal(id->uuid);
     if (const auto id = ActionId::from(text_))
@@ -85,8 +87,11 @@ class Finder {
     const bool trace = text_.size() == 32 && hexadecimal(text_);
     if (ours) settlements({.reference = text_}, "reference");
     if (trace) settlements({.trace_id = text_}, "trace_id");
-    if (const auto iban = party_id_from(IdType::IBAN, text_))
-      slices("payee_party = $1", iban->text(), "iban");
+    if (const auto iban = party_id_from(IdType::IBAN, text_)) {
+      SearchTerms terms;
+      terms.add(Searched::payee, iban->text());
+      slices("payee_party = $1", iban->text(), "iban", terms);
+    }
     if (!ours && !trace) {
       settlements({.obligation_id = text_}, "obligation_id");
       settlements({.bank_reference = text_}, "bank_reference");
@@ -115,14 +120,12 @@ class Finder {
       add(settlement_from_row(one), matched);
   }
 
-  /// In a transaction of its own with less time than the whole, because some columns have no index.
+  /// In a transaction of its own with less time than the whole, because the index lacks what is not sealed
+  /// yet.
   void briefly(const std::function<void(pqxx::subtransaction&)>& search) {
     try {
       pqxx::subtransaction part(tx_, "find");
-      // The search before this one has chosen how the server may read.
-      part.exec0(
-          "set local statement_timeout = '500ms'; set local enable_seqscan = on; "
-          "set local enable_indexscan = on; set local enable_bitmapscan = on");
+      part.exec0("set local statement_timeout = '500ms'");
       search(part);
       part.commit();
     } catch (const pqxx::sql_error& e) {
@@ -140,13 +143,13 @@ class Finder {
     });
   }
 
-  void slices(const std::string& where, const std::string& value, std::string_view matched) {
-    const auto query = "select " + settlement_columns +
-                       " from settlement_transactions where payout is not null and " + where +
-                       " order by payout desc, id limit $2";
+  void slices(const std::string& where, const std::string& value, std::string_view matched,
+              const SearchTerms& terms) {
     briefly([&](pqxx::subtransaction& part) {
-      for (const auto& one : part.exec_params(query, value, things_max + 1))
-        add(settlement_from_row(one), matched);
+      const auto query = fmt::format(
+          "select {} from settlement_transactions where id = any(array({})) order by payout desc, id",
+          settlement_columns, terms.newest(part, "s", "payout is not null and " + where, things_max + 1));
+      for (const auto& one : part.exec_params(query, value)) add(settlement_from_row(one), matched);
     });
   }
 

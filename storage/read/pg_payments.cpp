@@ -4,10 +4,12 @@
 #include "domain/settlements/payment_legs.hpp"
 #include "ledger/settlement_events.hpp"
 #include "storage/connectors/pg_exchanges.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/rows/pg_event.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
+#include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
 #include <pqxx/pqxx>
@@ -66,6 +68,7 @@ std::vector<PaymentView> whole_payments(pqxx::transaction_base& tx, const std::v
 
 PaymentPage read_payment(pqxx::transaction_base& tx, const ReadPayment& q) {
   const auto first = first_leg(tx, q.id);
+  if (!first && is_archived_id(tx, q.id.uuid)) throw InArchive();
   if (!first) return {};
   PaymentPage page{.payments = whole_payments(tx, {*first})};
   if (!at_operators(page.payments[0].legs.at(0).order)) return {};
@@ -76,21 +79,27 @@ namespace {
 std::vector<PaymentView> payments_before(pqxx::transaction_base& tx, const ListPayments& q, Uuid before,
                                          int most) {
   const auto phone = [](PhoneNumber number) { return static_cast<std::int64_t>(number.digits()); };
-  const auto rows = tx.exec_params(
-      R"(
-      select id from settlement_transactions p
-      where parent is null and payout is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
+  SearchTerms terms;
+  if (q.reference.empty() && !q.payer && !q.payee && !q.either) {  // these have indexes of their own
+    terms.within(q.filter.created, before);
+    terms.any_flow(q.filter.flows);
+    terms.add(Searched::account, or_null(q.account.uuid).value_or(""));
+    terms.add(Searched::owner, q.only_owner);
+  }
+  const auto wanted = R"(
+      parent is null and payout is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
         and ($1::uuid is null or id < $1::uuid)
         and ($2::bigint = 0 or payer_msisdn = $2::bigint) and ($3::bigint = 0 or payee_msisdn = $3::bigint)
         and ($4::bigint = 0 or $4::bigint in (payer_msisdn, payee_msisdn))
         and ($5 = '' or currency = $5)
         and ($6 = '' or $6 in (from_bank, to_bank) or exists (
           select from settlement_transactions next where next.parent = p.id and $6 in (next.from_bank, next.to_bank)))
-        and ($7 = '' or obligation_id = $7) and ($8::uuid is null or own_account = $8::uuid)
+        and ($8::uuid is null or own_account = $8::uuid)
         and ($9 = '' or owner = $9) and )" +
-          may_fit(q.filter) + " order by id desc limit $10",
-      or_null(before), phone(q.payer), phone(q.payee), phone(q.either), q.currency, q.operator_code,
-      q.reference, or_null(q.account.uuid), q.only_owner, most);
+                      may_fit(q.filter) + " and ($7 = '' or " + has_obligation("$7") + ')';
+  const auto rows = tx.exec_params(terms.newest(tx, "p", wanted, most), or_null(before), phone(q.payer),
+                                   phone(q.payee), phone(q.either), q.currency, q.operator_code, q.reference,
+                                   or_null(q.account.uuid), q.only_owner);
   std::vector<Uuid> first;
   for (const auto& row : rows) first.push_back(uuid_from(row[0].c_str()).value());
   return whole_payments(tx, first);

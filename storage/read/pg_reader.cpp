@@ -1,6 +1,7 @@
 #include "storage/read/pg_reader.hpp"
 
 #include "storage/connectors/pg_exchanges.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/read/pg_daily.hpp"
@@ -31,6 +32,7 @@ SettlementFound read(pqxx::work& tx, const ReadSettlement& q) {
   const auto rows = tx.exec_params(
       "select " + settlement_columns + " from settlement_transactions where id = $1", to_string(q.id.uuid));
   SettlementFound answer{.found = !rows.empty()};
+  if (!answer.found && is_archived_id(tx, q.id.uuid)) throw InArchive();
   if (!answer.found) return answer;
   answer.settlement = settlement_from_row(rows[0]);
   answer.after = read_aftermaths(tx, {&*answer.settlement, 1})[q.id];
@@ -67,7 +69,8 @@ EntryPage read(pqxx::work& tx, const ReadEntries& q) {
   for (const auto& row : tx.exec_params(
            R"(
              select e.version, e.journal_id, e.amount, e.balance_after, (extract(epoch from e.at) * 1000000)::bigint,
-                    exists (select from settlement_transactions s where s.id = e.journal_id)
+                    not exists (select from journal_entries where id = e.journal_id union all select from nettings where id = e.journal_id
+                                union all select from compensation_transactions where id = e.journal_id)
              from ledger_entries e
              where e.account_id = $1 and ($2::bigint = 0 or e.version < $2::bigint)
              order by e.version desc limit $3)",
@@ -167,18 +170,6 @@ constexpr bool is_search =
     is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
               ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays>;
 
-/// For a question that searches among the settlements, the filters that need the index settlement_search.
-const ListSettlements* filters_of(const ListSettlements& q) { return &q; }
-const ListSettlements* filters_of(const SumSettlements& q) { return &q.filters; }
-const ListSettlements* filters_of(const FindText&) {
-  static const ListSettlements any{.status = {}, .bank = "any"};
-  return &any;
-}
-template <class Question>
-const ListSettlements* filters_of(const Question&) {
-  return nullptr;
-}
-
 /// Answers one question. If the connection has died since the last one, it tries once more on a new
 /// connection.
 template <class Question>
@@ -195,14 +186,18 @@ auto ask(PgReaderSelf self, const Question& q)
             .exec("set statement_timeout = '5s'");
       }
       auto& db = *static_cast<PgConnection*>(state.db.get());
-      if (const auto* filters = filters_of(q)) prepare_search(db, *filters, state.search_knows_pages);
+
       pqxx::work tx(db);
       // A search gets one core at most, and not for long, because orders need the cores.
       if constexpr (is_search<Question>)
-        tx.exec0("set local statement_timeout = '2s'; set local max_parallel_workers_per_gather = 0");
+        tx.exec0(
+            "set transaction isolation level repeatable read; set local statement_timeout = '2s'; set local "
+            "max_parallel_workers_per_gather = 0");
       auto answer = read(tx, q);
       tx.commit();
       return answer;
+    } catch (const InArchive&) {
+      return caf::make_error(in_archive);
     } catch (const pqxx::sql_error& e) {
       // Cancelled at its time limit: another try would take as long.
       if (e.sqlstate() != statement_cancelled) state.db.reset();

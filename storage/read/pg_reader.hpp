@@ -20,7 +20,7 @@ struct PgReaderState {
   DatabaseUrl database_url;
   std::string owner;  // if another process holds the lease, ReadLastEvent fails; empty: not checked
   std::shared_ptr<void> db;
-  std::int64_t search_knows_pages = 0;  // see pg_settlement_search.hpp
+
   static inline const char* name = "reader";
 };
 ReaderActor::behavior_type pg_reader(ReaderActor::stateful_pointer<PgReaderState> self,

@@ -3,9 +3,12 @@
 #include "domain/bank.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
+#include "storage/rows/pg_kept_sums.hpp"
+#include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/rows/pg_sums.hpp"
 
+#include <fmt/format.h>
 #include <pqxx/pqxx>
 
 #include <chrono>
@@ -21,16 +24,10 @@ class Conditions {
  public:
   explicit Conditions(const ListSettlements& q);
 
-  /// The rows to which the conditions are applied, under the name settlement_transactions.
-  const char* source() const { return source_; }
-  /// An index has these in the order of the ids.
-  const std::string& in_order() const { return in_order_; }
-  const std::string& others() const { return others_; }
-  std::string all() const { return in_order_ + " and " + others_; }
-  /// The index settlement_search has one of the columns, and no smaller index has the rows.
-  bool indexed() const { return indexed_; }
-  /// About one obligation: an index of its own finds the few rows.
-  bool about_one() const { return about_one_; }
+  const std::string& all() const { return all_; }
+  /// A table with the newest of those that match, and its order. It may set how the server plans the rest of
+  /// the transaction.
+  std::string newest(pqxx::transaction_base& tx, std::int64_t most) const;
 
   std::string parameter(std::string value) {
     values_.push_back(std::move(value));
@@ -41,12 +38,15 @@ class Conditions {
   }
 
  private:
-  void in_order(const std::string& condition) { in_order_ += " and " + condition; }
-  void other(const std::string& condition) { others_ += " and " + condition; }
+  void add(const std::string& condition) { all_ += " and " + condition; }
   /// An empty value is no condition.
-  void equal(const char* column, const std::string& value) {
-    if (!value.empty()) other(std::string(column) + " = " + parameter(value));
+  void equal(const char* column, Searched field, const std::string& value) {
+    if (value.empty()) return;
+    add(std::string(column) + " = " + parameter(value));
+    terms_.add(field, value);
   }
+  void of_parties(const ListSettlements& q);
+  void of_times(const ListSettlements& q);
   void of_amount(const AmountRange& range, const std::string& currency);
   void of_bank(const std::string& bank);
   /// What follows a column that must have this bank, in either spelling.
@@ -55,10 +55,10 @@ class Conditions {
     return second == bank ? " = " + value : " in (" + value + ", " + parameter(second) + ')';
   }
 
-  const char* source_ = "settlement_transactions";
+  std::string source_;  // the few rows that can match; empty: any settlement can
   std::vector<std::string> values_;
-  std::string in_order_ = "true", others_ = "true";
-  bool indexed_ = false, about_one_ = false;
+  std::string all_ = "true";
+  SearchTerms terms_;
 };
 
 /// Orders that ended unpaid. Also those that we booked, that the bank denied, and whose money went back: they
@@ -71,8 +71,9 @@ constexpr const char* unpaid_orders = R"((
 
 /// A retry has a key made of the unpaid order's id, so the index of keys finds these few rows.
 constexpr const char* retries =
-    "(select * from settlement_transactions where idem_key like 'retry-set\\_%' offset 0) "
-    "settlement_transactions";
+    R"((
+  select s.* from settlement_keys k, lateral (select * from settlement_transactions where id = k.id offset 0) s
+  where k.idem_key like 'retry-set\_%' offset 0) settlement_transactions)";
 
 // An order is still owed unless one of these two finds something. `offset 0` makes the server look up each
 // order in the index. As a join, it might read all settlements.
@@ -88,70 +89,97 @@ const std::string paid_after_the_end =
     "select settlement_id from breaks where state = 'open' and kind = 'late_success'";
 
 Conditions::Conditions(const ListSettlements& q) {
-  if (q.before) in_order("id < " + parameter(to_string(q.before)) + "::uuid");
-  in_order(ids_around("id", q.created));
-  other(in_period("created_at", q.created));
-  if (q.outcome) in_order(has_outcome(*q.outcome));
-  // Each of these three has an index that holds few rows.
-  if (!q.status.empty())
-    in_order("status = any(" + parameter('{' + q.status + '}') + "::settlement_status[])");
-  if (!q.failure_code.empty()) in_order("status in ('FAILED', 'ROLLED_BACK')");
-  if (q.in_doubt) in_order("status = 'CONFIRMING' and unknown_since is not null");
-
-  about_one_ = !q.obligation_id.empty();
-  indexed_ = !q.still_owed && !q.is_retry &&
-             (!q.from_bank.empty() || !q.to_bank.empty() || !q.bank.empty() || !q.only_bank.empty() ||
-              !q.currency.empty());
-  if (about_one_) {
-    const auto value = parameter(q.obligation_id);
-    other("hashtextextended(obligation_id, 0) = hashtextextended(" + value +
-          ", 0) and obligation_id = " + value);
+  of_times(q);
+  of_parties(q);
+  of_amount(q.amount, q.currency);
+  if (q.outcome) add(has_outcome(*q.outcome));
+  if (!q.status.empty()) add("status = any(" + parameter('{' + q.status + '}') + "::settlement_status[])");
+  if (!q.failure_code.empty())
+    add("status in ('FAILED', 'ROLLED_BACK') and failure_code = " + parameter(q.failure_code));
+  if (q.in_doubt) add("status = 'CONFIRMING' and unknown_since is not null");
+  if (!q.flows.empty()) add(flow_in(q.flows));
+  terms_.any_flow(q.flows);
+  if (q.outcome == PaymentOutcome::failed) terms_.add(Searched::unpaid, "true");
+  equal("currency", Searched::currency, q.currency);
+  equal("caller", Searched::caller, q.caller);
+  equal("connector", Searched::connector, q.connector);
+  equal("reference", Searched::reference, q.reference);
+  equal("bank_reference", Searched::bank_reference, q.bank_reference);
+  equal("trace_id", Searched::trace_id, q.trace_id);
+  // Open and unpaid orders have small indexes of their own.
+  if (q.in_doubt || !q.failure_code.empty() || q.outcome == PaymentOutcome::pending ||
+      q.outcome == PaymentOutcome::in_doubt ||
+      (!q.status.empty() && q.status.find("COMPLETED") == std::string::npos))
+    terms_ = {};
+  if (!q.obligation_id.empty()) {
+    const auto same = has_obligation(parameter(q.obligation_id));
+    add(same);
+    source_ = "(select * from settlement_transactions where " + same + " offset 0) settlement_transactions";
   }
-  const auto party = [&](const std::string& column, const char* phone, const std::string& value) {
-    if (value.empty()) return;
-    if (!q.by_phone) return other(column + is_bank(value));
-    other('(' + column + " = " + parameter(value) + " or " + phone + " = " + parameter(value) + "::bigint)");
-  };
-  party("from_bank", "payer_msisdn", q.from_bank);
-  party("to_bank", "payee_msisdn", q.to_bank);
-  equal("currency", q.currency);
-  of_bank(q.bank);
-  of_bank(q.only_bank);
-  if (!q.only_owner.empty()) {
-    const auto owner = parameter(q.only_owner);
-    in_order("(owner = " + owner + " or (payee_owner = " + owner + " and status = 'COMPLETED'))");
-  }
-  equal("caller", q.caller);
-  equal("connector", q.connector);
-  equal("failure_code", q.failure_code);
-  equal("reference", q.reference);
-  equal("bank_reference", q.bank_reference);
-  equal("trace_id", q.trace_id);
   if (q.is_retry) source_ = retries;
   if (q.still_owed) {
-    if (q.is_retry) other("idem_key like 'retry-set\\_%'");
+    if (q.is_retry) add("idem_key like 'retry-set\\_%'");
     source_ = unpaid_orders;
-    other("not exists (" + same_order_later + ") and id not in (" + paid_after_the_end + ")");
+    add("not exists (" + same_order_later + ") and id not in (" + paid_after_the_end + ")");
   }
-  of_amount(q.amount, q.currency);
-  other(in_period("finalized_at", q.finalized));
-  if (!q.flows.empty()) other(flow_in(q.flows));
+}
+
+std::string Conditions::newest(pqxx::transaction_base& tx, std::int64_t most) const {
+  if (source_.empty() && !terms_.empty())
+    return fmt::format(
+        "({}) found(its), lateral (select * from settlement_transactions where id = its offset 0) s order by "
+        "id desc",
+        terms_.newest(tx, "settlement_transactions", all_, most));
+  return (source_.empty() ? "settlement_transactions" : source_) + " where " + all_ + " order by id desc";
+}
+
+void Conditions::of_times(const ListSettlements& q) {
+  if (q.before) add("id < " + parameter(to_string(q.before)) + "::uuid");
+  add(ids_around("id", q.created));
+  add(in_period("created_at", q.created));
+  add(ids_around("id", {.to = q.finalized.to}));
+  add(in_period("finalized_at", q.finalized));
+  terms_.within(q.created, q.before);
+  terms_.ended_within(q.finalized);
+}
+
+void Conditions::of_parties(const ListSettlements& q) {
+  const auto party = [&](const std::string& column, const char* phone, Searched field,
+                         const std::string& value) {
+    if (value.empty()) return;
+    terms_.any_of({{field, value}, {field, other_spelling(value)}});
+    if (!q.by_phone) return add(column + is_bank(value));
+    add('(' + column + " = " + parameter(value) + " or " + phone + " = " + parameter(value) + "::bigint)");
+  };
+  party("from_bank", "payer_msisdn", Searched::payer, q.from_bank);
+  party("to_bank", "payee_msisdn", Searched::payee, q.to_bank);
+  of_bank(q.bank);
+  of_bank(q.only_bank);
+  if (q.only_owner.empty()) return;
+  const auto owner = parameter(q.only_owner);
+  add("(owner = " + owner + " or (payee_owner = " + owner + " and status = 'COMPLETED'))");
+  terms_.add(Searched::owner, q.only_owner);
 }
 
 void Conditions::of_bank(const std::string& bank) {
   if (bank.empty()) return;
-  const auto condition = is_bank(bank);
-  other("(from_bank" + condition + " or to_bank" + condition + ')');
+  const auto condition = is_bank(bank), second = other_spelling(bank);
+  terms_.any_of({{Searched::payer, bank},
+                 {Searched::payer, second},
+                 {Searched::payee, bank},
+                 {Searched::payee, second}});
+  add("(from_bank" + condition + " or to_bank" + condition + ')');
 }
 
 /// The same text is another number of minor units for each number of decimals.
 void Conditions::of_amount(const AmountRange& range, const std::string& currency) {
   if (!range.narrowed()) return;
+  terms_.any_amount(range);
   const auto between = [&](int exponent) {
     const auto& limits = range.of(exponent);
     return "amount between " + std::to_string(limits.least) + " and " + std::to_string(limits.most);
   };
-  if (const auto one = currency_from(currency)) return other(between(one->exponent()));
+  if (const auto one = currency_from(currency)) return add(between(one->exponent()));
   std::string any;
   for (int exponent = 0; exponent < AmountRange::exponents; ++exponent) {
     if (range.of(exponent).least > range.of(exponent).most) continue;
@@ -162,49 +190,25 @@ void Conditions::of_amount(const AmountRange& range, const std::string& currency
     if (!codes.empty())
       any += (any.empty() ? "(" : " or (") + between(exponent) + " and currency in (" + codes + "))";
   }
-  other(any.empty() ? "false" : '(' + any + ')');
+  add(any.empty() ? "false" : '(' + any + ')');
 }
 
-/// True if one of the newest settlements matches.
-bool frequent(pqxx::transaction_base& tx, const Conditions& wanted) {
-  const auto found = wanted.run(
-      tx, "select exists (select from (select * from settlement_transactions where " + wanted.in_order() +
-              " order by id desc limit 20000) settlement_transactions where " + wanted.others() + ')');
-  return found[0][0].as<bool>();
-}
-
-/// The server cannot know which way is shorter. The orders of a busy bank are found at once by reading the
-/// newest ones one by one. The orders of a bank with few orders, and those of one obligation, are found by
-/// the index.
-void choose_way(pqxx::transaction_base& tx, const Conditions& wanted) {
-  if (!wanted.indexed() && !wanted.about_one()) return;
-  const bool newest_first = !wanted.about_one() && frequent(tx, wanted);
-  tx.exec0("set local enable_seqscan = off");
-  tx.exec0(newest_first ? "set local enable_bitmapscan = off" : "set local enable_indexscan = off");
+/// Nothing if the kept sums lack a column of these filters.
+std::optional<GroupSums> from_kept_sums(pqxx::transaction_base& tx, const ListSettlements& q) {
+  ListSettlements kept{
+      .status = q.status, .currency = q.currency, .flows = q.flows, .connector = q.connector};
+  const Conditions of_groups(kept);
+  const bool by_end = q.finalized.from != 0 || q.finalized.to != 0;
+  const TimeRange time = by_end ? (kept.finalized = q.finalized) : (kept.created = q.created);
+  if (q.is_retry || Conditions(kept).all() != Conditions(q).all() || !sums_are_up_to_date(tx))
+    return std::nullopt;
+  return sums_of(of_groups.run(
+      tx, fmt::format("select status::text, '', currency, sum(count), sum(amount), false from ({}) sums "
+                      "where {} group by 1, 3 order by 3, 1",
+                      sums_between(tx, by_end ? SumsBy::end : SumsBy::creation, time.from, time.to),
+                      of_groups.all())));
 }
 }  // namespace
-
-void prepare_search(PgConnection& db, const ListSettlements& search, std::int64_t& known_pages) {
-  const Conditions wanted(search);
-  if (!wanted.indexed() || wanted.about_one()) return;
-  try {
-    pqxx::work tx(db);
-    // A VACUUM of the table holds the same lock, and updates the index as well.
-    tx.exec0("set local lock_timeout = '20ms'; set local statement_timeout = '1s'");
-    // Without the last 64 pages: more rows are still to come there, and each would change the index.
-    known_pages = tx.exec_params1(
-                        R"(
-              select coalesce(max(page) + 16, $1::bigint), count(brin_summarize_range('settlement_search', page))
-              from generate_series($1::bigint,
-                                   pg_relation_size('settlement_transactions') / current_setting('block_size')::int - 64,
-                                   16) page)",
-                        known_pages)[0]
-                      .as<std::int64_t>();
-    tx.commit();
-  } catch (const pqxx::sql_error&) {
-    // This search then reads the new pages themselves. The next one tries again from the same page.
-  }
-}
 
 std::map<SettlementId, Aftermath> read_aftermaths(pqxx::transaction_base& tx,
                                                   std::span<const Settlement> settlements) {
@@ -235,11 +239,9 @@ std::map<SettlementId, Aftermath> read_aftermaths(pqxx::transaction_base& tx,
 
 SettlementPage search_settlements(pqxx::transaction_base& tx, const ListSettlements& q) {
   const Conditions wanted(q);
-  choose_way(tx, wanted);
   SettlementPage page;
-  const auto rows =
-      wanted.run(tx, "select " + settlement_columns + " from " + wanted.source() + " where " + wanted.all() +
-                         " order by id desc limit " + std::to_string(q.limit + 1));
+  const auto rows = wanted.run(tx, fmt::format("select {} from {} limit {}", settlement_columns,
+                                               wanted.newest(tx, q.limit + 1), q.limit + 1));
   for (const auto& row : rows) {
     if (page.settlements.size() == static_cast<std::size_t>(q.limit)) {
       page.next = page.settlements.back().id.uuid;
@@ -248,16 +250,14 @@ SettlementPage search_settlements(pqxx::transaction_base& tx, const ListSettleme
     page.settlements.push_back(settlement_from_row(row));
   }
   if (!q.with_aftermaths) return page;
-  if (wanted.indexed() || wanted.about_one())
-    tx.exec0("set local enable_indexscan = on; set local enable_bitmapscan = on");
+
   page.aftermaths = read_aftermaths(tx, page.settlements);
   return page;
 }
 
 GroupSums sum_settlements(pqxx::transaction_base& tx, const ListSettlements& q) {
+  if (auto kept = from_kept_sums(tx, q)) return *std::move(kept);
   const Conditions wanted(q);
-  choose_way(tx, wanted);
-  return sums_of(wanted.run(
-      tx, sum_up("status::text", "''", wanted.source() + (" where " + wanted.all()) + " order by id desc")));
+  return sums_of(wanted.run(tx, sum_up("status::text", "''", wanted.newest(tx, counted_max + 1))));
 }
 }  // namespace settled

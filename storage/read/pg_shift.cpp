@@ -1,5 +1,6 @@
 #include "storage/read/pg_shift.hpp"
 
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_event.hpp"
 #include "storage/rows/pg_kept_sums.hpp"
@@ -13,6 +14,18 @@
 
 namespace settled {
 namespace {
+/// Throws InArchive if the account may have archived entries in the period.
+EntrySpan entries_of_period(pqxx::transaction_base& tx, const ReadStatement& q) {
+  const auto rows = tx.exec_params(R"(
+    select version_before(id, version, $2), version_before(id, version, $3),
+           exists (select from ledger_entries where account_id = $1 and at >= $2 and version = (select version from archived_accounts where account_id = $1))
+    from accounts where id = $1)",
+                                   to_string(q.account.uuid), rfc3339(q.from), rfc3339(q.to));
+  if (rows.empty()) return {};
+  if (rows[0][2].as<bool>()) throw InArchive();
+  return {rows[0][0].as<std::int64_t>(), rows[0][1].as<std::int64_t>()};
+}
+
 void append(GroupSums& all, GroupSums more) {
   std::move(more.rows.begin(), more.rows.end(), std::back_inserter(all.rows));
   all.more = all.more || more.more;
@@ -23,9 +36,9 @@ ShiftReport read_shift(pqxx::transaction_base& tx, const ReadShift& q) {
   constexpr int events_max = 1000;
   const auto events = events_between(tx, q.from, q.to);
   ShiftReport report;
-  report.payments =
-      sums_of(tx.exec("select outcome, connector, currency, sum(count), sum(amount), false from (" +
-                      sums_of_ended(tx, q.from, q.to) + ") sums group by 1, 2, 3 order by 2, 3, 1"));
+  report.payments = sums_of(
+      tx.exec("select outcome, connector, currency, sum(count), sum(amount), false from (" +
+              sums_between(tx, SumsBy::end, q.from, q.to) + ") sums group by 1, 2, 3 order by 2, 3, 1"));
   append(report.payments,
          sums_of(
              tx.exec(sum_up("case when status = 'CONFIRMING' then 'in_doubt' else 'waiting' end", "connector",
@@ -45,22 +58,17 @@ ShiftReport read_shift(pqxx::transaction_base& tx, const ReadShift& q) {
 
 StatementFound read_statement(pqxx::transaction_base& tx, const ReadStatement& q) {
   const auto account = to_string(q.account.uuid);
-  const auto last =
-      tx.exec_params1("select coalesce(max(version), 0) from ledger_entries where account_id = $1",
-                      account)[0]
-          .as<std::int64_t>();
-  const auto at_version =
-      "select at from ledger_entries where account_id = '" + account + "' and version = $1";
-  const auto first = first_at(tx, at_version, last, q.from), end = first_at(tx, at_version, last, q.to);
-  const auto balance_before = [&](std::int64_t version) {
-    const auto row =
-        tx.exec_params("select balance_after from ledger_entries where account_id = $1 and version = $2",
-                       account, version - 1);
+  const EntrySpan all = q.rest.empty() ? entries_of_period(tx, q) : q.rest;
+  const auto balance_after = [&](std::int64_t version) {
+    const auto row = tx.exec_params(
+        "select balance_after from ledger_entries where account_id = $1 and version = $2", account, version);
     return row.empty() ? 0 : row[0][0].as<std::int64_t>();
   };
-  StatementFound found{.opening = balance_before(first), .closing = balance_before(end), .lines = {}};
-  found.too_long = end - first > statement_lines_max;
-  if (found.too_long) return found;
+  constexpr std::int64_t page = 2'000;
+  StatementFound found{.opening = balance_after(all.after),
+                       .closing = balance_after(all.last),
+                       .lines = {},
+                       .rest = {std::min(all.after + page, all.last), all.last}};
   for (const auto& row : tx.exec_params(
            R"(
              select e.version, e.journal_id, e.amount, e.balance_after, e.at, s.id is not distinct from e.journal_id,
@@ -70,9 +78,9 @@ StatementFound read_statement(pqxx::transaction_base& tx, const ReadStatement& q
              from ledger_entries e
              left join journal_entries j on j.id = e.journal_id
              left join compensation_transactions c on c.id = e.journal_id
-             left join settlement_transactions s on s.id = coalesce(c.settlement_id, e.journal_id)
-             where e.account_id = $1 and e.version >= $2 and e.version < $3 order by e.version)",
-           account, first, end)) {
+             left join lateral (select * from settlement_transactions where id = coalesce(c.settlement_id, e.journal_id) offset 0) s on true
+             where e.account_id = $1 and e.version > $2 and e.version <= $3 order by e.version)",
+           account, all.after, found.rest.after)) {
     const Uuid journal = uuid_from(row[1].c_str()).value();
     found.lines.push_back(
         {.entry = {.version = row[0].as<std::int64_t>(),
@@ -89,6 +97,8 @@ StatementFound read_statement(pqxx::transaction_base& tx, const ReadStatement& q
          .purpose = row[12].c_str(),
          .value_date = row[13].c_str()});
   }
+  if (std::ssize(found.lines) < found.rest.after - all.after)
+    throw std::runtime_error("entries of the statement are missing");
   return found;
 }
 }  // namespace settled

@@ -25,6 +25,11 @@ std::string has_outcome(PaymentOutcome outcome) {
   return "false";
 }
 
+std::string has_obligation(const std::string& value) {
+  return "hashtextextended(obligation_id, 0) = hashtextextended(" + value +
+         ", 0) and obligation_id = " + value;
+}
+
 std::string in_period(const std::string& column, const TimeRange& period) {
   return (period.from == 0 ? "true" : column + " >= " + moment(period.from)) +
          (period.to == 0 ? "" : " and " + column + " < " + moment(period.to));

@@ -8,6 +8,8 @@ namespace settled {
 
 /// The rule of outcome_of(Settlement), as a condition on settlement_transactions.
 std::string has_outcome(PaymentOutcome outcome);
+/// A condition that the index of obligations can answer. `value` is SQL.
+std::string has_obligation(const std::string& value);
 /// A condition on a column with a time.
 std::string in_period(const std::string& column, const TimeRange& period);
 /// The same on a column of ids, for their index. It lets more through than the period has.

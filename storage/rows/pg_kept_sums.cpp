@@ -1,5 +1,6 @@
 #include "storage/rows/pg_kept_sums.hpp"
 
+#include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_period.hpp"
 
 #include <fmt/format.h>
@@ -9,7 +10,8 @@
 
 namespace settled {
 namespace {
-constexpr const char* sum_keys = "minute, bank, connector, kind, flow, outcome, currency";
+constexpr const char* sum_keys = "ended, created, bank, connector, kind, flow, status, outcome, currency";
+constexpr const char* sum_values = "sum(count), sum(amount), sum(moved), sum(fees)";
 constexpr const char* newest_seal = "from seals where sealed_at is not null order by number desc limit 1";
 
 /// Selects the settlements that these events have made COMPLETED or FAILED.
@@ -19,28 +21,50 @@ std::string ended_by(const std::string& events) {
          events + ") e, lateral (select * from settlement_transactions where id = e.subject offset 0) s";
 }
 
-std::string finalized_between(Micros from, Micros to) {
-  return "finalized_at >= " + moment(from) + " and finalized_at < " + moment(to);
+std::string sums_by_day(const std::string& sums) {
+  return fmt::format(R"(
+    select date_bin('1 day', ended, 'epoch') as ended, date_bin('1 day', created, 'epoch') as created, bank, connector, kind, flow, status, outcome,
+           currency, sum(count) as count, sum(amount) as amount, sum(moved) as moved, sum(fees) as fees
+    from {} group by 1, 2, 3, 4, 5, 6, 7, 8, 9)",
+                     sums);
 }
+
+struct Stretch {
+  Micros from = 0, to = 0;
+
+  /// Its part that consists of whole units.
+  Stretch whole(std::chrono::microseconds unit) const {
+    const Micros first = std::min(to, (from + unit.count() - 1) / unit.count() * unit.count());
+    return {first, std::max(first, to / unit.count() * unit.count())};
+  }
+  std::string has(const char* column) const {
+    return fmt::format("{0} >= {1} and {0} < {2}", column, moment(from), moment(to));
+  }
+};
 
 /// The end of a sealed period, or the empty ledger.
 struct KeptUntil {
-  int seal = 0;
+  Micros at = 0;
   std::int64_t seq = 0;
   std::string settlement = id_at(0);
 };
 
-/// Selects what became COMPLETED or FAILED in this time and after `kept`. Orders that also came then are read
-/// in the order of their ids; the older ones are found by their events.
-std::string ended_after(pqxx::transaction_base& tx, const KeptUntil& kept, Micros from, Micros to) {
-  const std::string older = std::max(kept.settlement, id_at(from));
-  return fmt::format(
-      "select * from settlement_transactions where id > {0} and id < {1} and status in ('COMPLETED', "
-      "'FAILED') and {2} "
-      "union all {3} where {2}",
-      older, id_at(to + 1'000), finalized_between(from, to),
-      ended_by(
-          fmt::format("{} and seq > {} and subject <= {}", events_between(tx, from, to), kept.seq, older)));
+/// Selects what became COMPLETED or FAILED after `kept`, and has this time in `column`. Orders that came then
+/// are read in the order of their ids; the older ones are found by their events.
+std::string ended_after(pqxx::transaction_base& tx, const KeptUntil& kept, const char* column, Stretch time) {
+  const std::string older = std::max(kept.settlement, id_at(time.from));
+  const auto events =
+      kept.seq == 0
+          ? events_between(tx, time.from, time.to)
+          : fmt::format("stream = 0 and seq > {} and kind in ('settlement.completed', 'settlement.failed')",
+                        kept.seq);
+  return fmt::format(R"(
+    select * from (
+      select * from settlement_transactions where id > {0} and id < {1}
+      union all select s.* from (select distinct subject from events where {2} and subject <= {0}) e,
+                                lateral (select * from settlement_transactions where id = e.subject offset 0) s) s
+    where status in ('COMPLETED', 'FAILED') and {3})",
+                     older, id_at(time.to + 1'000), events, time.has(column));
 }
 
 std::string nostros_of(const std::string& seals) {
@@ -50,7 +74,7 @@ std::string nostros_of(const std::string& seals) {
 }
 
 std::string groups_that_differ(const char* keys, const char* values, const std::string& counted,
-                               const char* table) {
+                               const std::string& table) {
   return fmt::format(R"(
     select concat_ws(' ', {0}), coalesce(counted.sums, 'nothing'), coalesce(kept.sums, 'nothing')
     from (select {0}, concat_ws(', ', {1}) as sums from ({2}) r group by {0}) counted
@@ -62,7 +86,8 @@ std::string groups_that_differ(const char* keys, const char* values, const std::
 
 std::string sums_by_minute(const std::string& settlements) {
   return R"(
-    select date_bin('1 minute', s.finalized_at, 'epoch') as minute, coalesce(d.bank, c.bank, '') as bank, s.connector, s.kind, s.flow,
+    select date_bin('1 minute', s.finalized_at, 'epoch') as ended, date_bin('1 minute', s.created_at, 'epoch') as created,
+           coalesce(d.bank, c.bank, '') as bank, s.connector, s.kind, s.flow, s.status,
            case when s.status = 'COMPLETED' then 'completed'
                 when s.status in ('FAILED', 'ROLLED_BACK') then
                   case when s.failure_code in ('expired', 'cancelled') then s.failure_code else 'failed' end
@@ -77,29 +102,42 @@ std::string sums_by_minute(const std::string& settlements) {
          settlements + R"( s
     left join accounts d on d.id = s.debit_account and d.kind = 'nostro'
     left join accounts c on c.id = s.credit_account and c.kind = 'nostro'
-    group by 1, 2, 3, 4, 5, 6, 7)";
+    group by 1, 2, 3, 4, 5, 6, 7, 8, 9)";
 }
 
-std::string sums_of_ended(pqxx::transaction_base& tx, Micros from, Micros to) {
-  constexpr Micros one_minute = 60'000'000;
+std::string sums_between(pqxx::transaction_base& tx, SumsBy by, Micros from, Micros to) {
+  using namespace std::chrono;
+  const char* column = by == SumsBy::end ? "finalized_at" : "created_at";
+  const char* kept_column = by == SumsBy::end ? "ended" : "created";
   KeptUntil kept;
   for (const auto& row :
-       tx.exec(std::string("select number, last_seq, quote_literal(last_settlement) ") + newest_seal))
-    kept = {row[0].as<int>(), row[1].as<std::int64_t>(), row[2].c_str()};
-  // The whole minutes.
-  const Micros first = std::min(to, (from + one_minute - 1) / one_minute * one_minute),
-               end = std::max(first, to / one_minute * one_minute);
-  auto sql = fmt::format(
-      "select {}, count, amount, moved, fees from seal_sums where seal <= {} and minute >= {} and minute < "
-      "{}",
-      sum_keys, kept.seal, moment(first), moment(end));
+       tx.exec(std::string("select last_at, last_seq, quote_literal(last_settlement) ") + newest_seal))
+    kept = {micros_from(row[0].c_str()), row[1].as<std::int64_t>(), row[2].c_str()};
+  const Stretch all{from, to != 0 ? to : micros(years(1'000))};
+  Stretch by_minute = all.whole(minutes(1));
+  if (all.to > kept.at) by_minute.to = all.to;  // all that is kept of its last minute is before its end
+  const Stretch by_day = by_minute.whole(days(1));
+
+  auto sql = "select * from seal_day_sums where " + by_day.has(kept_column);
+  for (const Stretch edge : {Stretch{by_minute.from, by_day.from}, {by_day.to, by_minute.to}})
+    sql += " union all select * from seal_sums where " + edge.has(kept_column);
   const auto add = [&](const std::string& rows) { sql += " union all " + sums_by_minute('(' + rows + ')'); };
-  add("select * from settlement_transactions where status = 'ROLLED_BACK' and " +
-      finalized_between(from, to));
-  if (from < first) add(ended_after(tx, {}, from, first));
-  if (first < end) add(ended_after(tx, kept, first, end));
-  if (end < to) add(ended_after(tx, {}, end, to));
+  add(ended_after(tx, kept, column, by_minute));
+  for (const Stretch edge : {Stretch{all.from, by_minute.from}, {by_minute.to, all.to}})
+    if (edge.from < edge.to) add(ended_after(tx, {}, column, edge));
+  const auto unsettled = "select * from settlement_transactions where " + all.has(column);
+  add(unsettled + " and status = 'ROLLED_BACK' and finalized_at >= " + moment(from));
+  if (by == SumsBy::creation)
+    add(unsettled + " and status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')");
   return sql;
+}
+
+bool sums_are_up_to_date(pqxx::transaction_base& tx) {
+  return !tx
+              .exec(fmt::format(
+                  "select from ledger_writers where writer = 0 and last_seq < 200000 + (select last_seq {})",
+                  newest_seal))
+              .empty();
 }
 
 std::string movements_by_minute(const std::string& spans) {
@@ -115,16 +153,25 @@ std::string movements_by_minute(const std::string& spans) {
     group by 1, 2)";
 }
 
+void keep_sums(pqxx::transaction_base& tx, const std::string& settlements) {
+  const auto or_add = fmt::format(
+      R"(on conflict ({}) do update set count = k.count + excluded.count, amount = k.amount + excluded.amount,
+                                                                    moved = k.moved + excluded.moved, fees = k.fees + excluded.fees)",
+      sum_keys);
+  tx.exec0(
+      fmt::format("with added as ({0}), minutes as (insert into seal_sums as k table added {1}) insert into "
+                  "seal_day_sums as k {2} {1}",
+                  sums_by_minute('(' + settlements + ')'), or_add, sums_by_day("added")));
+}
+
 void keep_sums_of_period(pqxx::transaction_base& tx, int number) {
   const auto events = fmt::format(
       "seq > coalesce((select last_seq from seals where number = {0} - 1), 0) and "
       "seq <= (select last_seq from seals where number = {0})",
       number);
-  tx.exec0(
-      fmt::format("set local enable_seqscan = off; insert into seal_sums select {0}, * from ({1}) sums; "
-                  "insert into seal_movements select {0}, * from ({2}) sums",
-                  number, sums_by_minute('(' + ended_by(events) + ')'),
-                  movements_by_minute(nostros_of("seal = " + std::to_string(number)))));
+  keep_sums(tx, ended_by(events));
+  tx.exec0(fmt::format("insert into seal_movements select {}, * from ({}) sums", number,
+                       movements_by_minute(nostros_of("seal = " + std::to_string(number)))));
 }
 
 std::string wrong_kept_sums() {
@@ -133,14 +180,21 @@ std::string wrong_kept_sums() {
     select * from settlement_transactions s where status in ('COMPLETED', 'FAILED') and exists (
       select from events e where e.subject = s.id and e.kind = 'settlement.' || lower(s.status::text) and seq <= (select last_seq {}))))",
                                   newest_seal);
-  return groups_that_differ(sum_keys, "sum(count), sum(amount), sum(moved), sum(fees)",
-                            sums_by_minute(sealed), "seal_sums");
+  const auto not_archived = [](const std::string& sums) {
+    return "select * from (" + sums + ") sums where ended > all(select last_at from archive_end)";
+  };
+  return groups_that_differ(sum_keys, sum_values, not_archived(sums_by_minute(sealed)),
+                            '(' + not_archived("table seal_sums") + ") kept");
+}
+
+std::string wrong_day_sums() {
+  return groups_that_differ(sum_keys, sum_values, sums_by_day("seal_sums"), "seal_day_sums");
 }
 
 std::string wrong_kept_movements() {
   return groups_that_differ(
       "minute, account_id", "max(last_version), sum(came_in), sum(went_out), sum(other)",
       movements_by_minute(nostros_of(fmt::format("seal <= (select number {})", newest_seal))),
-      "seal_movements");
+      "seal_movements where seal > all(select seal from archive_end)");
 }
 }  // namespace settled

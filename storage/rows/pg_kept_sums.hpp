@@ -1,5 +1,5 @@
-// Sums by minute, which are kept when a period is sealed. A report adds the rows that they lack, so it is
-// exact at any time.
+// Sums by minute and by day, which are kept when a period is sealed. A report adds the rows that they lack,
+// so it is exact at any time.
 #pragma once
 #include "text/time.hpp"
 
@@ -9,19 +9,24 @@
 
 namespace settled {
 
-/// Selects the columns of seal_sums, from `minute` on. `settlements` is a table; those that are open have no
-/// minute.
+/// Selects the columns of seal_sums. `settlements` is a table.
 std::string sums_by_minute(const std::string& settlements);
-/// The same for the settlements that ended from the first moment and before the second. A group may have
-/// several rows.
-std::string sums_of_ended(pqxx::transaction_base& tx, Micros from, Micros to);
+enum class SumsBy : std::uint8_t { end, creation };
+/// The same for all settlements whose time is from the first moment and before the second; 0: no end. A group
+/// may have several rows. REQUIRES: `tx` has one snapshot, or nothing is sealed meanwhile.
+std::string sums_between(pqxx::transaction_base& tx, SumsBy by, Micros from, Micros to);
+/// False before the first seal, and while sealing is far behind.
+bool sums_are_up_to_date(pqxx::transaction_base& tx);
 /// Selects the columns of seal_movements, from `minute` on. `spans` is a table with account_id,
 /// version_before and version.
 std::string movements_by_minute(const std::string& spans);
 
+/// `settlements` selects some whose state will never change.
+void keep_sums(pqxx::transaction_base& tx, const std::string& settlements);
 void keep_sums_of_period(pqxx::transaction_base& tx, int number);
 
 /// As the SQL of a check: where what is kept differs from the rows.
 std::string wrong_kept_sums();
+std::string wrong_day_sums();
 std::string wrong_kept_movements();
 }  // namespace settled

@@ -1,7 +1,6 @@
 #include "storage/rows/pg_period.hpp"
 
 #include "domain/ids.hpp"
-#include "storage/pg/pg_columns.hpp"
 
 #include <pqxx/pqxx>
 
@@ -14,26 +13,26 @@ std::string id_at(Micros at) {
 
 std::string moment(Micros at) { return "timestamptz '" + rfc3339(at) + "'"; }
 
-std::int64_t first_at(pqxx::transaction_base& tx, const std::string& at_number, std::int64_t last,
-                      Micros at) {
-  std::int64_t low = 1, high = last + 1;
-  while (low < high) {
-    const auto middle = low + (high - low) / 2;
-    const auto row = tx.exec_params(at_number, middle);
-    if (!row.empty() && micros_from(row[0][0].c_str()) < at)
-      low = middle + 1;
-    else
-      high = middle;
-  }
-  return low;
+namespace {
+/// Numbers and times of events rise together. One that is missing is archived, and so it is older.
+std::string first_event_from(pqxx::transaction_base& tx, Micros at) {
+  return tx
+      .exec1(R"(
+    with recursive halves(low, high) as (
+      select 1::bigint, coalesce(max(seq), 0) + 1 from events where stream = 0
+      union all
+      select case when late then low else middle + 1 end, case when late then middle else high end
+      from halves, lateral (select (low + high) / 2 as middle) m,
+           lateral (select exists (select from events where stream = 0 and seq = middle and at >= )" +
+             moment(at) + R"( offset 0) as late offset 0) l
+      where low < high)
+    select max(low) from halves)")[0]
+      .c_str();
 }
+}  // namespace
 
 std::string events_between(pqxx::transaction_base& tx, Micros from, Micros to) {
-  const auto last =
-      tx.exec1("select coalesce(max(seq), 0) from events where stream = 0")[0].as<std::int64_t>();
-  const std::string at_seq = "select at from events where stream = 0 and seq = $1";
-  return "stream = 0 and seq >= " + std::to_string(first_at(tx, at_seq, last, from)) + " and seq < " +
-         std::to_string(first_at(tx, at_seq, last, to));
+  return "stream = 0 and seq >= " + first_event_from(tx, from) + " and seq < " + first_event_from(tx, to);
 }
 
 }  // namespace settled

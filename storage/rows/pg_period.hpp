@@ -14,11 +14,6 @@ std::string moment(Micros at);
 /// The smallest id that was made at this time, in quotes.
 std::string id_at(Micros at);
 
-/// Rows and times of events, and of the entries of an account, rise together, and their numbers have no gaps.
-/// Returns the first number up to `last` whose row is not before this time, else the one after `last`.
-/// `at_number`: a select of the time under the number $1.
-std::int64_t first_at(pqxx::transaction_base& tx, const std::string& at_number, std::int64_t last, Micros at);
-
 /// A condition that selects the events of the period, from its first moment and before its second one.
 std::string events_between(pqxx::transaction_base& tx, Micros from, Micros to);
 

@@ -1,6 +1,7 @@
 // What the database knows about the items that matching has left: the settlement whose reference a line has,
 // and the account that a credit names.
 #include "domain/rules/funding.hpp"
+#include "storage/rows/pg_search_index.hpp"
 #include "storage/statements/pg_matches.hpp"
 
 #include <fmt/format.h>
@@ -18,8 +19,7 @@ constexpr const char* has_its_reference =
     "(v.ours and v.keys in (s.reference, left(s.reference, 16)) or "
     " not v.ours and v.takes_back and v.bank_reference <> '' and v.bank_reference = s.bank_reference)";
 
-/// No index has the references of settlements. So all of them are read once for new lines, and later only
-/// those in flight.
+/// New lines are looked up once among all settlements, and later only among those in flight.
 void look_up_payments(StatementWork& work, const std::string& account, const std::string& ids) {
   const auto lines = best_lines_of(asked_lines);
   const auto wanted = work.one(
@@ -27,20 +27,23 @@ void look_up_payments(StatementWork& work, const std::string& account, const std
       "bool_or(not v.ours and v.takes_back and i.looked_up is distinct from v.id), bool_or(v.ours)" +
           lines,
       account, ids);
-  const auto look = [&](const char* same) {
+  const auto look = [&](const std::string& among, const char* same) {
     work.run(fmt::format(R"(
         update reconciliation_open_items o set settlement_id = found.settlement
-        from (select i.id, s.id as settlement {} join settlement_transactions s on {} and {}) found
+        from (select i.id, s.id as settlement {} join {} s on {} and {}) found
         where o.account_id = $1 and o.is_line and o.id = found.id and o.settlement_id is distinct from found.settlement)",
-                         lines, same, has_its_reference),
+                         lines, among, same, has_its_reference),
              account, ids);
   };
+  constexpr const char* same_beginning = "left(s.reference, 16) = left(v.keys, 16)";
   if (wanted[0].as<bool>(false))
-    look("left(s.reference, 16) = left(v.keys, 16)");
+    look(settlements_that_may_have(Searched::reference, "select left(v.keys, 16)" + lines + "where v.ours"),
+         same_beginning);
   else if (wanted[2].as<bool>(false))
     look(
-        "left(s.reference, 16) = left(v.keys, 16) and "
-        "s.status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')");
+        "(select * from settlement_transactions where status in "
+        "('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING'))",
+        same_beginning);
   if (wanted[2].as<bool>(false))
     work.run(fmt::format(R"(
       insert into unknown_references select left(unnest(string_to_array(v.keys, ' ')), 16) {}
@@ -49,7 +52,10 @@ void look_up_payments(StatementWork& work, const std::string& account, const std
       on conflict do nothing)",
                          lines),
              account, ids);
-  if (wanted[1].as<bool>(false)) look("s.bank_reference = nullif(v.bank_reference, '')");
+  if (wanted[1].as<bool>(false))
+    look(settlements_that_may_have(Searched::bank_reference,
+                                   "select v.bank_reference" + lines + "where v.takes_back"),
+         "s.bank_reference = nullif(v.bank_reference, '')");
   work.run(fmt::format(R"(
       update reconciliation_open_items o set looked_up = seen.version from (select i.id, v.id as version {}) seen
       where o.account_id = $1 and o.is_line and o.id = seen.id and o.looked_up is distinct from seen.version)",

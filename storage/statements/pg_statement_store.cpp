@@ -58,6 +58,10 @@ class PgStatementStore final : public StatementStore {
     return rows.empty() ? std::nullopt : std::optional(rows[0][0].as<DayNumber>());
   }
 
+  std::string last_archived_day() override {
+    return begin()->one("select (select last_at::date from archive_end)")[0].c_str();
+  }
+
   void take_evidence() override {
     const auto work = begin();
     take_accepted_files(*work);

@@ -100,11 +100,17 @@ void change_accounts(PgStatements& sending, const LedgerBatch& batch) {
   rows.number("balance", [](const Delta& d) { return d.second.balance; });
   rows.number("held", [](const Delta& d) { return d.second.held; });
   rows.number("entries", [](const Delta& d) { return d.second.entries; });
-  sending.update("every account of a batch exists", rows, [](const std::string& t) {
-    return "update accounts a set balance = a.balance + t.balance, held = a.held + t.held, "
-           "version = a.version + t.entries from " +
-           t + " where a.id = t.id";
-  });
+  // The primary key of the entries holds only within a partition. This keeps a version from being given
+  // twice.
+  std::unordered_map<AccountId, std::int64_t> first_versions;
+  for (const EntryRow& entry : batch.entries) first_versions.emplace(entry.account, entry.version);
+  rows.number("first_version", [&](const Delta& d) { return first_versions[d.first]; });
+  sending.update("every account of a batch exists, and has none of its versions", rows,
+                 [](const std::string& t) {
+                   return "update accounts a set balance = a.balance + t.balance, held = a.held + t.held, "
+                          "version = a.version + t.entries from " +
+                          t + " where a.id = t.id and (t.entries = 0 or a.version < t.first_version)";
+                 });
 }
 
 void insert_settlements(PgStatements& sending, const LedgerBatch& batch) {
@@ -244,17 +250,18 @@ void insert_rows(PgStatements& sending, const LedgerBatch& batch, int writer, st
 void prove_epoch(PgStatements& sending, const LedgerBatch& batch, int writer, std::int64_t epoch) {
   const EventRow& last = batch.events.back();
   const std::string numbers[] = {std::to_string(writer), std::to_string(epoch), std::to_string(batch.number),
-                                 std::to_string(last.seq)};
+                                 std::to_string(last.seq), std::to_string(batch.events.front().seq)};
   const PgPipeline::Value values[] = {
       {numbers[0], false},
       {numbers[1], false},
       {numbers[2], false},
       {numbers[3], false},
-      {std::string_view(reinterpret_cast<const char*>(last.hash.data()), last.hash.size())}};
+      {std::string_view(reinterpret_cast<const char*>(last.hash.data()), last.hash.size())},
+      {numbers[4], false}};
   const auto sql = [] {
     const std::string next_batch =
         "update ledger_writers set batch = $3, last_seq = $4, last_hash = $5 "
-        "where writer = $1 and epoch = $2 and batch = $3 - 1";
+        "where writer = $1 and epoch = $2 and batch = $3 - 1 and last_seq < $6";
     return mutant("no_epoch_check") ? next_batch : must_change(next_batch, "1", epoch_has_passed);
   };
   sending.run("prove_epoch", sql, values);

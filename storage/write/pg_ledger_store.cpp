@@ -1,12 +1,12 @@
 #include "storage/write/pg_ledger_store.hpp"
 
-#include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_copy.hpp"
-#include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/write/pg_batch_writer.hpp"
 #include "storage/write/pg_decision_reader.hpp"
+#include "storage/write/pg_known_orders.hpp"
 #include "storage/write/pg_lease.hpp"
+#include "storage/write/pg_name_filter.hpp"
 #include "storage/write/pg_risk.hpp"
 #include "storage/write/pg_session.hpp"
 #include "telemetry/mutant.hpp"
@@ -68,7 +68,9 @@ void read_books(pqxx::transaction_base& tx, const PgConnection& session, LedgerS
 class PgLedgerStore final : public LedgerStore {
  public:
   explicit PgLedgerStore(PgLedgerSettings settings)
-      : settings_(std::move(settings)), lease_(settings_.writer) {}
+      : settings_(std::move(settings)),
+        lease_(settings_.writer),
+        names_(settings_.database_url, settings_.writer) {}
 
   LedgerSnapshot take_over() override {
     for (PgSession& lane : lanes_) {
@@ -103,6 +105,7 @@ class PgLedgerStore final : public LedgerStore {
         });
       tx.commit();
       epoch_ = snapshot.epoch;
+      names_.begin_again(snapshot.batch, snapshot.last_seq);
       lease_.committed(snapshot.batch, lanes_[0]);
       settings_.on_proved(since);
       return snapshot;
@@ -112,21 +115,7 @@ class PgLedgerStore final : public LedgerStore {
   std::vector<KnownSettlement> find_keys(const std::string& caller,
                                          std::span<const std::string_view> keys) override {
     return look_up([&](pqxx::transaction_base& tx) {
-      // In the index's order, so that neighbouring keys share its pages.
-      std::vector<std::string_view> sorted(keys.begin(), keys.end());
-      std::sort(sorted.begin(), sorted.end());
-      sorted.erase(std::unique(sorted.begin(), sorted.end()), sorted.end());
-      PgArray wanted(PgArray::Of::text);
-      for (const auto key : sorted) wanted.text(key);
-      std::vector<KnownSettlement> known;
-      for (const auto& r : tx.exec_prepared("find_keys", caller, pqxx::binarystring(wanted.bytes()))) {
-        KnownSettlement k{.settlement = settlement_from_row(r)};
-        k.idempotency_key = r["idem_key"].c_str();
-        const pqxx::binarystring digest(r["request_digest"]);
-        std::copy_n(digest.begin(), std::min(digest.size(), k.request_digest.size()),
-                    k.request_digest.begin());
-        known.push_back(std::move(k));
-      }
+      auto known = read_known_keys(tx, names_.for_look_ups(keys.size()).get(), caller, keys);
       tx.commit();
       lookups_.plan_again_as_tables_grow(keys.size());
       return known;
@@ -135,21 +124,7 @@ class PgLedgerStore final : public LedgerStore {
 
   std::vector<SettlementPtr> find_payments(std::span<const ObligationKey> obligations) override {
     return look_up([&](pqxx::transaction_base& tx) {
-      std::vector<SettlementPtr> payments;
-      // Nearly all obligations are new, and a look at the index is enough for them.
-      PgArray all(PgArray::Of::text), payers(PgArray::Of::text), ids(PgArray::Of::text);
-      for (const ObligationKey& one : obligations) all.text(one.obligation);
-      const auto known = tx.exec_prepared("known_obligations", pqxx::binarystring(all.bytes()));
-      if (known.empty()) return payments;
-      for (const auto& row : known) {
-        const ObligationKey& one = obligations[row[0].as<std::size_t>() - 1];
-        payers.text(one.payer);
-        ids.text(one.obligation);
-      }
-      for (const auto& row : tx.exec_prepared("find_payments", pqxx::binarystring(payers.bytes()),
-                                              pqxx::binarystring(ids.bytes())))
-        payments.emplace_back(settlement_from_row(row));
-      return payments;
+      return read_known_payments(tx, names_.for_look_ups(obligations.size()).get(), obligations);
     });
   }
 
@@ -177,12 +152,7 @@ class PgLedgerStore final : public LedgerStore {
 
   std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) override {
     return look_up([&](pqxx::transaction_base& tx) {
-      PgArray wanted(PgArray::Of::text);
-      for (const auto id : ids) wanted.text(id);
-      std::vector<SettlementPtr> found;
-      for (const auto& row : tx.exec_prepared("find_transfers", pqxx::binarystring(wanted.bytes())))
-        found.emplace_back(settlement_from_row(row));
-      return found;
+      return read_known_transfers(tx, names_.for_look_ups(ids.size()).get(), ids);
     });
   }
 
@@ -262,6 +232,7 @@ class PgLedgerStore final : public LedgerStore {
       mine.unlock();
       return write_for_the_second_lane(batch);
     });
+    names_.committed(batch);
   }
 
  private:
@@ -330,48 +301,7 @@ class PgLedgerStore final : public LedgerStore {
     auto db = connect_before_the_second_lane();
     lookups_.lose();  // an outdated session still has the lease
     take_lease(*db);
-    // Looks up key by key. `= any($2)` or a join may be planned while the table is empty. It would then read
-    // all orders of a client, and filter them.
-    db->prepare("find_keys", "select s.* from (select unnest($2::text[]) as key) wanted, lateral (select " +
-                                 settlement_columns +
-                                 ", idem_key, request_digest from settlement_transactions "
-                                 "where caller = $1 and idem_key = wanted.key limit 1) s");
-    db->prepare(
-        "known_obligations",
-        "select n from (select unnest($1::text[]) as obligation, generate_subscripts($1::text[], 1) as n) "
-        "wanted where exists (select from settlement_transactions where "
-        "hashtextextended(obligation_id, 0) = hashtextextended(wanted.obligation, 0)) "
-        "or exists (select from untrimmed_obligations where id = wanted.obligation offset 0)");
-    db->prepare("find_transfers",
-                "select s.* from (select unnest($1::text[]) as id) wanted, lateral (select " +
-                    settlement_columns +
-                    R"( from settlement_transactions
-      where hashtextextended(obligation_id, 0) = hashtextextended(wanted.id, 0) and obligation_id = wanted.id
-        and job is null and flow in ('transfer', 'to_another_house')
-      offset 0) s)");
-    // The hash finds the few rows that can match. A payment that was rolled back counts if its bank says that
-    // it paid; one whose money went back does not.
-    db->prepare("find_payments",
-                "select s.* from (select unnest($1::text[]) as payer, unnest($2::text[]) as id) asked, "
-                "lateral (select asked.id as obligation union all "
-                "select stored from untrimmed_obligations where id = asked.id) wanted, lateral (select " +
-                    settlement_columns + R"( from settlement_transactions t
-      where hashtextextended(obligation_id, 0) = hashtextextended(wanted.obligation, 0)
-        and obligation_id = wanted.obligation and from_bank = any(spellings(asked.payer))
-        and )" + flow_where([](const FlowRow& row) { return row.pays_obligation; }) +
-                    R"(
-        and compensated_by is null and returned < amount
-        and (status not in ('FAILED', 'ROLLED_BACK')
-             or exists (select from breaks b
-                        where b.settlement_id = t.id and b.state = 'open' and b.kind = 'late_success')
-             or exists (select from journal_entries j
-                        where j.caller = 'settled' and j.idem_key = 'late_success of ' || type_id('set', t.id)))
-        and not (kind = 'collection'
-                 and exists (select from settlement_transactions back
-                             where hashtextextended(back.obligation_id, 0) = hashtextextended(wanted.obligation, 0)
-                               and back.obligation_id = wanted.obligation and back.kind = 'reversal'
-                               and back.status = 'COMPLETED' and back.id > t.id))
-      limit 1) s)");
+    prepare_known_orders(*db);
     lookups_.begin(std::move(db));
   }
 
@@ -504,7 +434,7 @@ class PgLedgerStore final : public LedgerStore {
                         std::to_string(lanes_[0].process) + ", " + std::to_string(lanes_[1].process) +
                         ") "
                         "and l.database = (select oid from pg_database where datname = current_database()) "
-                        "and c.relkind = 'r' and c.relnamespace = 'public'::regnamespace "
+                        "and c.relkind in ('r', 'p') and c.relnamespace = 'public'::regnamespace "
                         "group by 1, 2 order by 1"))
         words += (words.empty() ? "blocked by the database session " : ", and by session ") +
                  r[0].as<std::string>() + " of user " + r[1].as<std::string>() + ", which locks " +
@@ -572,6 +502,7 @@ class PgLedgerStore final : public LedgerStore {
 
   PgLedgerSettings settings_;
   PgLease lease_;
+  PgNameFilter names_;
   std::array<PgSession, 2> lanes_;
   PgSession lookups_;
   std::int64_t epoch_ = 0;

@@ -29,6 +29,7 @@ struct House {
   explicit House(std::chrono::milliseconds at_a_stretch, std::chrono::milliseconds stands_back_max = 120s) {
     keeper = caf::actor_cast<KeeperActor>(
         system.spawn<caf::detached>(pg_keeper, PgKeeperSettings{.database_url = server.url(database),
+                                                                .key = SealKey("test"),
                                                                 .at_a_stretch = at_a_stretch,
                                                                 .stands_back_max = stands_back_max}));
   }

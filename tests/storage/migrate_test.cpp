@@ -62,6 +62,19 @@ BOOST_FIXTURE_TEST_CASE(a_database_of_the_first_release_gets_the_schema_of_an_em
   BOOST_TEST(older == empty, boost::test_tools::per_element());
 }
 
+BOOST_FIXTURE_TEST_CASE(the_views_and_rights_of_the_house_see_all_partitions_and_no_event_is_written_again,
+                        Older) {
+  execute("create view their_report as select seq from events; grant select on events to public");
+  const auto file = query("select pg_relation_filenode('events')");
+  migrate(url);
+  execute(
+      "insert into events(stream, seq, at, kind, subject, payload, hash, epoch) values (0, 7, now() + '1 "
+      "year', '', gen_random_uuid(), '', '', 1)");
+  BOOST_TEST(query("select max(seq) from their_report") == 7);
+  BOOST_TEST(query("select has_table_privilege('public', 'events', 'select')::int") == 1);
+  BOOST_TEST(query("select pg_relation_filenode('events_first')") == file);
+}
+
 BOOST_AUTO_TEST_CASE(an_upgrade_that_has_ended_after_any_former_step_goes_on) {
   const auto empty = schema_of(Cluster::instance().make_database());
   for (const MigrationFile& last : former_migrations()) {

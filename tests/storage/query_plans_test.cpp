@@ -1,8 +1,12 @@
 // The frequent questions must not read the whole table. The server itself counts the rows that each one
 // reads, so the test holds for the statements as they are sent, and takes no time into account.
+#include "storage/history/pg_partitions.hpp"
+#include "storage/read/pg_find.hpp"
 #include "storage/read/pg_payments.hpp"
 #include "storage/read/pg_settlement_search.hpp"
+#include "storage/rows/pg_search_index.hpp"
 #include "storage/write/pg_ledger_store.hpp"
+#include "storage/write/pg_name_filter.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -16,9 +20,9 @@ using namespace settled::tests;
 BOOST_AUTO_TEST_SUITE(query_plans_test)
 
 namespace {
-constexpr int settlements = 20'000, few_rows = 200;
-constexpr const char* rows_read = "select seq_tup_read + idx_tup_fetch from ";
-constexpr const char* of_settlements = " where relname = 'settlement_transactions'";
+constexpr int settlements = 40'000, few_rows = 200;
+constexpr const char* rows_read = "select sum(seq_tup_read + idx_tup_fetch) from ";
+constexpr const char* of_settlements = " where relname like 'settlement_transactions%'";
 
 /// Nearly all are COMPLETED. The oldest ten are in doubt, and the next ten have failed.
 struct ManySettlements : DatabaseFixture {
@@ -35,7 +39,18 @@ struct ManySettlements : DatabaseFixture {
              gen_random_uuid(), gen_random_uuid(), 'bank', 'ST-' || n, now(), case when n <= 10 then now() end
       from generate_series(1, )" +
             std::to_string(settlements) + ") n");
-    execute("analyze settlement_transactions");
+    execute(R"(
+      update settlement_transactions set from_bank = 'RARECIAB', amount = 4711, bank_reference = 'theirs', trace_id = 'trace', connector = 'rare',
+             payee_msisdn = 221771234567, parent = id, finalized_at = '2024-09-20 12:00Z' where idem_key = 'key-300';
+      insert into seals select 1, 1, '', now(), id, id, now(), now() from settlement_transactions order by id desc limit 1)");
+    const auto session = pg_connect(url);
+    for (int months = 1; months < 4; ++months)
+      make_partitions_for(*session, wall_time() + micros(std::chrono::months(months)));
+    pqxx::work tx(*session);
+    tx.exec0("set local enable_seqscan = off");
+    index_period(tx, 1);
+    tx.exec0("analyze");
+    tx.commit();
   }
 
   /// `ask` returns how many things it has found.
@@ -65,12 +80,37 @@ BOOST_FIXTURE_TEST_CASE(lists_read_few_rows_of_a_large_table, ManySettlements) {
   expect("still owed", 10, {.still_owed = true});
   expect("one obligation", 1, {.obligation_id = "OB-77"});
   expect("transfers", 0, {.flows = {Flow::transfer, Flow::refund, Flow::to_another_house}});
+  expect("no obligation", 0, {.obligation_id = "nowhere"});
+  expect("a busy bank", 50, {.from_bank = "ABIDCIAB"});
+  expect("its later page", 50,
+         {.from_bank = "ABIDCIAB", .before = *uuid_from("01920000-0000-7000-8000-000000000100")});
+  expect("a rare bank", 1, {.bank = "RARECIABXXX"});
+  expect("a rare currency", 0, {.currency = "TND"});
+  expect("a number", 1, {.to_bank = "+221771234567", .by_phone = true});
+  expect("our reference", 1, {.reference = "ST-300"});
+  expect("the bank's", 1, {.bank_reference = "theirs"});
+  expect("a trace", 1, {.trace_id = "trace"});
+  expect("a connector", 1, {.connector = "rare"});
+  expect("retries", 0, {.is_retry = true});
+  expect("created", 0, {.created = {*time_from("2024-01-01"), *time_from("2024-02-01")}});
+  expect("ended", 1, {.finalized = {*time_from("2024-09-20"), *time_from("2024-09-21")}});
+  expect_of("an amount", 1, [](pqxx::work& tx) { return find_text(tx, {"4 711"}).things.size(); });
   expect("of a participant", 0, {.only_owner = "shop"});
   expect_of("payments over operators", 0,
             [](pqxx::work& tx) { return list_payments(tx, {}).payments.size(); });
 }
 
 BOOST_FIXTURE_TEST_CASE(the_ledger_writer_reads_few_rows_of_a_large_table, ManySettlements) {
+  const auto read_so_far = [&] {
+    // A session reports what it has read before it leaves this list.
+    while (
+        query("select count(*) from pg_stat_activity where datname = current_database() and usename = user") >
+        1)
+      std::this_thread::yield();
+    return query(std::string(rows_read) + "pg_stat_user_tables" + of_settlements);
+  };
+  execute("select pg_stat_force_next_flush()");
+  const auto before = read_so_far();
   {
     const auto store = make_pg_ledger_store({.database_url = url, .owner = "test"});
     BOOST_TEST(store->take_over().open.size() == 10U);
@@ -79,14 +119,36 @@ BOOST_FIXTURE_TEST_CASE(the_ledger_writer_reads_few_rows_of_a_large_table, ManyS
     const ObligationKey obligations[] = {{"ABIDCIAB", "OB-77"}, {"ABIDCIAB", "OB-15"}, {"ABIDCIAB", "new"}};
     BOOST_TEST(store->find_payments(obligations).size() == 1U);
   }
-  // A session reports what it has read before it leaves this list.
-  while (
-      query("select count(*) from pg_stat_activity where datname = current_database() and usename = user") >
-      1)
-    std::this_thread::yield();
-  const auto read = query(std::string(rows_read) + "pg_stat_user_tables" + of_settlements);
+  const auto read = read_so_far() - before;
   BOOST_TEST(read >= 12);
   BOOST_TEST(read < few_rows);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_filter_has_each_recorded_name_and_each_committed_one_and_few_others,
+                        ManySettlements) {
+  execute(
+      "insert into ledger_writers values (0, 'test', 1); insert into archived_obligations values "
+      "(gen_random_uuid(), 'archived')");
+  PgNameFilter names(url, 0);
+  names.begin_again(0, settlements);
+  std::shared_ptr<const NameFilter> filter;
+  int commits = 0;
+  for (; !filter; filter = names.for_look_ups(1'000)) {
+    const auto key = "meanwhile-" + std::to_string(commits++);
+    execute("insert into settlement_keys values (gen_random_uuid(), '" + key + "', 'client')");
+    LedgerBatch batch;
+    batch.opened.push_back({.idempotency_key = key});
+    names.committed(batch);
+  }
+  const auto count = [&](const char* beginning, int first, int last) {
+    int found = 0;
+    for (int n = first; n <= last; ++n) found += filter->may_have(beginning + std::to_string(n)) ? 1 : 0;
+    return found;
+  };
+  BOOST_TEST(count("key-", 1, settlements) + count("OB-", 1, settlements) == 2 * settlements);
+  BOOST_TEST(count("meanwhile-", 0, commits - 1) == commits);
+  BOOST_TEST(filter->may_have("archived"));
+  BOOST_TEST(count("new-", 1, settlements) < settlements / 100);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,7 +2,6 @@
 // document says of them.
 #include "http/openapi/openapi.hpp"
 #include "storage/read/pg_reader.hpp"
-#include "storage/read/pg_settlement_search.hpp"
 #include "tests/storage/books.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -124,30 +123,6 @@ BOOST_AUTO_TEST_CASE(a_search_finds_among_many_what_is_there_whether_it_is_frequ
       there.emplace_back(row[0].c_str());
     if (found.size() >= 150) there.pop_back();
     BOOST_TEST_CONTEXT(where) { BOOST_TEST(found == there, boost::test_tools::per_element()); }
-  }
-}
-
-BOOST_AUTO_TEST_CASE(what_is_rare_is_found_without_reading_the_whole_table) {
-  run(many_settlements);
-  run("analyze settlement_transactions");
-  const auto db = pg_connect(server().url(database));
-  std::int64_t known_pages = 0;
-  for (const ListSettlements& search :
-       {ListSettlements{.from_bank = "RARECIAB"}, ListSettlements{.obligation_id = "sought"},
-        ListSettlements{.obligation_id = "nowhere"}, ListSettlements{.currency = "TND"}}) {
-    prepare_search(*db, search, known_pages);
-    BOOST_TEST(known_pages > 0);
-    const std::string index =
-        search.obligation_id.empty() ? "settlement_search" : "settlements_of_obligation";
-    pqxx::work tx(*db);
-    // What this session has scanned so far.
-    const auto scans = [&](const std::string& what) {
-      return tx.exec1("select pg_stat_get_xact_numscans('" + what + "'::regclass)")[0].as<int>();
-    };
-    const int by_index = scans(index), whole = scans("settlement_transactions");
-    search_settlements(tx, search);
-    BOOST_TEST(scans(index) == by_index + (search.from_bank.empty() ? 1 : 2));  // a BIC has two spellings
-    BOOST_TEST(scans("settlement_transactions") == whole);
   }
 }
 

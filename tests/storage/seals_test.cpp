@@ -1,6 +1,8 @@
 #include "storage/check/pg_books_check.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_daily.hpp"
+#include "storage/read/pg_settlement_search.hpp"
 #include "storage/read/pg_shift.hpp"
 #include "tests/storage/books.hpp"
 
@@ -41,7 +43,7 @@ struct History {
   std::string check(bool awaited, std::int64_t period_events) const {
     BooksCheck books;
     books.begin(awaited);
-    while (books.go_on({url, period_events, 1s, 0s})) continue;
+    while (books.go_on({url, SealKey("test"), period_events, 1h, 1s, 0s})) continue;
     std::string broken;
     for (const auto& rule : books.report().invariants)
       if (rule.violations > 0) broken += '|' + rule.name + '|';
@@ -106,6 +108,13 @@ struct History {
                                   {began - 2 * minute, began}})
       for (const auto& sum : read_shift(tx, shift).payments.rows)
         all += fmt::format("{} {} {}\n", sum.of, sum.count, sum.amount);
+    for (const ListSettlements& filters : {ListSettlements{},
+                                           {.currency = "XOF", .created = {began}},
+                                           {.created = {began - 2 * minute, began}},
+                                           {.status = "COMPLETED", .finalized = {1, began + 60 * minute}},
+                                           {.from_bank = "ACCRGHAC"}})
+      for (const auto& sum : sum_settlements(tx, filters).rows)
+        all += fmt::format("{} {} {}\n", sum.of, sum.count, sum.amount);
     return all;
   }
   std::string verdict() const {
@@ -159,6 +168,8 @@ BOOST_AUTO_TEST_CASE(a_start_finds_what_is_wrong_since_the_last_seal) {
       cases.end(),
       {{"balance", "update accounts set balance = balance + 1 where id = " + account(2)},
        {"held", "update accounts set held = 1 where id = " + account(5)},
+       {"partition",
+        "do $$ begin execute (select 'drop table events_' || min(suffix) from history_partitions); end $$"},
        {"hold", "delete from fund_locks where settlement_id = " + order(6)},
        {"settlement entries",
         fmt::format("select post({0}, {2}, 2500), post({1}, {2}, -2500)", account(1), account(3), order(2))},
@@ -176,7 +187,14 @@ BOOST_AUTO_TEST_CASE(a_start_finds_what_is_wrong_since_the_last_seal) {
 }
 
 BOOST_AUTO_TEST_CASE(a_change_in_an_old_period_is_found_in_the_background_and_then_by_each_start) {
-  for (const auto& [rule, change] : forgeries()) {
+  auto cases = forgeries();
+  // These break no other rule.
+  cases.insert(
+      cases.end(),
+      {{"seal", "update settlement_transactions set to_bank = 'THIEFSND' where id = " + order(10)},
+       {"seal", "update ledger_entries set at = at - interval '1 s' where journal_id = " + order(10)},
+       {"seal", "update seals set sealed_at = 'epoch' where number = 2"}});
+  for (const auto& [rule, change] : cases) {
     const History history;
     for (const int n : {9, 10, 11}) {
       history.pay(n);
@@ -209,7 +227,7 @@ BOOST_FIXTURE_TEST_CASE(wrong_books_are_not_sealed_and_a_correction_ends_the_fau
 BOOST_FIXTURE_TEST_CASE(a_period_that_was_closed_before_a_crash_is_sealed_by_the_next_start, History) {
   BooksCheck killed;
   killed.begin(true);
-  BOOST_TEST(killed.go_on({url, 1, 1s, 0s}).has_value());
+  BOOST_TEST(killed.go_on({url, SealKey("test"), 1, 1h, 1s, 0s}).has_value());
   BOOST_TEST(number("select count(*) from seals where sealed_at is null") == 1);
   pay(10);
   BOOST_TEST(start() == "");
@@ -239,7 +257,8 @@ BOOST_FIXTURE_TEST_CASE(reports_are_the_same_from_kept_sums_as_from_rows_and_ver
   BOOST_TEST(reports() == partly_kept);
   run("update seal_sums set fees = 1; delete from seal_movements where seal = 1");
   BOOST_TEST(verdict() == "|kept movements||kept sums|");
-  run("truncate seals, seal_balances, seal_accounts, seal_sums, seal_movements");
+  run("truncate seals, seal_balances, seal_accounts, seal_sums, seal_day_sums, seal_movements, "
+      "search_blocks");
   BOOST_TEST(reports() == partly_kept);
   BOOST_TEST(seal() == "");
   BOOST_TEST(verdict() == "");
@@ -263,6 +282,53 @@ BOOST_FIXTURE_TEST_CASE(a_start_reads_no_more_rows_after_a_long_history, History
   pay(11, 2'000);
   BOOST_TEST(young > 0);
   BOOST_TEST(read_by_start(3'000) < 2 * young);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_search_finds_what_has_changed_or_come_with_an_old_id_before_and_after_the_next_seal,
+                        History) {
+  const auto found = [&](ListSettlements search) {
+    const auto db = pg_connect(url);
+    std::vector<SettlementId> ids;
+    do {
+      pqxx::work tx(*db);
+      const auto page = search_settlements(tx, search);
+      for (const auto& s : page.settlements) ids.push_back(s.id);
+      search.before = page.next;
+    } while (search.before);
+    BOOST_CHECK(std::adjacent_find(ids.begin(), ids.end(), std::less_equal()) == ids.end());
+    return ids.size();
+  };
+  ListSettlements of_ten;
+  of_ten.amount.narrow("10", AmountRange::Bound::exactly);
+  pay(1'000, 200);
+  BOOST_TEST(seal() == "");
+  run("update settlement_transactions set bank_reference = 'late' where id = " + order(7));
+  end_order(7);
+  pay(100, 150);
+  pay(2'000, 70);
+  for (int seals = 0; seals < 2; ++seals) {
+    BOOST_TEST(found({.bank_reference = "late"}) == 1U);
+    BOOST_TEST(found(of_ten) == 420U);
+    BOOST_TEST(seal() == "");
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_key_is_one_payment_over_all_months_wherever_the_clock_jumps, History) {
+  const auto order_in = [&](const char* time, const char* key) {
+    run(fmt::format(R"(
+      insert into settlement_transactions select copy.* from settlement_transactions s,
+        jsonb_populate_record(s, jsonb_build_object('id', first_id_at(now() + '{}'), 'idem_key', '{}')) copy where s.id = {})",
+                    time, key, order(4)));
+  };
+  order_in("5 months", "jumped");
+  make_partitions_for(*pg_connect(url), wall_time() + micros(std::chrono::days(40)));
+  order_in("7 months", "later");
+  order_in("-9 years", "back");
+  BOOST_TEST(number("select count(distinct tableoid) from settlement_transactions") == 3);
+  for (const char* key : {"o1", "jumped", "back"})
+    BOOST_CHECK_THROW(order_in("8 months", key), pqxx::unique_violation);
+  BOOST_CHECK_THROW(run("update settlement_transactions set status = 'PENDING' where idem_key = 'later'"),
+                    pqxx::check_violation);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

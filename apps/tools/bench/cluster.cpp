@@ -204,7 +204,7 @@ std::string faults_in_reference(const Cluster& cluster, const std::string& datab
   for (const SqlCheck& check : sql_checks()) {
     const std::string name = check.name;
     if (name.find("event") != std::string::npos) continue;
-    const auto rows = tx.exec(select_findings(check, whole_ledger(), 1));
+    const auto rows = tx.exec(select_findings({&check, 1}, whole_ledger(tx), 1));
     if (!rows.empty()) return first_finding(name, rows[0]);
   }
   return {};

@@ -23,22 +23,25 @@ const std::string& counterparty(const StatementLine& line, const Account& accoun
   return one_bank(line.from_bank, own) ? line.to_bank : line.from_bank;
 }
 
+// This and the next write one page. The first has the beginning of the text, and the last its end.
 void append_statement(std::string& out, const Account& account, const ReadStatement& period,
                       const StatementFound& found) {
   const auto amount = [&](std::string_view name, std::int64_t minor) {
     append_json_member(out, name, format_amount(minor, account.currency));
   };
   out.reserve(1000 + found.lines.size() * 400);
-  out += '{';
-  append_json_name(out, "account");
-  append_account(out, account);
-  append_json_time(out, "from", period.from);
-  append_json_time(out, "to", period.to);
-  amount("opening_balance", found.opening);
-  append_json_name(out, "entries");
-  out += '[';
+  if (period.rest.empty()) {
+    out += '{';
+    append_json_name(out, "account");
+    append_account(out, account);
+    append_json_time(out, "from", period.from);
+    append_json_time(out, "to", period.to);
+    amount("opening_balance", found.opening);
+    append_json_name(out, "entries");
+    out += '[';
+  }
   for (const StatementLine& line : found.lines) {
-    if (out.back() != '[') out += ',';
+    if (!out.ends_with('[')) out += ',';
     append_entry(out, line.entry, account.currency);
     out.pop_back();  // its closing brace: there is more to say
     append_json_member(out, "kind", line.kind);
@@ -50,6 +53,7 @@ void append_statement(std::string& out, const Account& account, const ReadStatem
     append_json_nullable(out, "value_date", line.value_date);
     out += '}';
   }
+  if (!found.rest.empty()) return;
   out += ']';
   amount("closing_balance", found.closing);
   out += '}';
@@ -60,19 +64,14 @@ std::string csv_of(const Account& account, const ReadStatement& period, const St
                    Lang lang) {
   const bool french = lang == Lang::fr;
   std::ostringstream text;
-  text << "\xEF\xBB\xBF";  // so that they read it as UTF-8
+
   CsvWriter csv(text, french ? ';' : ',');
   const auto amount = [&](std::int64_t minor) {
     auto digits = format_amount(minor, account.currency);
     if (french) std::replace(digits.begin(), digits.end(), '.', ',');
     csv.number(digits);
   };
-  for (const Text& title : {say("column_time"), say("column_value_date"), say("column_kind"),
-                            say("column_counterparty"), say("column_obligation"), say("column_reference"),
-                            say("column_bank_reference"), say("column_purpose"), say("column_debit"),
-                            say("column_credit"), say("column_balance"), say("column_journal")})
-    csv.text(title.in(lang));
-  csv.end_row();
+
   const auto balance = [&](Micros at, const Text& what, std::int64_t minor) {
     csv.text(rfc3339(at)).text("").text(what.in(lang));
     for (int i = 0; i < 7; ++i) csv.text("");
@@ -80,7 +79,16 @@ std::string csv_of(const Account& account, const ReadStatement& period, const St
     csv.text("");
     csv.end_row();
   };
-  balance(period.from, say("opening_balance"), found.opening);
+  if (period.rest.empty()) {
+    text << "\xEF\xBB\xBF";  // so that they read it as UTF-8
+    for (const Text& title : {say("column_time"), say("column_value_date"), say("column_kind"),
+                              say("column_counterparty"), say("column_obligation"), say("column_reference"),
+                              say("column_bank_reference"), say("column_purpose"), say("column_debit"),
+                              say("column_credit"), say("column_balance"), say("column_journal")})
+      csv.text(title.in(lang));
+    csv.end_row();
+    balance(period.from, say("opening_balance"), found.opening);
+  }
   for (const StatementLine& line : found.lines) {
     csv.text(rfc3339(line.entry.at)).text(line.value_date).text(line.kind).text(counterparty(line, account));
     csv.text(line.obligation_id).text(line.reference).text(line.bank_reference).text(line.purpose);
@@ -91,7 +99,7 @@ std::string csv_of(const Account& account, const ReadStatement& period, const St
     csv.text(line.entry.journal);
     csv.end_row();
   }
-  balance(period.to, say("closing_balance"), found.closing);
+  if (found.rest.empty()) balance(period.to, say("closing_balance"), found.closing);
   return std::move(text).str();
 }
 
@@ -100,30 +108,38 @@ struct StatementAsked {
   bool csv = false;
 };
 
-void answer(Ticket& ticket, const Account& account, const StatementAsked& asked,
-            const StatementFound& found) {
-  if (!asked.csv)
-    return answer_json(ticket, 200,
-                       [&](std::string& out) { append_statement(out, account, asked.period, found); });
+Response page_of_statement(const Account& account, const StatementAsked& asked, const StatementFound& found,
+                           Lang lang) {
   Response response;
+  if (!asked.csv) {
+    append_statement(response.body, account, asked.period, found);
+    return response;
+  }
   response.content_type = "text/csv; charset=utf-8";
   const auto owner = account.phone ? account.phone.text().substr(1) : account.bank;
   response.headers.emplace_back(
       "Content-Disposition", "attachment; filename=\"" + std::string(to_string(account.kind)) + '-' + owner +
                                  '-' + std::string(account.currency.code()) + '-' +
                                  rfc3339(asked.period.from).substr(0, 10) + ".csv\"");
-  response.body = csv_of(account, asked.period, found, ticket.lang);
-  ticket.answer(std::move(response));
+  response.body = csv_of(account, asked.period, found, lang);
+  return response;
 }
 
-/// Asks for the entries. A long statement is written on a thread of its own.
+/// Asks for a page of entries, which is written on a thread of its own. Other lists get their turn between
+/// two pages.
 Task read_entries(Account account, StatementAsked asked) {
   return [account = std::move(account), asked](Desk desk, const TicketPtr& ticket) {
     desk.search<StatementFound>(
         asked.period, ticket,
         [=](Ticket& t, const StatementFound& found) {
-          if (found.too_long) return t.decline(Desk::too_long(say("from_and_to")));
-          desk.answer_later(ticket, [=](Ticket& one) { answer(one, account, asked, found); });
+          StatementAsked next = asked;
+          next.period.rest = found.rest;
+          const auto rest = found.rest.empty() ? nullptr : t.continued(desk, read_entries(account, next));
+          desk.answer_later(ticket, [=](Ticket& one) {
+            auto response = page_of_statement(account, asked, found, one.lang);
+            response.rest = rest;
+            one.answer(std::move(response));
+          });
         },
         say("from_and_to"));
   };
@@ -181,7 +197,7 @@ Resource statement_resource() {
                       .needs = Scope::accounts_read,
                       .answer = "Statement",
                       .parameters = {"day", "from", "to", "format"},
-                      .refusals = {Errc::not_found, Errc::search_too_long},
+                      .refusals = {Errc::not_found, Errc::search_too_long, Errc::archived},
                       .read = statement}}};
 }
 }  // namespace settled

@@ -1,0 +1,77 @@
+#include "connectors/s3/s3_store.hpp"
+#include "runtime/system_impl.hpp"
+#include "storage/history/pg_archivist.hpp"
+#include "telemetry/log.hpp"
+
+#include <caf/send.hpp>
+
+#include <fstream>
+#include <sstream>
+
+namespace settled {
+namespace {
+std::string content_of_file(const std::filesystem::path& file) {
+  std::ostringstream bytes;
+  bytes << std::ifstream(file, std::ios::binary).rdbuf();
+  return std::move(bytes).str();
+}
+
+/// It does not make its folder: one that is missing may be a disk that is not mounted.
+class ArchiveFolder final : public ArchiveStore {
+ public:
+  explicit ArchiveFolder(std::filesystem::path folder) : folder_(std::move(folder)) {}
+
+  std::string put(const std::string& name, const std::string& bytes, Micros) override {
+    write_whole_file(folder_ / name, bytes);
+    return {};
+  }
+  std::string get(const std::string& name, const std::string&, std::size_t size) override {
+    if (std::filesystem::file_size(folder_ / name) != size)
+      throw std::runtime_error("it has another size than was written");
+    return content_of_file(folder_ / name);
+  }
+  void remove(const std::string& name, const std::string&) override {
+    if (!std::filesystem::is_directory(folder_))
+      throw std::runtime_error("there is no folder " + folder_.string());
+    for (const char* unfinished : {"", ".part"}) std::filesystem::remove(folder_ / (name + unfinished));
+  }
+
+ private:
+  const std::filesystem::path folder_;
+};
+
+std::shared_ptr<ArchiveStore> archive_store_of(const ArchiveConfig& archive) {
+  if (!archive.s3_url.empty()) return make_s3_archive(s3_settings_of(archive));
+  return archive.folder.empty() ? nullptr : std::make_shared<ArchiveFolder>(archive.folder);
+}
+}  // namespace
+
+SealKey System::Impl::seal_key() const { return SealKey(secret_key, config.history.former_keys); }
+
+ArchivistActor System::Impl::start_archivist(const char* name) {
+  const auto seen = std::filesystem::path(config.storage.data_dir) / "last_seal";
+  if (books.quarantined()) std::filesystem::remove(seen);  // a restored backup has fewer seals
+  const ArchiveConfig& archive = config.archive;
+  const ArchivistSettings settings{
+      .database_url = database_url,
+      .key = seal_key(),
+      .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
+                  archive.retain, [this] { return !ending && !books.lost(); }},
+      .seal_seen = [seen] { return content_of_file(seen); },
+      .saw_seal =
+          [seen](const std::string& line) {
+            write_whole_file(seen, line);
+            log_info("sealed", {{"seal", line}});
+          },
+      .note =
+          [writer = ledger](const std::string& kind, const std::string& payload) {
+            caf::anon_send(writer, NoteEvent{.kind = kind, .payload = payload});
+          }};
+  return caf::actor_cast<ArchivistActor>(supervised(
+      ActorKind::archivist,
+      [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_archivist, settings));
+      },
+      name));
+}
+}  // namespace settled

@@ -1,0 +1,83 @@
+#include "storage/history/pg_archive_files.hpp"
+
+#include "security/hmac.hpp"
+#include "storage/rows/pg_period.hpp"
+#include "telemetry/failpoint.hpp"
+
+#include <fmt/format.h>
+#include <pqxx/pqxx>
+
+namespace settled {
+
+ArchiveFiles::ArchiveFiles(const DatabaseUrl& url, ArchiveRules rules, Micros now)
+    : db_(pg_connect(url)), rules_(std::move(rules)), now_(now) {}
+
+ListedFile ArchiveFiles::put(const std::string& archive, Micros month_ends, const std::string& content,
+                             int part, const std::string& bytes) {
+  ListedFile file{content, "", bytes.size(), sha256_hex(bytes)};
+  file.name =
+      content == "manifest" ? archive + ".manifest" : fmt::format("{}.{}.{:05}.zst", archive, content, part);
+  // A bucket takes no lock that has ended.
+  const Micros until =
+      std::max(month_ends + micros(content == "details" ? rules_.anonymous_after : rules_.retain),
+               now_ + micros(std::chrono::days(1)));
+  pqxx::nontransaction(*db_).exec_params(
+      "insert into archive_files (name, content, size, sha256, locked_until) values ($1, $2, $3, $4, $5)",
+      file.name, content, file.size, file.sha256, rfc3339(until));
+  const auto version = rules_.store->put(file.name, bytes, until);
+  failpoint("after_archive_file");
+  pqxx::nontransaction(*db_).exec_params("update archive_files set version = $2 where name = $1", file.name,
+                                         version);
+  read_again(file.name);
+  return file;
+}
+
+void ArchiveFiles::read_again(const std::string& name) {
+  if (!rules_.keep_going()) throw std::runtime_error("settled stops");
+  pqxx::nontransaction session(*db_);
+  const auto file =
+      session.exec_params1("select version, size, sha256 from archive_files where name = $1", name);
+  try {
+    if (sha256_hex(rules_.store->get(name, file[0].c_str(), file[1].as<std::size_t>())) != file[2].c_str())
+      throw std::runtime_error("it has other bytes than were written");
+  } catch (const std::runtime_error& e) {
+    throw std::runtime_error("the archive's file " + name + " cannot be read back: " + e.what());
+  }
+  session.exec_params("update archive_files set checked_at = now() where name = $1", name);
+}
+
+int ArchiveFiles::read_some_again() {
+  const auto files = pqxx::nontransaction(*db_).exec(R"(
+    select name from (select name, checked_at, sum(size) over (order by checked_at) as so_far, sum(size) over () as whole
+                      from archive_files where archive is not null and due_since is null) files
+    where so_far <= greatest(whole / 30, 2 ^ 28) order by checked_at)");
+  for (const auto& file : files) read_again(file[0].c_str());
+  return static_cast<int>(files.size());
+}
+
+// A file must have been due for a week, so that a wrong clock or a mistyped setting can be corrected.
+std::vector<std::string> ArchiveFiles::purge() {
+  pqxx::nontransaction session(*db_);
+  const auto now = rfc3339(now_);
+  session.exec_params(R"(
+    update archive_files f
+    set due_since = case when a.ends + make_interval(days => case content when 'details' then $2::int else $3::int end) <= $1
+                         then least(due_since, $1) end
+    from archives a where a.seal = f.archive and purged_at is null)",
+                      now, rules_.anonymous_after.count(), rules_.retain.count());
+  const auto due = session.exec_params(R"(
+    select name, version from archive_files
+    where purged_at is null and (archive is null or due_since + '7 days' <= $1) and (version = '' or locked_until < $1) order by name)",
+                                       now);
+  std::vector<std::string> names;
+  for (const auto& file : due) {
+    const std::string name = file[0].c_str();
+    if (name.find('/') != name.npos)
+      throw std::runtime_error("archive_files names a file outside the archive");
+    rules_.store->remove(name, file[1].c_str());
+    session.exec_params("update archive_files set purged_at = $2 where name = $1", name, now);
+    names.push_back(name);
+  }
+  return names;
+}
+}  // namespace settled

@@ -1,0 +1,88 @@
+#include "storage/history/pg_archivist.hpp"
+
+#include "storage/history/pg_archive.hpp"
+#include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_sealed_records.hpp"
+#include "text/catalogue/history.hpp"
+#include "text/json/json_text.hpp"
+
+#include <fmt/format.h>
+#include <pqxx/pqxx>
+
+namespace settled {
+namespace {
+/// Throws if a seal is not ours, or one that we have seen is gone.
+void watch_seals(pqxx::transaction_base& tx, const ArchivistSettings& settings) {
+  const auto key_after = [&](const std::string& key) {
+    return tx.exec_params1("select min(public_key) from seals where public_key > $1", key)[0].as<std::string>(
+        "");
+  };
+  for (auto key = key_after(""); !key.empty(); key = key_after(key))
+    if (std::ranges::count(settings.key.trusted(), key) == 0)
+      throw std::runtime_error(say_history("seal_of_other_key", key).in(Lang::en));
+
+  const auto seen = settings.seal_seen();
+  const auto ours = tx.exec_params(
+      R"(select split_part($1, E'\t', 3) from installation where id::text = split_part($1, E'\t', 2))", seen);
+  if (!ours.empty() && line_of_seal(tx, ours[0][0].as<int>()) != seen)
+    throw std::runtime_error(fmt::format(
+        "seal {} in the database is not the one that this node has seen. See docs/runbook.md#history",
+        ours[0][0].c_str()));
+}
+
+std::string look_after(const ArchivistSettings& settings, Micros now) {
+  const auto db = connect_for_history(settings.database_url);
+  make_partitions_for(*db, now);
+  analyse_grown_tables(*db);
+  pqxx::work tx(*db);
+  watch_seals(tx, settings);
+  const int seals = tx.exec1("select max(number) from seals where sealed_at is not null")[0].as<int>(0);
+  if (const auto line = line_of_seal(tx, seals); line != settings.seal_seen()) settings.saw_seal(line);
+  if (const auto bound = bound_to_first_partition(tx); !bound.empty())
+    throw std::runtime_error(
+        "these see only the first partition of their table, so their owners must create them again: " +
+        bound);
+  return fmt::format("{} seals, {} partitions", seals,
+                     tx.exec1("select count(*) from history_partitions")[0].c_str());
+}
+
+std::string move_to_archive(const ArchivistSettings& settings, Micros now) {
+  if (!settings.archive.store) return "no archive is set up";
+  // An export has files that belong to no archive yet. Another process must not take them for leftovers.
+  const auto turn = pg_connect(settings.database_url);
+  pqxx::nontransaction session(*turn);
+  session.exec1("set idle_session_timeout = 0; select pg_advisory_lock('archives'::regclass::bigint)");
+  watch_seals(session, settings);
+  ArchiveFiles files(settings.database_url, settings.archive, now);
+  const auto purged = files.purge();
+  for (const auto& name : purged) settings.note("archive.purged", JsonObject{}.text("file", name).done());
+  const int read = files.read_some_again();
+  std::int64_t settlements = 0;
+  while (const auto made = archive_oldest_month(settings.database_url, settings.archive, settings.key, now)) {
+    settlements += made->settlements;
+    settings.note(
+        "archive.written",
+        JsonObject{}.text("file", made->manifest.name).text("sha256", made->manifest.sha256).done());
+  }
+  return fmt::format("{} settlements archived, {} files read again, {} purged", settlements, read,
+                     purged.size());
+}
+
+HistoryDone outcome_of_work(const std::function<std::string()>& work) {
+  try {
+    return {true, work()};
+  } catch (const std::exception& e) {
+    return {false, e.what()};
+  }
+}
+}  // namespace
+
+ArchivistActor::behavior_type pg_archivist(const ArchivistSettings& settings) {
+  return {
+      [=](const LookAfterHistory& q) { return outcome_of_work([&] { return look_after(settings, q.now); }); },
+      [=](const MoveToArchive& q) {
+        return outcome_of_work([&] { return move_to_archive(settings, q.now); });
+      },
+  };
+}
+}  // namespace settled

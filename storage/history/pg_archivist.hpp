@@ -1,0 +1,27 @@
+// ARCHIVIST: makes each month's partitions, watches over the seals, and moves old months to the archive.
+//
+// Spawned by   runtime/, detached. There are two, so that an export of hours does not delay the rest.
+// Remembers    nothing. Each question gets connections of its own.
+// On failure   answers the question with an error and goes on. The next run begins again.
+#pragma once
+#include "messages/history.hpp"
+#include "storage/history/pg_archive_files.hpp"
+
+#include <caf/typed_event_based_actor.hpp>
+
+namespace settled {
+
+struct ArchivistSettings {
+  DatabaseUrl database_url;
+  SealKey key;
+  ArchiveRules archive;
+  /// The newest seal, kept outside the database. Without it, a superuser could remove seals, and we would
+  /// sign his rows.
+  std::function<std::string()> seal_seen;
+  std::function<void(const std::string&)> saw_seal;
+  /// For the event log.
+  std::function<void(const std::string& kind, const std::string& payload)> note;
+};
+
+ArchivistActor::behavior_type pg_archivist(const ArchivistSettings& settings);
+}  // namespace settled

@@ -1,0 +1,89 @@
+#include "storage/history/pg_partitions.hpp"
+
+#include "storage/pg/pg_columns.hpp"
+#include "storage/rows/pg_period.hpp"
+
+#include <pqxx/pqxx>
+
+#include <thread>
+
+namespace settled {
+namespace {
+/// In the order in which a commit writes them.
+const std::string large_tables = "settlement_transactions, ledger_entries, settlement_attempts, events";
+}  // namespace
+
+void keep_partitions_in_place(pqxx::transaction_base& tx) {
+  tx.exec0("lock table only settlement_transactions in access share mode");
+}
+
+void lock_partitioned_tables(pqxx::dbtransaction& tx) {
+  for (int tries_left = 30; tries_left > 0; --tries_left) {
+    try {
+      pqxx::subtransaction attempt(tx, "lock");
+      // Autovacuum gives way only to one who waits for a second. Payments do not wait behind this first lock.
+      attempt.exec0("set local lock_timeout = '3s'; lock table " + large_tables +
+                    " in share update exclusive mode");
+      attempt.exec0("set local lock_timeout = '100ms'; lock table " + large_tables);
+      return attempt.commit();
+    } catch (const pqxx::sql_error& e) {
+      if (e.sqlstate() != lock_not_available) throw;
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  }
+  throw std::runtime_error(
+      "another session uses the large tables, perhaps a backup. The next run tries again");
+}
+
+void make_partitions_for(PgConnection& db, Micros now) {
+  const auto tomorrow = moment(now + micros(std::chrono::days(1)));
+  pqxx::work tx(db);
+  if (!tx.exec1("select max(begins) <= " + tomorrow + " from history_partitions")[0].as<bool>()) return;
+  lock_partitioned_tables(tx);
+  tx.exec0("call begin_partitions_after(" + tomorrow + ')');
+  tx.commit();
+}
+
+void analyse_grown_tables(PgConnection& db) {
+  pqxx::nontransaction session(db);
+  const auto grown = session.exec1(R"(
+    select sum(greatest(part.reltuples, pg_stat_get_live_tuples(part.oid))) > 1000 + 2 * min(whole.reltuples)
+    from pg_inherits join pg_class part on part.oid = inhrelid join pg_class whole on whole.oid = inhparent
+    where inhparent = 'settlement_transactions'::regclass)");
+  if (grown[0].as<bool>(false)) session.exec0("analyze " + large_tables);
+}
+
+std::string bound_to_first_partition(pqxx::transaction_base& tx) {
+  return tx
+      .exec1(R"(
+    with first as (select to_regclass(name || '_first') from partitioned_tables)
+    select string_agg(name, ', ') from (
+      select ev_class::regclass::text as name from pg_depend join pg_rewrite r on classid = 'pg_rewrite'::regclass and r.oid = objid
+      where refobjid in (table first)
+      union select conname from pg_constraint where confrelid in (table first) and conparentid = 0
+      union select pubname from pg_publication p join pg_publication_rel on prpubid = p.oid where prrelid in (table first)) bound)")
+          [0]
+      .c_str();
+}
+
+std::unique_ptr<PgConnection> connect_for_history(const DatabaseUrl& url, PgServer server) {
+  auto db = pg_connect(url, server);
+  pqxx::nontransaction(*db).exec0(R"(
+    set statement_timeout = 0; set idle_in_transaction_session_timeout = '10min'; set tcp_user_timeout = '10min';
+    set max_parallel_workers_per_gather = 0; set work_mem = '64MB'; set bytea_output = hex)");
+  return db;
+}
+
+ArchiveEnd end_of_archive(pqxx::transaction_base& tx) {
+  const auto rows = tx.exec("select seal, last_at from archive_end");
+  return rows.empty() ? ArchiveEnd() : ArchiveEnd{rows[0][0].as<int>(), micros_from(rows[0][1].c_str())};
+}
+
+bool is_archived_id(pqxx::transaction_base& tx, const Uuid& id) {
+  return !tx.exec_params(R"(
+    select from archive_end, installation
+    where $1::uuid between first_id_at(created_at) and last_id and substr($1::uuid::text, 15, 1) = '7')",
+                         to_string(id))
+              .empty();
+}
+}  // namespace settled
