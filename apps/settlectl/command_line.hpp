@@ -54,6 +54,7 @@ void add_doctor(CLI::App& app, Line& line);  // doctor, ready
 void add_backup(CLI::App& app, Line& line);  // backup, restore
 void add_load(CLI::App& app, Line& line);
 void add_secrets(CLI::App& app, Line& line);
+void add_evidence(CLI::App& app, Line& line);
 void add_xml(CLI::App& app, Line& line);
 
 }  // namespace settled::ctl

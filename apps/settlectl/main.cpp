@@ -400,6 +400,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_load(app, line);
   add_secrets(app, line);
   add_xml(app, line);
+  add_evidence(app, line);
   if (unknown_command(app, argc, argv)) return exit_usage;
   try {
     app.parse(argc, argv);
