@@ -129,7 +129,7 @@ foreach(suite ${install_suites})
                        ENVIRONMENT "${test_environment}")
 endforeach()
 # These start a server for each of many tests, and Vault is sealed for a minute.
-set_tests_properties(install_connectors install_vault PROPERTIES TIMEOUT ${sweep_time_limit})
+set_tests_properties(install_archive install_evidence install_connectors install_vault PROPERTIES TIMEOUT ${sweep_time_limit})
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")

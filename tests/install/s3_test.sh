@@ -7,13 +7,17 @@ s3() { # path, then options for curl; prints the status
     -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "${@:2}" "$s3_url/$1"
 }
 
-start_with_bucket() { # options for making it
+make_bucket() { # options for making it
   s3_url=http://127.0.0.1:$(free_port)
   MINIO_UPDATE=off MINIO_BROWSER=off MINIO_CALLHOME_ENABLE=off MINIO_ROOT_USER=testkey MINIO_ROOT_PASSWORD=testsecret1 \
     "$SETTLED_SOURCE/build/tools/minio/bin/minio" server --address "${s3_url#http://}" --certs-dir certs objects >minio.log 2>&1 &
   children+=("$!")
   eventually curl -sf "$s3_url/minio/health/cluster"
   [[ $(s3 audit -X PUT "$@") == 200 ]]
+}
+
+start_with_bucket() {
+  make_bucket "$@"
   SETTLED_STATEMENTS_S3_URL=$s3_url/audit SETTLED_STATEMENTS_S3_ACCESS_KEY=testkey \
     S3_SECRET=testsecret1 SETTLED_STATEMENTS_S3_SECRET_KEY=env:S3_SECRET start_development
   settlectl account open --kind nostro --bank DAKRSNDA --currency XOF --external-id SBX-DAKRSNDA-XOF >said
@@ -54,4 +58,24 @@ test_the_bucket_gets_only_the_encrypted_file() {
   [[ $(s3 "$(member 'it["object"].split("/", 3)[3]' <report.json)") == 200 ]]
   ends_with 1 grep DAKRSNDA answer
   settlectl statement file "$(member 'it["id"]' <report.json)" | cmp - day.sta
+}
+
+test_an_archived_month_is_locked_until_its_retention_ends() {
+  # shellcheck source=tests/install/history_fixture.sh
+  source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
+  make_bucket -H 'x-amz-bucket-object-lock-enabled: true'
+  [[ $(s3 unlocked -X PUT) == 200 ]]
+  live_a_month
+  export SETTLED_ARCHIVE_S3_ACCESS_KEY=testkey S3_SECRET=testsecret1 SETTLED_ARCHIVE_S3_SECRET_KEY=env:S3_SECRET
+  SETTLED_ARCHIVE_S3_URL=$s3_url/unlocked restart
+  ends_with 1 settlectl jobs run archive
+  SETTLED_ARCHIVE_S3_URL=$s3_url/audit restart
+  ends_with 0 settlectl jobs run archive
+  said '3 settlements archived'
+  local object
+  for object in $(in_books "select name || '?versionId=' || version from archive_files where archive is not null"); do
+    [[ $(s3 "audit/$object" -X DELETE) == 400 && $(s3 "audit/$object") == 200 ]]
+    mv answer "${object%\?*}"
+  done
+  ends_with 0 settlectl evidence check ./*.manifest
 }

@@ -1,0 +1,133 @@
+# shellcheck shell=bash
+# Old months leave the database.
+# shellcheck source=tests/install/history_fixture.sh
+source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
+
+use_folder() {
+  mkdir -p archive
+  export SETTLED_ARCHIVE_FOLDER=$PWD/archive
+}
+
+run_archive_after() { # so many days
+  in_books "alter table archives disable trigger append_only; update archives set ends = ends - interval '$1 days';
+            update archive_files set due_since = due_since - interval '$1 days'"
+  ends_with 0 settlectl jobs run archive
+}
+
+test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
+  live_a_month settlectl demo
+  local old all account day
+  old=$(id_of "idem_key = 'old-key'")
+  ends_with 0 settlectl refund "$(id_of "idem_key = 'second'")"
+  eventually all_is_sealed
+  all=$(in_books 'select count(*) from settlement_transactions')
+  call 200 settlements/summary
+  mv said summary
+  use_folder
+  restart
+  ends_with 0 settlectl jobs run archive
+  books_say "settlements > 900 and settlements + (select count(*) from settlement_transactions) = $all from archives"
+  books_are_right
+  call 200 settlements/summary
+  cmp said summary
+  ends_with 0 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
+
+  call 410 "settlements/$old"
+  order 410 old-key OLD-1
+  said "$old" 'Nothing was paid'
+  order 409 new-key OLD-1
+  said obligation_exists "$old"
+  transfer 410 third 1
+  call 200 "transfers/$(id_of "idem_key = 'second'")" # its refund needs it
+  ends_with 65 settlectl evidence "$old"
+
+  account=$(in_books "select type_id('acc', id) from accounts where msisdn = 221779990002")
+  day=$(in_books 'select last_at::date from archive_end')
+  call 410 "accounts/$account/statement?date=$day"
+  call 200 "accounts/$account/statement?from=$(in_books "select to_char(ends at time zone 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS.US') from archives")"
+  said '"opening_balance":"1200"' '"closing_balance":"1100"'
+  ends_with 0 settlectl jobs run reconcile
+  books_say "count(distinct (account_id, book_balance, open_entries, opening_difference)) = count(distinct account_id)
+             from (select *, rank() over (partition by account_id order by id desc) from reconciliation_reports) r where rank <= 2"
+
+  order 200 new-key NEW-1
+  eventually all_is_sealed
+  eventually end_the_month third
+  ends_with 0 settlectl jobs run archive
+  books_say "count(*) = 0 from settlement_transactions where idem_key in ('second', 'new-key')"
+  settlectl backup books.dump >said
+  books_are_right
+  restore_the_backup
+  order 410 new-key NEW-1
+}
+
+test_a_kill_or_a_disk_that_takes_nothing_leaves_the_month_in_the_database() {
+  live_a_month
+  use_folder
+  stop_settled
+  for place in after_archive_file in_archive_commit; do
+    FAILPOINT=$place:kill start_development
+    books_say 'count(*) = 3 from settlement_transactions'
+    call 000 jobs/archive/run -X POST
+    ends_with 137 wait "$server"
+  done
+  start_development
+  mv archive unmounted
+  ends_with 1 settlectl jobs run archive
+  said 'no folder'
+  books_say 'count(*) = 3 from settlement_transactions'
+  mv unmounted archive
+  ends_with 0 settlectl jobs run archive
+  said '3 settlements archived'
+  [[ $(find archive -type f | wc -l) == 3 ]]
+  books_are_right
+}
+
+test_a_refund_during_the_export_keeps_its_payment_in_the_database() {
+  live_a_month
+  use_folder
+  FAILPOINT='before_archive_lock:delay=10000@1' restart
+  settlectl jobs run archive >interrupted &
+  eventually compgen -G 'archive/*.manifest'
+  ends_with 0 settlectl refund "$(id_of "idem_key = 'first'")"
+  ends_with 1 wait $!
+  grep -q 'has changed' interrupted
+  ends_with 0 settlectl jobs run archive
+  said '2 settlements archived'
+  books_are_right
+}
+
+test_a_changed_file_is_noticed_and_names_are_purged_before_the_rest() {
+  live_a_month
+  use_folder
+  export SETTLED_ARCHIVE_ANONYMOUS_AFTER_DAYS=600
+  restart
+  ends_with 0 settlectl jobs run archive
+  local ledger
+  ledger=$(echo archive/*.ledger.*)
+  cp "$ledger" good
+  printf changed | dd of="$ledger" bs=1 seek=200 conv=notrunc status=none
+  ends_with 1 settlectl jobs run archive
+  said "${ledger#archive/}"
+  ends_with 1 settlectl evidence check archive/*.manifest
+  cp good "$ledger"
+
+  run_archive_after 9000 # a clock that is wrong for a moment
+  run_archive_after -8300
+  zstdcat archive/*.zst >said
+  said 779990001
+  run_archive_after 8
+  zstdcat "${ledger%%.*}".*.zst >left
+  ends_with 1 grep 779990001 left
+  ends_with 0 settlectl evidence check "${ledger%%.*}.manifest"
+  said anonymous
+
+  for days in 1840 8 8 8; do
+    [[ -e $ledger ]]
+    run_archive_after $days
+  done
+  [[ ! -e $ledger ]]
+  eventually books_say "count(*) = 1 from events where kind = 'archive.purged' and payload like '%${ledger#archive/}%'"
+  order 410 old-key OLD-1
+  ends_with 0 settlectl verify
+}

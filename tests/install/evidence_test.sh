@@ -1,0 +1,81 @@
+# shellcheck shell=bash
+# Seals, evidence and long statements.
+# shellcheck source=tests/install/history_fixture.sh
+source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
+
+test_a_payout_comes_with_its_bank_messages_and_statement_lines_and_is_checked_without_a_server() {
+  start_development
+  ends_with 0 settlectl demo
+  eventually all_is_sealed
+  books_are_right
+  local key
+  key=$(settlectl evidence key)
+  ends_with 0 settlectl evidence "$(id_of "payout is not null and status = 'COMPLETED'")" --out one
+  cp one said
+  said $'row\tbank_files\t' $'row\tbank_statement_lines\t' $'row\tsettlement_attempts\t' settlement.completed
+  [[ $(grep -c ^payment one) == 1 && $(grep -c ^entry one) -ge 2 ]]
+  ends_with 0 settlectl evidence --from 2020-01-01 --to 2999-12-31 --out all.zst
+  books_say "count(*) = $(zstdcat all.zst | grep -c ^entry) from ledger_entries"
+  ends_with 73 settlectl evidence "$(id_of true)" --out one
+  stop_settled
+  rm -r settled-dev
+  ends_with 0 settlectl evidence check all.zst --key "$key"
+  ends_with 1 settlectl evidence check one --key "0$key"
+  [[ $(tail -n 1 one) == end?$(head -n -1 one | sha256sum | cut -c 1-64)* ]]
+}
+
+test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidence() {
+  start_development
+  pay_a_little
+  in_books "update settlement_transactions set to_bank = 'THIEFSND' where idem_key = 'old-key'"
+  ends_with 1 settlectl evidence "$(id_of true)" --out forged
+  ends_with 1 settlectl evidence check forged
+  said 'was changed after it was sealed'
+  eventually ends_with 1 settlectl invariants
+  said 'a changed event, entry or payment'
+
+  # Without its seals the books look right, but the node has seen them.
+  ends_with 0 settlectl jobs run history
+  in_books 'truncate seals, seal_balances, seal_accounts, seal_sums, seal_day_sums, seal_movements, search_blocks'
+  ends_with 1 settlectl jobs run history
+  said 'not the one that this node has seen'
+  curl -s "$url/metrics" >said
+  said 'settled_job_failing{name="history"} 1'
+}
+
+test_a_kill_while_sealing_and_a_new_secret_key_stop_no_payment() {
+  start_development
+  pay_a_little
+  local former
+  former=$(settlectl evidence key)
+  FAILPOINT=in_seal_commit:kill restart
+  transfer 201 third 3 || true
+  ends_with 137 wait "$server"
+  rm settled-dev/secret_key
+  start_development
+  order 200 new-key NEW-1
+  eventually all_is_sealed
+  books_are_right
+  ends_with 1 settlectl jobs run history
+  said "$former" history.former_keys
+  SETTLED_HISTORY_FORMER_KEYS=$former restart
+  ends_with 0 settlectl jobs run history
+}
+
+test_a_long_statement_comes_whole_or_is_visibly_cut() {
+  start_development
+  open_accounts
+  local account
+  account=$(in_books "select type_id('acc', id) from accounts where kind = 'vostro'")
+  in_books "insert into ledger_entries select account_id, n, journal_id, -1, n, at from ledger_entries, generate_series(2, 4500) n
+            where type_id('acc', account_id) = '$account'; update accounts set version = 4500 where kind = 'vostro'"
+  for version in --http1.1 --http1.0; do
+    call 200 "accounts/$account/statement?from=2020-01-01" $version
+    mv said report.json
+    holds '[one["version"] for one in it["entries"]] == list(range(1, 4501)) and it["closing_balance"] == "4500"'
+  done
+  [[ $(settlectl account statement "$account" --from 2020-01-01 --csv | wc -l) == 4503 ]]
+  in_books 'alter table ledger_entries disable trigger append_only; delete from ledger_entries where version = 4321'
+  ends_with 69 settlectl account statement "$account" --from 2020-01-01 --csv
+  said 'is incomplete'
+}
