@@ -1,7 +1,10 @@
-// history: what a restart and the everyday questions take, and again with ten times the settlements.
+// history: what a restart, the everyday questions and a settlement cost, and again with ten times the
+// settlements.
 #include "apps/tools/bench/cases.hpp"
+#include "storage/history/pg_archive.hpp"
 
 #include <csignal>
+#include <fstream>
 
 namespace settled::bench {
 namespace {
@@ -11,63 +14,145 @@ double ms_taken_by(const std::function<void()>& work) {
   return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - began).count();
 }
 
-/// The orders of a day have come in a minute, so the check needs time to catch up. Then a period is left half
-/// full.
-void grow_old(Lab& lab, Stand& stand, Orders& orders, std::uint64_t settlements) {
-  const auto grow_to = [&](std::uint64_t count) {
-    Load load = stand.load(1, 3'600);
-    load.stop_after = count - stand.acknowledged;
-    stand.drive(load, orders, 1'000);
-  };
-  grow_to(settlements - 5'000);
-  const double sealing = ms_taken_by([&] {
-    stand.server().end(SIGKILL);
-    stand.server().start();
-  });
-  lab.say("  " + std::to_string(settlements) + " settlements; a start right after them took " +
-          whole(sealing) + " ms");
-  grow_to(settlements);
-}
+struct ArchiveInMemory final : ArchiveStore {
+  std::map<std::string, std::string> files;
+  std::string put(const std::string& name, const std::string& bytes, Micros) override {
+    files[name] = bytes;
+    return {};
+  }
+  std::string get(const std::string& name, const std::string&, std::size_t) override {
+    return files.at(name);
+  }
+  void remove(const std::string& name, const std::string&) override { files.erase(name); }
+};
 
-Round everyday_times(Lab& lab, Stand& stand, std::map<std::string, std::string>& refused) {
-  stand.server().end(SIGKILL);
-  Round round{{"restart", ms_taken_by([&] { stand.server().start(); })}};
-  const auto today = lab.cluster().ask(stand.database(), "select (now() at time zone 'UTC')::date");
-  const std::map<std::string, std::string> questions{{"day", "reports/daily/" + today},
-                                                     {"shift", "report"},
-                                                     {"transfers", "transfers"},
-                                                     {"find", "find?text=987654321"}};
-  const auto web = stand.server().web();
-  for (const auto& question : questions)
-    round[question.first] = ms_taken_by([&] {
-      if (const auto reply = web->get("/api/v1/" + question.second); reply.status != 200)
-        refused[question.first] = reply.body;
+class OldLedger {
+ public:
+  OldLedger(Lab& lab, const char* name) : lab_(lab), stand_(lab, name), orders_(stand_.orders()) {}
+
+  /// The orders of days come within minutes, so sealing gets time to catch up. Then a period is left half
+  /// full.
+  std::vector<Round> measure_at(std::uint64_t settlements) {
+    constexpr std::uint64_t of_a_round = 50'000, unsealed = 5'000;
+    std::vector<Round> rounds(static_cast<std::size_t>(lab_.options.rounds));
+    const auto later = stand_.acknowledged + rounds.size() * of_a_round + unsealed;
+    if (later < settlements) pay(settlements - later);
+    wait_for_seals();
+    for (Round& round : rounds) {
+      round["cpu"] = pay(of_a_round).cpu_us;
+      round["memory"] = static_cast<double>(stand_.server().resident_bytes());
+    }
+    wait_for_seals();
+    pay(unsealed);
+    for (Round& round : rounds) time_everyday_work(round);
+    return rounds;
+  }
+
+  double live_bytes() {
+    return std::stod(
+        ask("select pg_database_size(current_database()) / (select count(*) from settlement_keys)"));
+  }
+
+  /// Of a settlement: in the files, and in the tables that are never purged.
+  std::pair<double, double> archived_bytes() {
+    pay(200'000);
+    wait_for_seals();
+    std::string secret;
+    std::ifstream(stand_.server().folder() / "data/secret_key") >> secret;
+    archive_oldest_month(lab_.cluster().url(stand_.database()), {std::make_shared<ArchiveInMemory>()},
+                         SealKey(secret), wall_time() + micros(std::chrono::years(1)));
+    const auto of_one = [&](const std::string& bytes) {
+      return std::stod(ask("select (select " + bytes + ") / sum(settlements) from archives"));
+    };
+    return {
+        of_one("sum(size) from archive_files"),
+        of_one("pg_total_relation_size('settlement_keys') + pg_total_relation_size('archived_obligations')")};
+  }
+
+  /// The rules of the ledger were checked by sealing.
+  std::string faults() { return stand_.miscounted(); }
+
+ private:
+  std::string ask(const std::string& sql) { return lab_.cluster().ask(stand_.database(), sql); }
+
+  Stand::Run pay(std::uint64_t count) {
+    Load load = stand_.load(count > 10'000 ? 4 : 1, 3'600);
+    load.stop_after = count;
+    return stand_.drive(load, orders_, 1'000);
+  }
+
+  void wait_for_seals() {
+    const double took = ms_taken_by([&] {
+      while (ask("select last_seq < 10000 + (select max(last_seq) from seals where sealed_at is not null) "
+                 "from ledger_writers") != "t") {
+        const auto check = must(stand_.server().web()->get("/api/v1/invariants"), 200).body;
+        if (check.find("\"ok\":false") != std::string::npos)
+          throw std::runtime_error("the books are wrong: " + check);
+        sleep_ms(500);
+      }
     });
-  return round;
-}
+    lab_.say("  " + std::to_string(stand_.acknowledged) + " settlements; sealing caught up after " +
+             whole(took) + " ms");
+  }
+
+  void time_everyday_work(Round& round) {
+    stand_.server().end(SIGKILL);
+    round["restart"] = ms_taken_by([&] { stand_.server().start(); });  // until payments may leave
+    const auto today = ask("select (now() at time zone 'UTC')::date");
+    const auto oldest = [&](const std::string& value) {
+      return ask("select " + value + " from settlement_transactions order by id limit 1");
+    };
+    const auto busiest = ask("select type_id('acc', id) from accounts order by version desc limit 1");
+    const std::map<std::string, std::string> questions{
+        {"day", "reports/daily/" + today},
+        {"shift", "report"},
+        {"summary", "settlements/summary?created_from=" + today},
+        {"transfers", "transfers"},
+        {"bank", "settlements?limit=5&bank=" + oldest("from_bank")},
+        {"amount", "find?text=987654321"},
+        {"reference", "find?text=" + oldest("reference")},
+        {"statement", "accounts/" + busiest + "/statement"}};
+    const auto web = stand_.server().web();
+    for (const auto& question : questions)  // HEAD makes the first page of a statement
+      round[question.first] = ms_taken_by([&] {
+        must(web->send(question.first == "statement" ? "HEAD" : "GET", "/api/v1/" + question.second, {}, ""),
+             200);
+      });
+  }
+
+  Lab& lab_;
+  Stand stand_;
+  Orders orders_;
+};
 }  // namespace
 
 std::vector<Result> long_history(Lab& lab) {
-  constexpr std::uint64_t young = 150'000, old = 10 * young;
-  Stand stand(lab, "history");
-  auto orders = stand.orders();
-  std::map<std::string, std::string> refused;
-  const auto rounds_at = [&](std::uint64_t settlements) {
-    grow_old(lab, stand, orders, settlements);
-    std::vector<Round> rounds(static_cast<std::size_t>(lab.options.rounds));
-    for (Round& round : rounds) round = everyday_times(lab, stand, refused);
-    return rounds;
-  };
-  const auto before = rounds_at(young), after = rounds_at(old);
-  const auto broken = stand.faults();
+  const std::uint64_t young = lab.options.quick ? 100'000 : 1'000'000, old = 10 * young;
+  const auto archived = OldLedger(lab, "archive").archived_bytes();
+  OldLedger ledger(lab, "history");
+  const auto before = ledger.measure_at(young), after = ledger.measure_at(old);
+  const auto broken = ledger.faults();
   std::vector<Result> results;
-  for (const std::string name : {"restart", "day", "shift", "transfers", "find"}) {
-    auto result =
-        figure("history." + name, median(column(after, name)), "ms", name == "restart" ? 3'000 : 250, {});
-    result.reference = median(column(before, name));
-    result.broken = broken + refused[name];
-    results.push_back(result.settle());
-  }
+  const auto add = [&](const std::string& name, double value, const char* unit, double bar) {
+    results.push_back(figure("history." + name, value, unit, bar, {}));
+    if (before.front().contains(name)) results.back().reference = median(column(before, name));
+    results.back().broken = broken;
+    results.back().settle();
+  };
+  const auto add_growth = [&](const char* name, const char* unit, double most, double times) {
+    add(name, median(column(after, name)), unit, std::min(most, times * median(column(before, name))));
+  };
+  add_growth("restart", "ms", 3'000, 2);
+  for (const char* name :
+       {"day", "shift", "summary", "transfers", "bank", "amount", "reference", "statement"})
+    add_growth(name, "ms", 250, 2);
+  add("cpu", median(column(after, "cpu")), "µs", 1.4 * median(column(before, "cpu")));
+  add("more-memory",
+      (median(column(after, "memory")) - median(column(before, "memory"))) / static_cast<double>(old - young),
+      "B", 4);
+  add("live", ledger.live_bytes(), "B", 1'200);
+  add("archived", archived.first + archived.second, "B", 250);
+  lab.say("  of an archived settlement, " + whole(archived.first) + " B are in files");
   return results;
 }
 }  // namespace settled::bench
