@@ -820,6 +820,8 @@ export const all = {
     "Frees the money of orders that did not leave in time.",
     "Libère l'argent des ordres qui ne sont pas partis à temps.",
   ],
+  purpose_history: ["Prepares the next month, and watches over the seals.", "Prépare le mois suivant et surveille les sceaux."],
+  purpose_archive: ["Moves old months to the archive, and checks its files.", "Archive les mois anciens et vérifie les fichiers."],
   purpose_daily_report: ["Keeps the report of each day.", "Conserve le rapport de chaque jour."],
   purpose_check_invariants: [
     "Checks the books. If they are wrong, nothing is sent.",
@@ -884,6 +886,8 @@ export const all = {
   rule_event_chain: ["The log was not altered", "Le journal n'a pas été modifié"],
   rule_event_end: ["The log is complete", "Le journal est complet"],
   rule_settlement_events: ["The log tells the state of each payment", "Le journal dit l'état de chaque paiement"],
+  rule_partition: ["No month is missing", "Aucun mois ne manque"],
+  rule_seal: ["What was sealed is unchanged", "Ce qui est scellé est inchangé"],
   rule_orphan_event: ["Each event belongs to something", "Chaque événement a son objet"],
 
   // Wallets at operators.

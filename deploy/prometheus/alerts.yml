@@ -293,6 +293,16 @@ groups:
           console: "{{ $externalLabels.settled_url }}/console/connectors"
           runbook: docs/runbook.md#secrets
 
+      - alert: SettledHistoryFailing
+        expr: settled_job_failing{name=~"history|archive"} == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The job {{ $labels.name }} fails. A seal or a file of the archive may have been changed."
+          summary_fr: "La tâche {{ $labels.name }} échoue. Un sceau ou un fichier d'archive a peut-être été modifié."
+          console: "{{ $externalLabels.settled_url }}/console/books"
+          runbook: docs/runbook.md#history
+
       - alert: SettledNatsFailing
         expr: settled_nats_failing == 1
         for: 5m

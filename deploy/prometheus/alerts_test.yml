@@ -214,6 +214,7 @@ tests:
       - {series: 'settled_connector_certificate_expiry_timestamp_seconds{job="settled",connector="b"}', values: '1210200+0x20'}
       - {series: 'settled_secrets_readable{job="settled"}', values: '1+0x3 0 0 1 0+0x13'}
       - {series: 'settled_connectors_not_set_up{job="settled"}', values: '0+0x6 1+0x13'}
+      - {series: 'settled_job_failing{job="settled",name="archive"}', values: '0+0x6 1+0x13'}
       - {series: 'settled_nats_failing{job="settled"}', values: '0+0x6 1+0x13'}
       - {series: 'up{job="settled"}', values: '1+0x20'}
     promql_expr_test:
@@ -227,6 +228,7 @@ tests:
           - {labels: '{alertname="SettledConnectorCertificateEnds"}', value: 1}
           - {labels: '{alertname="SettledSecretsUnreadable"}', value: 1}
           - {labels: '{alertname="SettledConnectorNotSetUp"}', value: 1}
+          - {labels: '{alertname="SettledHistoryFailing"}', value: 1}
           - {labels: '{alertname="SettledNatsFailing"}', value: 1}
 
   - name: Too much work, and parts that fail
