@@ -35,12 +35,17 @@ void lock_partitioned_tables(pqxx::dbtransaction& tx) {
       "another session uses the large tables, perhaps a backup. The next run tries again");
 }
 
-void make_partitions_for(PgConnection& db, Micros now) {
+void make_partitions_for(PgConnection& db, Micros now, bool months_leave) {
+  constexpr int few = 20;
   const auto tomorrow = moment(now + micros(std::chrono::days(1)));
   pqxx::work tx(db);
-  if (!tx.exec1("select max(begins) <= " + tomorrow + " from history_partitions")[0].as<bool>()) return;
+  const auto known = tx.exec1("select max(begins) <= " + tomorrow + ", count(*) from history_partitions");
+  if (!known[0].as<bool>()) return;
+  const auto last_month = months_leave && known[1].as<int>() < few
+                              ? tomorrow
+                              : "date_trunc('year', " + tomorrow + ") + '11 months'";
   lock_partitioned_tables(tx);
-  tx.exec0("call begin_partitions_after(" + tomorrow + ')');
+  tx.exec0("call begin_partitions_after(" + last_month + ')');
   tx.commit();
 }
 

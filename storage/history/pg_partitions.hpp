@@ -16,8 +16,9 @@ void keep_partitions_in_place(pqxx::transaction_base& tx);
 /// if none succeeds.
 void lock_partitioned_tables(pqxx::dbtransaction& tx);
 
-/// Makes the partitions of a month, a day before it begins.
-void make_partitions_for(PgConnection& db, Micros now);
+/// Makes the next partitions, a day before they begin. Each partition slows down all queries. So they are for
+/// a month only while `months_leave` for an archive and few exist, and otherwise for the rest of the year.
+void make_partitions_for(PgConnection& db, Micros now, bool months_leave);
 /// Autovacuum analyses only the partitions, but plans of joins need the whole. Does so when the history has
 /// doubled.
 void analyse_grown_tables(PgConnection& db);

@@ -1,4 +1,4 @@
--- The four large tables get a partition for each month (docs/decisions/0051). What they have becomes the first one: its rows
+-- The four large tables are partitioned by time (docs/decisions/0051). What they have becomes the first one: its rows
 -- are read once, and are not written again.
 
 -- No unique index spans partitions, so the keys have a table of their own. It is never purged.

@@ -45,7 +45,7 @@ struct ManySettlements : DatabaseFixture {
       insert into seals select 1, 1, '', now(), id, id, now(), now() from settlement_transactions order by id desc limit 1)");
     const auto session = pg_connect(url);
     for (int months = 1; months < 4; ++months)
-      make_partitions_for(*session, wall_time() + micros(std::chrono::months(months)));
+      make_partitions_for(*session, wall_time() + micros(std::chrono::months(months)), true);
     pqxx::work tx(*session);
     tx.exec0("set local enable_seqscan = off");
     index_period(tx, 1);

@@ -321,7 +321,7 @@ BOOST_FIXTURE_TEST_CASE(a_key_is_one_payment_over_all_months_wherever_the_clock_
                     time, key, order(4)));
   };
   order_in("5 months", "jumped");
-  make_partitions_for(*pg_connect(url), wall_time() + micros(std::chrono::days(40)));
+  make_partitions_for(*pg_connect(url), wall_time() + micros(std::chrono::days(40)), true);
   order_in("7 months", "later");
   order_in("-9 years", "back");
   BOOST_TEST(number("select count(distinct tableoid) from settlement_transactions") == 3);
@@ -329,6 +329,15 @@ BOOST_FIXTURE_TEST_CASE(a_key_is_one_payment_over_all_months_wherever_the_clock_
     BOOST_CHECK_THROW(order_in("8 months", key), pqxx::unique_violation);
   BOOST_CHECK_THROW(run("update settlement_transactions set status = 'PENDING' where idem_key = 'later'"),
                     pqxx::check_violation);
+}
+
+BOOST_FIXTURE_TEST_CASE(seven_years_without_an_archive_have_few_partitions, History) {
+  const auto db = pg_connect(url);
+  for (int months = 0; months < 84; ++months)
+    make_partitions_for(*db, wall_time() + micros(std::chrono::months(months)), false);
+  BOOST_TEST(number("select count(*) from history_partitions") <= 10);
+  BOOST_TEST(number("select count(*) from history_partitions where begins > now() + '6 years'") > 0);
+  BOOST_TEST(start() == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
