@@ -115,7 +115,7 @@ class Explainer {
       add(difference::unknown_to_us, line,
           booking(line) +
               "Its reference is one of ours, and the books have no such payment. A restored backup "
-              "may have lost it.")
+              "may have lost it, or it is archived.")
           .lost = true;
     else if (line.amount > 0 && line.beneficiary.account)
       explain_incoming(line);

@@ -69,7 +69,11 @@ class Comparison {
     if (!known.empty()) {
       known_first_ = number_in(known[0][0]);
       known_last_ = number_in(known[0][1]);
-      first_version_ = std::min(first_version_, known_first_);
+      const bool archived = !work_
+                                 .run("select from archived_accounts where account_id = $1 and version > $2",
+                                      id_, first_version_)
+                                 .empty();
+      first_version_ = archived ? known_first_ : std::min(first_version_, known_first_);
       if (known[0][2].as<bool>())  // another statement is the first one now
         work_.run(reopening("delete from reconciliation_matches", "account_id = $1 and reason = 'opening'"),
                   id_);

@@ -1,6 +1,7 @@
 #include "storage/statements/pg_items.hpp"
 
 #include "storage/rows/pg_settlement_row.hpp"
+#include "text/catalogue/history.hpp"
 
 #include <fmt/format.h>
 
@@ -113,9 +114,18 @@ std::vector<ItemView> view_entries(StatementWork& work, const Account& account, 
 
 std::string reopening(const std::string& change, const std::string& which) {
   return fmt::format(R"(
-      with ended as ({} where state = 'matched' and {} returning account_id, lines, entries)
+      with ended as ({} where state = 'matched' and {}
+        -- Without its entries, a line would look like money that our books lack.
+        and not exists (select from archived_accounts k, unnest(entries) old
+                        where k.account_id = reconciliation_matches.account_id and old < k.version
+                          and not exists (select from ledger_entries where account_id = k.account_id and version = old offset 0))
+        returning account_id, lines, entries)
       insert into reconciliation_open_items(account_id, is_line, id)
       select account_id, true, unnest(lines) from ended union all select account_id, false, unnest(entries) from ended)",
                      change, which);
+}
+
+Refusal refusal_of_archived() {
+  return {Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")};
 }
 }  // namespace settled

@@ -101,6 +101,7 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
         -- What a closed break has funded has no value date, and may have been closed much later.
         and case j.caller when 'settled' then coalesce(j.value_date = {0}, true)
                           else abs(coalesce(j.value_date, j.at::date) - {0}) <= $4::int end
+      union all select from archive_end where {0} - $4::int <= last_at::date
       limit 1)",
                                           day),
                               to_string(found.account.uuid), line.amount, line.day, rule.tolerance_days);

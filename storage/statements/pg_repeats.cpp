@@ -164,7 +164,8 @@ std::string take_out_lines(StatementWork& work, const std::string& account, std:
 
 void count_statements_of(StatementWork& work, StatementFileId file) {
   for (const auto& row : work.run("select id, last_line - first_line + 1 from bank_statements "
-                                  "where file_id = $1 and stage = 'apart' order by id",
+                                  "where file_id = $1 and stage = 'apart' and first_day > all(select "
+                                  "last_at::date from archive_end) order by id",
                                   to_string(file.uuid))) {
     const auto id = number_in(row[0]), lines = number_in(row[1]);
     const std::string others = work.one(overlapping_statements, id)[0].c_str();
@@ -198,6 +199,11 @@ std::optional<Refusal> withdraw_file(StatementWork& work, StatementFileId file) 
   if (found.front().standing == FileStanding::evidence)
     return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("evidence_stays", file.text()),
                    say_reconciliation("a_file_not_accepted")};
+  if (!work.run("select from bank_statements, archive_end where file_id = $1 and stage <> 'apart' and "
+                "first_day <= last_at::date",
+                id)
+           .empty())
+    return refusal_of_archived();
   if (has_bookings(work, id))
     return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("file_has_bookings", file.text()),
                    say_reconciliation("a_file_without_bookings")};

@@ -3,7 +3,6 @@
 #include "security/secrets/file_cipher.hpp"
 #include "storage/statements/pg_files.hpp"
 #include "storage/statements/pg_matches.hpp"
-#include "text/catalogue/history.hpp"
 #include "text/catalogue/reconciliation.hpp"
 
 #include <fmt/format.h>
@@ -82,7 +81,7 @@ ProofFound found(StatementWork& work, const ReadProof& q, const StatementFiles&)
     return {.refusal = {Errc::not_found, "path:id", say_reconciliation("not_our_account", q.account.text()),
                         say_reconciliation("nostro_or_treasury")}};
   if (!work.run("select from archive_end where nullif($1, '')::date < last_at::date", q.day).empty())
-    return {.refusal = {Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")}};
+    return {.refusal = refusal_of_archived()};
   auto proof = read_proof(work, *account, q.day, true);
   if (!proof)
     return {.refusal = {Errc::not_found, "path:id", say_reconciliation("no_statement_yet", q.account.text()),
