@@ -41,6 +41,8 @@ void BooksCheck::begin(bool awaited) {
   awaited_ = awaited;
   in_a_hurry_ = false;
   rest_ = {};
+  report_is_due_ = steady_clock::now() + std::chrono::minutes(1);
+  if (awaited) interrupted_ = {};
 }
 
 // Periods are closed between the steps too, so that they stay small under load. Those are for the next check.
@@ -55,9 +57,12 @@ void BooksCheck::plan(const Step& step) {
     for (const SqlCheck& rule : sql_checks()) report_.invariants.push_back({.name = rule.name});
     parts_.push_back(
         {last_period(tx) == 0 || last_event_number(tx) < step.whole_below ? Part::whole : Part::present});
-    for (const int number : unproved_periods(tx)) parts_.push_back({Part::unproved, number});
+
     if (const int oldest = period_checked_longest_ago(tx); oldest != old_.period) old_ = {Part::old, oldest};
     if (!awaited_ && old_.period != 0 && steady_clock::now() >= old_is_due_) parts_.push_back(old_);
+    for (const int number : unproved_periods(tx))
+      parts_.push_back(number == interrupted_.period ? interrupted_ : Part{Part::unproved, number});
+    interrupted_ = {};
   }
   tx.commit();
 }
@@ -143,8 +148,12 @@ std::optional<BooksCheck::Seconds> BooksCheck::go_on(const Step& step) {
   report_.seconds += Seconds(took).count();
   if (kind == Part::old) old_is_due_ = steady_clock::now() + rest_per_work * took;
   if (parts_.empty()) return std::nullopt;
+  if (!awaited_ && kind == Part::unproved && steady_clock::now() >= report_is_due_) {
+    interrupted_ = parts_.front();
+    return std::nullopt;
+  }
   const bool catches_up =
-      parts_.front().kind == Part::unproved && events < busy_events_per_s * Seconds(took).count();
+      parts_.back().kind == Part::unproved && events < busy_events_per_s * Seconds(took).count();
   if (!awaited_ && !catches_up) rest_ = std::min(Seconds(rest_per_work * took), pause_max);
   return piece_of_rest();
 }

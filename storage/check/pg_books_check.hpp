@@ -18,6 +18,7 @@ class BooksCheck {
   using Seconds = std::chrono::duration<double>;
 
   /// Forgets a check that is under way. If it is `awaited`, it makes no pause and leaves out the old period.
+  /// Otherwise it reports after a minute, and leaves further periods to the next check.
   void begin(bool awaited);
 
   struct Step {
@@ -58,6 +59,9 @@ class BooksCheck {
   /// What is left of a pause. It is made in pieces, so that periods are closed meanwhile.
   Seconds rest_{};
   bool awaited_ = false, in_a_hurry_ = false;
+  std::chrono::steady_clock::time_point report_is_due_;
+  /// The new period at which the last check has ended.
+  Part interrupted_;
   /// An old period gets one step of a check, so these two outlast it.
   Part old_;
   std::chrono::steady_clock::time_point old_is_due_;
