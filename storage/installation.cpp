@@ -32,8 +32,10 @@ Installation read_installation(const std::string& database_url) {
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash) {
   const auto db = pg_connect(database_url);
   pqxx::work tx(*db);
-  return !tx.exec_params("select from events where stream = 0 and seq = $1 and hash = $2", number,
-                         pqxx::binarystring(hash.data(), hash.size()))
+  return !tx.exec_params(
+                "select from events where stream = 0 and seq = $1 and hash = $2 union all select from "
+                "archive_end where last_seq > $1",
+                number, pqxx::binarystring(hash.data(), hash.size()))
               .empty();
 }
 

@@ -378,7 +378,7 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   }
   if (!may_step(action->settlement)) return std::nullopt;
   const auto s = recorded(action->settlement);
-  ensure(s.has_value(), "an action is about a recorded settlement");
+  if (!s) return ActionAnswered{.refusal = {Errc::archived, "", say_history("in_archive")}};
   if (const Settlement& one = *s; one.order.flow == Flow::repayment && one.status == Status::ROLLED_BACK) {
     if (repaid_just_now(one.order.parent)) return std::nullopt;
     if (auto refusal = cannot_repay_late(book_.facts, one, recorded(one.order.parent).value()))

@@ -14,7 +14,8 @@ constexpr const char* twins_within = "10 days";
 
 /// The file itself, or the file whose rows this re-run sends again.
 BulkJob original_of(pqxx::transaction_base& tx, BulkJob job) {
-  while (job.rerun_of) job = read_bulk_job(tx, job.rerun_of).value();
+  while (auto earlier = job.rerun_of ? read_bulk_job(tx, job.rerun_of) : std::nullopt)
+    job = *std::move(earlier);
   return job;
 }
 

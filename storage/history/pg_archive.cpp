@@ -2,6 +2,7 @@
 
 #include "security/evidence/evidence_check.hpp"
 #include "security/hmac.hpp"
+#include "storage/check/pg_seals.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/history/pg_sealed_records.hpp"
 #include "storage/pg/pg_columns.hpp"
@@ -45,19 +46,28 @@ constexpr const char* choose_entries = R"(
 /// Settlements and bulk jobs. The legs of a payment, the slices of a payout and the items of a job stay
 /// together.
 constexpr const char* choose_settlements = R"(
-  create temp table staying as
-  with recursive needed(id) as (
-    select subject from events where subject <= {last_id} and seq > {last_seq}
-    union select unnest(array[parent, payout, job]) from settlement_transactions
-          where id > {last_id} and (parent <= {last_id} or payout <= {last_id} or job <= {last_id})
-    union select id from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
+  create temp view open_work(id) as
+    select id from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
     union select unnest(array[settlement_id, subject_id]) from breaks where state = 'open'
     union select unnest(settlements || settlement_id) from operator_actions where state = 'pending'
     union select settlement_id from reconciliation_open_items
+    union select settlement_id from bank_file_payments where file_id in (select id from bank_files where state in ('written','in_doubt'))
+    union select unnest(array[id, rerun_of, replaces]) from bulk_jobs
+          where id > {last_id} or state in ('CHECKING','CHECKED','APPROVED','RUNNING','PAUSED');
+  create temp table staying as
+  with recursive needed(id) as (
+    table open_work
+    union select subject from events where subject <= {last_id} and seq > {last_seq}
+    union select unnest(array[parent, payout, job]) from settlement_transactions
+          where id > {last_id} and (parent <= {last_id} or payout <= {last_id} or job <= {last_id})
     union select coalesce(c.settlement_id, e.journal_id) from unmatched_entries join ledger_entries e using (account_id, version)
           left join compensation_transactions c on c.id = e.journal_id
-    union select unnest(array[id, rerun_of, replaces]) from bulk_jobs
-          where id > {last_id} or state in ('CHECKING','CHECKED','APPROVED','RUNNING','PAUSED')
+    -- People have resolved these, and their bank is still asked.
+    union select id from settlement_transactions s
+          where id in (select unnest(settlements || settlement_id) from operator_actions where kind = 'resolve' and state = 'approved')
+            and last_outcome <> 'completed' and not exists (
+              select from settlement_attempts where settlement_id = s.id and ended_at >= s.finalized_at
+                                                and outcome in ('completed','rejected','not_found'))
   ), family(id) as (
     select id from needed where id <= {last_id} and id > first_id_at('epoch')
     union select kin.id from family f, lateral (
@@ -83,8 +93,11 @@ constexpr LeavingTable leaving_tables[] = {{"settlement_transactions", "id", tru
                                            {"bulk_rows", "job"},
                                            {"bulk_files", "job"}};
 
-/// These rows never change, so they are copied while payments go on.
+/// These rows never change, so they are copied while payments go on. With the checks, attaching does not read
+/// them.
 constexpr const char* copy_staying_log = R"(
+  alter table events_rest_{seal} add check (at < {ends});
+  alter table ledger_entries_rest_{seal} add check (at < {ends});
   insert into events_rest_{seal}
   select * from events where at < {ends} and (seq >= {last_seq} or subject in (table staying) or subject > {last_id} and kind like 'settlement%');
   insert into ledger_entries_rest_{seal}
@@ -95,12 +108,13 @@ constexpr const char* copy_staying_log = R"(
   delete from seal_balances where seal <= {seal};
   delete from search_blocks b where last_id <= {last_id} and not exists (select from staying where id > b.after_id and id <= b.last_id offset 0))";
 
-/// Each change of a settlement has an event. $1 is the last one before the choice.
+/// Each change of a settlement has an event. $1 is the last one that was looked at.
 constexpr const char* changed_since_choice = R"(
   select exists (
     select from events e left join lateral (select id, parent from settlement_transactions where id = e.subject offset 0) s on true,
                 unnest(array[s.id, s.parent]) named
     where stream = 0 and seq > $1 and (e.at < {ends} or named <= {last_id} and named not in (table staying)))
+  or exists (select id from open_work where id <= {last_id} and id > first_id_at('epoch') except table staying)
   or exists (select from unmatched_entries u join last_versions k using (account_id)
              where u.version < k.version and (account_id, u.version) not in (table needed_entries)))";
 
@@ -207,8 +221,12 @@ class MonthExport {
 
   void replace_partitions(pqxx::work& tx) const {
     tx.exec0("set local enable_seqscan = off; set local idle_in_transaction_session_timeout = '5s'");
-    lock_partitioned_tables(tx);
+    // The events of the whole export are read before the lock, and only the last ones under it.
+    const auto looked_at = last_event_number(tx);
     expect_unchanged(!tx.exec_params1(filled(changed_since_choice), newest_event_)[0].as<bool>());
+    tx.exec0("set local statement_timeout = '15s'");
+    lock_partitioned_tables(tx);
+    expect_unchanged(!tx.exec_params1(filled(changed_since_choice), looked_at)[0].as<bool>());
     for (const auto& table : leaving_tables)
       if (table.partitioned)
         tx.exec0(filled(fmt::format(R"(
@@ -245,6 +263,7 @@ std::optional<MadeArchive> archive_oldest_month(const DatabaseUrl& url, const Ar
   const auto due = tx.exec_params(due_month, rfc3339(now - micros(rules.after)), archived);
   tx.commit();
   if (due.empty()) return std::nullopt;
+  const auto watch = cancel_unless(*db, rules.keep_going);
   ArchiveFiles files(url, rules, now);
   return MonthExport(*db, files, key, now, due[0]).run(archived);
 }

@@ -32,6 +32,7 @@ void watch_seals(pqxx::transaction_base& tx, const ArchivistSettings& settings) 
 
 std::string look_after(const ArchivistSettings& settings, Micros now) {
   const auto db = connect_for_history(settings.database_url);
+  const auto watch = cancel_unless(*db, settings.archive.keep_going);
   make_partitions_for(*db, now, settings.archive.store != nullptr);
   analyse_grown_tables(*db);
   pqxx::work tx(*db);

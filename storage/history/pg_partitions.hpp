@@ -7,6 +7,9 @@
 
 #include <pqxx/dbtransaction>
 
+#include <functional>
+#include <thread>
+
 namespace settled {
 
 /// Call it before the first query of a transaction with one snapshot. Otherwise the snapshot could be from
@@ -29,6 +32,9 @@ std::string bound_to_first_partition(pqxx::transaction_base& tx);
 /// For work that reads and writes much: it has no time limit, and one core.
 std::unique_ptr<PgConnection> connect_for_history(const DatabaseUrl& url,
                                                   PgServer server = PgServer::writable);
+
+/// While the thread lives and `keep_going` is false, it cancels the session's statements.
+std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_going);
 
 struct ArchiveEnd {
   int seal = 0;  // 0: nothing is archived

@@ -1,14 +1,11 @@
 #include "storage/write/pg_name_filter.hpp"
 
-#include "security/openssl_owner.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_copy.hpp"
 #include "storage/write/pg_known_orders.hpp"
 #include "telemetry/log.hpp"
 
 #include <pqxx/pqxx>
-
-#include <libpq-fe.h>
 
 namespace settled {
 namespace {
@@ -54,11 +51,7 @@ void PgNameFilter::committed(const LedgerBatch& batch) {
 
 void PgNameFilter::fill(const std::stop_token& stop) try {
   const auto db = connect_for_history(database_url_);
-  const OpensslOwner<PGcancel, PQfreeCancel> running(PQgetCancel(db->handle()));
-  const std::stop_callback cancel(stop, [&] {
-    std::array<char, 256> why{};
-    PQcancel(running.get(), why.data(), why.size());
-  });
+  const auto watch = cancel_unless(*db, [&] { return !stop.stop_requested(); });
   pqxx::work tx(*db);
   const auto known =
       tx.exec_params1("select count(*) from (select from settlement_keys limit $1) keys", settlements_max)[0]
@@ -75,10 +68,8 @@ void PgNameFilter::fill(const std::stop_token& stop) try {
   if (tx.exec_params("select from ledger_writers where writer = $1 and batch >= $2", writer_, before).empty())
     throw std::runtime_error("the database's address leads to an older copy");
   keep_partitions_in_place(tx);
-  copy_out(db->handle(), all_known_names, [&](std::span<const PgText> name) {
-    if (stop.stop_requested()) throw std::runtime_error("stopped");
-    filter->add(name[0].value_or(""));
-  });
+  copy_out(db->handle(), all_known_names,
+           [&](std::span<const PgText> name) { filter->add(name[0].value_or("")); });
   mine.lock();
   state_ = State::ready;
 } catch (const std::exception& e) {

@@ -46,6 +46,7 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   call 410 "accounts/$account/statement?date=$day"
   call 200 "accounts/$account/statement?from=$(in_books "select to_char(ends at time zone 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS.US') from archives")"
   said '"opening_balance":"1200"' '"closing_balance":"1100"'
+  call 410 "matches/$(in_books "select min(id) from reconciliation_matches where state = 'matched' and reason = 'reference'")/undo" -X POST
   ends_with 0 settlectl jobs run reconcile
   books_say "count(distinct (account_id, book_balance, open_entries, opening_difference)) = count(distinct account_id)
              from (select *, rank() over (partition by account_id order by id desc) from reconciliation_reports) r where rank <= 2"
@@ -95,6 +96,19 @@ test_a_refund_during_the_export_keeps_its_payment_in_the_database() {
   ends_with 0 settlectl jobs run archive
   said '2 settlements archived'
   books_are_right
+}
+
+test_a_full_disk_leaves_no_part_of_a_file() {
+  live_a_month
+  use_folder
+  FAILPOINT='after_archive_file:delay=5000@1' restart
+  settlectl jobs run archive >full &
+  eventually compgen -G 'archive/*.ledger.00001.zst'
+  ln -s /dev/full "$(echo archive/*.zst | sed s/ledger/details/).part"
+  ends_with 1 wait $!
+  grep -q 'No space left' full
+  ends_with 1 compgen -G 'archive/*.details.*'
+  books_say 'count(*) = 3 from settlement_transactions'
 }
 
 test_a_changed_file_is_noticed_and_names_are_purged_before_the_rest() {
