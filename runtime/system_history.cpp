@@ -1,4 +1,4 @@
-#include "connectors/s3/s3_store.hpp"
+#include "runtime/bucket.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/history/pg_archivist.hpp"
 #include "telemetry/log.hpp"

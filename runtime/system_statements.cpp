@@ -1,7 +1,7 @@
 // The statements of banks: where they are kept, and the actors that import, compare and show them.
 #include "actors/statements/reconciler.hpp"
-#include "connectors/s3/s3_store.hpp"
 #include "domain/bank.hpp"
+#include "runtime/bucket.hpp"
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
 #include "storage/statements/pg_statement_reader.hpp"

@@ -1,7 +1,6 @@
 // Keeps files in a bucket of S3 with object lock. The lock protects a version and not a name: another file
 // can be put under the name. So a file is always read by its version.
 #pragma once
-#include "config/config.hpp"
 #include "domain/archive_store.hpp"
 #include "domain/reconciliation/statement_store.hpp"
 #include "security/secret.hpp"
@@ -17,10 +16,6 @@ struct S3Settings {
   std::string ca_file = {};
   std::chrono::days retain{2'557};
 };
-
-inline S3Settings s3_settings_of(const BucketConfig& c) {
-  return {c.s3_url, c.s3_region, c.s3_access_key, c.s3_secret_key, c.s3_ca_file};
-}
 
 /// Any thread may use it.
 std::shared_ptr<ObjectStore> make_s3_store(S3Settings settings);
