@@ -23,7 +23,10 @@ constexpr double busy_events_per_s = 200;
 
 std::unique_ptr<PgConnection> connect_for_check(const DatabaseUrl& url) {
   auto db = connect_for_history(url);
-  pqxx::nontransaction(*db).exec(for_whole_tables);
+  // A process that is frozen or cut off while it seals must not keep the next one from its first check.
+  pqxx::nontransaction(*db).exec(
+      std::string(for_whole_tables) +
+      "; set idle_in_transaction_session_timeout = '5s'; set tcp_user_timeout = '4s'");
   return db;
 }
 

@@ -220,7 +220,7 @@ class MonthExport {
   }
 
   void replace_partitions(pqxx::work& tx) const {
-    tx.exec0("set local enable_seqscan = off; set local idle_in_transaction_session_timeout = '5s'");
+    tx.exec0("set local enable_seqscan = off");
     // The events of the whole export are read before the lock, and only the last ones under it.
     const auto looked_at = last_event_number(tx);
     expect_unchanged(!tx.exec_params1(filled(changed_since_choice), newest_event_)[0].as<bool>());

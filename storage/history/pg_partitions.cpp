@@ -20,6 +20,7 @@ void keep_partitions_in_place(pqxx::transaction_base& tx) {
 }
 
 void lock_partitioned_tables(pqxx::dbtransaction& tx) {
+  tx.exec0("set local idle_in_transaction_session_timeout = '5s'");
   for (int tries_left = 30; tries_left > 0; --tries_left) {
     try {
       pqxx::subtransaction attempt(tx, "lock");
