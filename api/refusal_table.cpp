@@ -104,8 +104,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::archived) + 1,
-              "a row for every code");
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::archived) + 1, "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }
 }  // namespace

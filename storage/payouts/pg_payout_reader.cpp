@@ -59,7 +59,7 @@ PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
   const auto slices_of_page = R"(
       select id from settlement_transactions where payout = any(array(
         select payout from settlement_transactions first where payout = id and ($1::uuid is null or payout = (select payout from settlement_transactions where id = $1))
-          and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3) 
+          and ($2 = '' or owner = $2) and ($3::uuid is null or own_account = $3)
           and ($5::uuid is null or payout < $5)
         and )" + may_fit + " order by payout desc limit $6))";
   const auto read = [&](const Uuid& before, int most) {

@@ -200,6 +200,7 @@ std::optional<GroupSums> from_kept_sums(pqxx::transaction_base& tx, const ListSe
   const Conditions of_groups(kept);
   const bool by_end = q.finalized.from != 0 || q.finalized.to != 0;
   const TimeRange time = by_end ? (kept.finalized = q.finalized) : (kept.created = q.created);
+  // Any other filter, also one that is added later, makes the two conditions differ.
   if (q.is_retry || Conditions(kept).all() != Conditions(q).all() || !sums_are_up_to_date(tx))
     return std::nullopt;
   return sums_of(of_groups.run(

@@ -51,8 +51,9 @@ struct KeptUntil {
 
 /// Selects what became COMPLETED or FAILED after `kept`, and has this time in `column`. Orders that came then
 /// are read in the order of their ids; the older ones are found by their events.
-std::string ended_after(pqxx::transaction_base& tx, const KeptUntil& kept, const char* column, Stretch time) {
-  const std::string older = std::max(kept.settlement, id_at(time.from));
+std::string ended_after(pqxx::transaction_base& tx, const KeptUntil& kept, const char* column, Stretch time,
+                        Micros since) {
+  const std::string older = std::max(kept.settlement, id_at(since));
   const auto events =
       kept.seq == 0
           ? events_between(tx, time.from, time.to)
@@ -122,9 +123,9 @@ std::string sums_between(pqxx::transaction_base& tx, SumsBy by, Micros from, Mic
   for (const Stretch edge : {Stretch{by_minute.from, by_day.from}, {by_day.to, by_minute.to}})
     sql += " union all select * from seal_sums where " + edge.has(kept_column);
   const auto add = [&](const std::string& rows) { sql += " union all " + sums_by_minute('(' + rows + ')'); };
-  add(ended_after(tx, kept, column, by_minute));
+  add(ended_after(tx, kept, column, by_minute, from));
   for (const Stretch edge : {Stretch{all.from, by_minute.from}, {by_minute.to, all.to}})
-    if (edge.from < edge.to) add(ended_after(tx, {}, column, edge));
+    if (edge.from < edge.to) add(ended_after(tx, {}, column, edge, edge.from));
   const auto unsettled = "select * from settlement_transactions where " + all.has(column);
   add(unsettled + " and status = 'ROLLED_BACK' and finalized_at >= " + moment(from));
   if (by == SumsBy::creation)

@@ -46,7 +46,8 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   call 410 "accounts/$account/statement?date=$day"
   call 200 "accounts/$account/statement?from=$(in_books "select to_char(ends at time zone 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS.US') from archives")"
   said '"opening_balance":"1200"' '"closing_balance":"1100"'
-  call 410 "matches/$(in_books "select min(id) from reconciliation_matches where state = 'matched' and reason = 'reference'")/undo" -X POST
+  call 410 "matches/$(in_books "select min(id) from reconciliation_matches where state = 'matched'
+    and (account_id, entries[1]) not in (select account_id, version from ledger_entries)")/undo" -X POST
   ends_with 0 settlectl jobs run reconcile
   books_say "count(distinct (account_id, book_balance, open_entries, opening_difference)) = count(distinct account_id)
              from (select *, rank() over (partition by account_id order by id desc) from reconciliation_reports) r where rank <= 2"

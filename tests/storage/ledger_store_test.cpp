@@ -421,7 +421,7 @@ BOOST_AUTO_TEST_CASE(lookups_take_the_session_of_the_second_lane_where_the_serve
   const std::vector<std::string_view> keys{"a", "b"};
   BOOST_TEST(books.store->find_keys("test", keys).size() == 2U);
   BOOST_TEST(books.database->query("select count(pg_terminate_backend(pid)) from pg_stat_activity where "
-                                   "query like '%wanted%' and pid <> pg_backend_pid() and datname = "
+                                   "query like '%as key%' and pid <> pg_backend_pid() and datname = "
                                    "current_database()") == 1);
   books.fill_the_server();
   BOOST_TEST(books.store->find_keys("test", keys).size() == 2U);

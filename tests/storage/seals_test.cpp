@@ -109,7 +109,7 @@ struct History {
       for (const auto& sum : read_shift(tx, shift).payments.rows)
         all += fmt::format("{} {} {}\n", sum.of, sum.count, sum.amount);
     for (const ListSettlements& filters : {ListSettlements{},
-                                           {.currency = "XOF", .created = {began}},
+                                           {.currency = "XOF", .created = {1}},
                                            {.created = {began - 2 * minute, began}},
                                            {.status = "COMPLETED", .finalized = {1, began + 60 * minute}},
                                            {.from_bank = "ACCRGHAC"}})
