@@ -56,13 +56,14 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
                     " and (ended_at is null or ended_at > " + tx.quote(rfc3339(original.uploaded_at)) +
                     "::timestamptz - interval '" + twins_within + "')";
   if (!has_references(tx, job.id)) candidates += " and account = '" + to_string(job.account.uuid) + '\'';
+  const auto also_references = same_amount + " and " + references_agree;
   std::vector<BulkJob::Twin> twins;
   for (const BulkJob& other : read_bulk_jobs(tx, candidates + " order by id")) {
     // The approval of the original has decided about its own rows, and about all files before it.
     if (job.rerun_of &&
         (other.approved_at <= original.approved_at || original_of(tx, other).id == original.id))
       continue;
-    const auto same = other.account == job.account ? same_amount : same_amount + " and " + references_agree;
+    const auto& same = other.account == job.account ? same_amount : also_references;
     auto rows = rows_in_both(tx, job.id, other.id, same);
     if (rows == 0) continue;
     if (const auto unpaid = unpaid_bulk_rows(tx, other); !unpaid.empty())

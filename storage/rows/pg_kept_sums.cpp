@@ -49,7 +49,7 @@ struct KeptUntil {
   std::string settlement = id_at(0);
 };
 
-/// Selects what became COMPLETED or FAILED after `kept`, and has this time in `column`. Orders that came then
+/// Selects what became COMPLETED or FAILED after `kept`, and has this time in `column`. Orders after `since`
 /// are read in the order of their ids; the older ones are found by their events.
 std::string ended_after(pqxx::transaction_base& tx, const KeptUntil& kept, const char* column, Stretch time,
                         Micros since) {

@@ -71,7 +71,7 @@ test_a_kill_or_a_disk_that_takes_nothing_leaves_the_month_in_the_database() {
     FAILPOINT=$place:kill start_development
     books_say 'count(*) = 3 from settlement_transactions'
     call 000 jobs/archive/run -X POST
-    ends_with 137 wait "$server"
+    ends_with 137 wait "${server:?}"
   done
   start_development
   mv archive unmounted

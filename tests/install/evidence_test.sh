@@ -50,7 +50,7 @@ test_a_kill_while_sealing_and_a_new_secret_key_stop_no_payment() {
   former=$(settlectl evidence key)
   FAILPOINT=in_seal_commit:kill restart
   transfer 201 third 3 || true
-  ends_with 137 wait "$server"
+  ends_with 137 wait "${server:?}"
   rm settled-dev/secret_key
   start_development
   order 200 new-key NEW-1

@@ -8,7 +8,7 @@ all_is_sealed() { books_say 'last_seq = (select max(last_seq) from seals where s
 id_of() { in_books "select type_id('set', id) from settlement_transactions where $1 order by id limit 1"; }
 
 call() { # the expected status, path, then options for curl
-  [[ $(curl -s -o said -w '%{http_code}' -H "Authorization: Bearer $(<settled-dev/api_key)" "${@:3}" "$url/api/v1/$2" || true) == "$1" ]]
+  [[ $(curl -s -o said -w '%{http_code}' -H "Authorization: Bearer $(<settled-dev/api_key)" "${@:3}" "${url:?}/api/v1/$2" || true) == "$1" ]]
 }
 order() { # the expected status, key, obligation
   call "$1" settlements -H "Idempotency-Key: $2" -H 'Prefer: wait=30' \

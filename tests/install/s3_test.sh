@@ -65,7 +65,7 @@ test_an_archived_month_is_locked_until_its_retention_ends() {
   source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
   make_bucket -H 'x-amz-bucket-object-lock-enabled: true'
   [[ $(s3 unlocked -X PUT) == 200 ]]
-  live_a_month
+  live_a_month true
   export SETTLED_ARCHIVE_S3_ACCESS_KEY=testkey S3_SECRET=testsecret1 SETTLED_ARCHIVE_S3_SECRET_KEY=env:S3_SECRET
   SETTLED_ARCHIVE_S3_URL=$s3_url/unlocked restart
   ends_with 1 settlectl jobs run archive
