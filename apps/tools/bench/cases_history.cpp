@@ -45,6 +45,10 @@ class OldLedger {
     wait_for_seals();
     pay(unsealed);
     for (Round& round : rounds) time_everyday_work(round);
+    std::string medians = "  bytes " + whole(live_bytes());
+    for (const auto& one : rounds.front())
+      medians += "  " + one.first + ' ' + whole(median(column(rounds, one.first)));
+    lab_.say(medians);
     return rounds;
   }
 
@@ -83,6 +87,7 @@ class OldLedger {
 
   void wait_for_seals() {
     const double took = ms_taken_by([&] {
+      stand_.server().web()->post("/api/v1/jobs/check_invariants/run", "");  // then it makes no pause
       while (ask("select last_seq < 10000 + (select max(last_seq) from seals where sealed_at is not null) "
                  "from ledger_writers") != "t") {
         const auto check = must(stand_.server().web()->get("/api/v1/invariants"), 200).body;
@@ -115,7 +120,8 @@ class OldLedger {
     const auto web = stand_.server().web();
     for (const auto& question : questions)  // HEAD makes the first page of a statement
       round[question.first] = ms_taken_by([&] {
-        must(web->send(question.first == "statement" ? "HEAD" : "GET", "/api/v1/" + question.second, {}, ""),
+        must(web->send(question.first == "statement" ? "HEAD" : "GET", "/api/v1/" + question.second,
+                       {{"X-API-Key", stand_.server().api_key()}}, ""),
              200);
       });
   }
@@ -129,6 +135,8 @@ class OldLedger {
 std::vector<Result> long_history(Lab& lab) {
   const std::uint64_t young = lab.options.quick ? 100'000 : 1'000'000, old = 10 * young;
   const auto archived = OldLedger(lab, "archive").archived_bytes();
+  lab.say("  an archived settlement: " + whole(archived.first) + " B in files, " + whole(archived.second) +
+          " B in the database");
   OldLedger ledger(lab, "history");
   const auto before = ledger.measure_at(young), after = ledger.measure_at(old);
   const auto broken = ledger.faults();
@@ -152,7 +160,7 @@ std::vector<Result> long_history(Lab& lab) {
       "B", 4);
   add("live", ledger.live_bytes(), "B", 1'200);
   add("archived", archived.first + archived.second, "B", 250);
-  lab.say("  of an archived settlement, " + whole(archived.first) + " B are in files");
+
   return results;
 }
 }  // namespace settled::bench
