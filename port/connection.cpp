@@ -118,6 +118,9 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   PortTask<bool> answer_request(Request request, bool keep_alive, bool reads_chunks);
   void ask_for_answer(const std::function<void(Responder)>& ask);
   PortTask<void> wait_for_answer();
+  bool has_answer() const { return answer_.has_value(); }
+  /// Without one, an error.
+  Response take_answer() { return std::move(answer_).value_or(Response{.status = 500}); }
   PortTask<void> write_in_pieces(Response piece, bool with_body, bool chunked);
   PortTask<bool> write(Response response, bool keep_alive, bool with_body);
   PortTask<void> write_last(Response response, bool with_body);
@@ -257,7 +260,7 @@ void Connection::ask_for_answer(const std::function<void(Responder)>& ask) {
 }
 
 PortTask<void> Connection::wait_for_answer() {
-  while (!answer_ && !abandoned_) {
+  while (!has_answer() && !abandoned_) {
     error_code ignored;
     wake_.expires_at(std::chrono::steady_clock::time_point::max());
     co_await wake_.async_wait(asio::redirect_error(use_task, ignored));
@@ -283,8 +286,8 @@ PortTask<void> Connection::write_in_pieces(Response piece, bool with_body, bool 
     if (!piece.rest) break;
     ask_for_answer(piece.rest);
     co_await wait_for_answer();
-    if (!answer_ || answer_->status != 200) co_return;
-    piece = std::move(*answer_);
+    piece = take_answer();
+    if (piece.status != 200) co_return;
     before.clear();
   }
   stream_.socket().set_option(asio::socket_base::linger(false, 0), ec);
@@ -296,21 +299,22 @@ PortTask<bool> Connection::answer_request(Request request, bool keep_alive, bool
   ask_for_answer(
       [&](Responder responder) { shared_->settings.handle(std::move(request), std::move(responder)); });
   co_await wait_for_answer();
-  if (!answer_) co_return false;
-  if (answer_->rest) {
-    co_await write_in_pieces(std::move(*answer_), with_body, reads_chunks);
+  if (!has_answer()) co_return false;
+  Response answer = take_answer();
+  if (answer.rest) {
+    co_await write_in_pieces(std::move(answer), with_body, reads_chunks);
     co_return false;
   }
   if (sink_) {
-    co_await run_stream(std::move(*answer_));
+    co_await run_stream(std::move(answer));
     co_return false;
   }
   keep_alive = keep_alive && !loop_.stopping;
   if (!keep_alive) {
-    co_await write_last(std::move(*answer_), with_body);
+    co_await write_last(std::move(answer), with_body);
     co_return false;
   }
-  co_return co_await write(std::move(*answer_), true, with_body);
+  co_return co_await write(std::move(answer), true, with_body);
 }
 
 // Reads one request and answers it. Returns false to end the connection.
@@ -391,7 +395,6 @@ PortTask<bool> Connection::serve_one() {
     if (outcome == Body::unreadable) screened = refused(400, say("http_chunks"), &request);
     if (outcome == Body::too_large && !screened) screened = too_large();
     if (outcome != Body::read) {
-      // NOLINTNEXTLINE(bugprone-unchecked-optional-access): the lines above have set it
       co_await write_last(std::move(*screened), with_body);
       co_return false;
     }
