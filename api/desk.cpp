@@ -12,10 +12,15 @@ NoAnswer no_answer(const caf::error& why) {
 
 void Desk::await(SettlementId id, std::chrono::milliseconds patience,
                  const std::function<void(const SettlementPtr*)>& then) const {
+  if (self->state.waits_ended) return then(nullptr);
+  self->state.waits.emplace(++self->state.last_wait, then);
+  const auto end = [front = self, number = self->state.last_wait](const SettlementPtr* now) {
+    if (const auto wait = front->state.waits.extract(number)) wait.mapped()(now);
+  };
   self->request(self->state.actors.intake, patience + self->state.limits.answer_max,
                 AwaitSettlement{id, patience})
-      .then([then](const SettlementFound& found) { then(found.found ? &found.settlement : nullptr); },
-            [then](caf::error&) { then(nullptr); });
+      .then([end](const SettlementFound& found) { end(found.found ? &found.settlement : nullptr); },
+            [end](caf::error&) { end(nullptr); });
 }
 
 void answer_error(Requester& asker, const caf::error& why) {

@@ -49,6 +49,10 @@ FrontActor::behavior_type front_actor(Self self, const FrontActorSettings& setti
         self->state.stream_places.erase(signal.reader);
       },
       [self](const HandGathered&) { hand_gathered(self); },
+      [self](const EndWaits&) {
+        self->state.waits_ended = true;
+        for (const auto& wait : std::exchange(self->state.waits, {})) wait.second(nullptr);
+      },
       [self, on_slowest = settings.on_slowest_stream](const FrontTick&) {
         give_up_waiting(self);
         self->state.searches.turn_away(self->state.limits.search_turn_max);

@@ -19,6 +19,7 @@
 #include "api/search_queue.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
+#include "messages/cluster.hpp"
 #include "messages/connectors.hpp"
 #include "messages/nats.hpp"
 #include "messages/payouts.hpp"
@@ -55,6 +56,7 @@ struct FrontActors {
   PayoutReaderActor payouts = {};
   WebhookDeskActor webhooks = {};
   NatsBridgeActor nats = {};  // null: NATS is not configured
+  ClusterActor cluster = {};  // null: this process is in none
 };
 
 struct FrontLimits {
@@ -102,10 +104,13 @@ struct FeedSignal {
 };
 struct FrontTick {};
 struct HandGathered {};
+/// From now on, a client that prefers to wait for the end of its payment gets its present state.
+struct EndWaits {};
 
-using FrontActor = caf::typed_actor<caf::reacts_to<RequesterPtr>, caf::reacts_to<EventsCommitted>,
-                                    caf::reacts_to<FrontConnected>, caf::reacts_to<FeedSignal>,
-                                    caf::reacts_to<FrontTick>, caf::reacts_to<HandGathered>>;
+using FrontActor =
+    caf::typed_actor<caf::reacts_to<RequesterPtr>, caf::reacts_to<EventsCommitted>,
+                     caf::reacts_to<FrontConnected>, caf::reacts_to<FeedSignal>, caf::reacts_to<FrontTick>,
+                     caf::reacts_to<HandGathered>, caf::reacts_to<EndWaits>>;
 
 /// Calls of one client that will be one question.
 struct GatheredOrders {
@@ -131,6 +136,9 @@ struct FrontState {
   std::shared_ptr<std::size_t> streams = std::make_shared<std::size_t>(0);  // open or asked for
   std::unordered_map<std::uint64_t, std::shared_ptr<void>> stream_places;   // of the open ones, by reader
   SearchQueue searches;
+  std::unordered_map<std::uint64_t, std::function<void(const SettlementPtr*)>> waits;  // see Desk::await
+  std::uint64_t last_wait = 0;
+  bool waits_ended = false;
   /// How many call-backs are under way.
   std::shared_ptr<std::size_t> callbacks = std::make_shared<std::size_t>(0);
   AnswerMaker answer_maker;

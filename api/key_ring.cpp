@@ -47,12 +47,14 @@ bool can_decide(const std::vector<Client>& people, Scope to_ask) {
 std::string day(Micros at) { return rfc3339(at).substr(0, 16) + " UTC"; }
 }  // namespace
 
-KeyRing::KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer)
+KeyRing::KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer,
+                 const SharedSignIn& shared)
     : configured_(std::move(configured)),
       always_persons_(always_persons),
       issuer_(std::move(issuer)),
-      salt_(sha256(random_hex(32))),
-      holders_(holders_of({})) {}
+      salt_(sha256(shared.secret)),
+      holders_(holders_of({})),
+      sessions_(shared.sessions) {}
 
 Digest KeyRing::of_identity(const std::string& issuer, const std::string& subject) const {
   return sha256(salt_, "identity\n" + issuer + '\n' + subject);
@@ -116,7 +118,7 @@ KeyRing::Found KeyRing::find(const Digest& key, Micros now) const {
   const Holders& holders = holders_.get();
   const auto at = holders.find(key);
   if (at == holders.end()) {
-    const auto session = sessions_.find(key, now);
+    const auto session = sessions_->find(key, now);
     if (!session) return {nullptr, say("api_key_unknown")};
     auto found = find(session->key, now);
     found.session_ends_at = session->ends_at;

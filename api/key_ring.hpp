@@ -6,6 +6,7 @@
 #include "api/session_table.hpp"
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
+#include "security/hmac.hpp"
 
 #include <atomic>
 #include <cstring>
@@ -30,12 +31,19 @@ struct Credential {
   Micros ends_at = std::numeric_limits<Micros>::max();
 };
 
+/// What the key rings of a cluster have in common, so that a session holds on each node.
+struct SharedSignIn {
+  std::shared_ptr<SessionTable> sessions = std::make_shared<SessionTable>();
+  std::string secret = random_hex(32);
+};
+
 class KeyRing {
  public:
   /// `always_persons`: the clients of the configuration always count as persons. Otherwise they do only until
   /// one other person with a key can ask for a decision, and another one can approve it.
   /// `issuer` is the identity provider; empty: there is none.
-  KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer = {});
+  KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer = {},
+          const SharedSignIn& shared = {});
 
   /// Takes over all clients and keys. From one thread at a time.
   void know(const Records& records);
@@ -56,7 +64,7 @@ class KeyRing {
   /// To the minute, since this process has started; 0: not since then.
   Micros last_used(const std::string& key_id) const;
 
-  SessionTable& sessions() const { return sessions_; }
+  SessionTable& sessions() const { return *sessions_; }
 
  private:
   using LastUse = std::shared_ptr<std::atomic<Micros>>;
@@ -82,7 +90,7 @@ class KeyRing {
   mutable std::mutex uses_mutex_;
   std::map<std::string, LastUse> uses_;  // by the key's id
   Published<Holders> holders_;
-  mutable SessionTable sessions_;
+  const std::shared_ptr<SessionTable> sessions_;
 };
 
 }  // namespace settled

@@ -1,6 +1,7 @@
 #include "api/problem.hpp"
 
 #include "api/idempotency.hpp"
+#include "text/catalogue/cluster.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/sentence.hpp"
@@ -95,6 +96,13 @@ Problem problem_of(NoAnswer why, MoneyState doubt) {
                                     why == NoAnswer::silent ? say("database_silent") : say("part_away")},
                                    doubt);
   problem.retry_after = busy ? 1 : 2;
+  return problem;
+}
+
+Problem without_owner(bool sent, MoneyState doubt) {
+  auto problem = sent ? problem_of({Errc::owner_lost, "", say_cluster("cluster_owner_lost")}, doubt)
+                      : declined({Errc::no_owner, "", say_cluster("cluster_no_owner")}, doubt);
+  problem.retry_after = 1;
   return problem;
 }
 

@@ -44,6 +44,8 @@ Problem problem_in_batch(const Submission& submission, std::size_t index);
 // `doubt` is what a lost answer means for the request: none, doubt or unsure.
 
 Problem problem_of(NoAnswer why, MoneyState doubt);
+/// `sent`: the request had left for the node that owned the ledger.
+Problem without_owner(bool sent, MoneyState doubt);
 /// Nothing was recorded, unless the database left us in doubt.
 Problem declined(Refusal refusal, MoneyState doubt);
 /// Of one order, before it is recorded.

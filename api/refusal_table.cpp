@@ -97,6 +97,8 @@ constexpr std::array problem_rows{
     Row{Errc::connector_exists, 409, {"The connector exists already", "Le connecteur existe déjà"}},
     Row{Errc::connector_in_use, 409, {"The connector is in use", "Le connecteur est utilisé"}},
     Row{Errc::archived, 410, {"It is archived", "Données archivées"}},
+    Row{Errc::no_owner, 503, {"No node takes orders now", "Aucun nœud ne prend d'ordres pour le moment"}},
+    Row{Errc::owner_lost, 503, {"The outcome is unknown", "Le résultat est inconnu"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -104,7 +106,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::archived) + 1, "a row for every code");
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::owner_lost) + 1, "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }
 }  // namespace

@@ -1,11 +1,14 @@
 // The sessions of browsers. A browser cannot send X-API-Key with an event stream, and a page that keeps a key
 // can lose it. So it shows the key once and gets a cookie that stands for the key.
 //
-// Sessions are in memory only: after a restart, people sign in again.
+// A single process has them in memory only: after a restart, people sign in again. The nodes of a cluster
+// share them.
 #pragma once
 #include "domain/digest.hpp"
 #include "domain/records/record.hpp"
+#include "messages/cluster.hpp"
 
+#include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -31,15 +34,19 @@ class SessionTable {
   /// A session that is still valid. This counts as its use.
   std::optional<Found> find(const Digest& session, Micros now);
 
+  /// `exchange` stores this node's changes, and returns the sessions of all nodes if they have changed. If it
+  /// throws, the next call has the changes again. REQUIRES: one thread at a time.
+  void share(const std::function<std::optional<BrowserSessions>(const SessionChanges&)>& exchange);
+
  private:
   /// Beyond it, the session that was not used for longest is closed.
   static constexpr std::size_t sessions_max = 1'000;
-  struct Session {
-    Digest key{};
-    Micros opened_at = 0, used_at = 0;
-  };
+  /// What is different in `sessions_`. REQUIRES: the caller holds the mutex.
+  SessionChanges changes_since(const BrowserSessions& before) const;
+
   std::mutex mutex_;
-  std::map<Digest, Session> sessions_;
+  BrowserSessions sessions_;
+  BrowserSessions stored_;  // as of the last `share`
 };
 
 }  // namespace settled

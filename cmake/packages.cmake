@@ -31,3 +31,6 @@ add_library(CAF::core UNKNOWN IMPORTED)
 set_target_properties(CAF::core PROPERTIES IMPORTED_LOCATION ${CAF_CORE_LIB}
                       INTERFACE_INCLUDE_DIRECTORIES ${CAF_INCLUDE})
 target_link_libraries(CAF::core INTERFACE Threads::Threads)
+find_library(CAF_IO_LIB caf_io REQUIRED)
+add_library(CAF::io UNKNOWN IMPORTED)
+set_target_properties(CAF::io PROPERTIES IMPORTED_LOCATION ${CAF_IO_LIB} INTERFACE_LINK_LIBRARIES CAF::core)

@@ -1,5 +1,6 @@
 // What must hold between values, and how problems are printed.
 #include "config/address.hpp"
+#include "config/cluster.hpp"
 #include "config/front_door.hpp"
 #include "config/load.hpp"
 #include "config/schema.hpp"
@@ -207,6 +208,7 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
     for (auto& problem : problems_of_connector(c, types, config.environment))
       out.push_back(std::move(problem));
   }
+  for (auto& wrong : problems_of_cluster(config)) out.push_back(std::move(wrong));
   check_history(config, out);
   check_bucket("statements", config.statements, config.environment, out);
   check_vault(config, out);

@@ -52,4 +52,8 @@ std::string_view to_string(WindowUse use) {
   return "";
 }
 
+std::string_view to_string(Replication replication) {
+  constexpr std::array<std::string_view, 3> names{"by_environment", "synchronous", "accept_loss"};
+  return names.at(static_cast<std::size_t>(replication));
+}
 }  // namespace settled

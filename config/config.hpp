@@ -68,6 +68,34 @@ struct DatabaseConfig {
   Secret source;  // where `url` was read, if the setting is a reference
 };
 
+/// Whether a commit counts without a synchronous standby. By environment: only in development.
+enum class Replication : std::uint8_t { by_environment, synchronous, accept_loss };
+std::string_view to_string(Replication replication);
+
+/// [cluster]
+struct ClusterConfig {
+  /// Where the other nodes reach this one: "10.0.0.5:8087". Empty: this process is in no cluster.
+  std::string address;
+  /// Empty: the host of `address`.
+  std::string listen_host;
+  /// For people. Empty: the address.
+  std::string name;
+  TlsFiles tls;
+  /// An owner that has not renewed its lease for so long is deposed. A link that is silent for so long is
+  /// closed.
+  std::chrono::milliseconds lease{4'000};
+  /// So long a request waits for an owner: longer than a takeover, shorter than the time-outs of most
+  /// clients.
+  std::chrono::seconds wait{20};
+  /// A node with other settings for money takes over only if this is higher than the cluster's.
+  int settings_revision = 0;
+  Replication replication = Replication::by_environment;
+  /// For lists, reports and statements. Empty: the primary.
+  DatabaseConfig replica;
+
+  bool enabled() const { return !address.empty(); }
+};
+
 /// [storage]
 struct StorageConfig {
   std::string data_dir = "settled-dev";
@@ -88,6 +116,9 @@ struct SandboxConfig {
   bool enabled = true;
   /// 0 takes a free port.
   std::uint16_t port = 0;
+  /// Of one that runs already, such as for all nodes of a cluster. Empty: this process starts its own.
+  std::string url;
+  Secret key;
 };
 
 /// While the sandbox runs, these connectors lead to it. No other one can have their names.
@@ -289,6 +320,7 @@ struct Config {
   std::string failpoint;
   ServerConfig server;
   DatabaseConfig database;
+  ClusterConfig cluster;
   StorageConfig storage;
   LogConfig log;
   SandboxConfig sandbox;

@@ -21,15 +21,15 @@ std::string plain_database_url(std::string url) {
   return url;
 }
 
-Setting<Config> database_url() {
+/// `if_empty`: which database is used then.
+template <class At>
+Setting<Config> database_url(const char* name, At at, const std::string& if_empty) {
   Setting<Config> key;
-  key.name = "database.url";
-  key.allowed = "postgresql://… | env:NAME | file:PATH | vault:PATH#KEY | empty: private PostgreSQL";
-  key.variables = {"DATABASE_URL"};
-  key.flag = "--database-url";
+  key.name = name;
+  key.allowed = "postgresql://… | env:NAME | file:PATH | vault:PATH#KEY | empty: " + if_empty;
   // It may hold a password, so an error must not repeat it.
   key.secret = true;
-  key.set = [](Config& config, const RawValue& raw) -> std::optional<std::string> {
+  key.set = [=](Config& config, const RawValue& raw) -> std::optional<std::string> {
     const auto* s = std::get_if<std::string>(&raw.value);
     if (!s) return "is not a text. Put it in quotes.";
     auto url = *s;
@@ -42,13 +42,14 @@ Setting<Config> database_url() {
     bool uri = url.starts_with("postgresql://") || url.starts_with("postgres://");
     bool words = url.find("://") == std::string::npos && url.find('=') != std::string::npos;
     if (!url.empty() && !uri && !words)
-      return "is not a PostgreSQL URL. Write postgresql://user@host:5432/database, or leave it empty for a "
-             "private PostgreSQL.";
+      return "is not a PostgreSQL URL. Write postgresql://user@host:5432/database, or leave it empty for "
+             "the " +
+             if_empty + '.';
     if (auto misread = misread_in(url); !misread.empty()) return misread;
-    config.database = {url, secret};
+    at(config) = {url, secret};
     return std::nullopt;
   };
-  key.show = [](const Config& config) { return redacted_url(config.database.url); };
+  key.show = [at](const Config& config) { return redacted_url(at(config).url); };
   return key;
 }
 
@@ -172,7 +173,24 @@ std::vector<Setting<Config>> make_config_settings() {
       also(list<Config>("server.cors_allowed_origins", AT(server.cors_allowed_origins),
                         R"(["https://shop.example", …])"),
            {"CORS_ALLOWED_ORIGINS"}),
-      database_url(),
+      also(database_url("database.url", AT(database), "private PostgreSQL"), {"DATABASE_URL"},
+           "--database-url"),
+      text<Config>("cluster.address", AT(cluster.address),
+                   "HOST:PORT for the other nodes | empty: no cluster"),
+      text<Config>("cluster.listen_host", AT(cluster.listen_host),
+                   "an address of this machine | empty: as in cluster.address"),
+      text<Config>("cluster.name", AT(cluster.name), "of this node | empty: its address"),
+      path<Config>("cluster.certificate", AT(cluster.tls.certificate), "a PEM file"),
+      path<Config>("cluster.key", AT(cluster.tls.key), "a PEM file without a passphrase"),
+      path<Config>("cluster.ca_file", AT(cluster.tls.client_ca),
+                   "a PEM file: the authority of the nodes alone"),
+      number<Config>("cluster.lease_ms", AT(cluster.lease), 2'000, 60'000, "milliseconds"),
+      number<Config>("cluster.wait_s", AT(cluster.wait), 1, 600, "seconds"),
+      number<Config>("cluster.settings_revision", AT(cluster.settings_revision), 0, any),
+      choice<Config>(
+          "cluster.replication", AT(cluster.replication),
+          std::array{Replication::by_environment, Replication::synchronous, Replication::accept_loss}),
+      database_url("cluster.replica_url", AT(cluster.replica), "primary"),
       also(path<Config>("storage.data_dir", AT(storage.data_dir), "a folder"), {}, "--data-dir"),
       on_off<Config>("storage.encrypt_files", AT(storage.encrypt_files)),
       also(choice<Config>("log.format", AT(log.format), std::array{F::text, F::json}), {}, "--log-format"),
@@ -180,6 +198,8 @@ std::vector<Setting<Config>> make_config_settings() {
       choice<Config>("log.to", AT(log.to), std::array{LogStream::err, LogStream::out}),
       also(on_off<Config>("sandbox.enabled", AT(sandbox.enabled)), {}, "--sandbox"),
       number<Config>("sandbox.port", AT(sandbox.port), 0, 65535),
+      text<Config>("sandbox.url", AT(sandbox.url), "of one that runs already | empty: its own"),
+      secret<Config>("sandbox.key", AT(sandbox.key)),
       also(number<Config>("settlement.transaction_timeout_s", AT(settlement.transaction_timeout), 1, 86'400,
                           "seconds"),
            {"TRANSACTION_TIMEOUT_SECONDS"}),

@@ -21,6 +21,8 @@ std::vector<std::string> warnings(const Config& config, const std::vector<Connec
   };
   if (has_production_rules(config.environment)) {
     add(problem_of_database_tls(config.database.url, environment));
+    if (auto plain = problem_of_database_tls(config.cluster.replica.url, environment); !plain.empty())
+      add("This is about cluster.replica_url: " + plain);
     if (is_far_without_tls(config.nats))
       add("nats.url (NATS_URL) leads to another machine without TLS, so events travel as plain text. Write "
           "tls://….");

@@ -75,6 +75,8 @@ constexpr std::array names{
     ErrcName{Errc::connector_exists, "connector_exists", false},
     ErrcName{Errc::connector_in_use, "connector_in_use", false},
     ErrcName{Errc::archived, "archived", false},
+    ErrcName{Errc::no_owner, "no_owner", true},
+    ErrcName{Errc::owner_lost, "owner_lost", true},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -79,6 +79,8 @@ enum class Errc : std::uint8_t {
   connector_exists = 61,       // the name is taken
   connector_in_use = 62,       // payments or the configuration need it
   archived = 63,               // it has left the database
+  no_owner = 64,               // this node reaches no owner of the ledger
+  owner_lost = 65,             // during the request
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

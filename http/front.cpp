@@ -7,6 +7,7 @@
 #include "http/resources/resources.hpp"
 #include "http/throttle.hpp"
 #include "port/server.hpp"
+#include "port/trace.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -37,6 +38,7 @@ struct Front::Impl {
   std::unique_ptr<Server> server;
 
   std::optional<Response> screen(Request& request);
+  std::optional<Response> screen_for_another(Request& request);
   void handle(Request request, Responder responder);
   Response refused(const Request& request, const Problem& problem);
   bool has_a_receipt(const Request& request) const;
@@ -57,6 +59,25 @@ std::vector<std::pair<std::string_view, std::size_t>> large_bodies(const HttpLim
                                                              : limits.batch_body_bytes);
   return paths;
 }
+
+/// Adds what the port adds to the answers of its own screen.
+class WithHeaders final : public Exchange {
+ public:
+  WithHeaders(const Responder& responder, std::vector<Request::Header> headers)
+      : next_(responder.exchange()), headers_(std::move(headers)) {}
+  bool answer(Response response) override { return next_->answer(completed(std::move(response))); }
+  std::shared_ptr<StreamSink> stream(Response head, StreamEvents events) override {
+    return next_->stream(completed(std::move(head)), std::move(events));
+  }
+
+ private:
+  Response completed(Response response) const {
+    for (const auto& [name, value] : headers_) response.headers.emplace_back(name, value);
+    return response;
+  }
+  const std::shared_ptr<Exchange> next_;
+  const std::vector<Request::Header> headers_;
+};
 
 // What a client calls a method may not become a label of a metric.
 std::string_view known_method(const Request& request) {
@@ -97,7 +118,8 @@ bool Front::Impl::has_a_receipt(const Request& request) const {
 
 std::optional<Response> Front::Impl::screen(Request& request) {
   if (auto page = pages->answer(request)) return seen(request, std::move(*page));
-  if (auto preflight = check_origin(request, settings.allowed_origins))
+  // In a cluster, the client's node has done that.
+  if (auto preflight = settings.pass_on ? std::nullopt : check_origin(request, settings.allowed_origins))
     return seen(request, std::move(*preflight));
   if (auto problem = pass_gate(request, settings.gate, *door.keys, settings.now()))
     return refused(request, *problem);
@@ -110,6 +132,23 @@ std::optional<Response> Front::Impl::screen(Request& request) {
   if (const auto full = asked.read_orders ? door.no_turn() : std::nullopt; full && !has_a_receipt(request))
     return refused(request, *full);
   return std::nullopt;
+}
+
+/// The front that takes the request decides. This one only keeps strangers from making it store large bodies.
+std::optional<Response> Front::Impl::screen_for_another(Request& request) {
+  if (auto preflight = check_origin(request, settings.allowed_origins))
+    return seen(request, std::move(*preflight));
+  const Route* route = match_route(request.method, request.path).route;
+  if (!route || !(route->file_body || route->large_body)) return std::nullopt;
+  request.takes_file = route->file_body;
+  const auto* length = request.header("content-length");
+  if (length && std::strtoull(length->c_str(), nullptr, 10) <= settings.limits.body_bytes)
+    return std::nullopt;
+  Request head = request;
+  const auto problem = pass_gate(head, settings.gate, *door.keys, settings.now());
+  if (!problem) return std::nullopt;
+  return refused(head,
+                 settings.knows_all_keys() ? *problem : problem_of(NoAnswer::away, MoneyState::untouched));
 }
 
 void Front::Impl::handle(Request request, Responder responder) {
@@ -168,7 +207,7 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
   impl_->door.now = impl_->settings.now;
   impl_->door.keys =
       std::make_shared<KeyRing>(impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons,
-                                impl_->settings.gate.tokens.names.issuer);
+                                impl_->settings.gate.tokens.names.issuer, impl_->settings.sign_in);
   // If the port admits only some machines, those are its proxies.
   impl_->throttle = std::make_unique<Throttle>(impl_->door.rates, impl_->settings.access.admits);
   const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->door.turn, impl_->door.keys,
@@ -186,13 +225,28 @@ Front::~Front() { stop(std::chrono::milliseconds(0)); }
 
 CommitListener Front::listener() const { return impl_->door.actor; }
 
-void Front::start(FrontActors actors) {
+void Front::take(Request request, Responder responder) {
+  auto refusal = impl_->screen(request);
+  if (!request.answer_headers.empty())
+    responder = Responder(std::make_shared<WithHeaders>(responder, std::move(request.answer_headers)));
+  if (refusal)
+    responder(std::move(*refusal));
+  else
+    impl_->handle(std::move(request), std::move(responder));
+}
+
+void Front::connect(FrontActors actors) {
   Impl& impl = *impl_;
   {
     const std::lock_guard lock(impl.known->mutex);
     impl.known->actors = actors;
   }
   caf::anon_send(impl.door.actor, FrontConnected{std::move(actors)});
+}
+
+void Front::start(FrontActors actors) {
+  Impl& impl = *impl_;
+  connect(std::move(actors));
   ServerSettings server;
   server.host = impl.settings.host;
   server.port = impl.settings.port;
@@ -212,6 +266,10 @@ void Front::start(FrontActors actors) {
   server.handle = [&impl](Request request, Responder responder) {
     impl.handle(std::move(request), std::move(responder));
   };
+  if (impl.settings.pass_on) {
+    server.screen = [&impl](Request& request) { return impl.screen_for_another(request); };
+    server.handle = impl.settings.pass_on;
+  }
   impl.server = std::make_unique<Server>(std::move(server));
   try {
     impl.server->start();
@@ -237,5 +295,17 @@ void Front::stop(std::chrono::milliseconds grace) {
   if (impl_->server) impl_->server->stop(grace);
   caf::anon_send_exit(impl_->door.actor, caf::exit_reason::user_shutdown);
   impl_->door.actor = nullptr;
+}
+
+AnsweredBy who_answers(const Request& request) {
+  if (request.method != "GET" && request.method != "HEAD") return AnsweredBy::owner;
+  if (const Route* route = match_route(request.method, request.path).route) return route->answered_by;
+  return AnsweredBy::owner_if_there;  // a page, or a route of a newer version
+}
+
+Response answer_without_owner(const Request& request, bool sent) {
+  const Route* route = match_route(request.method, request.path).route;
+  return problem_response(without_owner(sent, route ? route->doubt() : MoneyState::unsure),
+                          {lang_from(request), make_trace_id()});
 }
 }  // namespace settled

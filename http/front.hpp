@@ -3,6 +3,7 @@
 #pragma once
 #include "api/front_actor.hpp"
 #include "http/gate.hpp"
+#include "http/routes.hpp"
 #include "http/ticket.hpp"
 #include "port/access.hpp"
 #include "port/limits.hpp"
@@ -44,7 +45,18 @@ struct FrontSettings {
       [](const std::function<caf::actor()>& spawn) { return spawn(); };
   /// Microseconds since 1970: decides what "today" is for orders without a date.
   std::function<std::int64_t()> now = wall_time;
+
+  // In a cluster.
+  SharedSignIn sign_in = {};
+  /// Gets each request of the port, to find the front that shall `take` it.
+  RequestHandler pass_on = {};
+  /// False if a key may be valid that this front does not know.
+  std::function<bool()> knows_all_keys = [] { return true; };
 };
+
+AnsweredBy who_answers(const Request& request);
+/// See `without_owner` in api/problem.hpp.
+Response answer_without_owner(const Request& request, bool sent);
 
 class Front {
  public:
@@ -58,6 +70,10 @@ class Front {
   CommitListener listener() const;
   /// Opens the port; throws std::system_error when it cannot be had.
   void start(FrontActors actors);
+  /// In place of `start`, for a front without a port.
+  void connect(FrontActors actors);
+  /// A whole request that a port has read, perhaps on another node. From any thread.
+  void take(Request request, Responder responder);
   /// Takes over clients and keys. The ledger writer calls it after each change. See KeyRing.
   void know(const Records& records);
   std::uint16_t port() const;

@@ -65,6 +65,7 @@ const std::vector<Resource>& resources() {
       incident_resource(),
       job_resource(),
       actor_resource(),
+      cluster_resource(),
       record_resource(),
       key_resource(),
       event_resource(),

@@ -48,6 +48,14 @@ enum class Control : std::uint8_t {
   two_people,  // in production a second person approves what moves money or widens a right
 };
 
+/// Which node of a cluster answers.
+enum class AnsweredBy : std::uint8_t {
+  owner,
+  any_node,        // it needs only the readers of the database, and may be a moment old
+  owner_if_there,  // it must not wait for one
+  this_node,
+};
+
 struct Route {
   std::string_view method;
   std::string_view pattern;  // "{id}" (or another name in braces) stands for a segment
@@ -88,6 +96,7 @@ struct Route {
   bool open_on_loopback = false;  // see GateRules::metrics_open_on_loopback
   bool for_payment_token = false;  // such a token is refused on all others
   bool calls_provider = false;     // for anybody, so it has a limit for each address
+  AnsweredBy answered_by = AnsweredBy::owner;
 
   static constexpr std::string_view no_body = "{}";
   /// The one body that a client may leave out.

@@ -33,6 +33,8 @@ struct Request {
   FileBytes file;    // in place of `body`, if `takes_file`
   std::string peer;  // address of the client
   bool from_loopback = false;
+  /// It came over the gRPC port. Then `headers` are its metadata, and `body` is its message.
+  bool grpc = false;
   std::string request_id;
   std::chrono::steady_clock::time_point received_at;
 
@@ -122,8 +124,13 @@ class Responder {
     return exchange_ ? StreamWriter(exchange_->stream(std::move(head), std::move(events))) : StreamWriter();
   }
 
+  /// For an Exchange that stands before this one.
+  const std::shared_ptr<Exchange>& exchange() const { return exchange_; }
+
  private:
   std::shared_ptr<Exchange> exchange_;
 };
+
+using RequestHandler = std::function<void(Request, Responder)>;
 
 }  // namespace settled

@@ -26,9 +26,9 @@ void answer_balances(Call& call, const AccountPage& page) {
   call.answer(response);
 }
 
-Task get_balances(AccountKind kind, Call& call, Exchange& exchange) {
+Task get_balances(AccountKind kind, Call& call, const Request& sent) {
   pb::BalanceRequest request;
-  if (!call.read(exchange, request)) return {};
+  if (!call.read(sent, request)) return {};
   ListAccounts question{.kind = std::string(to_string(kind)),
                         .bank = request.bank(),
                         .currency = request.currency(),
@@ -74,12 +74,12 @@ void answer_reports(Call& call, const ReportsFound& found) {
 }
 }  // namespace
 
-Task get_nostro(Call& call, Exchange& exchange) { return get_balances(AccountKind::nostro, call, exchange); }
-Task get_vostro(Call& call, Exchange& exchange) { return get_balances(AccountKind::vostro, call, exchange); }
+Task get_nostro(Call& call, const Request& sent) { return get_balances(AccountKind::nostro, call, sent); }
+Task get_vostro(Call& call, const Request& sent) { return get_balances(AccountKind::vostro, call, sent); }
 
-Task reconcile(Call& call, Exchange& exchange) {
+Task reconcile(Call& call, const Request& sent) {
   pb::ReconcileRequest request;
-  if (!call.read(exchange, request)) return {};
+  if (!call.read(sent, request)) return {};
   const Reconcile wish{call.client().acting, AccountId::from(request.account_id()).value_or(AccountId{}),
                        request.fetch()};
   if (!request.account_id().empty() && !wish.account)

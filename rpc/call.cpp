@@ -5,10 +5,15 @@
 
 namespace settled::rpc {
 
-Call::Call(Head said, Remote way_back, const Door& door)
+std::string_view metadata(const Request& sent, std::string_view name) {
+  const auto* value = sent.header(name);
+  return value ? std::string_view(*value) : std::string_view();
+}
+
+Call::Call(Head said, Responder way_back, const Door& door)
     : Requester(said.who.client ? Viewer(*said.who.client, said.lang) : Viewer(said.lang)),
       head(std::move(said)),
-      remote(std::move(way_back)),
+      responder(std::move(way_back)),
       pending_(door.pending),
       on_request_(door.on_request) {
   pending_->fetch_add(1);
@@ -26,13 +31,14 @@ void Call::decline(Refusal refusal) {
 
 void Call::answer(const Message& message) {
   seen(200);
-  remote.post([bytes = bytes_of(message)](Exchange& exchange) { exchange.answer(bytes); });
+  responder({.content_type = {}, .headers = head.answer_metadata, .body = message.SerializeAsString()});
 }
 
 void Call::refuse(const Problem& problem) {
   seen(http_status(problem));
-  remote.post(
-      [status = status_of(problem, head.lang, head.trace_id)](Exchange& exchange) { exchange.end(status); });
+  auto refusal = answer_of(problem, head.lang, head.trace_id);
+  refusal.headers = head.answer_metadata;
+  responder(std::move(refusal));
 }
 
 void Call::seen(int status) {
@@ -47,8 +53,8 @@ void Call::seen(int status) {
                .traceparent = head.traceparent});
 }
 
-bool Call::read(Exchange& exchange, Message& request) {
-  if (auto wrong = parse(exchange.request, request)) errors.push_back(std::move(*wrong));
+bool Call::read(const Request& sent, Message& request) {
+  if (auto wrong = parse(sent.body, request)) errors.push_back(std::move(*wrong));
   return errors.empty();
 }
 

@@ -3,7 +3,7 @@
 #include "api/admission.hpp"
 #include "api/desk.hpp"
 #include "api/door.hpp"
-#include "rpc/exchange.hpp"
+#include "port/exchange.hpp"
 #include "rpc/wire.hpp"
 
 namespace settled::rpc {
@@ -16,9 +16,16 @@ struct Method {
   std::string_view path;  // "/settlement.SettlementService/…"
   Needs needs;
   MoneyState doubt;  // if its answer is lost
-  /// Makes the task, or notes in `call.errors` what is wrong. On the loop's thread.
-  Task (*read)(Call& call, Exchange& exchange);
+  /// Makes the task, or notes in `call.errors` what is wrong.
+  Task (*read)(Call& call, const Request& sent);
 };
+
+/// Null if the service has none.
+const Method* method_at(std::string_view path);
+
+/// Empty if the client has not sent it.
+std::string_view metadata(const Request& sent, std::string_view name);
+inline Lang lang_of(const Request& sent) { return lang_from(metadata(sent, "accept-language")); }
 
 /// What the metadata of a call say.
 struct Head {
@@ -28,11 +35,12 @@ struct Head {
   std::chrono::steady_clock::time_point received_at;
   Micros now = 0;
   CheckedToken who = {};  // without a client if it was not let in
+  std::vector<std::pair<std::string, std::string>> answer_metadata = {};
 };
 
 class Call final : public Requester, public std::enable_shared_from_this<Call> {
  public:
-  Call(Head said, Remote way_back, const Door& door);
+  Call(Head said, Responder way_back, const Door& door);
   /// Without an answer, the client learns that the outcome is unknown: the front actor has failed.
   ~Call() override;
 
@@ -48,12 +56,12 @@ class Call final : public Requester, public std::enable_shared_from_this<Call> {
   /// Counts the call as answered, with the status that REST would give.
   void seen(int status);
   /// False with the error noted.
-  bool read(Exchange& exchange, Message& request);
+  bool read(const Request& sent, Message& request);
   /// REQUIRES: it was let in.
   const Client& client() const { return *head.who.client; }
 
   const Head head;
-  const Remote remote;
+  const Responder responder;
   std::vector<Refusal> errors;
   Task task;
   std::size_t orders = 0;  // that its task hands to the intake
@@ -67,11 +75,11 @@ class Call final : public Requester, public std::enable_shared_from_this<Call> {
 
 Refusal not_allowed(const char* pointer, const std::string& value, Text allowed);
 
-Task execute_settlement(Call& call, Exchange& exchange);
-Task execute_batch(Call& call, Exchange& exchange);
-Task get_status(Call& call, Exchange& exchange);
-Task stream_events(Call& call, Exchange& exchange);
-Task get_nostro(Call& call, Exchange& exchange);
-Task get_vostro(Call& call, Exchange& exchange);
-Task reconcile(Call& call, Exchange& exchange);
+Task execute_settlement(Call& call, const Request& sent);
+Task execute_batch(Call& call, const Request& sent);
+Task get_status(Call& call, const Request& sent);
+Task stream_events(Call& call, const Request& sent);
+Task get_nostro(Call& call, const Request& sent);
+Task get_vostro(Call& call, const Request& sent);
+Task reconcile(Call& call, const Request& sent);
 }  // namespace settled::rpc

@@ -1,6 +1,8 @@
 // One call as gRPC has it: bytes in, bytes and a status out.
 #pragma once
+#include "port/exchange.hpp"
 #include "rpc/loop.hpp"
+#include "text/text.hpp"
 
 #include <atomic>
 #include <grpcpp/server_context.h>
@@ -15,10 +17,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
  public:
   explicit Exchange(bool streams) : streams_(streams) {}
 
-  /// Empty if the client has not sent it.
-  std::string_view metadata(const char* name) const;
-  /// Without its port.
-  std::string address() const;
+  Request as_request(std::string_view path) const;
+  void add_metadata(const Response& answer);
 
   // Only the first end counts.
   void answer(const grpc::ByteBuffer& message);
@@ -35,6 +35,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   Loop::Work on_end;
 
  private:
+  /// Without its port.
+  std::string address() const;
   /// False if it had ended before.
   bool mark_ended();
   Loop::Done* keep_until_done();
@@ -59,4 +61,8 @@ struct Remote {
     });
   }
 };
+
+/// A Response with the status 200 is a message; any other is made by `answer_of`. Each text of a stream is a
+/// message.
+Responder responder_for(const Remote& remote, Lang lang);
 }  // namespace settled::rpc

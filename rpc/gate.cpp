@@ -2,6 +2,7 @@
 
 #include "port/exchange.hpp"
 #include "port/trace.hpp"
+#include "rpc/call.hpp"
 #include "security/access_key.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/general.hpp"
@@ -25,10 +26,10 @@ constexpr std::array methods{Method{"/settlement.SettlementService/ExecuteSettle
                              Method{"/settlement.SettlementService/GetVostroBalance", Scope::accounts_read,
                                     MoneyState::none, get_vostro}};
 
-std::string_view presented_key(const Exchange& exchange) {
-  if (const auto key = exchange.metadata("x-api-key"); !key.empty()) return key;
+std::string_view presented_key(const Request& request) {
+  if (const auto key = metadata(request, "x-api-key"); !key.empty()) return key;
   constexpr std::string_view scheme = "bearer ";
-  const auto text = exchange.metadata("authorization");
+  const auto text = metadata(request, "authorization");
   return same_ignoring_case(text.substr(0, scheme.size()), scheme) ? text.substr(scheme.size()) : "";
 }
 
@@ -43,9 +44,9 @@ Result<CheckedToken> holder_of(std::string_view text, const Door& door, Micros n
 }
 
 /// Notes the client in the head.
-std::optional<Problem> stopped(Head& head, Exchange& exchange, Door& door) {
+std::optional<Problem> stopped(Head& head, const Request& request, Door& door) {
   const MoneyState doubt = head.method.doubt;
-  const auto key = presented_key(exchange);
+  const auto key = presented_key(request);
   auto who = holder_of(key, door, head.now);
   if (!who && !key.empty() && who.refusal().code == Errc::unauthorized)
     if (const auto rate = door.rates.of_failure(head.address, head.received_at); !rate.count.allowed)
@@ -57,41 +58,67 @@ std::optional<Problem> stopped(Head& head, Exchange& exchange, Door& door) {
 
   const auto rate = door.rates.of_client(head.who.client->id, head.received_at);
   if (rate.count.rate != RateLimits::unless_set) {
-    exchange.context.AddInitialMetadata("ratelimit-policy", rate.policy_field());
-    exchange.context.AddInitialMetadata("ratelimit", rate.limit_field());
+    head.answer_metadata = {{"ratelimit-policy", rate.policy_field()}, {"ratelimit", rate.limit_field()}};
   }
   if (!rate.count.allowed) return rate.problem(doubt);
   if (auto closed = door.closed_to(doubt)) return closed;
   return doubt == MoneyState::doubt ? door.no_turn() : std::nullopt;
 }
+
+class ReadinessProbe final : public Requester, public std::enable_shared_from_this<ReadinessProbe> {
+ public:
+  explicit ReadinessProbe(std::function<void(bool)> tell) : Requester(Viewer()), tell_(std::move(tell)) {}
+  void begin(const Desk& desk) override {
+    desk.ask<HealthReport>(
+        &FrontActors::health, ReadHealth{}, shared_from_this(),
+        [](ReadinessProbe& probe, const HealthReport& report) { probe.tell_(report.ready); },
+        &FrontLimits::health_max);
+  }
+  void recorded(const Desk&, const Submissions&) override {}
+  void decline(Refusal) override { tell_(false); }
+  void fail(NoAnswer) override { tell_(false); }
+
+ private:
+  const std::function<void(bool)> tell_;
+};
 }  // namespace
 
-const Method& method_named(const std::string& name) {
-  const auto* at =
-      std::ranges::find_if(methods, [&](const Method& one) { return one.path.ends_with('/' + name); });
-  ensure(at != methods.end(), "each method of the service has its row");
-  return *at;
+const Method* method_at(std::string_view path) {
+  const auto* at = std::ranges::find(methods, path, &Method::path);
+  return at == methods.end() ? nullptr : at;
 }
 
-void take_call(const Method& method, Exchange& exchange, const Remote& remote, Door& door,
-               const ServerSettings& settings) {
-  const auto traceparent = exchange.metadata("traceparent");
+bool may_change(const Request& request) { return method_at(request.path)->doubt != MoneyState::none; }
+
+Response answer_without_owner(const Request& request, bool sent) {
+  return answer_of(without_owner(sent, method_at(request.path)->doubt), lang_of(request), "");
+}
+
+void ask_readiness(const Door& door, const std::function<void(bool)>& tell) {
+  caf::anon_send(door.actor, RequesterPtr(std::make_shared<ReadinessProbe>(tell)));
+}
+
+void take_call(const Request& request, const Responder& responder, Door& door) {
+  const Method* known = method_at(request.path);
+  if (!known) {  // from a node of a newer version
+    responder(answer_of(problem_of(NoAnswer::away, MoneyState::untouched), lang_of(request), ""));
+    return;
+  }
+  const Method& method = *known;
+  const auto traceparent = metadata(request, "traceparent");
   auto trace_id = trace_id_from(traceparent);
   Head head{.method = method,
-            .lang = lang_from(exchange.metadata("accept-language")),
-            .address = exchange.address(),
+            .lang = lang_of(request),
+            .address = request.peer,
             .traceparent = std::string(traceparent),
             .trace_id = trace_id ? std::move(*trace_id) : make_trace_id(),
             .received_at = std::chrono::steady_clock::now(),
             .now = door.now()};
-  const auto problem =
-      !settings.admits || settings.admits(head.address)
-          ? stopped(head, exchange, door)
-          : declined({Errc::forbidden, "", say("http_not_a_proxy", head.address)}, method.doubt);
-  const auto call = std::make_shared<Call>(std::move(head), remote, door);
+  const auto problem = stopped(head, request, door);
+  const auto call = std::make_shared<Call>(std::move(head), responder, door);
   if (problem) return call->refuse(*problem);
   guarded(call, [&] {
-    call->task = method.read(*call, exchange);
+    call->task = method.read(*call, request);
     if (!call->errors.empty())
       return call->refuse(problem_of(
           call->errors, method.doubt == MoneyState::none ? MoneyState::none : MoneyState::untouched));

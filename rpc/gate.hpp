@@ -1,13 +1,18 @@
 // Lets a call in by its metadata, reads it, and hands it to the front actor.
 #pragma once
-#include "rpc/call.hpp"
-#include "rpc/server.hpp"
+#include "api/door.hpp"
+#include "port/exchange.hpp"
 
 namespace settled::rpc {
 
-/// REQUIRES: proto/settlement.proto has it.
-const Method& method_named(const std::string& name);
-/// On the loop's thread. The call gets an answer, whatever happens.
-void take_call(const Method& method, Exchange& exchange, const Remote& remote, Door& door,
-               const ServerSettings& settings);
+/// From any thread. The call gets an answer, whatever happens.
+void take_call(const Request& request, const Responder& responder, Door& door);
+
+/// False if the call only reads.
+bool may_change(const Request& request);
+/// See `without_owner` in api/problem.hpp.
+Response answer_without_owner(const Request& request, bool sent);
+
+/// Asks what GET /api/v1/health/ready asks. Without an answer, the process is not ready.
+void ask_readiness(const Door& door, const std::function<void(bool)>& tell);
 }  // namespace settled::rpc

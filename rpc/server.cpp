@@ -1,6 +1,8 @@
 #include "rpc/server.hpp"
 
 #include "port/limits.hpp"
+#include "rpc/call.hpp"
+#include "rpc/exchange.hpp"
 #include "rpc/gate.hpp"
 #include "rpc/tls.hpp"
 #include "telemetry/log.hpp"
@@ -24,24 +26,6 @@ struct RawService final : pb::SettlementService::AsyncService {
   using Service::RequestAsyncUnary;
 };
 
-/// Asks what GET /api/v1/health/ready asks. Without an answer, the process is not ready.
-class ReadinessProbe final : public Requester, public std::enable_shared_from_this<ReadinessProbe> {
- public:
-  explicit ReadinessProbe(std::function<void(bool)> tell) : Requester(Viewer()), tell_(std::move(tell)) {}
-  void begin(const Desk& desk) override {
-    desk.ask<HealthReport>(
-        &FrontActors::health, ReadHealth{}, shared_from_this(),
-        [](ReadinessProbe& probe, const HealthReport& report) { probe.tell_(report.ready); },
-        &FrontLimits::health_max);
-  }
-  void recorded(const Desk&, const Submissions&) override {}
-  void decline(Refusal) override { tell_(false); }
-  void fail(NoAnswer) override { tell_(false); }
-
- private:
-  const std::function<void(bool)> tell_;
-};
-
 void set_limits(grpc::ServerBuilder& builder) {
   using std::chrono::milliseconds;
   constexpr HttpLimits as_rest;
@@ -63,9 +47,8 @@ void set_limits(grpc::ServerBuilder& builder) {
 
 class Server::Impl {
  public:
-  Impl(Door& door, ServerSettings settings)
-      : door_(door),
-        settings_(std::move(settings)),
+  explicit Impl(ServerSettings settings)
+      : settings_(std::move(settings)),
         credentials_(settings_.tls ? renewing_tls(settings_.tls) : grpc::InsecureServerCredentials()) {
     // Strangers can cause these lines.
     gpr_set_log_function([](gpr_log_func_args* line) { log_debug("grpc", {{"what", line->message}}); });
@@ -81,20 +64,22 @@ class Server::Impl {
     if (!server_) return;
     const auto& service = *pb::Settlement::descriptor()->file()->service(0);
     for (int i = 0; i < service.method_count(); ++i)
-      await_call(*service.method(i), method_named(service.method(i)->name()));
+      await_call(*service.method(i), *method_at('/' + service.full_name() + '/' + service.method(i)->name()));
     loop_->start([this] { ask_readiness(); });
   }
 
   ~Impl() {
     using namespace std::chrono_literals;
     if (!server_) return;
-    for (auto waited = 0ms; *door_.pending > 0 && waited < 2s; waited += 10ms)
+    std::jthread no_new_calls(
+        [this] { server_->Shutdown(std::chrono::system_clock::now() + settings_.grace + 500ms); });
+    for (auto waited = 0ms; unanswered_ > 0 && waited < settings_.grace; waited += 10ms)
       std::this_thread::sleep_for(10ms);
     loop_->post([this] {
       for (const auto& [exchange, doubt] : std::exchange(open_, {}))
-        exchange->end(status_of(problem_of(NoAnswer::away, doubt), Lang::en, ""));
+        exchange->end(status_of(answer_of(problem_of(NoAnswer::away, doubt), Lang::en, "")));
     });
-    server_->Shutdown(std::chrono::system_clock::now() + 500ms);
+    no_new_calls.join();
     loop_->stop();
   }
   Impl(const Impl&) = delete;
@@ -116,8 +101,18 @@ class Server::Impl {
       if (!ok) return delete left;  // the server stops
       await_call(described, method);
       open_.emplace(exchange, method.doubt);
-      exchange->on_end = [this, call = remote.exchange] { open_.erase(call.lock()); };
-      take_call(method, *exchange, remote, door_, settings_);
+      if (!streams) ++unanswered_;
+      exchange->on_end = [this, streams, call = remote.exchange] {
+        if (!streams) --unanswered_;
+        open_.erase(call.lock());
+      };
+      auto request = exchange->as_request(method.path);
+      const Lang lang = lang_of(request);
+      const auto responder = responder_for(remote, lang);
+      if (!settings_.admits || settings_.admits(request.peer))
+        return settings_.handle(std::move(request), responder);
+      responder(answer_of(
+          declined({Errc::forbidden, "", say("http_not_a_proxy", request.peer)}, method.doubt), lang, ""));
     });
     auto* const queue = loop_->queue();
     if (!streams)
@@ -135,10 +130,9 @@ class Server::Impl {
           server_->GetHealthCheckService()->SetServingStatus(name, ready);
       });
     };
-    caf::anon_send(door_.actor, RequesterPtr(std::make_shared<ReadinessProbe>(tell)));
+    settings_.ask_readiness(tell);
   }
 
-  Door& door_;
   const ServerSettings settings_;
   const std::shared_ptr<grpc::ServerCredentials> credentials_;
   int port_ = 0;
@@ -147,10 +141,10 @@ class Server::Impl {
   std::unique_ptr<grpc::Server> server_;
   /// With what the loss of their answer means. For the loop's thread.
   std::unordered_map<std::shared_ptr<Exchange>, MoneyState> open_;
+  std::atomic<int> unanswered_{0};  // those of them that are no streams
 };
 
-Server::Server(Door& door, ServerSettings settings)
-    : impl_(std::make_unique<Impl>(door, std::move(settings))) {}
+Server::Server(ServerSettings settings) : impl_(std::make_unique<Impl>(std::move(settings))) {}
 Server::~Server() = default;
 std::uint16_t Server::port() const { return impl_->port(); }
 }  // namespace settled::rpc

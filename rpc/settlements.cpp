@@ -82,8 +82,8 @@ OrderText text_of(const pb::SettlementRequest& request, std::vector<Refusal>& er
 }
 
 /// From the message or from the metadata. Empty if neither has one.
-std::string key_of(Call& call, const Exchange& exchange, const std::string& in_message) {
-  std::string_view beside = exchange.metadata("idempotency-key");
+std::string key_of(Call& call, const Request& sent, const std::string& in_message) {
+  std::string_view beside = metadata(sent, "idempotency-key");
   if (beside.empty()) return in_message;
   beside = unquoted_key(beside);
   if (!in_message.empty() && in_message != beside)
@@ -100,10 +100,10 @@ void check_key(const std::string& key, std::vector<Refusal>& errors) {
 }
 
 /// Before they are parsed: two bytes can make an order that takes hundreds in memory.
-bool has_too_many_orders(grpc::ByteBuffer& bytes) {
+bool has_too_many_orders(const std::string& bytes) {
   using Wire = google::protobuf::internal::WireFormatLite;
-  grpc::ProtoBufferReader reader(&bytes);
-  google::protobuf::io::CodedInputStream in(&reader);
+  google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(bytes.data()),
+                                            static_cast<int>(bytes.size()));
   std::size_t orders = 0;
   for (auto tag = in.ReadTag(); tag != 0 && Wire::SkipField(&in, tag); tag = in.ReadTag())
     if (Wire::GetTagFieldNumber(tag) == pb::SettlementBatchRequest::kOrdersFieldNumber &&
@@ -181,10 +181,10 @@ void answer_batch(const std::vector<std::vector<Refusal>>& malformed, const Desk
 }
 }  // namespace
 
-Task execute_settlement(Call& call, Exchange& exchange) {
+Task execute_settlement(Call& call, const Request& sent) {
   pb::SettlementRequest request;
-  if (!call.read(exchange, request)) return {};
-  auto key = key_of(call, exchange, request.idempotency_key());
+  if (!call.read(sent, request)) return {};
+  auto key = key_of(call, sent, request.idempotency_key());
   check_key(key, call.errors);
   Orders orders(call);
   orders.add(request, std::move(key), call.errors);
@@ -193,17 +193,17 @@ Task execute_settlement(Call& call, Exchange& exchange) {
   return orders.submit();
 }
 
-Task execute_batch(Call& call, Exchange& exchange) {
+Task execute_batch(Call& call, const Request& sent) {
   const auto wrong_count = [&](Text why) {
     call.errors.push_back(
         {Errc::invalid_value, "/orders", std::move(why), say("orders_count", batch_orders_max)});
     return Task();
   };
-  if (has_too_many_orders(exchange.request)) return wrong_count(say("too_many_orders"));
+  if (has_too_many_orders(sent.body)) return wrong_count(say("too_many_orders"));
   google::protobuf::Arena arena;
   auto& request = *google::protobuf::Arena::CreateMessage<pb::SettlementBatchRequest>(&arena);
-  if (!call.read(exchange, request)) return {};
-  const auto batch_key = key_of(call, exchange, request.idempotency_key());
+  if (!call.read(sent, request)) return {};
+  const auto batch_key = key_of(call, sent, request.idempotency_key());
   check_key(batch_key, call.errors);
   if (request.orders().empty()) return wrong_count(say("no_orders"));
   if (!call.errors.empty()) return {};
@@ -225,9 +225,9 @@ Task execute_batch(Call& call, Exchange& exchange) {
   return orders.submit();
 }
 
-Task get_status(Call& call, Exchange& exchange) {
+Task get_status(Call& call, const Request& sent) {
   pb::SettlementStatusRequest request;
-  if (!call.read(exchange, request)) return {};
+  if (!call.read(sent, request)) return {};
   // An id that cannot exist does not exist.
   return [id = SettlementId::from(request.settlement_id()).value_or(SettlementId{})](const Desk& desk,
                                                                                      const CallPtr& asker) {

@@ -30,17 +30,8 @@ grpc::StatusCode code_of(const Problem& problem) {
 }
 }  // namespace
 
-grpc::ByteBuffer bytes_of(const Message& message) {
-  grpc::ByteBuffer bytes;
-  bool owned = false;
-  ensure(grpc::SerializationTraits<Message>::Serialize(message, &bytes, &owned).ok(),
-         "an answer can be written");
-  return bytes;
-}
-
-std::optional<Refusal> parse(grpc::ByteBuffer& bytes, Message& message) {
-  if (bytes.Valid() && grpc::SerializationTraits<Message>::Deserialize(&bytes, &message).ok())
-    return unknown_field_in(message);
+std::optional<Refusal> parse(const std::string& bytes, Message& message) {
+  if (message.ParseFromString(bytes)) return unknown_field_in(message);
   return Refusal{Errc::malformed_body, "", say_access("rpc_unreadable", message.GetTypeName()),
                  say_access("rpc_our_proto")};
 }
@@ -75,7 +66,7 @@ void put(const Problem& problem, Lang lang, pb::Problem& out) {
   out.set_retry_after_seconds(retry_after(problem));
 }
 
-grpc::Status status_of(const Problem& problem, Lang lang, const std::string& trace_id) {
+Response answer_of(const Problem& problem, Lang lang, const std::string& trace_id) {
   constexpr std::size_t bytes_max = 4'000;  // clients refuse trailers above 8 KiB
   constexpr std::size_t words_max = 200;
   pb::Problem document;
@@ -91,6 +82,12 @@ grpc::Status status_of(const Problem& problem, Lang lang, const std::string& tra
   details.set_code(code_of(problem));
   details.set_message(words);
   details.add_details()->PackFrom(document);
-  return {code_of(problem), words, details.SerializeAsString()};
+  return {.status = http_status(problem), .content_type = {}, .body = details.SerializeAsString()};
+}
+
+grpc::Status status_of(const Response& refusal) {
+  pb::StatusDetails details;
+  if (!details.ParseFromString(refusal.body) || details.code() == grpc::OK) return {grpc::INTERNAL, ""};
+  return {static_cast<grpc::StatusCode>(details.code()), details.message(), refusal.body};
 }
 }  // namespace settled::rpc

@@ -5,66 +5,47 @@
 #include "domain/clock.hpp"
 #include "ledger/commit/ledger_store.hpp"
 #include "messages/operating.hpp"
-#include "runtime/high_water.hpp"
-#include "runtime/records_seen.hpp"
+#include "runtime/books_seen.hpp"
 
 #include <atomic>
 #include <functional>
 #include <memory>
-#include <mutex>
-#include <optional>
 #include <string>
 #include <vector>
 
 namespace settled {
-
-/// A sentence that several threads set and read.
-class Words {
- public:
-  void set(std::string words) {
-    const std::lock_guard lock(mutex_);
-    words_ = std::move(words);
-  }
-  std::string get() const {
-    const std::lock_guard lock(mutex_);
-    return words_;
-  }
-
- private:
-  mutable std::mutex mutex_;
-  std::string words_;
-};
 
 class BooksGuard {
  public:
   struct Told {
     /// Sends have stopped, or go on again.
     std::function<void(bool stopped)> on_sends_stopped = [](bool) {};
-    /// This process must not use the ledger any more: it must end.
+    /// These actors must not use the ledger any more: they must end.
     std::function<void()> on_lost = [] {};
   };
-  explicit BooksGuard(Told told) : told_(std::move(told)) {}
+  BooksGuard(BooksSeen& seen, Told told) : seen_(seen), told_(std::move(told)) {}
 
-  /// Call at the start. If the database ends before the last event that this node has seen, or has another
-  /// event in its place, it is an older copy, and the quarantine begins. `lift_quarantine` is the number of
-  /// the quarantine that a person has checked.
-  void look_for_older_books(const std::string& database_url, const std::filesystem::path& data_dir,
-                            std::optional<std::int64_t> lift_quarantine);
+  /// Call at the start. A quarantine that it finds holds as long as this guard lives.
+  void look_for_older_books(const std::string& database_url);
+  /// Since then, a node has begun or lifted a quarantine. The actors must start again.
+  bool quarantine_has_changed() const {
+    return quarantine_.get() != seen_.why_quarantined() || era_ != seen_.last_event().era;
+  }
   /// Call when the writer has taken over the ledger. Throws Fenced if the ledger is older than what this node
   /// has seen. The settlements in this process would not ask their banks before they send. After the next
   /// start they do, in quarantine.
   void took_over(const LedgerSnapshot& books);
   /// Call after each of our commits, with its last event.
-  void saw(const SeenEvent& event) { high_water_->saw(event); }
+  void saw(const SeenEvent& event) { seen_.saw({event.number, event.hash, era_}); }
   /// Call with the records of the ledger: after each takeover, and after each change.
   void saw(const Records& records) { records_seen_->saw(records); }
   /// REQUIRES: `look_for_older_books` has run.
   const RecordsSeen& records_seen() const { return *records_seen_; }
-  /// Stops all sends and all restarts of actors, and ends the process.
+  /// Stops all sends and all restarts of actors, and calls `on_lost`.
   void lose(const std::string& why);
   bool lost() const { return !lost_.get().empty(); }
   bool quarantined() const { return !why_quarantined().empty(); }
-  std::string why_quarantined() const { return quarantine_.get(); }
+  std::string why_quarantined() const;
 
   /// Another program may have changed the ledger before this start. So nothing is sent before the first
   /// check.
@@ -83,14 +64,10 @@ class BooksGuard {
   std::string waits_for_first_check() const { return first_check_.get(); }
 
  private:
-  /// The quarantine for an older ledger that ends with this event, at this time. 0: the time is not known.
-  /// `unseen`: it is a restored copy that goes further than what this node has seen.
-  Quarantine quarantine_of(std::int64_t last_event, Micros last_event_at = 0, bool unseen = false) const;
-
+  BooksSeen& seen_;
   Told told_;
-  std::optional<std::int64_t> lift_quarantine_;  // the setting
-  std::unique_ptr<HighWater> high_water_;
-  std::unique_ptr<RecordsSeen> records_seen_;
+  std::int64_t era_ = 0;
+  std::shared_ptr<RecordsSeen> records_seen_;
   Words wrong_;        // how the ledger is wrong; empty: it is correct
   Words unchecked_;    // why it cannot be checked; empty: it can
   Words first_check_;  // why nothing is sent before the first check; empty: the check is over

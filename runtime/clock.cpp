@@ -42,8 +42,8 @@ Clock steady_clock() {
   };
 }
 
-Ids system_ids(std::uint8_t ledger) {
-  return [ledger, source = std::make_shared<IdSource>(), clock = system_clock()] {
+Ids system_ids(std::uint8_t ledger, Clock clock) {
+  return [ledger, source = std::make_shared<IdSource>(), clock = std::move(clock)] {
     const std::lock_guard lock(source->mutex);
     const auto ms = clock() / 1000;
     if (ms > source->last_ms) {

@@ -16,7 +16,7 @@ HighWater::HighWater(const fs::path& data_dir, std::string books)
   std::string known, hash;
   SeenEvent event;
   if (std::ifstream in(file_); in >> known >> event.number && known == books_) {
-    in >> hash >> last_run_until_;  // earlier versions wrote neither
+    in >> hash >> last_run_until_ >> event.era;  // earlier versions wrote less
     event.hash = digest_from(hash).value_or(Digest{});
     newest_ = written_ = event;
   }
@@ -37,9 +37,17 @@ SeenEvent HighWater::seen() const {
   return newest_;
 }
 
+Micros HighWater::seen_at() const {
+  const std::lock_guard lock(mutex_);
+  return std::max(seen_at_, last_run_until_);
+}
+
 void HighWater::saw(const SeenEvent& event) {
   const std::lock_guard lock(mutex_);
-  if (event.number > newest_.number) newest_ = event;
+  if (event.era == newest_.era && event.number > newest_.number) {
+    newest_ = event;
+    seen_at_ = wall_time();
+  }
 }
 
 void HighWater::go_back_to(const SeenEvent& event) {
@@ -57,7 +65,7 @@ void HighWater::keep() {
     bool written = true;
     try {
       write_whole_file(file_, books_ + ' ' + std::to_string(newest.number) + ' ' + hex_of(newest.hash) + ' ' +
-                                  std::to_string(system_clock()()) + '\n');
+                                  std::to_string(system_clock()()) + ' ' + std::to_string(newest.era) + '\n');
     } catch (const std::exception&) {
       written = false;  // a full disk must not stop payments; the next round tries again
     }

@@ -3,6 +3,7 @@
 // not be sent again (docs/decisions/0017-how-far-the-books-went-is-kept-outside.md).
 #pragma once
 #include "domain/digest.hpp"
+#include "storage/installation.hpp"
 #include "text/time.hpp"
 
 #include <condition_variable>
@@ -17,17 +18,9 @@ namespace settled {
 
 struct SeenEvent {
   std::int64_t number = 0;
-  Digest hash{};  // zeros: not known
+  Digest hash{};         // zeros: not known
+  std::int64_t era = 0;  // see Installation
   bool operator==(const SeenEvent&) const = default;
-};
-
-/// While there is a quarantine, nothing is sent.
-struct Quarantine {
-  std::int64_t number = 0;  // its name: the last event of the older database
-  std::string why;
-  /// The setting that lifts a quarantine already had this number when the quarantine began. It is left over
-  /// from an earlier incident, so it has no effect until the process has started once without it.
-  bool number_was_set = false;
 };
 
 class HighWater {
@@ -43,12 +36,15 @@ class HighWater {
   SeenEvent seen() const;
   /// When the run before this one has noted its last event. 0: not known.
   Micros last_run_until() const { return last_run_until_; }
-  /// Thread-safe. It is on the disk within half a second. An older event is ignored.
+  /// When `seen` has last changed, in this run or an earlier one.
+  Micros seen_at() const;
+  /// Thread-safe. It is on the disk within half a second. An older event is ignored, and so is one of another
+  /// era.
   void saw(const SeenEvent& event);
-  /// The older database counts from now on. REQUIRES: the process is starting, and the quarantine has begun.
+  /// The older database counts from now on. REQUIRES: its quarantine has begun.
   void go_back_to(const SeenEvent& event);
 
-  /// The quarantine survives restarts.
+  /// A quarantine that the database does not have yet. It survives restarts.
   std::optional<Quarantine> quarantine() const;
   void begin_quarantine(const Quarantine& quarantine);
   void lift_quarantine();
@@ -61,7 +57,7 @@ class HighWater {
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   SeenEvent newest_, written_;
-  Micros last_run_until_ = 0;
+  Micros last_run_until_ = 0, seen_at_ = 0;
   bool ending_ = false;
   std::thread keeper_;
 };

@@ -14,6 +14,9 @@ struct StartFailure : std::runtime_error {
   int code;
 };
 
+struct Process;
+class Node;
+
 class System {
  public:
   /// `program_dir` is the folder of the program settled-sandbox.
@@ -31,9 +34,14 @@ class System {
   /// Blocks until SIGTERM or SIGINT comes, or until the process cannot continue. Returns the exit code.
   int wait_for_end();
 
- private:
+  /// One actor system with its actors.
   struct Impl;
-  std::unique_ptr<Impl> impl_;
+
+ private:
+  std::unique_ptr<Process> process_;
+  // One of the two.
+  std::unique_ptr<Impl> alone_;
+  std::unique_ptr<Node> node_;
 };
 
 }  // namespace settled

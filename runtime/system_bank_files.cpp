@@ -40,10 +40,10 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
   };
   const CourierSettings settings{
       .channel = [=, this] { return channel_of(connector); },
-      .open_store = [=, this] { return pg_bank_file_store(database_url, owner, connector, cipher); },
+      .open_store = [=, this] { return pg_bank_file_store(database_url, connector, process.cipher); },
       .links = {.clock = clock,
                 .steady = steady,
-                .ids = system_ids(),
+                .ids = ids,
                 .sends_stopped = sends_stopped,
                 .quarantined = [this] { return books.quarantined(); },
                 .testing = testing,
@@ -58,7 +58,7 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
 }
 
 PayoutReaderActor System::Impl::start_payout_reader() {
-  const auto spawn = [url = database_url, files = cipher](caf::event_based_actor* self) {
+  const auto spawn = [url = database_url, files = process.cipher](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_payout_reader, url, files));
   };
   return caf::actor_cast<PayoutReaderActor>(supervised(ActorKind::reader, spawn, "payout_reader"));

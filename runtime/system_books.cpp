@@ -6,6 +6,7 @@
 #include "runtime/system_impl.hpp"
 #include "storage/check/pg_keeper.hpp"
 #include "storage/installation.hpp"
+#include "storage/pg/pg_ownership.hpp"
 #include "storage/read/pg_reader.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "telemetry/log.hpp"
@@ -52,21 +53,20 @@ void System::Impl::start_ledger() {
                          .steady = steady,
                          .on_proved = [this](Micros since) { proof.renew(since); },
                          .wrote_before = [this] { return proof.ever(); },
-                         .keep_waiting = [this] { return !ending.load(); },
+                         .keep_waiting = [this] { return goes_on(); },
                          // Another process writes to the ledger now, so our state in memory may be wrong.
                          .on_fenced = [this](const std::string& why) { books.lose(why); }};
   metrics.slices_pending(Currency().code(), 0);
   const bool production = has_production_rules(config.environment);
-  house_policy = std::make_shared<const Policy>(policy_of(config));
   LedgerWriterSettings settings{
       .make_store = [store] { return make_pg_ledger_store(store); },
       .book = {.clock = clock,
-               .ids = system_ids(),
+               .ids = ids,
                .held_because =
-                   [rules = house_policy](const SettlementOrder& order) {
+                   [rules = process.house_policy](const SettlementOrder& order) {
                      return held_because(order, rules->blocked);
                    },
-               .listed = listed_in(house_policy),
+               .listed = listed_in(process.house_policy),
                .waiting = {.in_all = config.settlement.max_waiting,
                            .of_one_client = config.settlement.max_waiting_per_client},
                .funding_alone_max = daily_max(config.limits.funding_alone_max, config.environment),
@@ -97,8 +97,9 @@ void System::Impl::start_ledger() {
       .prove_every = 1s,
       .beside_commit = true,
       .on_records =
-          [this](const Records& all) {
-            front->know(all);
+          [this, keys = std::weak_ptr(front)](const Records& all) {
+            // A slow commit may end after the front.
+            if (const auto still_there = keys.lock()) still_there->know(all);
             holds.know(all);
             books.saw(all);
             records.set(all);
@@ -183,7 +184,12 @@ void System::Impl::wait_for_the_books() {
   self->request(ledger, 60s, ReadInFlight{})
       .receive([](const InFlight&) {}, [&](const caf::error& e) { why = actors->render(e); });
   if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the books cannot be opened: " + why + '.');
-  note_quarantine(database_url.text(), books.why_quarantined());
+  database_url.fenced = true;  // for all actors that start from now on
+  outlast_former_owners(database_url);
+  const auto end = read_installation(database_url.text());
+  const Micros newest = std::max(end.last_event_at, unix_ms_of(end.newest_id) * 1'000) + 1'000;
+  // An id that is further ahead is from a clock that has jumped, and must not drag all others along.
+  if (newest < clock() + micros(1h)) ids_from = newest;
   for (const auto& key : books.records_seen().keys_that_came_back(records.get()))
     revoke_again(*actors, ledger, key_type, key);
   for (const auto& name : books.records_seen().identities_that_came_back(records.get()))
@@ -216,7 +222,7 @@ void System::Impl::start_figures() {
             for (const auto& connector : connectors())
               metrics.held(connector, rails.find(connector) && !holds.why_held(connector).empty());
             show_setups_in_metrics();
-            if (certificate) certificate->look();
+            if (process.certificate && !node) process.certificate->look();
             std::error_code unreadable;
             const auto disk = std::filesystem::space(config.storage.data_dir, unreadable);
             if (!unreadable)

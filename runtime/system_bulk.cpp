@@ -27,7 +27,7 @@ BulkFacts System::Impl::bulk_facts(Currency currency) {
   const Micros now = clock();
   BulkFacts facts{.currency = currency,
                   .country = {},
-                  .limits = house_policy->limits,
+                  .limits = process.house_policy->limits,
                   .operators = {},
                   .in_house_fees = fee_schedule(all, currency, now, Charged::transfer),
                   .payout_fees = fee_schedule(all, currency, now, Charged::payout)};
@@ -67,15 +67,15 @@ BulkDeskActor System::Impl::start_bulk() {
       .reader = {.store = store,
                  .ledger = ledger,
                  .clock = clock,
-                 .ids = system_ids(),
+                 .ids = ids,
                  .facts = [this](Currency currency) { return bulk_facts(currency); },
                  .digest = sha256_of_file,
                  .stored_file =
                      [this](const BulkJob& job) {
-                       return cipher->content_of(stored_bulk_file(database_url.text(), job.id),
-                                                 static_cast<std::size_t>(job.file_size), job.digest);
+                       return process.cipher->content_of(stored_bulk_file(database_url.text(), job.id),
+                                                         static_cast<std::size_t>(job.file_size), job.digest);
                      },
-                 .stored_form = std::bind_front(&FileCipher::stored_form, cipher)},
+                 .stored_form = std::bind_front(&FileCipher::stored_form, process.cipher)},
       .job = {.store = store, .intake = intake_actor, .process_start = clock()},
       .alone_max =
           [this, production](Currency currency) {

@@ -68,7 +68,7 @@ CertifierActor System::Impl::start_certifier() {
   const CertifierSettings settings{.rails = &rails,
                                    .database = database_url,
                                    .ledger = ledger,
-                                   .ids = system_ids(),
+                                   .ids = ids,
                                    .real_money = config.environment == Environment::production,
                                    .operators = [this] { return operators(records.get(), clock()); },
                                    .keep_going = [this] { return !ending.load(); }};

@@ -1,4 +1,5 @@
 #include "actors/health.hpp"
+#include "runtime/cluster/node.hpp"
 #include "runtime/system_impl.hpp"
 
 #include <filesystem>
@@ -25,7 +26,43 @@ void add_lag(const LogReaders& readers, std::vector<HealthItem>& items) {
         {"events:" + std::string(LogReaders::names.at(i)), place.trouble.empty(), std::move(detail)});
   }
 }
+
+void add_cluster(const ClusterView& cluster, std::vector<HealthItem>& items) {
+  const auto standbys = std::ranges::count_if(cluster.nodes, &NodeView::can_take_over);
+  items.push_back({"standbys", standbys > 0, std::to_string(standbys) + " can take over"});
+  if (cluster.synchronous && cluster.replicas.empty())
+    items.push_back({"replication", false, "commits wait for a standby of PostgreSQL, and there is none"});
+}
 }  // namespace
+
+ClusterActor System::Impl::start_cluster_desk() {
+  if (!node) return {};
+  const auto desk = [this]() -> ClusterActor::behavior_type {
+    return {[this](const ReadCluster&) { return node->view(); },
+            [this](const HandOver& wish) { return node->hand_over(wish); }};
+  };
+  const auto spawn = [desk](caf::event_based_actor* self) {
+    return caf::actor_cast<caf::actor>(self->spawn(desk));
+  };
+  return caf::actor_cast<ClusterActor>(supervised(ActorKind::health, spawn, "cluster_desk"));
+}
+
+// It is asked only if the owner cannot be.
+HealthActor System::Impl::start_standby_health() {
+  const auto report = [this](const ReadHealth&) {
+    const auto cluster = node->view();
+    HealthReport out{
+        .items = {{"owner", false, process.ending ? "this node is stopping" : "this node reaches none"}}};
+    if (!cluster.database_trouble.empty())
+      out.items.push_back({"database", false, "this node cannot use it"});
+    add_cluster(cluster, out.items);
+    return out;
+  };
+  return caf::actor_cast<HealthActor>(supervised(ActorKind::health, [report](caf::event_based_actor* self) {
+    return caf::actor_cast<caf::actor>(
+        self->spawn([report]() -> HealthActor::behavior_type { return {report}; }));
+  }));
+}
 
 HealthActor System::Impl::start_health() {
   HealthSources sources{
@@ -36,17 +73,18 @@ HealthActor System::Impl::start_health() {
       .sends_stopped = [this] { return books.sends_stopped(); },
       .sends_wait = [this] { return books.waits_for_first_check(); },
       .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
-      .secrets_trouble = [this] { return secrets_trouble.get(); },
+      .secrets_trouble = [this] { return process.secrets_trouble.get(); },
       .lost_in_restore =
           [this] { return books.quarantined() ? books.records_seen().lost() : std::vector<std::string>(); },
       .parked_actors = [this] { return tree.parked(); },
       .clock = clock,
       .ending = [this] { return ending.load(); }};
-  if (certificate) sources.certificate = [this] { return certificate->health(clock()); };
+  if (process.certificate) sources.certificate = [this] { return process.certificate->health(clock()); };
   sources.side_parts = [this] {
     auto items = health_of_setups();
     add_lag(log_readers, items);
-    if (auto why = grpc_trouble.get(); !why.empty()) items.push_back({"grpc", false, std::move(why)});
+    if (node) add_cluster(node->view(), items);
+    if (auto why = process.grpc_trouble.get(); !why.empty()) items.push_back({"grpc", false, std::move(why)});
     return items;
   };
   sources.rails = [this] {

@@ -46,17 +46,16 @@ std::shared_ptr<ArchiveStore> archive_store_of(const ArchiveConfig& archive) {
 }
 }  // namespace
 
-SealKey System::Impl::seal_key() const { return SealKey(secret_key, config.history.former_keys); }
+SealKey System::Impl::seal_key() const { return SealKey(process.secret_key, config.history.former_keys); }
 
 ArchivistActor System::Impl::start_archivist(const char* name) {
   const auto seen = std::filesystem::path(config.storage.data_dir) / "last_seal";
-  if (books.quarantined()) std::filesystem::remove(seen);  // a restored backup has fewer seals
   const ArchiveConfig& archive = config.archive;
   const ArchivistSettings settings{
       .database_url = database_url,
       .key = seal_key(),
       .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
-                  archive.retain, [this] { return !ending && !books.lost(); }},
+                  archive.retain, [this] { return goes_on(); }},
       .seal_seen = [seen] { return content_of_file(seen); },
       .saw_seal =
           [seen](const std::string& line) {

@@ -24,9 +24,9 @@ std::string declared(const HubNotice& notice) {
 HubDeskActor System::Impl::start_hub() {
   if (config.hub.base_url.empty()) return {};
   const auto hub_books = caf::actor_cast<HubBooksActor>(
-      supervised(ActorKind::hub_books, [url = database_url, whose = owner](caf::event_based_actor* self) {
+      supervised(ActorKind::hub_books, [url = database_url](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(
-            self->spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url, .owner = whose}));
+            self->spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url}));
       }));
   const auto client = std::make_shared<MojaloopHub>(
       MojaloopHubSettings{.base_url = config.hub.base_url,
@@ -41,10 +41,10 @@ HubDeskActor System::Impl::start_hub() {
           .ledger = ledger,
           .policy = config.hub.policy,
           .clock = clock,
-          .ids = system_ids(),
+          .ids = ids,
           .chance = system_chance(),
-          .receipt =
-              [key = secret_key](const HubNotice& notice) { return hmac_sha256_hex(key, declared(notice)); },
+          .receipt = [key = process.secret_key](
+                         const HubNotice& notice) { return hmac_sha256_hex(key, declared(notice)); },
           .on_event =
               [this, statements = reconciler_actor](std::string_view kind, std::int64_t settlement,
                                                     const std::string& payload) {

@@ -1,4 +1,4 @@
-// The parts of a System, and the functions that start them. For runtime/system*.cpp only. system.cpp has the
+// The parts of a System, and the functions that start them. For runtime/ only. system.cpp has the
 // order; each other file starts the parts of its name.
 #pragma once
 #include "api/published.hpp"
@@ -8,20 +8,18 @@
 #include "http/front.hpp"
 #include "messages/history.hpp"
 #include "messages/payouts.hpp"
-#include "postgres/private_postgres.hpp"
 #include "rpc/server.hpp"
 #include "runtime/actor_clock.hpp"
 #include "runtime/actor_tree.hpp"
 #include "runtime/books_guard.hpp"
 #include "runtime/clock.hpp"
 #include "runtime/connector_holds.hpp"
-#include "runtime/data_folder.hpp"
 #include "runtime/last_proof.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/policy.hpp"
 #include "runtime/port_certificate.hpp"
+#include "runtime/process.hpp"
 #include "runtime/rails/rail_yard.hpp"
-#include "runtime/sandbox_child.hpp"
 #include "runtime/supervisor.hpp"
 #include "runtime/system.hpp"
 #include "runtime/time_zone.hpp"
@@ -45,7 +43,6 @@
 #include <sysexits.h>
 #include <system_error>
 #include <thread>
-#include <unistd.h>
 #include <vector>
 
 namespace settled {
@@ -59,46 +56,55 @@ struct ActorConfig : caf::actor_system_config {
   }
 };
 
-struct System::Impl {
-  Impl(Config c, std::string dir) : config(std::move(c)), program_dir(std::move(dir)) {}
+/// Gives each exception of `start` its exit code.
+void or_start_failure(const std::function<void()>& start);
 
-  Config config;
-  std::string program_dir;
-  Metrics metrics;
+struct System::Impl {
+  /// REQUIRES: the process has started.
+  Impl(Process& in, std::string as_owner, Node* of_node)
+      : process(in), node(of_node), owner(std::move(as_owner)) {}
+  ~Impl() { stop(); }
+  Impl(const Impl&) = delete;
+  Impl& operator=(const Impl&) = delete;
+
+  Process& process;
+  Node* const node;         // null: the process is in no cluster
+  const std::string owner;  // as in ledger_writers
+  const Config& config = process.config;
+  Metrics& metrics = process.metrics;
   LogReaders log_readers;
   const Clock clock = system_clock();
   const Clock steady = steady_clock();
   MoneyFigures money_figures{metrics, clock};
-  std::unique_ptr<TraceExport> traces;  // none: nobody has asked for them
-  LastProof proof{clock, steady};       // that we own the ledger
+  /// No id is older than the newest one of the owner before, whose clock may have been ahead.
+  std::atomic<Micros> ids_from{0};
+  const Ids ids = system_ids(0, [this] { return std::max(clock(), ids_from.load()); });
+  LastProof proof{clock, steady};  // that we own the ledger
   Words ledger_trouble;
-  BooksGuard books{{.on_sends_stopped = [this](bool stopped) { metrics.sends_stopped(stopped); },
-                    .on_lost = [this] { end_process(EX_UNAVAILABLE); }}};
+  BooksGuard books{process.books_seen,
+                   {.on_sends_stopped = [this](bool stopped) { metrics.sends_stopped(stopped); },
+                    .on_lost =
+                        [this] {
+                          if (!node) process.end_process(EX_UNAVAILABLE);
+                        }}};
   ConnectorHolds holds;
   RailBoard board{[this](const std::string& connector) { return !holds.why_held(connector).empty(); }};
-  const std::string owner = "node-" + std::to_string(::getpid()) + '-' + random_hex(4);  // of the lease
   TimeZones time_zones;
-  std::shared_ptr<const Policy> house_policy;
   Published<Records> records{Records()};  // as the ledger writer has them
   std::atomic<bool> ending{false};
-  std::atomic<int> exit_code{0};
+  /// For the requests that are open at the end. Those of a node may be waiting for the next owner.
+  const std::chrono::seconds port_grace = node ? patience_max : std::chrono::seconds(2);
+  /// For payments in flight. In a cluster, new requests wait meanwhile.
+  const std::chrono::seconds sends_grace = std::min(
+      config.settlement.shutdown_grace, node ? config.cluster.wait / 4 : std::chrono::seconds::max());
 
-  std::unique_ptr<DataFolder> data_folder;
-  std::unique_ptr<PortCertificate> certificate;  // none: plain HTTP
-  std::unique_ptr<PrivatePostgres> postgres;
-  DatabaseUrl database_url;
-  std::shared_ptr<FileCipher> cipher;
-  Words secrets_trouble;
-  const Signers signers{config.hsm, !has_production_rules(config.environment)};
-  std::unique_ptr<SandboxChild> sandbox;
-  Words own_url;  // of our port, once it is open
+  DatabaseUrl database_url = process.database_url;
   std::shared_ptr<HttpClient> http_client;
   ActorTree tree{clock};
   ActorConfig actor_config;
-  std::unique_ptr<caf::actor_system> actors;
-  std::unique_ptr<Front> front;
+  std::unique_ptr<caf::actor_system> actors = std::make_unique<caf::actor_system>(actor_config);
+  std::shared_ptr<Front> front;
   std::unique_ptr<rpc::Server> grpc;
-  Words grpc_trouble;
   std::vector<caf::actor> slots;  // in the order of their start
   LedgerActor ledger;
   ReaderActor reader, searcher, health_reader;
@@ -108,17 +114,19 @@ struct System::Impl {
   ReconcilerActor reconciler_actor;
   StatementReaderActor statement_reader;
   caf::actor bulk_slot;
-  std::string api_key, approver_key, secret_key;
   std::atomic<bool> webhooks_changed{false};  // or the records, which have their participants
 
   RailDirectory rails;
   std::shared_ptr<RailYard> yard;
   const std::shared_ptr<ExchangeQueue> exchanges = std::make_shared<ExchangeQueue>();
 
-  void start_log();
-  void start_traces();
-  void start_database();
-  void start_sandbox();
+  /// Takes the ledger over, and starts all actors.
+  FrontActors start_as_owner();
+  /// Starts those that a node of a cluster always has.
+  FrontActors start_as_reader();
+  void stop();
+  bool goes_on() const { return !ending && !books.lost(); }
+
   /// The handle stays valid when the actor is restarted. `name`: if there are several of its kind.
   caf::actor supervised(ActorKind kind, std::function<caf::actor(caf::event_based_actor*)> start,
                         const std::string& name = {});
@@ -130,12 +138,9 @@ struct System::Impl {
   /// Counts the failure. Ends the process if the policy gives the actor up, and says so.
   void actor_failed(ActorKind kind, const std::string& name, const std::string& why, bool given_up);
   SupervisorActor start_supervisor();
-  void end_process(int code);
 
   // Secrets that rotate.
   void start_secret_watch();
-  /// With the newest login. Blocks, and throws SecurityError. REQUIRES: the database is not the private one.
-  std::string current_database_url() const;
 
   // The ledger, and the actors that look after it.
   void start_ledger();
@@ -200,9 +205,14 @@ struct System::Impl {
 
   // The statements of banks.
   void start_statements();
+  void start_statement_reader();
+
+  // In a cluster.
+  /// Null without one.
+  ClusterActor start_cluster_desk();
+  HealthActor start_standby_health();
 
   // The port.
-  void take_certificate();
   void make_front();
   /// Runs on a thread of the port, so it must not wait. Values from the database were read before, by
   /// FIGURES.
@@ -210,10 +220,11 @@ struct System::Impl {
   HealthActor start_health();
   BankWatchActor start_bank_watch();
   HubDeskActor start_hub();
-  void open_port();
+  void open_port(FrontActors asked);
+  /// Gives a request to the front of its protocol.
+  void take(Request request, Responder responder);
   /// Returns its address; empty if it is not open. Payments go on without it.
   std::string open_grpc_port();
-  std::string http_url() const;
 };
 
 }  // namespace settled

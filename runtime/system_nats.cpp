@@ -13,12 +13,11 @@ NatsBridgeActor System::Impl::start_nats() {
     append_event(body, event);
     return body;
   };
-  return caf::actor_cast<NatsBridgeActor>(
-      supervised(ActorKind::nats, [=, this](caf::event_based_actor* self) {
-        return spawn_nats_bridge(self->system(),
-                                 std::make_shared<NatsPublisher>(
-                                     config.nats, pg_nats_store(database_url, owner, config.nats.stream),
-                                     log_readers, body_of_event));
-      }));
+  return caf::actor_cast<NatsBridgeActor>(supervised(ActorKind::nats, [=,
+                                                                       this](caf::event_based_actor* self) {
+    return spawn_nats_bridge(self->system(), std::make_shared<NatsPublisher>(
+                                                 config.nats, pg_nats_store(database_url, config.nats.stream),
+                                                 log_readers, body_of_event));
+  }));
 }
 }  // namespace settled

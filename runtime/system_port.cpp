@@ -2,7 +2,8 @@
 #include "config/front_door.hpp"
 #include "config/load.hpp"
 #include "config/places.hpp"
-#include "runtime/oidc_provider.hpp"
+#include "rpc/gate.hpp"
+#include "runtime/cluster/node.hpp"
 #include "runtime/port_holder.hpp"
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
@@ -31,11 +32,12 @@ std::filesystem::path pages_folder(const std::filesystem::path& programs) {
   return std::filesystem::exists(installed) ? installed : programs / "pages";
 }
 
-TokenRules token_rules(const Config& config, const std::string& own_secret) {
+TokenRules token_rules(const Process& process, const std::string& own_secret) {
+  const Config& config = process.config;
   const OidcConfig& oidc = config.oidc;
   return {.shared_secret = config.jwt.enabled ? config.jwt.secret : Secret(),
           .shared_audience = config.jwt.audience,
-          .provider = oidc.issuer.empty() ? nullptr : oidc_provider(oidc),
+          .provider = process.identity_provider,
           .names = {oidc.issuer, oidc.audience, oidc.client_id, oidc.redirect_uri},
           .own_secret = own_secret};
 }
@@ -54,19 +56,16 @@ std::vector<ApiKey> configured_keys(const std::string& api_key, const std::strin
 }
 }  // namespace
 
-void System::Impl::take_certificate() {
-  if (!config.server.tls.certificate.empty())
-    certificate = std::make_unique<PortCertificate>(config.server.tls, config.storage.data_dir);
+void System::Impl::take(Request request, Responder responder) {
+  request.grpc ? rpc::take_call(request, responder, front->door())
+               : front->take(std::move(request), std::move(responder));
 }
 
-void System::Impl::open_port() {
-  hub = start_hub();
+void System::Impl::open_port(FrontActors asked) {
   try {
-    front->start({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher, start_bank_watch(),
-                  hub, start_bulk(), start_supervisor(), reconciler_actor, statement_reader,
-                  start_rail_yard(), start_exchange_log(), start_certifier(), start_payout_reader(),
-                  start_webhooks(), start_nats()});
-    own_url.set(http_url());
+    front->start(std::move(asked));
+    process.own_url.set((process.certificate ? "https://" : "http://") +
+                        port_address(config.server, front->port()));
   } catch (const std::system_error& e) {
     throw StartFailure(EX_UNAVAILABLE, why_no_port(config.server, e.code()));
   }
@@ -75,52 +74,50 @@ void System::Impl::open_port() {
 std::string System::Impl::open_grpc_port() {
   ServerConfig server = config.server;
   if (!server.grpc_enabled) return {};
-  if (!certificate && !is_this_machine(server.http_host)) server.http_host = "127.0.0.1";
+  if (!process.certificate && !is_this_machine(server.http_host)) server.http_host = "127.0.0.1";
   rpc::ServerSettings settings{.address = port_address(server, server.grpc_port),
-                               .admits = access_to(server, nullptr).admits};
-  if (certificate) settings.tls = [this] { return certificate->texts(); };
-  grpc = std::make_unique<rpc::Server>(front->door(), settings);
+                               .admits = access_to(server, nullptr).admits,
+                               .handle = std::bind_front(&Impl::take, this),
+                               .ask_readiness =
+                                   [this](const auto& tell) {
+                                     node ? tell(node->view().serves)
+                                          : rpc::ask_readiness(front->door(), tell);
+                                   },
+                               .grace = port_grace};
+  if (node) settings.handle = std::bind_front(&Node::pass_on, node);
+  if (process.certificate) settings.tls = [this] { return process.certificate->texts(); };
+  grpc = std::make_unique<rpc::Server>(settings);
   if (grpc->port() == 0) {
     const auto why = settings.address + " cannot be opened, or is taken by " + port_holder(server.grpc_port) +
                      ". Choose another with --grpc-port, or set server.grpc_enabled = false.";
     log_warning("grpc_closed", {{"why", why}});
-    if (server.grpc_port_is_set) grpc_trouble.set(why);
+    if (server.grpc_port_is_set) process.grpc_trouble.set(why);
     return {};
   }
   auto address = port_address(server, grpc->port());
-  log_info("grpc", {{"address", address}, {"tls", certificate ? "on" : "off: for this machine only"}});
+  log_info("grpc",
+           {{"address", address}, {"tls", process.certificate ? "on" : "off: for this machine only"}});
   return address;
 }
 
 void System::Impl::make_front() {
   const bool development = config.environment == Environment::development;
-  const auto kept_in_folder = [this](const char* name) {
-    try {
-      return development_api_key(config.storage.data_dir, name).reveal();
-    } catch (const std::runtime_error& e) {
-      throw StartFailure(EX_CANTCREAT, e.what());
-    }
-  };
-  api_key = config.security.api_key.empty() ? kept_in_folder("api_key") : config.security.api_key.reveal();
-  approver_key = config.security.approver_key.reveal();
-  if (approver_key.empty() && development) approver_key = kept_in_folder("approver_key");
-  secret_key =
-      config.security.secret_key.empty() ? kept_in_folder("secret_key") : config.security.secret_key.reveal();
   // A configured key has no id. Its payment tokens must end when it is replaced.
-  const auto token_secret = hmac_sha256_hex(secret_key, "payment tokens\n" + api_key + '\n' + approver_key);
+  const auto token_secret =
+      hmac_sha256_hex(process.secret_key, "payment tokens\n" + process.api_key + '\n' + process.approver_key);
   FrontSettings settings{
       .host = config.server.http_host,
       .port = config.server.http_port,
       .threads = config.server.http_threads,
-      .access = access_to(config.server, certificate.get()),
-      .gate = {.keys = configured_keys(api_key, approver_key),
+      .access = access_to(config.server, process.certificate.get()),
+      .gate = {.keys = configured_keys(process.api_key, process.approver_key),
                .first_clients_are_persons = development,
                .metrics_open_on_loopback = development,
                .development = development,
                .environment = to_string(config.environment),
-               .tokens = token_rules(config, token_secret)},
+               .tokens = token_rules(process, token_secret)},
       .allowed_origins = allowed_origins(config.server),
-      .pages_folder = pages_folder(program_dir),
+      .pages_folder = pages_folder(process.program_dir),
       .upload_folder = config.storage.data_dir,
       .metrics_text = [this] { return exposition(); },
       .on_request =
@@ -128,7 +125,7 @@ void System::Impl::make_front() {
             metrics.http_request(seen.route, seen.method, seen.status,
                                  std::chrono::duration<double>(seen.took).count());
             if (seen.status == 503) metrics.shed();
-            if (traces) traces->answered(seen);
+            if (process.traces) process.traces->answered(seen);
             if (seen.status == 500)
               log_error("request_failed", {{"route", seen.route}, {"trace_id", seen.trace_id}});
           },
@@ -138,9 +135,14 @@ void System::Impl::make_front() {
           [this](const std::function<caf::actor()>& spawn) {
             return supervised(ActorKind::front, [spawn](caf::event_based_actor*) { return spawn(); });
           },
-      .now = clock};
+      .now = clock,
+      .sign_in = process.sign_in};
+  if (node) {
+    settings.pass_on = std::bind_front(&Node::pass_on, node);
+    settings.knows_all_keys = std::bind_front(&Node::knows_all_keys, node);
+  }
   metrics.queue_limit(settings.front_limits.tickets_max);
-  front = std::make_unique<Front>(*actors, std::move(settings));
+  front = std::make_shared<Front>(*actors, std::move(settings));
 }
 
 std::string System::Impl::exposition() {
@@ -148,12 +150,10 @@ std::string System::Impl::exposition() {
   for (std::size_t i = 0; i < LogReaders::names.size(); ++i)
     metrics.reader_lag(LogReaders::names.at(i), log_readers.lag_of(log_readers.get(i)));
   metrics.nats_failing(!log_readers.get(LogReaders::nats).trouble.empty());
-  if (certificate)
-    metrics.certificate_ends(static_cast<double>(certificate->now().certificate.ends_at) / 1e6);
-  return metrics.expose();
+  if (process.certificate)
+    metrics.certificate_ends(static_cast<double>(process.certificate->now().certificate.ends_at) / 1e6);
+  if (node) metrics.cluster(node->figures());
+  return owner.empty() ? metrics.expose_as_standby() : metrics.expose();
 }
 
-std::string System::Impl::http_url() const {
-  return (certificate ? "https://" : "http://") + port_address(config.server, front->port());
-}
 }  // namespace settled

@@ -41,7 +41,7 @@ void System::Impl::start_rails() {
     log_exchange(call, secrets);
   };
   yard = std::make_shared<RailYard>(
-      *actors, RailYardSettings{.maker = {config, signers, http_client, on_call, own_callback_url(),
+      *actors, RailYardSettings{.maker = {config, process.signers, http_client, on_call, own_callback_url(),
                                           std::bind_front(&Impl::tray_of, this),
                                           [this]() -> const Records& { return records.get(); }},
                                 .directory = rails,
@@ -98,7 +98,7 @@ void System::Impl::hold_rails_after_restore() {
 
 std::function<std::string()> System::Impl::own_callback_url() const {
   return [this] {
-    const auto url = own_url.get();
+    const auto url = process.own_url.get();
     return url.empty() ? url : url + "/api/v1/callbacks";
   };
 }
@@ -148,7 +148,7 @@ void System::Impl::tell_call(const CallRecord& call) {
                std::chrono::duration_cast<std::chrono::milliseconds>(call.duration));
   metrics.connector_call(call.connector, call.operation, outcome,
                          std::chrono::duration<double>(call.duration).count());
-  if (traces) traces->called(call);
+  if (process.traces) process.traces->called(call);
   if (call.outcome != Outcome::unknown && call.outcome != Outcome::not_sent) return;
   metrics.connector_failed(call.connector, call.code);
   log_warning("rail_failed", {{"connector", call.connector},
@@ -162,11 +162,11 @@ void System::Impl::tell_call(const CallRecord& call) {
 void System::Impl::start_intake() {
   IntakeSettings settings{
       .in_flight_max = config.settlement.max_in_flight,
-      .policy = house_policy,
+      .policy = process.house_policy,
       .zone_offset = [this](std::string_view zone, std::int64_t at) { return time_zones.offset(zone, at); },
       .clock = clock,
       .restarts = config.supervision.of(ActorKind::settlement),
-      .ids = system_ids(),
+      .ids = ids,
       .ledger = ledger,
       .rails_now = [this] { return rails.now(); },
       .works = [this](const std::string& name) { return board.works(name); },
@@ -202,7 +202,7 @@ void System::Impl::start_intake() {
 }
 
 void System::Impl::tell_end(const Settlement& s) {
-  if (traces) traces->ended(s);
+  if (process.traces) process.traces->ended(s);
   metrics.settlement_ended(to_string(s.status), s.order.amount.currency.code(), major_units(s.order.amount),
                            static_cast<double>(s.finalized_at - s.created_at) / 1e6);
   metrics.atomic_operation(to_string(s.status));
@@ -217,7 +217,7 @@ void System::Impl::tell_end(const Settlement& s) {
 
 void System::Impl::wait_for_the_rules() {
   caf::scoped_actor self{*actors};
-  for (bool known = false; !known && !ending; std::this_thread::sleep_for(known ? 0ms : 5ms))
+  for (bool known = false; !known && goes_on(); std::this_thread::sleep_for(known ? 0ms : 5ms))
     self->request(intake_actor, 5s, ReadHealth{})
         .receive(
             [&](const HealthReport& report) {
@@ -227,12 +227,17 @@ void System::Impl::wait_for_the_rules() {
 }
 
 void System::Impl::let_in_flight_end() {
-  const auto until = std::chrono::steady_clock::now() + config.settlement.shutdown_grace;
+  const auto until = std::chrono::steady_clock::now() + sends_grace;
   caf::scoped_actor self{*actors};
   for (std::int64_t left = 1; left > 0 && std::chrono::steady_clock::now() < until;) {
     self->request(intake_actor, 500ms, ReadHealth{})
         .receive([&](const HealthReport& report) { left = report.in_flight; },
                  [&](const caf::error&) { left = 0; });
+    // Clients wait for a hand-over. So it waits only for sends, and leaves the inquiries to the next owner.
+    if (node && left > 0)
+      self->request(health_reader, 500ms, ListSettlements{.status = "EXECUTING", .limit = 1})
+          .receive([&](const SettlementPage& page) { left = std::ssize(page.settlements); },
+                   [](const caf::error&) {});
     if (left > 0) std::this_thread::sleep_for(20ms);
   }
 }

@@ -15,8 +15,8 @@ namespace {
 struct SecretWatch {
   std::shared_ptr<SecretKeeper> secrets;
   std::chrono::seconds refresh;
-  DatabaseUrl database;
-  std::function<std::string()> current_url;
+  std::vector<std::pair<DatabaseUrl, DatabaseConfig>> databases;
+  std::function<std::string(const DatabaseConfig&)> current_url;
   std::function<void(const std::string&)> on_trouble;  // after each look; empty: there is none
 
   std::chrono::steady_clock::time_point refreshes_at = {};
@@ -29,17 +29,18 @@ struct SecretWatch {
     }
     try {
       if (secrets->has_store()) secrets->store().stay_signed_in();
-      follow_login();
+      for (auto& [database, setting] : databases)
+        if (!setting.url.empty()) follow_login(database, current_url(setting));
       on_trouble(unread.empty() ? "" : unread.front());
     } catch (const std::runtime_error& e) {
       on_trouble(e.what());
     }
   }
 
-  void follow_login() {
-    const auto url = current_url();
+  static void follow_login(DatabaseUrl& database, const std::string& url) {
     if (url == database.text()) return;
-    pg_connect_plainly(url);  // sessions keep their login until the new one works
+    // Sessions keep their login until the new one works.
+    pg_connect_plainly(url, database.replica ? PgServer::any : PgServer::writable);
     database.replace(url);
     log_info("database_login_replaced");
   }
@@ -54,27 +55,18 @@ caf::behavior secret_watch(caf::event_based_actor* self, SecretWatch watch) {
 }
 }  // namespace
 
-std::string System::Impl::current_database_url() const {
-  const Secret& source = config.database.source;
-  const Secret latest = source.latest();
-  const auto& url = latest.reveal() == source.reveal() ? config.database.url : latest.reveal();
-  const auto login = config.secrets->has_store() ? config.secrets->store().database_login() : std::nullopt;
-  return login ? with_login(url, login->user, login->password) : url;
-}
-
 void System::Impl::start_secret_watch() {
   const SecretWatch watch{
       .secrets = config.secrets,
       .refresh = config.vault.refresh,
-      .database = database_url,
-      .current_url = [this] { return postgres ? database_url.text() : current_database_url(); },
-      .on_trouble =
-          [this](const std::string& why) {
-            metrics.secrets_readable(why.empty());
-            if (why == secrets_trouble.get()) return;
-            secrets_trouble.set(why);
-            why.empty() ? log_info("secrets_read_again") : log_warning("secrets_not_read", {{"why", why}});
-          }};
+      .databases = {{process.database_url, config.database}, {process.replica_url, config.cluster.replica}},
+      .current_url = std::bind_front(&Process::current_url_of, &process),
+      .on_trouble = [this](const std::string& why) {
+        metrics.secrets_readable(why.empty());
+        if (why == process.secrets_trouble.get()) return;
+        process.secrets_trouble.set(why);
+        why.empty() ? log_info("secrets_read_again") : log_warning("secrets_not_read", {{"why", why}});
+      }};
   supervised(ActorKind::secret_watch, [watch](caf::event_based_actor* self) {
     return self->spawn<caf::detached>(secret_watch, watch);
   });

@@ -56,15 +56,14 @@ void System::Impl::start_statements() {
     return {};
   };
   const ReconcilerSettings settings{
-      .open_store = [url = database_url,
-                     whose = owner] { return open_pg_statement_store(url.text(), whose); },
+      .open_store = [url = database_url] { return open_pg_statement_store(url); },
       .objects = objects,
       .source_for = source_for,
       .records = [this] { return records.get(); },
       .digest = sha256_of_file,
-      .stored_form = std::bind_front(&FileCipher::stored_form, cipher),
+      .stored_form = std::bind_front(&FileCipher::stored_form, process.cipher),
       .clock = clock,
-      .ids = system_ids(),
+      .ids = ids,
       .ledger = ledger,
       .intake = intake_actor,
       .keep_going = [this] { return !ending.load(); },
@@ -82,9 +81,14 @@ void System::Impl::start_statements() {
       supervised(ActorKind::reconciler, [settings](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(reconciler, settings));
       }));
+  start_statement_reader();
+}
+
+void System::Impl::start_statement_reader() {
+  const auto objects = object_store_of(config.statements);
   statement_reader = caf::actor_cast<StatementReaderActor>(supervised(
       ActorKind::reader,
-      [url = database_url, files = StatementFiles{objects, cipher}](caf::event_based_actor* self) {
+      [url = database_url, files = StatementFiles{objects, process.cipher}](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_statement_reader, url, files));
       },
       "statement_reader"));

@@ -49,7 +49,7 @@ void System::Impl::actor_failed(ActorKind kind, const std::string& name, const s
                                 bool given_up) {
   metrics.restarted(name);
   tree.failed(name, why, given_up);
-  if (given_up && config.supervision.of(kind).then == GiveUp::exit) end_process(EX_SOFTWARE);
+  if (given_up && config.supervision.of(kind).then == GiveUp::exit) process.end_process(EX_SOFTWARE);
 }
 
 SupervisorActor System::Impl::start_supervisor() {

@@ -28,25 +28,24 @@ WebhookDeskActor System::Impl::start_webhooks() {
       .clock = clock,
       .steady = steady,
       .only_public = only_public,
-      .own_key = secret_key,
+      .own_key = process.secret_key,
       .has_changed = [this] { return webhooks_changed.exchange(false); },
       .audience_of =
           [this](const std::string& participant) { return audience_of(records.get(), participant); },
       .on_tried = [this](const WebhookDelivery& one) { metrics.webhook_call(one.state); },
       .on_slowest = [this](const LogReaders::Place& place) { log_readers.set(LogReaders::webhooks, place); }};
   const auto sender = [this, links](caf::event_based_actor* self) {
-    return spawn_webhook_sender(self->system(),
-                                std::make_shared<WebhookDispatcher>(
-                                    pg_delivery_store(database_url, owner, config.hub.policy), links));
+    return spawn_webhook_sender(
+        self->system(),
+        std::make_shared<WebhookDispatcher>(pg_delivery_store(database_url, config.hub.policy), links));
   };
   supervised(ActorKind::webhooks, sender, "webhook_sender");
 
   const WebhookDeskSettings settings{
       .database = database_url,
-      .owner = owner,
-      .own_key = secret_key,
+      .own_key = process.secret_key,
       .hub_policy = config.hub.policy,
-      .ids = system_ids(),
+      .ids = ids,
       .check_url = [only_public](const std::string& url) { return check_receiver_url(url, only_public); },
       .on_change = [this] { webhooks_changed = true; }};
   const auto desk = [settings](caf::event_based_actor* self) {

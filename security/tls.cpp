@@ -130,9 +130,16 @@ void expect_valid(const Certificate& certificate, Micros now) {
         say_secret("certificate_begins_later", certificate.subject, rfc3339(certificate.begins_at)));
 }
 
+ServerIdentity peer_identity(const TlsFiles& files) {
+  auto identity = server_identity(files);
+  SSL_CTX_set_min_proto_version(identity.context.get(), TLS1_3_VERSION);
+  SSL_CTX_set_num_tickets(identity.context.get(), 0);
+  return identity;
+}
+
 ServerIdentity server_identity(const TlsFiles& files) {
   certificates_in(files.certificate);
-  const std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
+  const std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_method()), SSL_CTX_free);
   if (!context) throw std::bad_alloc();
   SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
   SSL_CTX_set_cipher_list(context.get(), "ECDHE+AESGCM:ECDHE+CHACHA20");

@@ -44,6 +44,9 @@ struct ServerIdentity {
 /// For TLS 1.2 and later, with forward secrecy. Throws WrongTlsFile.
 ServerIdentity server_identity(const TlsFiles& files);
 
+/// For both ends of a connection between equals: TLS 1.3, and each shows a certificate of `client_ca`.
+ServerIdentity peer_identity(const TlsFiles& files);
+
 struct SelfSigned {
   std::string certificate, key;  // PEM
 };

@@ -27,6 +27,16 @@ class DatabaseUrl {
     ++shared_->generation;
   }
 
+  // What the sessions of this copy are for (storage/pg/pg_ownership.hpp).
+  /// As in ledger_writers. The next owner of the ledger ends these sessions.
+  std::string owner;
+  /// A session opens only while `owner` has the ledger's epoch.
+  bool fenced = false;
+  /// A commit counts only if a synchronous standby has it.
+  bool needs_standby = false;
+  /// Sessions only read, and a standby may answer.
+  bool replica = false;
+
  private:
   struct Shared {
     std::mutex mutex;

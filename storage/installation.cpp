@@ -15,8 +15,15 @@ constexpr std::string_view just_restored =
 Installation read_installation(const std::string& database_url) {
   const auto db = pg_connect(database_url);
   pqxx::work tx(*db);
-  const auto row = tx.exec1("select id::text, quarantine from installation");
-  Installation books{.id = row[0].c_str(), .restored = row[1].c_str() == just_restored};
+  const auto row = tx.exec1(
+      "select id::text, quarantine, quarantine_number, lift_was_set, era, (select id from "
+      "settlement_transactions order by id desc limit 1) from installation");
+  Installation books{
+      .id = row[0].c_str(),
+      .restored = row[1].size() > 0 && !std::string_view(row[1].c_str()).starts_with("quarantine "),
+      .era = row[4].as<std::int64_t>(),
+      .newest_id = uuid_from(row[5].c_str()).value_or(Uuid{})};
+  if (!row[2].is_null()) books.quarantine = {row[2].as<std::int64_t>(), row[1].c_str(), row[3].as<bool>()};
   for (const auto& writer : tx.exec("select last_seq, last_hash from ledger_writers where writer = 0")) {
     books.last_event = writer[0].as<std::int64_t>();
     const pqxx::binarystring hash(writer[1]);
@@ -39,13 +46,24 @@ bool has_event(const std::string& database_url, std::int64_t number, const Diges
               .empty();
 }
 
-void note_quarantine(const std::string& database_url, const std::string& why) {
+bool note_quarantine(const std::string& database_url, const Installation& before, const Installation& after) {
   const auto db = pg_connect(database_url);
-  pqxx::nontransaction(*db).exec_params("update installation set quarantine = $1 where quarantine <> $1",
-                                        why);
+  const auto next = after.quarantine.value_or(Quarantine{.number = -1});
+  pqxx::work tx(*db);
+  const bool noted = !tx.exec_params(R"(
+      update installation set quarantine = $1, quarantine_number = nullif($2::bigint, -1), lift_was_set = $3, era = $4
+      where era = $5 and (quarantine_number is not null) = $6 returning 1)",
+                                     next.why, next.number, next.number_was_set, after.era, before.era,
+                                     before.quarantine.has_value())
+                          .empty();
+  if (noted && after.era != before.era) tx.exec0("delete from browser_sessions");  // some were closed since
+  tx.commit();
+  return noted;
 }
 
 void note_restore(const std::string& database_url) {
-  note_quarantine(database_url, std::string(just_restored));
+  const auto db = pg_connect(database_url);
+  pqxx::nontransaction(*db).exec_params0("update installation set quarantine = $1",
+                                         std::string(just_restored));
 }
 }  // namespace settled

@@ -1,25 +1,40 @@
 // Identifies the ledger in a database, and says how far it goes.
 #pragma once
 #include "domain/digest.hpp"
+#include "domain/ids.hpp"
 #include "text/time.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace settled {
+/// While there is a quarantine, nothing is sent.
+struct Quarantine {
+  std::int64_t number = 0;  // its name: the last event of the older database; in a cluster, its time
+  std::string why;
+  /// The setting that lifts a quarantine already had this number when the quarantine began. It is left over
+  /// from an earlier incident, so it has no effect until a process has started once without it.
+  bool number_was_set = false;
+};
+
 struct Installation {
   std::string id;               // of the ledger; a restored copy has the same id
   std::int64_t last_event = 0;  // of the writer's event stream
   Digest last_hash{};
   Micros last_event_at = 0;
-  bool restored = false;  // `note_restore` was called, and no settled has started on it since
+  bool restored = false;  // `note_restore` or a person has marked it, and no settled has started on it since
+  std::optional<Quarantine> quarantine = {};
+  /// Grows with each quarantine. Events of an earlier era may be lost, and that is known.
+  std::int64_t era = 0;
+  Uuid newest_id = {};  // of a settlement
 };
 /// All functions throw what libpqxx throws.
 Installation read_installation(const std::string& database_url);
 /// True if the ledger has this event with this hash.
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash);
-/// Lets `verify` know of a quarantine. An empty `why`: there is none. REQUIRES: this process owns the ledger.
-void note_quarantine(const std::string& database_url, const std::string& why);
+/// Writes its quarantine and its era. Returns false if another node has changed them since `before` was read.
+bool note_quarantine(const std::string& database_url, const Installation& before, const Installation& after);
 /// Marks a restored copy, so that even a settled with a new data folder knows what it is.
 void note_restore(const std::string& database_url);
 }  // namespace settled

@@ -1,7 +1,10 @@
 #include "storage/migrate.hpp"
 
+#include "security/hmac.hpp"
 #include "storage/migrations.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/write/pg_lease.hpp"
+#include "storage/write/pg_ledger_store.hpp"
 #include "telemetry/failpoint.hpp"
 
 #include <pqxx/pqxx>
@@ -66,11 +69,17 @@ std::vector<MigrationFile> migrations_after(const AppliedMigrations& applied) {
 
 constexpr const char* drop_lists = "drop schema if exists lists cascade";
 
-/// The views belong to the program and not to the data, so each start replaces them.
+std::string digest_of_views() {
+  std::string all;
+  for (const std::string_view view : embedded_views()) all += view;
+  return sha256_hex(all);
+}
+
+/// The views belong to the program and not to the data.
 void make_lists(pqxx::nontransaction& session) {
   session.exec("begin");
   session.exec(drop_lists);
-  session.exec("create schema lists");
+  session.exec("create schema lists; comment on schema lists is '" + digest_of_views() + '\'');
   for (const std::string_view view : embedded_views()) session.exec(std::string(view));
   session.exec("commit");
 }
@@ -94,11 +103,17 @@ void check_server_encoding(const std::string& encoding) {
                            "encoding 'UTF8' template template0.");
 }
 
-int migrate(const std::string& database_url) {
-  const auto db = pg_connect_plainly(database_url);
-  check_server_version(PQserverVersion(db->handle()));
-  pqxx::nontransaction session(*db);
-  check_server_encoding(session.exec1("show server_encoding")[0].c_str());
+namespace {
+void check_server_of(PgConnection& db) {
+  check_server_version(PQserverVersion(db.handle()));
+  check_server_encoding(pqxx::nontransaction(db).exec1("show server_encoding")[0].c_str());
+}
+
+/// To replace a view, we must wait for its readers. A takeover has no time for that.
+enum class Views : bool { replaced, kept_if_ours };
+
+int migrate_in(PgConnection& db, Views views) {
+  pqxx::nontransaction session(db);
   // The role may have a limit. But a migration may write a large table anew, here or in another starter.
   session.exec("set statement_timeout = 0");
   session.exec("select pg_advisory_lock(" + std::to_string(lock_key) + ")");
@@ -117,8 +132,32 @@ int migrate(const std::string& database_url) {
     failpoint("migration_step_k", file.number);
     session.exec("commit");
   }
-  make_lists(session);
-  session.exec("select pg_advisory_unlock(" + std::to_string(lock_key) + ")");
+  if (views == Views::replaced ||
+      session.exec1("select obj_description(to_regnamespace('lists'), 'pg_namespace')")[0].c_str() !=
+          digest_of_views())
+    make_lists(session);
+  session.exec("select pg_advisory_unlock_all()");
   return embedded_migrations().back().number;
+}
+}  // namespace
+
+void check_server(const std::string& database_url) { check_server_of(*pg_connect_plainly(database_url)); }
+
+int migrate(const std::string& database_url) {
+  const auto db = pg_connect_plainly(database_url);
+  check_server_of(*db);
+  return migrate_in(*db, Views::replaced);
+}
+
+int migrate_as_owner(const DatabaseUrl& database_url, const std::function<bool()>& keep_waiting) {
+  const auto db = pg_connect_plainly(database_url);
+  check_server_of(*db);
+  // If this process freezes or its machine dies, the lease must end.
+  pqxx::nontransaction(*db).exec0(
+      "set idle_session_timeout = '10s'; set idle_in_transaction_session_timeout = '10s'");
+  const PgLedgerSettings usual;
+  PgLease(usual.writer).wait_for(*db, usual.lease_patience, keep_waiting);
+  const auto watch = cancel_unless(*db, keep_waiting);
+  return migrate_in(*db, Views::kept_if_ours);
 }
 }  // namespace settled

@@ -281,6 +281,21 @@ struct Metrics::Impl {
       gauges("settled_event_reader_lag", "Events of the log that a reader does not have yet"), {"reader"}};
   prometheus::Gauge& nats_failing =
       gauges("settled_nats_failing", "1 while events cannot be published to NATS").Add({});
+  prometheus::Family<prometheus::Gauge>& cluster_owner =
+      gauges("settled_cluster_owner", "1 on the node that owns the ledger");
+  prometheus::Family<prometheus::Gauge>& cluster_reaches_owner =
+      gauges("settled_cluster_reaches_owner", "1 if this node is the owner, or has a link to it");
+  prometheus::Family<prometheus::Gauge>& cluster_trouble =
+      gauges("settled_cluster_node_trouble", "1 if this node may not take over, or only as the last one");
+  prometheus::Family<prometheus::Gauge>& cluster_standbys =
+      gauges("settled_cluster_standbys", "Nodes that can take over");
+  prometheus::Family<prometheus::Gauge>& cluster_replicas =
+      gauges("settled_cluster_lacks_replica", "1 if commits need a standby of PostgreSQL, and there is none");
+  prometheus::Family<prometheus::Gauge>& cluster_lag =
+      gauges("settled_cluster_replication_lag_seconds", "Of the slowest standby of PostgreSQL");
+  prometheus::Family<prometheus::Gauge>& cluster_certificate =
+      gauges("settled_cluster_certificate_expiry_timestamp_seconds",
+             "The end of this node's certificate for the others");
   Counters<1> hub_events{counters("settled_hub_events_total", "Events about settlements of the hub"),
                          {"kind"}};
   Gauges<1> hub_reachable{gauges("settled_hub_reachable", "1 while the hub answers"), {"hub"}};
@@ -317,6 +332,26 @@ std::string Metrics::expose() const {
   std::ostringstream out;
   prometheus::TextSerializer().Serialize(out, impl_->registry.Collect());
   return out.str();
+}
+
+std::string Metrics::expose_as_standby() const {
+  constexpr std::array own{"settled_cluster_", "settled_http_", "settled_build_", "settled_certificate_",
+                           "settled_secrets_", "settled_shed_", "process_"};
+  auto families = impl_->registry.Collect();
+  std::erase_if(families, [&](const auto& family) {
+    return std::ranges::none_of(own, [&](const char* begin) { return family.name.starts_with(begin); });
+  });
+  return prometheus::TextSerializer().Serialize(families);
+}
+
+void Metrics::cluster(const Cluster& now) {
+  impl_->cluster_owner.Add({}).Set(now.owns ? 1 : 0);
+  impl_->cluster_reaches_owner.Add({}).Set(now.reaches_owner ? 1 : 0);
+  impl_->cluster_trouble.Add({}).Set(now.has_trouble ? 1 : 0);
+  impl_->cluster_standbys.Add({}).Set(now.standbys);
+  impl_->cluster_replicas.Add({}).Set(now.lacks_replica ? 1 : 0);
+  impl_->cluster_lag.Add({}).Set(now.replication_lag_s);
+  impl_->cluster_certificate.Add({}).Set(now.certificate_ends_s);
 }
 
 void Metrics::build(std::string_view version, std::string_view commit, int schema) {

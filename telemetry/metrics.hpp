@@ -24,6 +24,8 @@ class Metrics {
 
   /// The output in Prometheus' text format ("text/plain; version=0.0.4; charset=utf-8").
   std::string expose() const;
+  /// Only what is about this process and its cluster. The figures of the ledger are the owner's.
+  std::string expose_as_standby() const;
 
   void build(std::string_view version, std::string_view commit, int schema);
   void ready(bool is);
@@ -110,6 +112,15 @@ class Metrics {
   void webhook_call(std::string_view state);
   void reader_lag(std::string_view reader, std::int64_t events);
   void nats_failing(bool is);
+
+  struct Cluster {
+    bool owns = false, reaches_owner = false, has_trouble = false;
+    int standbys = 0;
+    bool lacks_replica = false;
+    double replication_lag_s = 0, certificate_ends_s = 0;
+  };
+  /// A process that is in no cluster has none of these.
+  void cluster(const Cluster& now);
 
   enum class Breaker { closed = 0, half_open = 1, open = 2 };
   /// Also counts each time that it opens after it was closed. REQUIRES: one thread at a time per connector.

@@ -317,7 +317,7 @@ int free_places(CircuitBreakerState& state) {
 void begin_sends(BreakerSelf self) {
   auto& state = self->state;
   if (state.sends.empty()) return;
-  if (const auto why = state.settings.sends_stopped(); !why.empty()) {
+  if (const auto why = state.settings.sends_stopped(); !why.empty() && !mutant("send_without_lease")) {
     for (auto& [payment, promise] : std::exchange(state.sends, {}))
       promise.deliver(held_back("sends_stopped", why));
     return;

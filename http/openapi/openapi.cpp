@@ -254,8 +254,8 @@ std::vector<Errc> refusals_of(const Route& route) {
   codes.insert(codes.end(), route.refusals.begin(), route.refusals.end());
   const bool needs_actors = (route.read || route.read_orders) && !route.about_health;
   if (needs_actors)
-    codes.insert(codes.end(),
-                 {Errc::overloaded, Errc::shutting_down, Errc::database_unavailable, Errc::internal});
+    codes.insert(codes.end(), {Errc::overloaded, Errc::shutting_down, Errc::database_unavailable,
+                               Errc::no_owner, Errc::owner_lost, Errc::internal});
   if (route.needs_key())
     codes.insert(codes.end(), {Errc::unauthorized, Errc::forbidden, Errc::too_many_requests});
   return codes;

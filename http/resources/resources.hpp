@@ -27,6 +27,7 @@ Resource bank_directory_resource();
 Resource incident_resource();
 Resource job_resource();
 Resource actor_resource();
+Resource cluster_resource();
 Resource record_resource();
 Resource key_resource();
 Resource event_resource();

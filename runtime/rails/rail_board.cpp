@@ -34,6 +34,14 @@ BreakerState RailBoard::breaker_of(const std::string& connector) {
   return entry_of(connector).breaker;
 }
 
+std::vector<std::string> RailBoard::open_breakers() {
+  const std::lock_guard lock(mutex_);
+  std::vector<std::string> names;
+  for (const Entry& entry : entries_)
+    if (entry.breaker != BreakerState::CLOSED) names.push_back(entry.rail.connector);
+  return names;
+}
+
 bool RailBoard::works(const std::string& connector) {
   const std::lock_guard lock(mutex_);
   return works(entry_of(connector));

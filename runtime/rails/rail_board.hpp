@@ -29,6 +29,8 @@ class RailBoard {
   void reached(const std::string& connector, bool is);
 
   BreakerState breaker_of(const std::string& connector);
+  /// The connectors whose breakers are not closed.
+  std::vector<std::string> open_breakers();
   bool works(const std::string& connector);
   /// Those that reach wallets.
   std::vector<WalletRail> now();

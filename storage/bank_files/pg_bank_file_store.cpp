@@ -40,11 +40,8 @@ BankFileStore::Fit fit_from(const pqxx::row& row) {
 
 class PgBankFileStore final : public BankFileStore {
  public:
-  PgBankFileStore(DatabaseUrl database, std::string owner, std::string connector,
-                  std::shared_ptr<FileCipher> cipher)
-      : db_(std::move(database), std::move(owner)),
-        connector_(std::move(connector)),
-        cipher_(std::move(cipher)) {}
+  PgBankFileStore(DatabaseUrl database, std::string connector, std::shared_ptr<FileCipher> cipher)
+      : db_(std::move(database)), connector_(std::move(connector)), cipher_(std::move(cipher)) {}
 
   std::vector<FiledPayment> payments(const std::vector<std::string>& references) override {
     return filed_payments_from(
@@ -263,9 +260,8 @@ class PgBankFileStore final : public BankFileStore {
 
 }  // namespace
 
-std::unique_ptr<BankFileStore> pg_bank_file_store(DatabaseUrl database, std::string owner,
-                                                  std::string connector, std::shared_ptr<FileCipher> cipher) {
-  return std::make_unique<PgBankFileStore>(std::move(database), std::move(owner), std::move(connector),
-                                           std::move(cipher));
+std::unique_ptr<BankFileStore> pg_bank_file_store(DatabaseUrl database, std::string connector,
+                                                  std::shared_ptr<FileCipher> cipher) {
+  return std::make_unique<PgBankFileStore>(std::move(database), std::move(connector), std::move(cipher));
 }
 }  // namespace settled

@@ -8,7 +8,7 @@
 
 namespace settled {
 
-/// `owner` is this process, as the ledger's lease names it. The session is opened when it is needed.
-std::unique_ptr<BankFileStore> pg_bank_file_store(DatabaseUrl database, std::string owner,
-                                                  std::string connector, std::shared_ptr<FileCipher> cipher);
+/// The session is opened when it is needed.
+std::unique_ptr<BankFileStore> pg_bank_file_store(DatabaseUrl database, std::string connector,
+                                                  std::shared_ptr<FileCipher> cipher);
 }  // namespace settled

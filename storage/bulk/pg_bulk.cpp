@@ -32,7 +32,7 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
   if (q.at_start) {
     for (const BulkJob& job : read_bulk_jobs(tx, "state = 'CHECKING' and file_size = 0"))
       answer(tx, DropBulk{job.id});
-    tx.exec_params0("delete from bulk_portions where process_start < $1", q.process_start);
+    tx.exec_params0("delete from bulk_portions where process_start <> $1", q.process_start);
   }
   // Any row may have been paid after the backup was made, also by a re-run that the backup has lost.
   if (q.restored)
@@ -173,6 +173,7 @@ auto ask(PgBulkSelf self, const Question& q)
       pqxx::work tx(*db);
       auto answered = answer(tx, q);
       tx.commit();
+      db->expect_replicated();
       return answered;
     } catch (const std::exception& e) {
       db.reset();

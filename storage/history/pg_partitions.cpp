@@ -5,8 +5,6 @@
 
 #include <pqxx/pqxx>
 
-#include <condition_variable>
-#include <libpq-fe.h>
 #include <thread>
 
 namespace settled {
@@ -30,7 +28,8 @@ void lock_partitioned_tables(pqxx::dbtransaction& tx) {
       attempt.exec0("set local lock_timeout = '100ms'; lock table " + large_tables);
       return attempt.commit();
     } catch (const pqxx::sql_error& e) {
-      if (e.sqlstate() != lock_not_available) throw;
+      constexpr const char* deadlock = "40P01";
+      if (e.sqlstate() != lock_not_available && e.sqlstate() != deadlock) throw;
     }
     tx.exec1("select pg_sleep(0.5)");  // which can be cancelled
   }
@@ -80,19 +79,6 @@ std::unique_ptr<PgConnection> connect_for_history(const DatabaseUrl& url, PgServ
     set statement_timeout = 0; set idle_in_transaction_session_timeout = '10min'; set tcp_user_timeout = '10min';
     set max_parallel_workers_per_gather = 0; set work_mem = '64MB'; set bytea_output = hex)");
   return db;
-}
-
-std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_going) {
-  const std::shared_ptr<PGcancel> session(PQgetCancel(db.handle()), PQfreeCancel);
-  return std::jthread([session, keep_going = std::move(keep_going)](const std::stop_token& stop) {
-    std::mutex mutex;
-    std::unique_lock mine(mutex);
-    std::condition_variable_any stopped;
-    std::array<char, 256> why{};
-    while (
-        !stopped.wait_for(mine, stop, std::chrono::milliseconds(100), [&] { return stop.stop_requested(); }))
-      if (!keep_going()) PQcancel(session.get(), why.data(), why.size());
-  });
 }
 
 ArchiveEnd end_of_archive(pqxx::transaction_base& tx) {

@@ -33,9 +33,6 @@ std::string bound_to_first_partition(pqxx::transaction_base& tx);
 std::unique_ptr<PgConnection> connect_for_history(const DatabaseUrl& url,
                                                   PgServer server = PgServer::writable);
 
-/// While the thread lives and `keep_going` is false, it cancels the session's statements.
-std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_going);
-
 struct ArchiveEnd {
   int seal = 0;  // 0: nothing is archived
   Micros at = 0;

@@ -208,13 +208,6 @@ HubCaseKept answer(pqxx::work& tx, const KeepHubStep& q) {
 
 // The actor.
 
-/// A process that has lost the ledger must not write here any more.
-void expect_ours(pqxx::work& tx, const std::string& owner) {
-  if (owner.empty()) return;
-  if (tx.exec_params("select 1 from ledger_writers where owner = $1", owner).empty())
-    throw std::logic_error("another settled process owns the ledger");
-}
-
 /// The server stops, starts or is full, or the connection is lost: the same work may succeed later.
 bool passing(const std::exception& e) {
   if (dynamic_cast<const pqxx::broken_connection*>(&e) || dynamic_cast<const pqxx::in_doubt_error*>(&e))
@@ -237,9 +230,9 @@ auto ask(PgHubSelf self, const Question& q) -> caf::result<decltype(answer(std::
       if (!state.db || static_cast<PgConnection*>(state.db.get())->outdated())
         state.db = std::shared_ptr<PgConnection>(pg_connect(state.settings.database_url));
       pqxx::work tx(*static_cast<PgConnection*>(state.db.get()));
-      if (writes<Question>) expect_ours(tx, state.settings.owner);
       auto done = answer(tx, q);
       tx.commit();
+      if (writes<Question>) static_cast<PgConnection*>(state.db.get())->expect_replicated();
       return done;
     } catch (const std::exception& e) {
       state.db.reset();

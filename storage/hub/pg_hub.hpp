@@ -21,7 +21,6 @@ namespace settled {
 
 struct PgHubSettings {
   DatabaseUrl database_url;
-  std::string owner;  // as in ledger_writers; empty: not checked
   std::chrono::milliseconds patience{5'000};
 };
 

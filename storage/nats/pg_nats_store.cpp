@@ -7,9 +7,8 @@ namespace settled {
 namespace {
 class PgNatsStore final : public NatsStore {
  public:
-  PgNatsStore(DatabaseUrl database, std::string owner, std::string stream)
-      : db_(std::move(database), std::move(owner), "set enable_bitmapscan = off"),
-        stream_(std::move(stream)) {}
+  PgNatsStore(DatabaseUrl database, std::string stream)
+      : db_(std::move(database), "set enable_bitmapscan = off"), stream_(std::move(stream)) {}
 
   NatsPlace place() override {
     const auto rows = db_.run("select event, message, round from nats_places where stream = $1", stream_);
@@ -39,7 +38,7 @@ class PgNatsStore final : public NatsStore {
 };
 }  // namespace
 
-std::unique_ptr<NatsStore> pg_nats_store(DatabaseUrl database, std::string owner, std::string stream) {
-  return std::make_unique<PgNatsStore>(std::move(database), std::move(owner), std::move(stream));
+std::unique_ptr<NatsStore> pg_nats_store(DatabaseUrl database, std::string stream) {
+  return std::make_unique<PgNatsStore>(std::move(database), std::move(stream));
 }
 }  // namespace settled

@@ -5,6 +5,6 @@
 
 namespace settled {
 
-/// It connects when it is first used. `owner` is this process, as in ledger_writers.
-std::unique_ptr<NatsStore> pg_nats_store(DatabaseUrl database, std::string owner, std::string stream);
+/// It connects when it is first used.
+std::unique_ptr<NatsStore> pg_nats_store(DatabaseUrl database, std::string stream);
 }  // namespace settled

@@ -1,10 +1,13 @@
 #include "storage/pg/pg_connect.hpp"
 
+#include "storage/pg/pg_hosts.hpp"
+#include "storage/pg/pg_ownership.hpp"
 #include "telemetry/database_url.hpp"
 #include "telemetry/mutant.hpp"
 
 #include <pqxx/pqxx>
 
+#include <condition_variable>
 #include <filesystem>
 #include <fstream>
 #include <libpq-fe.h>
@@ -91,7 +94,9 @@ std::string connection_string(const std::string& database_url, PgServer server) 
          words_of(options_of(database_url).get(), true) +
          // Last, so that the URL cannot change them. The text that we hash must be the text that is stored.
          " client_encoding=UTF8 target_session_attrs=" +
-         (server == PgServer::writable ? "read-write" : "primary");
+         (server == PgServer::writable  ? "read-write"
+          : server == PgServer::primary ? "primary"
+                                        : "any");
 }
 
 std::string without_password(const std::string& database_url) {
@@ -118,8 +123,31 @@ PgConnection::PgConnection(const DatabaseUrl& url, PgServer server)
     : connection_base(policy_),
       url_(url),
       generation_(url.generation()),
-      policy_(connection_string(url.text(), server)) {
+      policy_(connection_string(url.text(), url.replica ? PgServer::any : server)) {
   init();
+  usual_receiver_ =
+      PQsetNoticeReceiver(handle(), take_notice, this);  // cppcheck-suppress useInitializationList
+}
+
+pg_conn* PgConnection::Policy::do_startconnect(handle before) {
+  return handle_of = connect_direct::do_startconnect(before ? before : connect_to_one_of_hosts(options()));
+}
+
+// If its wait for the standby is cancelled, a COMMIT succeeds with a warning, which has no code of its own.
+void PgConnection::take_notice(void* connection, const pg_result* notice) {
+  auto& self = *static_cast<PgConnection*>(connection);
+  const char* source = PQresultErrorField(notice, PG_DIAG_SOURCE_FUNCTION);
+  if (source && std::string_view(source) == "SyncRepWaitForLSN") self.wait_was_cancelled_ = true;
+  self.usual_receiver_(nullptr, notice);
+}
+
+void PgConnection::expect_replicated() {
+  if (std::exchange(wait_was_cancelled_, false))
+    throw pqxx::broken_connection("the wait for the synchronous standby was cancelled");
+  // After the commit, because taking the last standby away also ends the wait for it.
+  if (url_.needs_standby &&
+      pqxx::nontransaction(*this).exec1("show synchronous_standby_names")[0].size() == 0)
+    throw pqxx::broken_connection("the database has no synchronous standby");
 }
 PgConnection::~PgConnection() noexcept { close(); }
 
@@ -144,6 +172,7 @@ std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url
 #pragma GCC diagnostic ignored "-Wdeprecated-declarations"
   db->inhibit_reactivation(true);
 #pragma GCC diagnostic pop
+  mark_session(*db, database_url);
   return db;
 }
 
@@ -162,6 +191,19 @@ std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url, PgServ
       "set tcp_user_timeout = 4000; set client_connection_check_interval = '2s'");
   if (mutant("async_commit")) session.exec("set synchronous_commit = off");
   return db;
+}
+
+std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_going) {
+  const std::shared_ptr<PGcancel> session(PQgetCancel(db.handle()), PQfreeCancel);
+  return std::jthread([session, keep_going = std::move(keep_going)](const std::stop_token& stop) {
+    std::mutex mutex;
+    std::unique_lock mine(mutex);
+    std::condition_variable_any stopped;
+    std::array<char, 256> why{};
+    while (
+        !stopped.wait_for(mine, stop, std::chrono::milliseconds(100), [&] { return stop.stop_requested(); }))
+      if (!keep_going()) PQcancel(session.get(), why.data(), why.size());
+  });
 }
 
 bool stand_back(const PgConnection& session) {

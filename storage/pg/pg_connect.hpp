@@ -5,9 +5,11 @@
 #include <pqxx/connection>
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <stdexcept>
 #include <string>
+#include <thread>
 #include <unordered_map>
 
 namespace settled {
@@ -21,10 +23,11 @@ struct WrongDatabaseUrl : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// The server that a session insists on, whatever the URL says. It is never a standby, whose answers are old.
+/// The server that a session insists on, whatever the URL says. A standby's answers are old.
 enum class PgServer : std::uint8_t {
   writable,
   primary,  // also for a role that may only read
+  any,      // for a DatabaseUrl that is a replica
 };
 
 /// `database_url` as libpq's keywords, with time-outs where it has none. A URL with a driver suffix
@@ -49,6 +52,10 @@ class PgConnection final : public pqxx::connection_base {
   /// Its login was replaced. Open another session before the next work: the server may soon drop its user.
   bool outdated() const { return url_.generation() != generation_; }
 
+  /// Call after a commit, before anything depends on it. Throws pqxx::broken_connection if a standby that
+  /// should have it may lack it. The commit is then in doubt.
+  void expect_replicated();
+
   /// The statements that storage/pg/pg_batch_statements has prepared in this session.
   struct Prepared {
     std::unordered_map<std::string, std::string> names;  // by statement and shape
@@ -58,14 +65,16 @@ class PgConnection final : public pqxx::connection_base {
  private:
   struct Policy final : pqxx::connect_direct {
     using connect_direct::connect_direct;
-    handle do_startconnect(handle before) override {
-      return handle_of = connect_direct::do_startconnect(before);
-    }
+    handle do_startconnect(handle before) override;
     handle handle_of = nullptr;
   };
+  static void take_notice(void* connection, const pg_result* notice);
+
   const DatabaseUrl url_;
   const int generation_;
   Policy policy_;
+  void (*usual_receiver_)(void*, const pg_result*) = nullptr;
+  bool wait_was_cancelled_ = false;
 };
 
 /// Opens a session with the server's own settings. Throws what libpqxx throws. If the address leads to a
@@ -75,6 +84,9 @@ std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url
 /// The same, with time limits for statements and locks. REQUIRES: PostgreSQL 14 or later.
 std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url,
                                          PgServer server = PgServer::writable);
+
+/// As long as the result lives, it cancels the session's statements when `keep_going` is false.
+std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_going);
 
 /// From now on, the server runs this session only when no other process needs the processor. For work that
 /// reads whole tables while payments are made. Returns false and does nothing if the server is on another

@@ -8,22 +8,21 @@ namespace settled {
 
 class PgKeyedSession {
  public:
-  /// `owner` is this process, as in ledger_writers. `settings` are more statements for each new connection.
-  PgKeyedSession(DatabaseUrl database, std::string owner, std::string settings = {})
-      : database_(std::move(database)), owner_(std::move(owner)), settings_(std::move(settings)) {}
+  /// `settings` are more statements for each new connection.
+  explicit PgKeyedSession(DatabaseUrl database, std::string settings = {})
+      : database_(std::move(database)), settings_(std::move(settings)) {}
 
-  /// Throws if another process owns the ledger. After any other exception the commit may have happened or
-  /// not.
+  /// After an exception the commit may have happened or not.
   void transact(const std::function<void(pqxx::work&)>& work) {
     // A connection that has died while it was idle fails before the work begins.
     for (bool may_repeat = db_ != nullptr;; may_repeat = false) {
       try {
         pqxx::work tx(connection());
-        if (tx.exec_params("select from ledger_writers where owner = $1", owner_).empty())
-          throw std::runtime_error("another settled process owns the ledger");
+        tx.exec1("select 1");
         may_repeat = false;
         work(tx);
-        return tx.commit();
+        tx.commit();
+        return db_->expect_replicated();
       } catch (...) {
         db_.reset();
         if (!may_repeat) throw;
@@ -49,7 +48,7 @@ class PgKeyedSession {
   }
 
   const DatabaseUrl database_;
-  const std::string owner_, settings_;
+  const std::string settings_;
   std::unique_ptr<PgConnection> db_;
 };
 }  // namespace settled

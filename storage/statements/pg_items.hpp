@@ -15,7 +15,7 @@ namespace settled {
 /// One transaction, which sees one state of the database.
 class StatementWork {
  public:
-  explicit StatementWork(PgConnection& db) : tx_(db), handle_(db.handle()) {}
+  explicit StatementWork(PgConnection& db) : tx_(db), db_(db) {}
 
   template <class... Values>
   pqxx::result run(const std::string& sql, const Values&... values) {
@@ -25,12 +25,15 @@ class StatementWork {
   pqxx::row one(const std::string& sql, const Values&... values) {
     return tx_.exec_params1(sql, values...);
   }
-  void commit() { tx_.commit(); }
-  pg_conn* handle() const { return handle_; }
+  void commit() {
+    tx_.commit();
+    db_.expect_replicated();
+  }
+  pg_conn* handle() const { return db_.handle(); }
 
  private:
   pqxx::transaction<pqxx::repeatable_read> tx_;
-  pg_conn* handle_;
+  PgConnection& db_;
 };
 
 /// A session for long transactions, which uses one core.

@@ -9,8 +9,7 @@ namespace settled {
 namespace {
 class PgStatementStore final : public StatementStore {
  public:
-  PgStatementStore(const std::string& database_url, std::string owner)
-      : db_(connect_for_statements(database_url)), owner_(std::move(owner)) {}
+  explicit PgStatementStore(const DatabaseUrl& database_url) : db_(connect_for_statements(database_url)) {}
 
   std::vector<Account> our_accounts() override {
     std::vector<Account> accounts;
@@ -107,12 +106,7 @@ class PgStatementStore final : public StatementStore {
   }
 
  private:
-  std::unique_ptr<StatementWork> begin() {
-    auto work = std::make_unique<StatementWork>(*db_);
-    if (!owner_.empty() && work->run("select from ledger_writers where owner = $1", owner_).empty())
-      throw std::runtime_error("another settled process owns the ledger");
-    return work;
-  }
+  std::unique_ptr<StatementWork> begin() { return std::make_unique<StatementWork>(*db_); }
 
   template <class Do>
   std::invoke_result_t<Do, StatementWork&> committed(Do done) {
@@ -123,11 +117,10 @@ class PgStatementStore final : public StatementStore {
   }
 
   const std::unique_ptr<PgConnection> db_;
-  const std::string owner_;
 };
 }  // namespace
 
-std::unique_ptr<StatementStore> open_pg_statement_store(const std::string& database_url, std::string owner) {
-  return std::make_unique<PgStatementStore>(database_url, std::move(owner));
+std::unique_ptr<StatementStore> open_pg_statement_store(const DatabaseUrl& database_url) {
+  return std::make_unique<PgStatementStore>(database_url);
 }
 }  // namespace settled

@@ -1,11 +1,11 @@
 // The store of statements in PostgreSQL.
 #pragma once
 #include "domain/reconciliation/statement_store.hpp"
+#include "storage/database_url.hpp"
 
 namespace settled {
 
-/// Opens a session, or throws. With an `owner`, each transaction fails if another process owns the ledger.
-std::unique_ptr<StatementStore> open_pg_statement_store(const std::string& database_url,
-                                                        std::string owner = {});
+/// Opens a session, or throws.
+std::unique_ptr<StatementStore> open_pg_statement_store(const DatabaseUrl& database_url);
 
 }  // namespace settled

@@ -13,8 +13,8 @@ pqxx::binarystring as_parameter(PgArray& values) { return pqxx::binarystring(val
 class PgDeliveryStore final : public DeliveryStore {
  public:
   // A commit that a crash loses only makes its deliveries go once more. So none waits for the disk.
-  PgDeliveryStore(DatabaseUrl database, std::string owner, const HubPolicy& policy)
-      : db_(std::move(database), std::move(owner),
+  PgDeliveryStore(DatabaseUrl database, const HubPolicy& policy)
+      : db_(std::move(database),
             "set synchronous_commit = off; set enable_bitmapscan = off; set enable_sort = off"),
         policy_(policy) {}
 
@@ -132,8 +132,7 @@ class PgDeliveryStore final : public DeliveryStore {
 };
 }  // namespace
 
-std::unique_ptr<DeliveryStore> pg_delivery_store(DatabaseUrl database, std::string owner,
-                                                 const HubPolicy& policy) {
-  return std::make_unique<PgDeliveryStore>(std::move(database), std::move(owner), policy);
+std::unique_ptr<DeliveryStore> pg_delivery_store(DatabaseUrl database, const HubPolicy& policy) {
+  return std::make_unique<PgDeliveryStore>(std::move(database), policy);
 }
 }  // namespace settled

@@ -5,7 +5,6 @@
 
 namespace settled {
 
-/// It connects when it is first used. `owner` is this process, as in ledger_writers.
-std::unique_ptr<DeliveryStore> pg_delivery_store(DatabaseUrl database, std::string owner,
-                                                 const HubPolicy& policy);
+/// It connects when it is first used.
+std::unique_ptr<DeliveryStore> pg_delivery_store(DatabaseUrl database, const HubPolicy& policy);
 }  // namespace settled

@@ -19,8 +19,7 @@ namespace {
 class WebhookDesk {
  public:
   explicit WebhookDesk(WebhookDeskSettings settings)
-      : settings_(std::move(settings)),
-        db_(settings_.database, settings_.owner, "set statement_timeout = '5s'") {}
+      : settings_(std::move(settings)), db_(settings_.database, "set statement_timeout = '5s'") {}
 
   template <class Answer>
   caf::result<Answer> ask(const auto& question) {

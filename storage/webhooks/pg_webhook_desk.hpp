@@ -11,7 +11,6 @@ namespace settled {
 
 struct WebhookDeskSettings {
   DatabaseUrl database;
-  std::string owner;    // as in ledger_writers
   std::string own_key;  // of which secrets are made
   HubPolicy hub_policy;
   Ids ids;

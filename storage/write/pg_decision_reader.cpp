@@ -41,7 +41,9 @@ OperatorAction action_from(const pqxx::row& row) {
   return a;
 }
 
-Records read_records(pqxx::transaction_base& tx) {
+}  // namespace
+
+Records read_all_records(pqxx::transaction_base& tx) {
   Records records;
   for (const auto& row : tx.exec(R"(
          select kind, name, version, state, coalesce(value, ''),
@@ -60,7 +62,6 @@ Records read_records(pqxx::transaction_base& tx) {
                  .at = row[9].as<std::int64_t>()});
   return records;
 }
-}  // namespace
 
 TransitLegs read_transit(pqxx::transaction_base& tx) {
   // From each open settlement back to the completed one that has brought its money: a collection, or a payout
@@ -209,7 +210,7 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
                                    row[1].c_str(),
                                    row[2].c_str(),
                                    {row[3].as<std::int64_t>(), *currency_from(row[4].c_str())}});
-  snapshot.records = read_records(tx);
+  snapshot.records = read_all_records(tx);
   snapshot.open_incidents = read_open_incidents(tx);
   if (snapshot.records.names(window_type.name).empty() && snapshot.records.names(calendar_type.name).empty())
     write_default_rules(tx, snapshot.records);

@@ -8,6 +8,8 @@
 namespace settled {
 /// A database that never had rules gets those of default_windows.
 void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot);
+/// With each version.
+Records read_all_records(pqxx::transaction_base& tx);
 std::optional<NettedBefore> read_netted(pqxx::transaction_base& tx,
                                         const std::vector<Obligation>& obligations);
 /// Finds the netting that was booked under this key.

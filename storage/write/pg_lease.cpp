@@ -1,24 +1,35 @@
 #include "storage/write/pg_lease.hpp"
 
 #include "ledger/commit/ledger_store.hpp"
+#include "storage/pg/pg_ownership.hpp"
+#include "telemetry/mutant.hpp"
 
 #include <pqxx/pqxx>
 
+#include <thread>
 #include <utility>
 
 namespace settled {
-namespace {
-constexpr int lease_lock_class = 0x5E77;  // advisory locks (class, writer): one live session per writer
-}  // namespace
 
 bool PgLease::take(PgConnection& db) {
-  const auto taken =
-      pqxx::nontransaction(db).exec_params1("select pg_try_advisory_lock($1, $2)", lease_lock_class, writer_);
+  const auto taken = pqxx::nontransaction(db).exec_params1("select pg_try_advisory_lock($1, $2)",
+                                                           writer_lock_class, writer_);
   if (!taken[0].as<bool>()) return false;
   auto holder = holder_seen_by(db);
   const std::lock_guard lock(mutex_);
   holder_ = std::move(holder);
   return true;
+}
+
+void PgLease::wait_for(PgConnection& db, std::chrono::milliseconds patience,
+                       const std::function<bool()>& keep_waiting) {
+  const auto give_up = std::chrono::steady_clock::now() + patience;
+  while (!take(db) && !mutant("no_epoch_check")) {
+    if (std::chrono::steady_clock::now() > give_up || !keep_waiting())
+      throw Fenced("another settled process writes to this database (ledger writer " +
+                   std::to_string(writer_) + "): stop it first");
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  }
 }
 
 void PgLease::forget_holder() {
@@ -58,10 +69,9 @@ void PgLease::expect_all_commits(PgConnection& holder) {
 
 std::string PgLease::holder_seen_by(PgConnection& db) const {
   const auto rows = pqxx::nontransaction(db).exec_params(
-      "select pid || ' ' || extract(epoch from pg_postmaster_start_time()) from pg_locks "
-      "where locktype = 'advisory' and granted and (classid, objid, objsubid) = ($1, $2, 2) "
-      "and database = (select oid from pg_database where datname = current_database())",
-      lease_lock_class, writer_);
+      "select pid || ' ' || extract(epoch from pg_postmaster_start_time()) " +
+          from_locks_of(writer_lock_class) + " and objid = $1",
+      writer_);
   return rows.empty() ? "" : rows[0][0].c_str();
 }
 

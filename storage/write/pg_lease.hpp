@@ -11,7 +11,9 @@
 #pragma once
 #include "storage/write/pg_session.hpp"
 
+#include <chrono>
 #include <cstdint>
+#include <functional>
 #include <mutex>
 #include <string>
 
@@ -22,8 +24,9 @@ class PgLease {
  public:
   explicit PgLease(int writer) : writer_(writer) {}
 
-  /// Makes this session the holder. Returns false if another session has the lock.
-  bool take(PgConnection& db);
+  /// Makes this session the holder. Throws Fenced if another session keeps the lock.
+  void wait_for(PgConnection& db, std::chrono::milliseconds patience,
+                const std::function<bool()>& keep_waiting);
   /// Call before the holder's session is ended on purpose. No session is proved until there is a new holder.
   void forget_holder();
   /// True if the holder is on the server of this session.
@@ -34,6 +37,7 @@ class PgLease {
   void expect_all_commits(PgConnection& holder);
 
  private:
+  bool take(PgConnection& db);
   /// The session that has the lock on the server of `db`: its process, and when that server started. Empty:
   /// there is none.
   std::string holder_seen_by(PgConnection& db) const;

@@ -104,6 +104,7 @@ class PgLedgerStore final : public LedgerStore {
           snapshot.recent_payments.push_back(risk_payment_from(r));
         });
       tx.commit();
+      lanes_[0].db->expect_replicated();
       epoch_ = snapshot.epoch;
       names_.begin_again(snapshot.batch, snapshot.last_seq);
       lease_.committed(snapshot.batch, lanes_[0]);
@@ -300,7 +301,7 @@ class PgLedgerStore final : public LedgerStore {
   void open_lookups() {
     auto db = connect_before_the_second_lane();
     lookups_.lose();  // an outdated session still has the lease
-    take_lease(*db);
+    lease_.wait_for(*db, settings_.lease_patience, settings_.keep_waiting);
     prepare_known_orders(*db);
     lookups_.begin(std::move(db));
   }
@@ -335,16 +336,6 @@ class PgLedgerStore final : public LedgerStore {
         "leads to more than one server");
   }
 
-  void take_lease(PgConnection& db) {
-    const auto give_up = std::chrono::steady_clock::now() + settings_.lease_patience;
-    while (!lease_.take(db) && !mutant("no_epoch_check")) {
-      if (std::chrono::steady_clock::now() > give_up || !settings_.keep_waiting())
-        throw Fenced("another settled process writes to this database (ledger writer " +
-                     std::to_string(settings_.writer) + "): stop it first");
-      std::this_thread::sleep_for(std::chrono::milliseconds(50));
-    }
-  }
-
   void expect_ours(pqxx::transaction_base& tx) {
     const auto rows =
         tx.exec_params("select owner from ledger_writers where writer = $1 for update", settings_.writer);
@@ -357,6 +348,7 @@ class PgLedgerStore final : public LedgerStore {
     prove_lease(lane);
     const auto since = settings_.steady();
     write_batch(*lane.db, batch, settings_.writer, epoch_, std::exchange(lane.ahead, 0) == batch.number);
+    lane.db->expect_replicated();
     lease_.committed(batch.number, lane);
     settings_.on_proved(since);
     lane.plan_again_as_tables_grow(batch.opened.size());
@@ -393,8 +385,7 @@ class PgLedgerStore final : public LedgerStore {
     if (!first.db) hold_lease_beside_the_first_lane();
     first.forget_ahead();
     const auto since = settings_.steady();
-    // `for update` waits until a session that is ending has committed or rolled back.
-    if (recorded_batch(" for update") != batch.number) {
+    if (recorded_batch() != batch.number) {
       try {
         return write_in(first, batch);
       } catch (const Fenced&) {
@@ -407,12 +398,15 @@ class PgLedgerStore final : public LedgerStore {
     return true;
   }
 
-  /// The number of the last recorded batch, read in the first lane's session.
-  std::int64_t recorded_batch(const char* how = "") {
-    pqxx::nontransaction tx(*lanes_[0].db);
+  /// The number of the last recorded batch, read in the first lane's session. `for update` waits until a
+  /// session that is ending has committed or rolled back. It also writes, so it waits until the synchronous
+  /// standby has all that we can see.
+  std::int64_t recorded_batch() {
     const auto rows =
-        tx.exec_params(std::string("select batch from ledger_writers where writer = $1 and epoch = $2") + how,
-                       settings_.writer, epoch_);
+        pqxx::nontransaction(*lanes_[0].db)
+            .exec_params("select batch from ledger_writers where writer = $1 and epoch = $2 for update",
+                         settings_.writer, epoch_);
+    lanes_[0].db->expect_replicated();
     if (rows.empty() && mutant("no_epoch_check")) return 0;
     if (rows.empty())
       throw Fenced("this writer was deposed: its epoch " + std::to_string(epoch_) + " has passed");

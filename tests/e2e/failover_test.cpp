@@ -19,7 +19,7 @@ BOOST_AUTO_TEST_SUITE(failover_test)
 namespace {
 using Server = tools::DatabasePair::Server;
 constexpr auto far_behind = std::chrono::hours(1);
-constexpr const char* has_the_lease = "pid in (select pid from pg_locks where locktype = 'advisory')";
+constexpr const char* has_the_lease = "pid in (select pid from pg_locks where classid = 24183)";
 
 struct TwoServers {
   /// Root's PostgreSQL runs as another user, who must be able to pass.

@@ -38,13 +38,16 @@ struct Node : Folder, tests::DatabaseFixture {
             ", last_hash = (select hash from events where seq = " + upto + ")");
   }
   /// Why it is in quarantine; empty: it is not.
-  std::string start(std::optional<std::int64_t> lift = {}) {
-    BooksGuard guard(BooksGuard::Told{});
-    guard.look_for_older_books(url, name, lift);
+  std::string start(std::optional<std::int64_t> lift = {}) { return start_in(*this, lift); }
+  std::string start_in(const Folder& folder, std::optional<std::int64_t> lift = {}) {
+    BooksSeen seen(folder.name, lift, in_cluster);
+    BooksGuard guard(seen, {});
+    guard.look_for_older_books(url);
     const auto books = read_installation(url);
     guard.saw({books.last_event, books.last_hash});
     return guard.sends_stopped();
   }
+  bool in_cluster = false;
 };
 bool says(const std::string& text, const std::string& words) { return text.find(words) != std::string::npos; }
 }  // namespace
@@ -128,6 +131,56 @@ BOOST_AUTO_TEST_CASE(
   BOOST_TEST(start(12) != "");  // started again by a supervisor of processes
   BOOST_TEST(start() != "");    // a person has taken it away
   BOOST_TEST(start(12) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_quarantine_holds_for_a_new_disk_and_its_end_for_a_node_that_was_away) {
+  const Folder away, fresh;
+  books_end_with(20);
+  start();
+  start_in(away);
+  books_end_with(12);
+  const auto why = start();
+  BOOST_TEST(why != "");
+  BOOST_TEST(start_in(fresh) == why);
+  BOOST_TEST(start_in(fresh, 12) == "");
+  BOOST_TEST(start() == "");
+  BOOST_TEST(start_in(away) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_copy_of_a_rehearsal_is_an_older_copy_although_its_own_quarantine_was_lifted) {
+  books_end_with(20);
+  start();
+  books_end_with(12);
+  execute("update installation set era = extract(epoch from now() - interval '1 day') * 1000000");
+  BOOST_TEST(says(start(), "this node has seen event 20"));
+}
+
+BOOST_AUTO_TEST_CASE(in_a_cluster_a_marked_copy_is_in_quarantine_and_no_number_of_an_event_lifts_it) {
+  in_cluster = true;
+  books_end_with(12);
+  start();
+  execute("update installation set quarantine = 'restored'");
+  BOOST_TEST(start() != "");
+  BOOST_TEST(start_in(Folder(), 12) != "");
+  BOOST_TEST(start(query("select quarantine_number from installation")) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_same_backup_restored_again_does_not_end_its_quarantine) {
+  books_end_with(20);
+  start();
+  books_end_with(12);
+  start();
+  execute("update installation set quarantine = '', quarantine_number = null, era = 0");
+  BOOST_TEST(says(start(), "--lift-quarantine 12"));
+}
+
+BOOST_AUTO_TEST_CASE(the_quarantine_in_the_folder_of_a_release_goes_into_the_database) {
+  books_end_with(12);
+  std::ofstream(name + "/quarantine") << "12 unset quarantine 12: of a release";
+  BOOST_TEST(start() == "quarantine 12: of a release");
+  BOOST_TEST(start_in(Folder()) == "quarantine 12: of a release");
+  BOOST_TEST(start(12) == "");
+  BOOST_TEST(start() == "");
 }
 
 BOOST_AUTO_TEST_CASE(books_that_went_back_and_were_continued_elsewhere_are_older_books) {

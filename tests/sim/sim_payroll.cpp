@@ -69,7 +69,7 @@ BulkStoreActor SimPayroll::spawn_store() {
 
 BulkPage SimPayroll::answer(const ReadRunningBulks& q) {
   if (q.at_start)
-    std::erase_if(portions_, [&](const auto& one) { return one.second.process_start < q.process_start; });
+    std::erase_if(portions_, [&](const auto& one) { return one.second.process_start != q.process_start; });
   const auto open = answer(ReadOpenBulkPayments{});
   const bool stopping = job_.state == BulkState::STOPPED && (open.more_may_come || !open.payments.empty());
   if (job_.state != BulkState::APPROVED && job_.state != BulkState::RUNNING && !stopping) return {};

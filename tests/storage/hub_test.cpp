@@ -16,7 +16,7 @@ const Currency xof = *currency_from("XOF");
 struct Fixture : tests::DatabaseFixture {
   caf::actor_system_config config;
   caf::actor_system system{config};
-  HubBooksActor books = system.spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url, .owner = {}});
+  HubBooksActor books = system.spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url});
 
   ~Fixture() { caf::anon_send_exit(books, caf::exit_reason::user_shutdown); }
 
@@ -126,8 +126,10 @@ BOOST_FIXTURE_TEST_CASE(open_settlements_are_listed_page_by_page_the_newest_firs
 }
 
 BOOST_FIXTURE_TEST_CASE(a_process_that_has_lost_the_ledger_writes_nothing, Fixture) {
-  const auto stranger =
-      system.spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url, .owner = "somebody"});
+  DatabaseUrl former = url;
+  former.owner = "somebody";
+  former.fenced = true;
+  const auto stranger = system.spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = former});
   caf::scoped_actor self{system};
   bool refused = false;
   self->request(stranger, caf::infinite, KeepHubNotices{{notice(1, "R1")}})

@@ -40,9 +40,10 @@ const std::map<std::string, Folders>& rules() {
       {"api", {"domain", "messages", "security", "text", "telemetry"}},
       {"http", {"api", "port", "domain", "formats", "messages", "security", "text", "telemetry"}},
       {"rpc", {"api", "port", "domain", "messages", "security", "text", "telemetry"}},
+      {"cluster", {"port", "domain", "messages", "security", "text", "telemetry"}},
       {"runtime",
        {"text", "domain", "formats", "messages", "telemetry", "security", "config", "postgres", "ledger",
-        "storage", "connectors", "actors", "port", "api", "http", "rpc"}},
+        "storage", "connectors", "actors", "port", "api", "http", "rpc", "cluster"}},
   };
   return table;
 }

@@ -5,6 +5,7 @@
 #include "text/catalogue/bank_reasons.hpp"
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/bulk.hpp"
+#include "text/catalogue/cluster.hpp"
 #include "text/catalogue/connectors.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -27,29 +28,15 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 23> all{catalogue,
-                                                               payment_catalogue,
-                                                               risk_catalogue,
-                                                               bulk_catalogue,
-                                                               hub_catalogue,
-                                                               ctl_catalogue,
-                                                               title_catalogue,
-                                                               control_catalogue,
-                                                               rail_catalogue,
-                                                               file_catalogue,
-                                                               install_catalogue,
-                                                               statement_catalogue,
-                                                               reconciliation_catalogue,
-                                                               proof_catalogue,
-                                                               secret_catalogue,
-                                                               beneficiary_catalogue,
-                                                               connector_catalogue,
-                                                               payout_catalogue,
-                                                               bank_file_catalogue,
-                                                               reason_catalogue,
-                                                               access_catalogue,
-                                                               webhook_catalogue,
-                                                               history_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 24> all{
+      catalogue,           cluster_catalogue,        payment_catalogue,
+      risk_catalogue,      bulk_catalogue,           hub_catalogue,
+      ctl_catalogue,       title_catalogue,          control_catalogue,
+      rail_catalogue,      file_catalogue,           install_catalogue,
+      statement_catalogue, reconciliation_catalogue, proof_catalogue,
+      secret_catalogue,    beneficiary_catalogue,    connector_catalogue,
+      payout_catalogue,    bank_file_catalogue,      reason_catalogue,
+      access_catalogue,    webhook_catalogue,        history_catalogue};
   return all;
 }
 

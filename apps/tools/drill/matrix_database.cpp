@@ -89,7 +89,7 @@ std::string no_free_connections(const RowSettings& settings) {
       // The writer loses its session and gets no other one.
       pqxx::connection superuser(superuser_url(drill.site()));
       pqxx::nontransaction(superuser).exec(
-          "select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory'");
+          "select pg_terminate_backend(pid) from pg_locks where classid = 24183");
       try {
         for (;;) held.push_back(std::make_unique<pqxx::connection>(drill.site().endpoint().database_url));
       } catch (const pqxx::failure&) {

@@ -149,13 +149,12 @@ std::string sessions_terminated(const RowSettings& settings) {
       pqxx::nontransaction tx(db);
       // Ends the writer's session that holds the lease; every third time, all sessions of settled.
       tx.exec(i % 3 == 2 ? "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'settled'"
-                         : "select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory'");
+                         : "select pg_terminate_backend(pid) from pg_locks where classid = 24183");
       worst = std::max(worst, await_service(drill));
       seconds_until(
           [&tx] {
             const auto holders =
-                tx.exec1("select count(*) from pg_locks where locktype = 'advisory' and granted")[0]
-                    .as<int>();
+                tx.exec1("select count(*) from pg_locks where classid = 24183 and granted")[0].as<int>();
             must(holders <= 1, std::to_string(holders) + " sessions hold the lease");
             return holders == 1;
           },

@@ -198,6 +198,7 @@ Resource statement_resource() {
                       .answer = "Statement",
                       .parameters = {"day", "from", "to", "format"},
                       .refusals = {Errc::not_found, Errc::search_too_long, Errc::archived},
-                      .read = statement}}};
+                      .read = statement,
+                      .answered_by = AnsweredBy::any_node}}};
 }
 }  // namespace settled

@@ -114,6 +114,7 @@ Resource daily_report_resource() {
                .answer = "DailyReport",
                .parameters = {"zone", "report_format", "lang"},
                .refusals = {Errc::search_too_long},
-               .read = report}}};
+               .read = report,
+               .answered_by = AnsweredBy::any_node}}};
 }
 }  // namespace settled

@@ -66,6 +66,18 @@ std::optional<Response> not_ready_while_stopping(const Request&, const FrontStat
   return response;
 }
 
+Task node_serves(Call&) {
+  const auto show = [](Ticket& ticket, const ClusterView& cluster) {
+    answer_json(ticket, cluster.serves ? 200 : 503, [&](std::string& out) {
+      out = cluster.serves ? R"({"status":"ready"})" : R"({"status":"not_ready"})";
+    });
+  };
+  return [show](Desk desk, const TicketPtr& ticket) {
+    if (!desk.self->state.actors.cluster) return show(*ticket, {});
+    desk.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, ticket, show, &FrontLimits::health_max);
+  };
+}
+
 std::optional<Response> live(const Request&, const FrontStatus&) {
   auto response = json_response(200);
   response.body = R"({"status":"live"})";
@@ -101,21 +113,34 @@ Resource health_resource() {
                .needs = Scope::open,
                .answer = "Health",
                .read = in_short,
-               .about_health = true},
+               .about_health = true,
+               .answered_by = AnsweredBy::owner_if_there},
               {.method = "GET",
                .pattern = "/api/v1/health",
                .summary = "Is the process well?",
                .needs = Scope::open,
                .answer = "Health",
                .read = in_short,
-               .about_health = true},
+               .about_health = true,
+               .answered_by = AnsweredBy::owner_if_there},
               {.method = "GET",
                .pattern = "/api/v1/health/live",
                .summary = "Is the process alive?",
                .needs = Scope::open,
                .answer = "Live",
                .answer_at_once = live,
-               .about_health = true},
+               .about_health = true,
+               .answered_by = AnsweredBy::this_node},
+              {.method = "GET",
+               .pattern = "/api/v1/health/node",
+               .summary = "Should a load balancer send requests to this node?",
+               .needs = Scope::open,
+               .answer = "Ready",
+               .other_answers = {{503, "It stops, reaches no owner, or may not take over", "Ready"}},
+               .read = node_serves,
+               .answer_at_once = not_ready_while_stopping,
+               .about_health = true,
+               .answered_by = AnsweredBy::this_node},
               {.method = "GET",
                .pattern = "/api/v1/health/ready",
                .summary = "Does the process take work?",
@@ -124,21 +149,24 @@ Resource health_resource() {
                .other_answers = {{503, "Not ready, and why", "Ready"}},
                .read = ready,
                .answer_at_once = not_ready_while_stopping,
-               .about_health = true},
+               .about_health = true,
+               .answered_by = AnsweredBy::owner_if_there},
               {.method = "GET",
                .pattern = "/api/v1/health/detailed",
                .summary = "Health, part by part",
                .needs = Scope::operations_read,
                .answer = "HealthDetailed",
                .read = in_detail,
-               .about_health = true},
+               .about_health = true,
+               .answered_by = AnsweredBy::owner_if_there},
               {.method = "GET",
                .pattern = "/metrics",
                .summary = "Metrics in Prometheus' text format",
                .needs = Scope::operations_read,
                .answer = "text/plain",
                .answer_at_once = metrics,
-               .open_on_loopback = true},
+               .open_on_loopback = true,
+               .answered_by = AnsweredBy::this_node},
           }};
 }
 }  // namespace settled

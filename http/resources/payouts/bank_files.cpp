@@ -105,7 +105,8 @@ Resource bank_file_resource() {
                .needs = Scope::operations_read,
                .answer = "[BankFile]",
                .parameters = {"connector", "file_state", "related_to"},
-               .read = list_bank_files},
+               .read = list_bank_files,
+               .answered_by = AnsweredBy::any_node},
               {.method = "GET",
                .pattern = "/api/v1/bank-files/{id}",
                .summary = "One file to or from a bank",
@@ -119,14 +120,16 @@ Resource bank_file_resource() {
                .needs = Scope::operations_read,
                .answer = "[Slice]",
                .refusals = {Errc::not_found},
-               .read = list_filed_payments},
+               .read = list_filed_payments,
+               .answered_by = AnsweredBy::any_node},
               {.method = "GET",
                .pattern = "/api/v1/bank-files/{id}/content",
                .summary = "The bytes of a file to or from a bank",
                .needs = Scope::operations_read,
                .answer = "application/octet-stream",
                .refusals = {Errc::not_found, Errc::peer_unavailable},
-               .read = download_bank_file},
+               .read = download_bank_file,
+               .answered_by = AnsweredBy::any_node},
           }};
 }
 }  // namespace settled
