@@ -389,6 +389,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_connectors(app, line);
   add_directory(app, line);
   add_actors(app, line);
+  add_cluster(app, line);
   add_desk(app, line);
   add_statements(app, line);
   add_reconciliation(app, line);
