@@ -115,7 +115,7 @@ export async function call<T>(method: string, path: string, body?: unknown, head
         ...headers,
       },
       body: body === undefined ? undefined : form ? body : JSON.stringify(body),
-      signal: AbortSignal.timeout(form || path.endsWith("/certification") ? 180_000 : 15_000),
+      signal: AbortSignal.timeout(form || path.endsWith("/certification") ? 180_000 : 25_000),
     });
   } catch {
     throw new Refusal(0, "no_answer", "");

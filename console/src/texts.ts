@@ -1,5 +1,6 @@
 // The texts: English, French. How {values} work: text.ts.
 import { connectorTexts } from "./texts_connectors";
+import { clusterTexts } from "./texts_cluster";
 import { payoutTexts } from "./texts_payouts";
 import { statementTexts } from "./texts_statements";
 
@@ -1214,4 +1215,5 @@ export const all = {
   ...statementTexts,
   ...connectorTexts,
   ...payoutTexts,
+  ...clusterTexts,
 } satisfies Record<string, Pair>;

@@ -7,6 +7,7 @@ import { Link, place, to } from "../route";
 import { banks, now, useAsked } from "../store";
 import { known, t } from "../text";
 import { bankInWords } from "./banks";
+import { Nodes } from "./nodes";
 
 type Invariants = Shown<"Invariants">;
 type Health = Shown<"HealthDetailed">;
@@ -42,6 +43,7 @@ export function Books() {
       </Answer>
       {accounts.data && pending && <Enough accounts={accounts.data} pending={pending} />}
       <Loaded asked={accounts}>{(page) => <Accounts all={page.data} />}</Loaded>
+      <Nodes />
       <div class="two">
         <Section title={t("service")}>
           <Loaded asked={health}>
