@@ -30,7 +30,10 @@ settled_program(settled-sandbox SOURCES tools/settled_sandbox.cpp LINK ${allocat
 # What starts a real settled, for the drill, the bench and the tests.
 file(GLOB harness CONFIGURE_DEPENDS tools/harness/*.cpp)
 add_library(settled_harness STATIC ${harness})
-target_link_libraries(settled_harness PUBLIC settled_postgres PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
+target_link_libraries(settled_harness PUBLIC settled_postgres settled_security fmt::fmt PkgConfig::HTTPLIB PkgConfig::PQXX
+                      nlohmann_json::nlohmann_json)
+
+settled_program(settled-cluster SOURCES tools/settled_cluster.cpp LINK settled_harness)
 
 settled_program(settled-drill SOURCES tools/drill LINK settled_harness ${client_libraries})
 target_compile_definitions(settled-drill PRIVATE SETTLED_MOJALOOP_SDK="${CMAKE_SOURCE_DIR}/tests/peers/mojaloop/sdk.sh"

@@ -21,9 +21,10 @@ declare -A check=(
   [async_commit]="--matrix F32"
   [expire_without_asking]="--matrix F43"
   [health_closes_breaker]="--matrix F42"
+  [send_without_lease]="--cluster --strike frozen --rounds 40 --seed $seed"
 )
 names=(none ack_before_commit resend_without_inquiry no_unique_idempotency no_epoch_check release_hold_twice
-  post_without_hold successor_without_hold async_commit expire_without_asking health_closes_breaker)
+  post_without_hold successor_without_hold async_commit expire_without_asking health_closes_breaker send_without_lease)
 (($# == 0)) || names=("$@")
 
 out=$(mktemp -d)
@@ -31,7 +32,10 @@ trap 'rm -rf "$out"' EXIT
 failed=0
 for name in "${names[@]}"; do
   arguments=${check[$name]:-"--rounds 6 --seed $seed"}
-  [[ $name == none || ${check[$name]:-} ]] || { echo "There is no mutant $name." >&2; exit 64; }
+  [[ $name == none || ${check[$name]:-} ]] || {
+    echo "There is no mutant $name." >&2
+    exit 64
+  }
   began=$SECONDS
   # shellcheck disable=SC2086 # words
   "$bin/settled-drill" $arguments --quiet --program settled-mutant --env "MUTANT=$name" --folder "$out/$name" \
@@ -50,7 +54,10 @@ for name in "${names[@]}"; do
   [[ $code == 0 || $code == 1 ]] || what=$(tail -1 "$out/$name.txt")
   expected=red
   [[ $name == none ]] && expected=green
-  [[ $colour == "$expected" ]] || { failed=1; colour="$colour, must be $expected"; }
+  [[ $colour == "$expected" ]] || {
+    failed=1
+    colour="$colour, must be $expected"
+  }
   printf '%-24s %-8s %4d s  %s%s\n' "$name" "$colour" $((SECONDS - began)) "$where" "${what:+: ${what:0:220}}"
   rm -rf "${out:?}/$name"
 done

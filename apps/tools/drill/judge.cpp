@@ -103,8 +103,10 @@ void compare_clients(const History& history, const Rows& rows, std::vector<Findi
     }
   }
   for (const auto& [key, row] : rows)
-    // What settled opens by itself: the next settlement of a chain, and the rows of a file.
-    if (!keys.contains(key) && !key.starts_with("after ") && !key.starts_with("bulk "))
+    // What settled opens by itself: the next settlement of a chain, and the rows of a file. The rounds of a
+    // cluster count their payouts themselves.
+    if (!keys.contains(key) && !key.starts_with("after ") && !key.starts_with("bulk ") &&
+        !key.starts_with("payout-"))
       findings.push_back({"phantom", row.id, "an order that a client sent", "key " + key});
 }
 

@@ -1,8 +1,8 @@
 // settled-drill runs the real programs, breaks them on purpose, and checks the result.
 #include "apps/tools/drill/matrix.hpp"
 #include "apps/tools/drill/options.hpp"
-#include "apps/tools/drill/relay.hpp"
 #include "apps/tools/drill/rounds.hpp"
+#include "apps/tools/harness/relay.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -40,7 +40,10 @@ fs::path fresh_folder() {
 
 int main(int argc, char** argv) {
   // Used only by the matrix: a relay process in another network.
-  if (argc == 5 && std::string_view(argv[1]) == "--relay") return relay(argv[2], std::atoi(argv[3]), argv[4]);
+  if (argc == 5 && std::string_view(argv[1]) == "--relay") {
+    settled::tools::relay(settled::tools::listen_on(argv[2], std::atoi(argv[3])), std::string(argv[4]));
+    return exit_cannot;
+  }
   std::signal(SIGPIPE, SIG_IGN);  // the drill may have killed the process that we write to
   Options options;
   std::string folder;
@@ -57,8 +60,14 @@ int main(int argc, char** argv) {
       app.add_option("--matrix", options.rows, "the fault matrix instead of rounds: all rows, or those named")
           ->expected(0, -1)
           ->type_name("ROW");
-  app.add_flag("--failpoints", options.failpoints,
-               "every other restart of settled fails at a point of its own");
+  auto* failpoints = app.add_flag("--failpoints", options.failpoints,
+                                  "every other restart of settled fails at a point of its own");
+  app.add_flag("--cluster", options.cluster,
+               "three nodes and PostgreSQL under Patroni, in network namespaces; as root; 100 rounds unless "
+               "--rounds")
+      ->excludes(matrix, failpoints);
+  app.add_option("--strike", options.strike, "only the strike with this word in its name: frozen, primary")
+      ->needs("--cluster");
   app.add_flag("--full", options.full,
                "rows of the matrix that take minutes at their full length: F01, F25, F30, F32");
   app.add_option("--program", options.program,
@@ -71,6 +80,7 @@ int main(int argc, char** argv) {
     app.parse(argc, argv);
     options.matrix = matrix->count() > 0;
     std::erase(options.rows, "");
+    if (options.cluster && app.count("--rounds") == 0) options.rounds = 100;
   } catch (const CLI::ParseError& e) {
     return app.exit(e) == 0 ? exit_ok : exit_usage;
   }

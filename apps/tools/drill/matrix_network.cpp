@@ -1,7 +1,7 @@
 // Row F24: all packets on the way to the database are lost. It needs a network namespace, because only a
 // kernel that drops packets makes a cut that TCP itself must notice.
 #include "apps/tools/drill/matrix.hpp"
-#include "apps/tools/drill/relay.hpp"
+#include "apps/tools/harness/relay.hpp"
 #include "postgres/child_process.hpp"
 #include "postgres/private_postgres.hpp"
 

@@ -14,7 +14,8 @@ struct Options {
   int orders = 60;          // per round
   bool failpoints = false;  // some restarts use one, if the program has any
   bool keep = false, json = false, quiet = false;
-  bool matrix = false;
+  bool matrix = false, cluster = false;
+  std::string strike;                    // of a cluster; empty: all take turns
   bool full = false;                     // rows of the matrix at full length: minutes
   std::vector<std::string> rows;         // names of rows; none: all
   std::filesystem::path folder;          // for all files of this run

@@ -1,5 +1,6 @@
 #include "apps/tools/drill/rounds.hpp"
 
+#include "apps/tools/drill/cluster_round.hpp"
 #include "apps/tools/drill/print.hpp"
 
 #include <cstdio>
@@ -25,13 +26,18 @@ class Stopwatch {
 };
 
 std::optional<Failure> run_round(Drill& drill, const Options& options, int round) {
-  const auto plan = draw_plan(options.seed, round, options.orders);
-  drill.history().note("round " + std::to_string(round) + ": " + plan.text());
-  Failure failure{round, plan.text(), "", {}};
+  auto plan = draw_plan(options.seed, round, options.orders);
+  if (options.cluster) plan.strikes.clear();
+  const auto text = plan.text() + (options.cluster ? " but " + name_of_cluster_strike(options, round) : "");
+  drill.history().note("round " + std::to_string(round) + ": " + text);
+  Failure failure{round, text, "", {}};
   const auto gap_before = drill.tally().longest_gap;
   try {
     Stopwatch watch(drill.tally());
-    drill.load(plan, chance_of(options.seed, round, 2), round, options.orders);
+    if (options.cluster)
+      load_and_strike_cluster(drill, plan, options, round);
+    else
+      drill.load(plan, chance_of(options.seed, round, 2), round, options.orders);
     watch.lap("load and strikes");
     drill.heal();
     watch.lap("heal and drain");
@@ -56,10 +62,14 @@ int run_rounds(const Options& options) {
   std::optional<Failure> failure;
   Tally tally;
   {
-    Drill drill({.folder = options.folder,
-                 .program_folder = options.program_folder,
-                 .program = options.program,
-                 .environment = options.environment});
+    Drill drill(
+        {.folder = options.folder,
+         .program_folder = options.program_folder,
+         .program = options.program,
+         .environment = options.environment,
+         // With the many orders of such a round, the bank loses one so often that it waits for its time-out.
+         .settlement = options.cluster ? "transaction_timeout_s = 20\n" : "",
+         .cluster = options.cluster});
     try {
       if (options.failpoints) {
         auto names = failpoints_of(options.program_folder);

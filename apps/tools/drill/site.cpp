@@ -13,6 +13,21 @@ Site::Site(SiteSettings settings)
     : settings_(std::move(settings)), process_(settings_.folder / "data", settings_.folder / "settled.log") {
   fs::create_directories(data() / "sandbox");
   write_settings();
+  if (settings_.cluster)
+    cluster_ = std::make_unique<tools::LocalCluster>(
+        tools::LocalClusterSettings{.folder = data(),
+                                    .program = settings_.program_folder / settings_.program,
+                                    .isolated = true,
+                                    .patroni_ttl_s = 5,
+                                    .sandbox_port = sandbox_port_,
+                                    .flags = {"--config", folder() / "settled.toml"},
+                                    .environment = settings_.environment});
+}
+
+std::string Site::log() const {
+  auto all = process_.log();
+  for (int n = 0; cluster_ && n < tools::LocalCluster::size; ++n) all += cluster_->node(n).log();
+  return all;
 }
 
 void Site::write_settings() {
@@ -24,7 +39,7 @@ void Site::write_settings() {
   std::ofstream out(settings_.folder / "settled.toml");
   out << settings_.toml << std::flush;
   if (!settings_.quick || !settings_.toml.empty()) return;
-  const auto port = std::to_string(free_port());
+  const auto port = std::to_string(sandbox_port_);
   out << "[sandbox]\nport = " << port
       << "\n[settlement]\ninquiry_first_ms = 50\ninquiry_max_ms = 250\nsend_begins_max_ms = "
          "1000\nshutdown_grace_s = 1\n"  // half of it from a commit to its sends, on a busy machine
@@ -72,7 +87,10 @@ void Site::await_ready() {
 }
 
 int Site::end(int signal) {
-  return or_broken([&] { return process_.end(signal); });
+  if (!cluster_) return or_broken([&] { return process_.end(signal); });
+  for (int n = 0; n < tools::LocalCluster::size; ++n)
+    if (const int code = cluster_->node(n).end(signal); code != 0) return code;
+  return 0;
 }
 
 bool Site::kill_postmaster(int signal) {
@@ -104,6 +122,10 @@ void Site::freeze_database(bool frozen) {
 }
 
 Endpoint Site::endpoint() const {
+  while (cluster_)
+    if (const auto node = static_cast<int>(std::random_device()() % tools::LocalCluster::size);
+        node != avoided_)
+      return {cluster_->url(node), cluster_->sandbox_url(), cluster_->database_url(), cluster_->api_key()};
   return {process_.endpoint("http"),
           settings_.bank_url.empty() ? process_.endpoint("sandbox") : settings_.bank_url,
           process_.endpoint("database_url"), process_.endpoint("api_key")};

@@ -1,8 +1,10 @@
 // The programs of one drill: settled, its PostgreSQL and the sandbox's bank. The drill starts them, kills
 // them, and starts them again on the same folder.
 #pragma once
+#include "apps/tools/harness/local_cluster.hpp"
 #include "apps/tools/harness/running_settled.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <filesystem>
 #include <memory>
@@ -45,6 +47,9 @@ struct SiteSettings {
   std::string toml = {};
   /// Of a bank that settled does not start itself; empty: the sandbox that it starts.
   std::string bank_url = {};
+  /// Three nodes in place of one process. Then `start` makes the cluster whole, and `cluster` has the
+  /// processes.
+  bool cluster = false;
 };
 
 class Site {
@@ -59,6 +64,7 @@ class Site {
   /// Its port is open and it says that it takes work.
   void await_ready();
   void start() {
+    if (cluster_) return cluster_->make_whole();
     launch();
     await_endpoint();
   }
@@ -79,12 +85,17 @@ class Site {
   /// Stops, or lets go on, every process of the database.
   void freeze_database(bool frozen);
 
-  /// As endpoint.json had it at the last start. From any thread.
+  /// Null without one.
+  tools::LocalCluster* cluster() const { return cluster_.get(); }
+  /// As a load balancer does with a node that is silent. -1: none.
+  void avoid(int node) { avoided_ = node; }
+
+  /// As endpoint.json had it at the last start. Of a cluster: any node. From any thread.
   Endpoint endpoint() const;
   std::unique_ptr<Web> web() const;
   /// The bank's port for scripts and its log; waits until it answers.
   Reply bank(const std::string& method, const std::string& path, const std::string& body = {}) const;
-  std::string log() const { return process_.log(); }
+  std::string log() const;
   const std::filesystem::path& folder() const { return settings_.folder; }
   const std::filesystem::path& data() const { return process_.data(); }
   int starts() const { return starts_; }
@@ -94,6 +105,9 @@ class Site {
 
   const SiteSettings settings_;
   tools::RunningSettled process_;
+  const int sandbox_port_ = free_port();
+  std::unique_ptr<tools::LocalCluster> cluster_;
+  std::atomic<int> avoided_{-1};
   int starts_ = 0;
 };
 

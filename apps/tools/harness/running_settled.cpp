@@ -71,12 +71,13 @@ RunningSettled::RunningSettled(fs::path data, fs::path log) : data_(std::move(da
 RunningSettled::~RunningSettled() { end_all(); }
 
 void RunningSettled::launch(const fs::path& program, const std::vector<std::string>& flags,
-                            const std::vector<std::string>& environment) {
+                            const std::vector<std::string>& environment, int http_port) {
   if (pid_ > 0) throw std::logic_error("settled runs already");
   std::error_code ignored;
   fs::remove(data_ / "endpoint.json", ignored);
-  std::vector<std::string> command{program.string(), "--data-dir", data_.string(), "--http-port", "0",
-                                   "--grpc-port",    "0"};
+  std::vector<std::string> command{
+      program.string(), "--data-dir", data_.string(), "--http-port", std::to_string(http_port),
+      "--grpc-port",    "0"};
   command.insert(command.end(), flags.begin(), flags.end());
   auto variables = bare_environment();
   variables.insert(variables.end(), environment.begin(), environment.end());

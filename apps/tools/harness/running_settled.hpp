@@ -46,7 +46,7 @@ class RunningSettled {
   /// NAME=value; the program sees these, a path, and what the sanitizers need. REQUIRES: the thread that made
   /// this object. The kernel ends the child together with that thread.
   void launch(const std::filesystem::path& program, const std::vector<std::string>& flags,
-              const std::vector<std::string>& environment = {});
+              const std::vector<std::string>& environment = {}, int http_port = 0);
   /// Waits until its port is open. Returns the exit code if it ended instead, and throws after two minutes.
   std::optional<int> await_port();
   /// Sends the signal and waits. Returns the exit code, or minus the signal that ended it.

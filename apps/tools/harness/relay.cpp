@@ -1,16 +1,17 @@
-#include "apps/tools/drill/relay.hpp"
+#include "apps/tools/harness/relay.hpp"
 
 #include <arpa/inet.h>
 #include <array>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
+#include <stdexcept>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <thread>
 #include <unistd.h>
 
-namespace settled::drill {
+namespace settled::tools {
 namespace {
 bool write_all(int to, const char* data, ssize_t size) {
   while (size > 0) {
@@ -35,11 +36,8 @@ void pass(int client, int server) {
   ::close(server);
 }
 
-int connected(const std::string& unix_socket) {
-  const int fd = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  sockaddr_un to{};
-  to.sun_family = AF_UNIX;
-  unix_socket.copy(to.sun_path, sizeof to.sun_path - 1);
+int connected(int family, const auto& to) {
+  const int fd = ::socket(family, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (::connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) == 0) return fd;
   ::close(fd);
   return -1;
@@ -57,9 +55,22 @@ void notice_a_cut(int client) {
   set(IPPROTO_TCP, TCP_USER_TIMEOUT, 4'000);
   set(IPPROTO_TCP, TCP_NODELAY, 1);
 }
+
+void relay_to(int listener, int family, const auto& to) {
+  for (int client = 0;
+       (client = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC)) >= 0 || errno != EINVAL;) {
+    if (client < 0) continue;
+    notice_a_cut(client);
+    if (const int far = connected(family, to); far >= 0)
+      std::thread(pass, client, far).detach();
+    else
+      ::close(client);
+  }
+  ::close(listener);
+}
 }  // namespace
 
-int relay(const std::string& address, int port, const std::string& unix_socket) {
+int listen_on(const std::string& address, int port) {
   const int listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   const int one = 1;
   ::setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &one, sizeof one);
@@ -67,16 +78,20 @@ int relay(const std::string& address, int port, const std::string& unix_socket) 
   at.sin_family = AF_INET;
   at.sin_port = htons(static_cast<std::uint16_t>(port));
   if (::inet_pton(AF_INET, address.c_str(), &at.sin_addr) != 1 ||
-      ::bind(listener, reinterpret_cast<const sockaddr*>(&at), sizeof at) != 0 || ::listen(listener, 64) != 0)
-    return 70;
-  for (;;) {
-    const int client = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
-    if (client < 0) continue;
-    notice_a_cut(client);
-    if (const int server = connected(unix_socket); server >= 0)
-      std::thread(pass, client, server).detach();
-    else
-      ::close(client);
-  }
+      ::bind(listener, reinterpret_cast<const sockaddr*>(&at), sizeof at) != 0 ||
+      ::listen(listener, SOMAXCONN) != 0)
+    throw std::runtime_error("cannot listen on " + address + ':' + std::to_string(port));
+  return listener;
 }
-}  // namespace settled::drill
+
+void relay(int listener, const std::string& unix_socket) {
+  sockaddr_un to{.sun_family = AF_UNIX};
+  unix_socket.copy(to.sun_path, sizeof to.sun_path - 1);
+  relay_to(listener, AF_UNIX, to);
+}
+
+void relay(int listener, int loopback_port) {
+  relay_to(listener, AF_INET,
+           sockaddr_in{AF_INET, htons(static_cast<std::uint16_t>(loopback_port)), {htonl(INADDR_LOOPBACK)}});
+}
+}  // namespace settled::tools
