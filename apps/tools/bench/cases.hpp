@@ -33,5 +33,6 @@ std::vector<Result> webhooks(Lab& lab);
 std::vector<Result> consoles(Lab& lab);
 std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
+std::vector<Result> takeover(Lab& lab);
 
 }  // namespace settled::bench

@@ -183,7 +183,7 @@ class Driver {
     sockaddr_in to{};
     to.sin_family = AF_INET;
     to.sin_port = htons(static_cast<std::uint16_t>(load_.port));
-    to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    ::inet_pton(AF_INET, load_.host.c_str(), &to.sin_addr);
     if (::connect(c.fd, reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) {
       const int why = errno;
       ::close(c.fd);

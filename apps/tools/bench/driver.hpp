@@ -25,6 +25,7 @@ struct Load {
   double retry_after_s = 0.005;
   /// Closed loop: ends when this many orders were acknowledged, however long it takes. 0: ends by time.
   std::uint64_t stop_after = 0;
+  std::string host = "127.0.0.1";
 };
 
 struct Traffic {

@@ -1,7 +1,5 @@
 #include "apps/tools/bench/lab.hpp"
 
-#include "storage/migrate.hpp"
-
 #include <pqxx/pqxx>
 
 #include <algorithm>
@@ -95,12 +93,8 @@ void Lab::fill(const std::string& database, const std::filesystem::path& program
                  .database_url = c.url(database),
                  .settings = rail() + more_settings()});
   std::filesystem::remove_all(options.folder / database / "data");
-  if (programs == options.program_folder) {
-    migrate(c.url(database));
-  } else {  // only the other build knows its schema
-    server.start();
-    server.end(SIGTERM);
-  }
+  server.start();  // each build makes its own schema
+  server.end(SIGTERM);
   fill_with_accounts(c, database, town);
   say("opened " + std::to_string(town.counterparties) + " vostros, and a vostro and a nostro each of " +
       std::to_string(town.banks) + " banks");

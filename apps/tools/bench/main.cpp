@@ -30,6 +30,8 @@ const std::vector<Case>& all_cases() {
       {"memory", "idle, and with 50,000 orders in flight", false, memory},
       {"growth", "100 times the accounts and the history", false, growth},
       {"history", "restart and questions after 10,000,000 settlements", false, long_history},
+      {"takeover", "three nodes under Patroni: kill, freeze, hand-over, failover; orders through a standby",
+       false, takeover},
       {"edge", "orders that are known already, against nginx", false, edge},
       {"core", "actors and book without HTTP and database", false, core},
       {"bulk", "a file of 100,000 payments, against batches", false, bulk},
@@ -61,7 +63,7 @@ constexpr const char* notes =
     "as 0. Progress goes to standard error, the table (or the JSON) to standard output.\n"
     "Exit codes: 0 every bar is met, 1 one is not, 64 wrong command line, 70 the bench itself cannot run.\n\n"
     "Examples:\n"
-    "  settled-bench                          all cases but soak and history\n"
+    "  settled-bench                          all cases but soak, history and takeover\n"
     "  settled-bench --quick                  the short list, four minutes\n"
     "  settled-bench http-single http-batch --rounds 5\n"
     "  settled-bench --json >result.json\n"
@@ -80,7 +82,8 @@ std::vector<const Case*> chosen(const Options& options) {
   for (const Case& c : options.against.empty() ? all_cases() : cases_against()) {
     const bool named = std::find(options.cases.begin(), options.cases.end(), c.name) != options.cases.end();
     const bool by_default = options.cases.empty() && std::string(c.name) != "soak" &&
-                            std::string(c.name) != "history" && (!options.quick || c.quick);
+                            std::string(c.name) != "history" && std::string(c.name) != "takeover" &&
+                            (!options.quick || c.quick);
     if (named || by_default) out.push_back(&c);
   }
   return out;
@@ -137,7 +140,7 @@ int main(int argc, char** argv) {
   for (const Case& c : all_cases()) names.emplace_back(c.name);
   CLI::App app("settled-bench: measures settled next to what it stands on", "settled-bench");
   app.footer(notes);
-  app.add_option("case", options.cases, "cases to run (default: all but soak and history)")
+  app.add_option("case", options.cases, "cases to run (default: all but soak, history and takeover)")
       ->check(CLI::IsMember(names));
   app.add_flag("--quick", options.quick, "the short list in four minutes");
   app.add_option("--rounds", options.rounds, "rounds of each case (default 3)")->check(CLI::Range(1, 100));
