@@ -199,7 +199,7 @@ groups:
   - name: settled-service
     rules:
       - alert: SettledDown
-        expr: up{job="settled"} == 0 or absent(up{job="settled"})
+        expr: (up{job="settled"} == 0 unless on (job) settled_cluster_owner == 1) or absent(up{job="settled"})
         for: 1m
         labels: {severity: page}
         annotations:
@@ -364,9 +364,11 @@ groups:
   # The target: settled takes orders for 99.9 % of the time, which allows 43 minutes a month without it.
   - name: settled-uptime
     rules:
+      # A cluster is available as long as its owner is.
       - record: settled:available
         expr: >
-          (up{job="settled"} unless on (instance) (settled_ready == 0 or settled_database_up == 0))
+          (up{job="settled"} ^ 0 and on (job) (settled_cluster_owner == 1 and settled_ready == 1 and settled_database_up == 1))
+          or (up{job="settled"} unless on (instance) (settled_ready == 0 or settled_database_up == 0 or settled_cluster_owner))
           or up{job="settled"} * 0
 
       # At this rate, the 43 minutes are over in two days.
@@ -388,3 +390,73 @@ groups:
           summary_fr: "settled était absent pendant {{ $value | humanizePercentage }} des dernières 24 heures. L'objectif est 0,1 % d'un mois."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/runbook.md#down
+
+  - name: settled-cluster
+    rules:
+      # For deploy/k8s/base/hpa.yaml. A node makes one list at a time, so this grows with the age of its queue.
+      - record: settled:list_seconds
+        expr: >
+          histogram_quantile(0.9, sum without (route, status) (rate(
+            settled_http_request_duration_seconds_bucket{method="GET",route=~"/api/v1/(settlements|payments|transfers|find)"}[5m]))) >= 0
+          or on (instance) settled_cluster_owner * 0
+
+      - alert: SettledNoOwner
+        expr: max by (job) (settled_cluster_owner) == 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: No node owns the ledger. No order is taken, and no payment is sent.
+          summary_fr: Aucun nœud ne détient le grand livre. Aucun ordre n'est pris, et aucun paiement ne part.
+          console: "{{ $externalLabels.settled_url }}/console/books"
+          runbook: docs/runbook.md#cluster
+
+      - alert: SettledNoStandby
+        expr: max by (job) (settled_cluster_standbys and settled_cluster_owner == 1) == 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: No node could take over if the owner is lost.
+          summary_fr: Aucun nœud ne pourrait prendre le relais si le propriétaire est perdu.
+          console: "{{ $externalLabels.settled_url }}/console/books"
+          runbook: docs/runbook.md#cluster
+
+      - alert: SettledNodeUnfit
+        expr: >
+          (up{job="settled"} == 0 or settled_cluster_node_trouble == 1 or settled_cluster_reaches_owner == 0)
+          and on (job) settled_cluster_owner == 1
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The node {{ $labels.instance }} is away, cut off, or not fit to take over."
+          summary_fr: "Le nœud {{ $labels.instance }} est absent, isolé, ou inapte à prendre le relais."
+          console: "{{ $externalLabels.settled_url }}/console/books"
+          runbook: docs/runbook.md#cluster
+
+      - alert: SettledNoReplica
+        expr: max by (job) (settled_cluster_lacks_replica) == 1
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: PostgreSQL has no standby. No order is acknowledged until it has one.
+          summary_fr: PostgreSQL n'a pas de réplique. Aucun ordre n'est acquitté tant qu'il n'en a pas.
+          console: "{{ $externalLabels.settled_url }}/console/books"
+          runbook: docs/runbook.md#cluster
+
+      - alert: SettledReplicationLag
+        expr: max by (job) (settled_cluster_replication_lag_seconds) > 30
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "A standby of PostgreSQL is {{ $value | humanizeDuration }} behind. A failover would wait for it."
+          summary_fr: "Une réplique de PostgreSQL a {{ $value | humanizeDuration }} de retard. Une bascule devrait l'attendre."
+          console: "{{ $externalLabels.settled_url }}/console/books"
+          runbook: docs/runbook.md#cluster
+
+      - alert: SettledNodeCertificateEnds
+        expr: (settled_cluster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "The certificate that {{ $labels.instance }} shows to other nodes ends within 14 days. Renew it."
+          summary_fr: "Le certificat que {{ $labels.instance }} montre aux autres nœuds expire sous 14 jours. Renouvelez-le."
+          console: "{{ $externalLabels.settled_url }}/console/books"
+          runbook: docs/runbook.md#cluster

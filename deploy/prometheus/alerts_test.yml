@@ -296,3 +296,44 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="SettledStatementsUnmatched",bank_profile="DAKRSNDA"}', value: 1}
+
+  - name: A cluster loses one node, then the second, then its owner
+    interval: 1m
+    input_series:
+      - {series: 'up{job="settled",instance="a"}', values: '1+0x40'}
+      - {series: 'up{job="settled",instance="b"}', values: '0+0x40'}
+      - {series: 'settled_ready{job="settled",instance="a"}', values: '1+0x40'}
+      - {series: 'settled_database_up{job="settled",instance="a"}', values: '1+0x40'}
+      - {series: 'settled_cluster_owner{job="settled",instance="a"}', values: '1+0x30 0+0x9'}
+      - {series: 'settled_cluster_standbys{job="settled",instance="a"}', values: '1+0x15 0+0x24'}
+    promql_expr_test:
+      - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="SettledNodeUnfit",severity="ticket"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing",severity="page"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="SettledNoStandby"}', value: 1}
+      - expr: count by (severity) (ALERTS{alertstate="firing",alertname="SettledNoOwner"})
+        eval_time: 32m
+        exp_samples:
+          - {labels: '{severity="page"}', value: 1}
+
+  - name: A replica falls behind and is lost, while the certificate of a node ends
+    interval: 1m
+    input_series:
+      - {series: 'up{job="settled"}', values: '1+0x20'}
+      - {series: 'settled_cluster_replication_lag_seconds{job="settled"}', values: '45+0x10 0+0x9'}
+      - {series: 'settled_cluster_lacks_replica{job="settled"}', values: '0+0x10 1+0x9'}
+      - {series: 'settled_cluster_certificate_expiry_timestamp_seconds{job="settled"}', values: '9000000+0x10 90000+0x9'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="SettledReplicationLag"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="SettledNoReplica"}', value: 1}
+          - {labels: '{alertname="SettledNodeCertificateEnds"}', value: 1}

@@ -1,0 +1,19 @@
+# Routes the alerts of alerts.yml: "page" wakes the person on call, all else goes to a list of tickets.
+route:
+  receiver: tickets
+  group_by: [alertname, job]
+  routes:
+    - matchers: [severity = page]
+      receiver: pager
+      group_wait: 10s
+      repeat_interval: 30m
+
+receivers:
+  - name: pager
+    pagerduty_configs:
+      - routing_key_file: /etc/alertmanager/pager_key
+        description: "{{ (index .Alerts 0).Annotations.summary }}"
+        client_url: "{{ (index .Alerts 0).Annotations.console }}"
+  - name: tickets
+    webhook_configs:
+      - url: https://tickets.example/alerts
