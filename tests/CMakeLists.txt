@@ -48,6 +48,7 @@ settled_tests(postgres LINK settled_postgres PkgConfig::PQXX)
 settled_tests(connectors LINK settled_connectors settled_sandbox settled_json_schema PROGRAMS settled-sandbox)
 settled_tests(sandbox LINK settled_sandbox PkgConfig::HTTPLIB PROGRAMS settled-sandbox)
 settled_tests(port LINK settled_http)
+settled_tests(cluster ONE_THREAD LINK settled_cluster)
 add_library(settled_json_schema STATIC json_schema.cpp)
 target_link_libraries(settled_json_schema PUBLIC settled_text nlohmann_json::nlohmann_json PRIVATE settled_test_options)
 settled_tests(http LINK settled_http settled_json_schema PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
@@ -118,9 +119,14 @@ add_custom_target(alerts_tests)
 add_test(NAME alerts COMMAND ${CMAKE_SOURCE_DIR}/deploy/prometheus/alerts_tests)
 set_tests_properties(alerts PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit})
 
+# settled with one more migration, for the test of a rolling upgrade.
+settled_embed_migrations(next_migrations OBJECT ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/next/9000_next_release.sql)
+add_executable(settled-next $<TARGET_OBJECTS:settled>)
+target_link_libraries(settled-next PRIVATE settled_next_migrations settled_runtime)
+
 # What an operator does with an installation, in shell. The name of the program is that of the target which builds what
 # it needs (./dev).
-add_custom_target(install_tests DEPENDS settled settled-sandbox settlectl)
+add_custom_target(install_tests DEPENDS settled settled-sandbox settlectl settled-next settled-cluster)
 file(GLOB install_suites CONFIGURE_DEPENDS install/*_test.sh)
 foreach(suite ${install_suites})
   string(REGEX REPLACE ".*/(.*)_test.sh" "\\1" name ${suite})
@@ -129,7 +135,8 @@ foreach(suite ${install_suites})
                        ENVIRONMENT "${test_environment}")
 endforeach()
 # These start a server for each of many tests, and Vault is sealed for a minute.
-set_tests_properties(install_archive install_evidence install_connectors install_vault PROPERTIES TIMEOUT ${sweep_time_limit})
+set_tests_properties(install_archive install_evidence install_connectors install_vault install_cluster
+                     install_cluster_guards install_patroni PROPERTIES TIMEOUT ${sweep_time_limit})
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")

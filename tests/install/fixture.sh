@@ -7,7 +7,9 @@ clean_up() {
   ((code == 0)) || tail -n 15 said ./*.log >&2 2>/dev/null || true
   for child in "${children[@]}"; do kill "$child" 2>/dev/null || true; done
   wait
-  [[ ! -e pg/data/postmaster.pid ]] || as_postgres pg_ctl -D pg/data -m immediate stop >/dev/null
+  for child in pg/replica pg/data; do
+    [[ ! -e $child/postmaster.pid ]] || as_postgres pg_ctl -D $child -m immediate stop >/dev/null
+  done
   rm -rf "$HOME"
 }
 
@@ -115,6 +117,12 @@ make_certificate() { # NAME.pem and NAME.key, days, then more options for openss
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days "${2:-90}" -subj "/CN=${1##*/}" \
     -addext subjectAltName=IP:127.0.0.1 -keyout "$1.key" -out "$1.pem" "${@:3}" 2>/dev/null
 }
+
+make_stubs() {
+  cp /usr/share/grpc-proto/grpc/{health/v1/health,reflection/v1alpha/reflection}.proto "$SETTLED_SOURCE/proto/settlement.proto" .
+  protoc --python_out=. --grpc_out=. --plugin=protoc-gen-grpc=/usr/bin/grpc_python_plugin ./*.proto
+}
+grpc_client() { GRPC_VERBOSITY=NONE PYTHONPATH=. python3 -B "$SETTLED_SOURCE/tests/install/grpc_client.py" "$@"; }
 
 open_accounts() {
   settlectl account fund 100000 XOF --bank DAKRSNDA --kind nostro --open --reference IN-1 >said

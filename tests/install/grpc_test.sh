@@ -1,10 +1,5 @@
 # shellcheck shell=bash disable=SC2154
 # The gRPC port, with Debian's Python client.
-make_stubs() {
-  cp /usr/share/grpc-proto/grpc/{health/v1/health,reflection/v1alpha/reflection}.proto "$SETTLED_SOURCE/proto/settlement.proto" .
-  protoc --python_out=. --grpc_out=. --plugin=protoc-gen-grpc=/usr/bin/grpc_python_plugin ./*.proto
-}
-client() { GRPC_VERBOSITY=NONE PYTHONPATH=. python3 -B "$SETTLED_SOURCE/tests/install/grpc_client.py" "$@"; }
 grpc_address() { member 'it["grpc"]' <"${1:-settled-dev}/endpoint.json"; }
 
 test_a_client_executes_follows_reads_balances_and_reconciles_as_over_rest() {
@@ -16,8 +11,8 @@ test_a_client_executes_follows_reads_balances_and_reconciles_as_over_rest() {
   blocks_of api/grpc.md '```python' | sed "s/127.0.0.1:50056/$(grpc_address)/" >example.py
   ends_with 0 python3 example.py
   said COMPLETED
-  client Calls
-  client Stopping
+  grpc_client Calls
+  grpc_client Stopping
   wait "$server"
 }
 
@@ -29,7 +24,7 @@ test_with_tls_it_has_the_certificate_and_the_client_ca_of_the_port_also_when_ren
   make_certificate client 90 -CA ca.pem -CAkey ca.key
   export SETTLED_SERVER_TLS_CERTIFICATE=port.pem SETTLED_SERVER_TLS_KEY=port.key SETTLED_SERVER_TLS_CLIENT_CA=ca.pem
   start_development
-  client Tls
+  grpc_client Tls
   stop_settled
 }
 
@@ -37,7 +32,7 @@ test_with_tls_and_no_client_ca_it_asks_for_no_certificate() {
   make_stubs
   make_certificate port
   SETTLED_SERVER_TLS_CERTIFICATE=port.pem SETTLED_SERVER_TLS_KEY=port.key start_development
-  client TlsForAll
+  grpc_client TlsForAll
   stop_settled
 }
 
