@@ -3,6 +3,8 @@
 #include "storage/pg/pg_ownership.hpp"
 #include "text/json/json_text.hpp"
 
+#include <pqxx/pqxx>
+
 namespace settled {
 namespace {
 pqxx::result run_alone(PgConnection& db, const std::string& sql, const auto&... values) {

@@ -2,6 +2,8 @@
 
 #include "ledger/commit/ledger_store.hpp"
 
+#include <pqxx/pqxx>
+
 #include <thread>
 
 namespace settled {

@@ -5,7 +5,9 @@
 #include "storage/pg/pg_connect.hpp"
 
 #include <fmt/format.h>
+#include <pqxx/pqxx>
 
+#include <algorithm>
 #include <csignal>
 #include <fstream>
 #include <future>

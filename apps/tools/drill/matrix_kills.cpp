@@ -12,7 +12,6 @@
 namespace settled::drill {
 namespace {
 using namespace std::chrono_literals;
-using std::chrono::system_clock;
 
 /// When the last line with these words was logged, in seconds since 1970. 0: there is none.
 double logged_at(const std::string& log, const std::string& words) {

@@ -5,6 +5,7 @@
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_fields.hpp"
+#include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "text/json/json_text.hpp"
 
