@@ -25,7 +25,7 @@ set(client_libraries settled_storage PkgConfig::HTTPLIB CLI11::CLI11 nlohmann_js
 settled_program(settled SOURCES settled.cpp init LINK ${allocator} settled_runtime)
 settled_program(settlectl SOURCES settlectl LINK settled_formats settled_connectors ${client_libraries})
 settled_compile_by_folder(settlectl)
-settled_program(settled-sandbox SOURCES tools/settled_sandbox.cpp LINK ${allocator} settled_sandbox settled_version
+settled_program(settled-sandbox SOURCES tools/settled_sandbox.cpp LINK ${allocator} settled_sandbox settled_telemetry settled_version
                 CLI11::CLI11)
 # What starts a real settled, for the drill, the bench and the tests.
 file(GLOB harness CONFIGURE_DEPENDS tools/harness/*.cpp)

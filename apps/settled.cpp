@@ -6,6 +6,7 @@
 #include "runtime/service_manager.hpp"
 #include "runtime/system.hpp"
 #include "storage/migrations.hpp"
+#include "telemetry/demo_clock.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/log.hpp"
 
@@ -72,6 +73,7 @@ int main(int argc, char** argv) {
       code != 0 || loaded.command != settled::Command::run)
     return code;
   settled::arm_failpoints(loaded.config.failpoint);
+  if (loaded.config.environment == settled::Environment::development) settled::follow_demo_clock();
   for (const auto& note : loaded.notes) std::cerr << note << '\n';
 
   // Blocked before the first thread, so that only wait_for_end takes them.

@@ -1,6 +1,7 @@
 #include "runtime/sandbox_child.hpp"
 
 #include "postgres/child_process.hpp"
+#include "telemetry/demo_clock.hpp"
 #include "text/json/json_value.hpp"
 
 #include <chrono>
@@ -63,7 +64,7 @@ int SandboxChild::launch() {
                   settings_.key_id};
   spec.environment = {"PATH=/usr/bin:/bin", "TZ=UTC", "SETTLED_SANDBOX_KEY=" + settings_.key};
   // Passes on the options of the sanitizers, in case the sandbox was built with one.
-  for (const char* name : {"ASAN_OPTIONS", "LSAN_OPTIONS", "TSAN_OPTIONS"})
+  for (const char* name : {"ASAN_OPTIONS", "LSAN_OPTIONS", "TSAN_OPTIONS", demo_clock_variable})
     if (const char* value = std::getenv(name)) spec.environment.push_back(std::string(name) + '=' + value);
   spec.log = settings_.data_dir / "sandbox.log";
   spec.death_signal = SIGTERM;

@@ -1,10 +1,13 @@
 #include "text/time.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 
 namespace settled {
 namespace {
+Micros* wall_time_lag = nullptr;
+
 /// Takes a number of exactly `size` digits from the front; -1: there is none.
 int take_digits(std::string_view& rest, std::size_t size) {
   if (rest.size() < size) return -1;
@@ -109,9 +112,12 @@ std::optional<int> minutes_from(std::string_view text) {
   return hours * 60 + minutes;
 }
 
+void keep_wall_time_behind(Micros& by) { wall_time_lag = &by; }
+
 Micros wall_time() {
   using namespace std::chrono;
-  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count() -
+         (wall_time_lag ? std::atomic_ref(*wall_time_lag).load() : 0);
 }
 
 }  // namespace settled

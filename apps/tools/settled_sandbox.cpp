@@ -1,5 +1,6 @@
 // settled-sandbox: a bank and three operators of wallets, for development and tests, on a port of its own.
 #include "apps/tools/sandbox/server.hpp"
+#include "telemetry/demo_clock.hpp"
 #include "telemetry/version.hpp"
 
 #include <CLI/CLI.hpp>
@@ -34,6 +35,7 @@ void write_endpoint(const std::filesystem::path& dir, const std::string& url) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  settled::follow_demo_clock();
   settled::sandbox::Settings settings;
   std::string key, data_dir;
   long delay_ms = 0;

@@ -3,6 +3,7 @@
 #include "domain/rails/rail.hpp"
 #include "security/hmac.hpp"
 #include "text/json/json_text.hpp"
+#include "text/time.hpp"
 
 #include <nlohmann/json.hpp>
 #include <simdjson.h>
@@ -16,11 +17,7 @@ namespace settled::sandbox {
 namespace {
 constexpr std::array<std::string_view, 4> standings{"PENDING", "COMPLETED", "REJECTED", "LATE"};
 
-std::int64_t now_us() {
-  using namespace std::chrono;
-  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-}
-std::int64_t now_ms() { return now_us() / 1000; }
+std::int64_t now_ms() { return wall_time() / 1000; }
 std::string said(int status, const Payment& payment) {
   std::string text = std::to_string(status) + ' ' + std::string(to_string(payment.standing));
   return payment.code.empty() ? text : text + ' ' + payment.code;
@@ -100,7 +97,7 @@ void Bank::write(const Line& line) {
   const Payment* p = line.payment;
   JsonObject out;
   out.number("n", static_cast<std::int64_t>(log_.next_number()))
-      .text("ts", rfc3339(p && line.effect ? p->executed_at : now_us()))
+      .text("ts", rfc3339(p && line.effect ? p->executed_at : wall_time()))
       .text("bank", settings_.name)
       .text("op", line.op)
       .text("e2e", line.reference)
@@ -228,7 +225,7 @@ Verdict Bank::submit(const Order& order, const Treatment& treatment) {
       decide(asked, treatment);
       line.changes = true;
       line.effect = asked.standing == Standing::COMPLETED;
-      if (line.effect) asked.executed_at = now_us();
+      if (line.effect) asked.executed_at = wall_time();
       verdict = {Verdict::Kind::first, asked};
     }
     if (line.answer.empty())
@@ -355,7 +352,7 @@ void Bank::execute_due() {
     const bool pays = payment.code.empty();
     payment.standing = pays ? Standing::COMPLETED : Standing::REJECTED;
     payment.due_ms = 0;
-    if (pays) payment.executed_at = now_us();
+    if (pays) payment.executed_at = wall_time();
     payment.hidden = false;
     write(
         {"EXECUTE", payment.reference, &payment, true, true, pays, std::string(to_string(payment.standing))});

@@ -7,6 +7,7 @@
 #include "security/secrets/secret_keeper.hpp"
 #include "security/tls.hpp"
 #include "text/json/json_text.hpp"
+#include "text/time.hpp"
 
 #include <fstream>
 #include <stdexcept>
@@ -36,10 +37,7 @@ std::shared_ptr<ssl_ctx_st> tls_of(const Settings& settings) {
   return server_identity(files).context;
 }
 
-std::int64_t unix_seconds_now() {
-  using namespace std::chrono;
-  return duration_cast<seconds>(system_clock::now().time_since_epoch()).count();
-}
+std::int64_t unix_seconds_now() { return wall_time() / one_second; }
 
 BankAccess access_to_bank(const Settings& settings) {
   BankAccess access{settings.key_id, settings.key, settings.response_delay, unix_seconds_now,

@@ -17,7 +17,6 @@
 
 namespace settled {
 namespace {
-constexpr Micros hour = 3'600'000'000, one_day = 24 * hour;
 
 /// `itself` is the key, right after it was made.
 void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros now,
@@ -193,7 +192,7 @@ Task rotate(Call& call) {
              end = change_of(call, id, "", "replaced by " + made.id);
   return with_key(
       call.acting(), id,
-      [=, overlap = *overlap * hour, now = call.now](AccessKey old, const std::vector<AccessKey>& seen) {
+      [=, overlap = *overlap * one_hour, now = call.now](AccessKey old, const std::vector<AccessKey>& seen) {
         const bool own = !store.caller.participant.empty();
         if (auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt)
           return Task([why = *refusal](Desk, const TicketPtr& ticket) { ticket->decline(why); });
