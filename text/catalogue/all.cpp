@@ -14,6 +14,7 @@
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/hub.hpp"
 #include "text/catalogue/install.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/proof.hpp"
@@ -28,7 +29,7 @@
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 24> all{
+  static constexpr std::array<std::span<const Phrase>, 25> all{
       catalogue,           cluster_catalogue,        payment_catalogue,
       risk_catalogue,      bulk_catalogue,           hub_catalogue,
       ctl_catalogue,       title_catalogue,          control_catalogue,
@@ -36,7 +37,8 @@ std::span<const std::span<const Phrase>> catalogues() {
       statement_catalogue, reconciliation_catalogue, proof_catalogue,
       secret_catalogue,    beneficiary_catalogue,    connector_catalogue,
       payout_catalogue,    bank_file_catalogue,      reason_catalogue,
-      access_catalogue,    webhook_catalogue,        history_catalogue};
+      access_catalogue,    webhook_catalogue,        history_catalogue,
+      office_catalogue};
   return all;
 }
 

@@ -102,7 +102,7 @@ inline constexpr auto proof_catalogue = std::to_array<Phrase>({
     {"col_unexplained", "unexplained", "inexpliqué"},
     {"col_open_lines", "open lines", "lignes en suspens"},
     {"col_open_entries", "open entries", "écritures en suspens"},
-    {"col_breaks", "breaks", "désaccords"},
+    {"col_breaks", "breaks", "écarts"},
 });
 
 /// say_proof("id", values…)

@@ -21,7 +21,7 @@ inline constexpr auto title_catalogue = std::to_array<Phrase>({
     {"col_balance_after", "balance after", "solde après"},
     {"col_bank", "bank", "banque"},
     {"col_begins_with", "begins with", "commence par"},
-    {"col_break", "break", "désaccord"},
+    {"col_break", "break", "écart"},
     {"col_by", "by", "par"},
     {"col_calendar", "calendar", "calendrier"},
     {"col_changed_by", "changed by", "modifié par"},
