@@ -99,6 +99,9 @@ constexpr std::array problem_rows{
     Row{Errc::archived, 410, {"It is archived", "Données archivées"}},
     Row{Errc::no_owner, 503, {"No node takes orders now", "Aucun nœud ne prend d'ordres pour le moment"}},
     Row{Errc::owner_lost, 503, {"The outcome is unknown", "Le résultat est inconnu"}},
+    Row{Errc::changed_meanwhile,
+        409,
+        {"Somebody has changed it meanwhile", "Quelqu'un l'a modifié entre-temps"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -106,7 +109,8 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::owner_lost) + 1, "a row for every code");
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::changed_meanwhile) + 1,
+              "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }
 }  // namespace

@@ -77,6 +77,7 @@ constexpr std::array names{
     ErrcName{Errc::archived, "archived", false},
     ErrcName{Errc::no_owner, "no_owner", true},
     ErrcName{Errc::owner_lost, "owner_lost", true},
+    ErrcName{Errc::changed_meanwhile, "changed_meanwhile", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

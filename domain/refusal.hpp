@@ -81,6 +81,7 @@ enum class Errc : std::uint8_t {
   archived = 63,               // it has left the database
   no_owner = 64,               // this node reaches no owner of the ledger
   owner_lost = 65,             // during the request
+  changed_meanwhile = 66,
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

@@ -26,6 +26,7 @@ struct ChangeRecord {
   std::string value;      // a JSON object; empty: remove the record
   Micros valid_from = 0;  // 0: at once
   std::string reason;
+  std::optional<int> based_on = {};  // the newest version that the client has seen; 0: it knows of none
 };
 
 /// A second person approves or rejects a proposal. `digest` is the digest of the text that this person has

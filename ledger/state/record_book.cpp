@@ -7,6 +7,7 @@
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
@@ -93,6 +94,17 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
                                 LedgerBatch& batch) {
   const RecordType* type = this->type(request.kind);
   if (!type) return refused({Errc::not_found, "path:kind", say("no_kind_of_record", excerpt(request.kind))});
+  if (const auto versions = records_.history(request.kind, request.name);
+      request.based_on && *request.based_on < std::ssize(versions)) {
+    const Record& newest = versions.back();
+    const bool sent_twice = newest.changed_by == request.caller.client && newest.value == request.value &&
+                            newest.state != RecordState::rejected &&
+                            std::max(newest.valid_from, now) == std::max(request.valid_from, now);
+    if (sent_twice) return found(records_, request.kind, request.name);
+    return refused({Errc::changed_meanwhile, "/based_on",
+                    say_office("record_changed_meanwhile", newest.changed_by, newest.version),
+                    say_office("record_read_again")});
+  }
   const Record wish{.kind = request.kind,
                     .name = request.name,
                     .value = request.value,

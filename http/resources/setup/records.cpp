@@ -151,6 +151,7 @@ Task put_record(Call& call) {
     ChangeRecord change;
     if (const auto value = fields.find("value", true)) append_json(change.value, tree, *value);
     change.reason = fields.line("reason", false, 1, 500).value_or("");
+    change.based_on = read_whole(fields, "based_on", false, 0, 1'000'000);
     if (const auto day = read_date(fields, "valid_from", false)) {
       using namespace std::chrono;
       change.valid_from = duration_cast<microseconds>(sys_days(*day).time_since_epoch()).count();
@@ -160,8 +161,8 @@ Task put_record(Call& call) {
     }
     return change;
   };
-  auto change =
-      body_of(call, parse_object<ChangeRecord>(call.request.body, {"value", "valid_from", "reason"}, read));
+  auto change = body_of(call, parse_object<ChangeRecord>(
+                                  call.request.body, {"value", "valid_from", "reason", "based_on"}, read));
   if (!call.errors.empty()) return {};
   change->caller = call.acting();
   change->kind = type->name;
@@ -288,6 +289,7 @@ Resource record_resource() {
 "RecordChange": {"type": "object", "additionalProperties": false, "required": ["value"], "properties": {
   "value": {"type": "object", "description": "Its fields depend on the kind."},
   "valid_from": {"type": "string", "format": "date", "description": "The first day, from 00:00 UTC. Left out: at once."},
+  "based_on": {"type": "integer", "description": "The newest version that you have read, or 0 for a new record. If there is a newer one, the change is refused."},
   "reason": {"$ref": "#/components/schemas/ReasonText"}},
   "examples": [{"value": {"kind": "bank", "name": "Banque d'Abidjan", "bic": "ABIDCIAB"}, "reason": "joins on 1 December"}]},
 "Record": {"type": "object", "required": ["kind", "name", "version", "state", "value", "valid_from", "changed_by", "at"], "properties": {
@@ -332,7 +334,7 @@ Resource record_resource() {
                .control = Control::two_people,
                .body = "RecordChange",
                .answer = "RecordStory",
-               .refusals = {Errc::not_found, Errc::forbidden},
+               .refusals = {Errc::not_found, Errc::forbidden, Errc::changed_meanwhile},
                .other_answers = {waits_for_second_person()},
                .read = put_record},
               {.method = "DELETE",
