@@ -6,6 +6,7 @@
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -90,6 +91,23 @@ constexpr auto payroll_titles = std::to_array<Title>({
     {"name", of_payee, "", "", true},
 });
 
+BulkCells corrected(BulkCells cells, const RowEdit& edit) {
+  for (const auto& [place, cell] : {std::pair(payee, &cells.payee),
+                                    {amount, &cells.amount},
+                                    {currency, &cells.currency},
+                                    {reference, &cells.reference},
+                                    {purpose, &cells.purpose},
+                                    {name, &cells.name},
+                                    {bank_account, &cells.bank_account},
+                                    {its_bank, &cells.bank}})
+    if (const auto typed = edit.find(std::string(payroll_columns.at(place).field)); typed != edit.end())
+      *cell = typed->second;
+  if (edit.contains("id_type")) cells.id_type = edit.at("id_type");
+  if (edit.contains("amount"))
+    cells.decimal = DecimalSign::unknown;  // the person need not write as the file does
+  return cells;
+}
+
 /// At most 140 characters in one line: a bank may write more than a wallet shows.
 std::string shortened(const std::string& whole) {
   auto text = with_plain_blanks(whole);
@@ -106,7 +124,9 @@ std::string shortened(const std::string& whole) {
 TableForm payroll_form() { return {payroll_columns, payroll_titles}; }
 
 PayrollFile::PayrollFile(const FileBytes& content, std::string_view today, const FileChoices& choices)
-    : today_(today) {
+    : today_(std::max(std::string(today),
+                      choices.pay_at == 0 ? "" : rfc3339(choices.pay_at).substr(0, today.size()))),
+      edits_(choices.edits) {
   if (const auto kind = kind_of_file(content); kind && *kind == FileKind::xml) {
     transfers_ = std::make_unique<Pain001Stream>(content);
     return;
@@ -120,7 +140,14 @@ FileLayout PayrollFile::layout() const { return table_ ? table_->layout() : File
 
 std::optional<BulkCells> PayrollFile::next() {
   if (refusal_) return std::nullopt;
-  return table_ ? next_row() : next_transfer();
+  while (auto cells = table_ ? next_row() : next_transfer()) {
+    const auto edit = edits_.extract(cells->number);
+    if (!edit) return cells;
+    if (!edit.mapped().empty()) return corrected(*std::move(cells), edit.mapped());
+  }
+  if (!refusal_ && !edits_.empty())
+    refusal_ = file_refusal(say_office("no_such_row", edits_.begin()->first), say_office("row_of_the_file"));
+  return std::nullopt;
 }
 
 std::optional<BulkCells> PayrollFile::next_row() {

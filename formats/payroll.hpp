@@ -39,6 +39,7 @@ class PayrollFile {
   std::optional<BulkCells> next_transfer();
 
   std::string today_;
+  std::map<std::int64_t, RowEdit> edits_;  // of the rows that are still to come
   std::unique_ptr<TableReader> table_;
   std::unique_ptr<Pain001Stream> transfers_;
   std::optional<Refusal> refusal_;

@@ -46,6 +46,12 @@ struct UploadBulk {
   FileChoices choices;
   BulkId replaces;       // a draft that is stopped when this file is checked
   bool at_once = false;  // answer when the file is stored. A refusal of its rows is then the note of the job
+  /// The file is that of `replaces`, with these edits on top of its own. Of the rest, only `caller` counts.
+  struct Correction {
+    std::map<std::int64_t, RowEdit> edits;
+    std::optional<Micros> pay_at;
+  };
+  std::optional<Correction> correction = {};
 };
 
 /// Approves, pauses, resumes or stops a job. Answer: BulkFound.

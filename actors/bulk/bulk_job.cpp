@@ -221,6 +221,7 @@ void go_on(JobSelf self) {
     if (!busy) self->quit();
     return;
   }
+  if (state.settings.clock() < state.job.choices.pay_at) return;  // each look leads here again
   if (state.job.state == BulkState::APPROVED) return change(self, BulkStep::begin);
   if (!state.trouble.empty()) {
     if (!busy) change(self, BulkStep::pause, state.trouble);

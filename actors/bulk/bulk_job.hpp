@@ -11,6 +11,7 @@
 // Ends         when each row has ended, or when the job does not run any more.
 // On failure   the desk starts it again.
 #pragma once
+#include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
 
@@ -48,6 +49,7 @@ struct BulkJobSettings {
   /// Between two looks at what has become of the rows: at least ten times as long as a look takes, and up to
   /// the second time while nothing happens.
   std::chrono::milliseconds look_every{200}, look_every_max{10'000};
+  Clock clock = wall_time;
 };
 
 struct BulkJobState {

@@ -3,6 +3,7 @@
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/office.hpp"
 
 #include <caf/send.hpp>
 
@@ -184,14 +185,12 @@ void note_uploader(BulkReaderState& state, const Caller& caller) {
   state.job.uploaded_at = state.settings.clock();
 }
 
-caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
+void upload(ReaderSelf self, const UploadBulk& q) {
   auto& state = self->state;
   state.job.choices = q.choices;
   state.file = open_file(state, q.content);
-  if (const auto& refusal = state.file->refusal()) {
-    self->quit();
-    return BulkFound{.found = {}, .refusals = {*refusal}};
-  }
+  if (const auto& refusal = state.file->refusal())
+    return end_with(self, {.found = {}, .refusals = {*refusal}});
   state.job.policy = q.policy;
   state.job.file_name = q.file_name;
   state.job.file_size = static_cast<std::int64_t>(q.content.size());
@@ -200,10 +199,70 @@ caf::result<BulkFound> upload(ReaderSelf self, const UploadBulk& q) {
   state.job.replaces = q.replaces;
   state.job.announced = q.at_once;
   note_uploader(state, q.caller);
-  state.asked = self->make_response_promise<BulkFound>();
   begin(self,
         {.job = {}, .content = state.settings.stored_form(q.content, state.job.digest), .sender = q.sender});
-  return state.asked;
+}
+
+Result<FileChoices> corrected_choices(const BulkJob& draft, const UploadBulk& q) {
+  if (draft.file_size == 0)
+    return Refusal{Errc::illegal_transition, "path:id", say_office("no_file_to_correct"),
+                   say_office("upload_it_again")};
+  // Otherwise the author of the file could approve it as the second person.
+  if (!draft.first_person.empty() && draft.first_person != q.caller.client)
+    return Refusal{Errc::forbidden, "path:id", say_office("only_author_corrects", draft.first_person),
+                   say_office("upload_it_again")};
+  FileChoices choices = draft.choices;
+  choices.pay_at = q.correction->pay_at.value_or(choices.pay_at);
+  for (auto [row, cells] : q.correction->edits) {
+    if (!cells.empty()) cells.merge(choices.edits[row]);
+    choices.edits[row] = std::move(cells);
+  }
+  if (choices.edits.size() > row_edits_max)
+    return Refusal{Errc::invalid_value, "/rows", say_office("too_many_edits", row_edits_max),
+                   say_office("upload_it_again")};
+  return choices;
+}
+
+/// A draft never changes, because a person may be reading it to approve it. So a new one takes its place.
+void correct(ReaderSelf self, const UploadBulk& q) {
+  const auto with_draft = [=](BulkFound& found) {
+    if (!found.found) return end_with(self, std::move(found));
+    const BulkJob& draft = found.found->job;
+    const auto choices = corrected_choices(draft, q);
+    if (!choices) return end_with(self, {.found = {}, .refusals = {choices.refusal()}});
+    upload(self, {.caller = q.caller,
+                  .file_name = draft.file_name,
+                  .content = self->state.settings.stored_file(draft),
+                  .account = draft.account,
+                  .sender = {},
+                  .policy = draft.policy,
+                  .choices = *choices,
+                  .replaces = draft.id});
+  };
+  self->request(self->state.settings.store, caf::infinite, ReadBulk{q.replaces})
+      .then(with_draft, gave_up(self));
+}
+
+/// Without the date of the draft that it replaces, it would be paid at once.
+void upload_with_date_of_draft(ReaderSelf self, const UploadBulk& q) {
+  const auto with_draft = [=](const BulkFound& draft) {
+    UploadBulk dated = q;
+    if (draft.found) dated.choices.pay_at = draft.found->job.choices.pay_at;
+    upload(self, dated);
+  };
+  self->request(self->state.settings.store, caf::infinite, ReadBulk{q.replaces})
+      .then(with_draft, gave_up(self));
+}
+
+caf::result<BulkFound> take_file(ReaderSelf self, const UploadBulk& q) {
+  self->state.asked = self->make_response_promise<BulkFound>();
+  if (q.correction)
+    correct(self, q);
+  else if (q.replaces && q.choices.pay_at == 0)
+    upload_with_date_of_draft(self, q);
+  else
+    upload(self, q);
+  return self->state.asked;
 }
 
 caf::result<BulkFound> check_again(ReaderSelf self) {
@@ -235,6 +294,7 @@ caf::result<BulkFound> rerun(ReaderSelf self, const RerunBulk& q) {
             job.account = before.account;
             job.rerun_of = before.id;
             job.choices = before.choices;
+            job.choices.edits.clear();
             job.layout.titles = before.layout.titles;
             begin(self, {});
           },
@@ -251,7 +311,7 @@ BulkReaderActor::behavior_type bulk_reader(ReaderSelf self, BulkReaderSettings s
     if (self->state.asked.pending()) gave_up(self)(why);
     return why;
   });
-  return {[=](const UploadBulk& q) { return upload(self, q); },
+  return {[=](const UploadBulk& q) { return take_file(self, q); },
           [=](const RerunBulk& q) { return rerun(self, q); },
           [=](const CheckAgain&) { return check_again(self); }};
 }

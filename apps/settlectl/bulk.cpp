@@ -8,7 +8,9 @@
 #include "formats/payroll.hpp"
 #include "port/limits.hpp"
 #include "text/catalogue/files.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/encoding/hex.hpp"
+#include "text/time.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -27,7 +29,9 @@ const std::string path = "/api/v1/bulk";
 constexpr std::size_t problems_shown = 20;
 
 struct BulkFlags {
-  std::string file, account, policy, country, replaces, out;
+  std::string file, account, policy, country, replaces, out, pay_at;
+  std::vector<int> drop;
+  std::vector<std::tuple<int, std::string, std::string>> set;  // row, field, text
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
        rerun = false, no_wait = false;
   ReadingFlags reading;
@@ -53,7 +57,8 @@ json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
   auto query = filter("file_name", name) +
                filter(o.account.find_first_of("+0123456789") == 0 ? "sender_msisdn" : "account", o.account) +
                filter("policy", o.policy) + filter("country", o.country) + filter("replaces", o.replaces) +
-               filter("sheet", choices.sheet) + filter("decimal", o.reading.decimal);
+               filter("pay_at", o.pay_at) + filter("sheet", choices.sheet) +
+               filter("decimal", o.reading.decimal);
   for (const auto& [field, title] : choices.columns) query += filter((field + "_column").c_str(), title);
   // Sent again, the file is checked again. Only an approval pays.
   return parsed(send_file(context, client, path, query, content), client.url());
@@ -142,15 +147,40 @@ int exit_code(const json& job) {
   return text(job, "state") == "DONE" ? exit_ok : exit_pending;
 }
 
+json correction_of(const BulkFlags& o) {
+  std::map<int, json> rows;
+  for (const int row : o.drop) rows[row]["drop"] = true;
+  for (const auto& [row, field, typed] : o.set) rows[row][field] = typed;
+  json correction = json::object();
+  for (auto& [row, cells] : rows) {
+    cells["row"] = row;
+    correction["rows"].push_back(cells);
+  }
+  if (!o.pay_at.empty()) correction["pay_at"] = o.pay_at;
+  return correction;
+}
+
+void print_edits(const json& job) {
+  for (const json& edit : job.value("edits", json::array()))
+    tell(edit.at("cells").is_null() ? say_office("row_dropped", text(edit, "row"))
+                                    : say_office("row_corrected", text(edit, "row"), text(edit, "cells")));
+  if (!text(job, "pay_at").empty()) tell(say_office("paid_from", moment(job, "pay_at")));
+}
+
 int bulk(const Context& context, const BulkFlags& o) {
   ApiClient client(context);
   const bool known = o.file.starts_with("blk_");
   json job = known ? fetch(client, path + '/' + percent_encoded(o.file)) : upload(context, client, o);
+  if (!o.drop.empty() || !o.set.empty() || (known && !o.pay_at.empty()))
+    job = change(client, job, "correct", correction_of(o));
   if (o.rerun) job = change(client, job, "rerun");
   if (o.pause) job = change(client, job, "pause");
   if (o.resume) job = change(client, job, "resume");
   if (o.stop) job = change(client, job, "stop");
-  if (!context.json) print_job(job);
+  if (!context.json) {
+    print_job(job);
+    print_edits(job);
+  }
   if (o.approve) {
     json approval{{"digest", text(job, "digest")}};
     if (o.allow_repeat) {
@@ -161,7 +191,8 @@ int bulk(const Context& context, const BulkFlags& o) {
     job = change(client, job, "approve", approval);
     if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
   }
-  if (o.watch || (o.approve && !o.no_wait && !ended(job)))
+  const bool is_due = time_from(text(job, "pay_at")).value_or(0) <= wall_time();
+  if (o.watch || (o.approve && !o.no_wait && is_due && !ended(job)))
     job = watch(context, client, std::move(job), o.watch);
   if (!o.out.empty()) write_result(client, job, o.out);
   const auto state = text(job, "state");
@@ -197,6 +228,9 @@ void add_bulk(CLI::App& app, Line& line) {
   c->add_option("--policy", o->policy, "If a row cannot be paid: continue, stop_on_error or all_or_nothing");
   c->add_option("--country", o->country, "The country code of numbers that have none, such as 221");
   c->add_option("--replaces", o->replaces, "The file that this one corrects: blk_…. It is stopped");
+  c->add_option("--pay-at", o->pay_at, "Send no row before this day or time, in UTC");
+  c->add_option("--set", o->set, "Correct a cell of a draft: --set 7 amount 150000")->allow_extra_args(false);
+  c->add_option("--drop", o->drop, "Leave this row of a draft out")->allow_extra_args(false);
   c->add_flag("--approve", o->approve,
               "Have it paid, and wait for the end. You approve exactly the file that is shown");
   c->add_flag("--no-wait", o->no_wait, "End when it is approved");

@@ -26,8 +26,12 @@ Names names_in(const JsonValue& object, std::string_view name) {
 }  // namespace
 
 std::string json_of(const FileChoices& choices) {
-  return JsonObject{}
-      .text("sheet", choices.sheet)
+  JsonObject edits;
+  for (const auto& [row, cells] : choices.edits) edits.raw(std::to_string(row), json_of_names(cells));
+  JsonObject json;
+  if (!choices.edits.empty()) json.raw("edits", edits.done());
+  if (choices.pay_at != 0) json.text("pay_at", rfc3339(choices.pay_at));
+  return json.text("sheet", choices.sheet)
       .raw("columns", json_of_names(choices.columns))
       .text("decimal", to_string(choices.decimal))
       .text("country", choices.country)
@@ -36,10 +40,17 @@ std::string json_of(const FileChoices& choices) {
 
 FileChoices file_choices_from(std::string_view json) {
   const auto value = json_value_from(json).value_or(JsonValue{});
+  std::map<std::int64_t, RowEdit> edits;
+  for (const JsonValue& row : parts_of(value, "edits")) {
+    RowEdit& cells = edits[std::stoll(row.name)];
+    for (const JsonValue& cell : row.below) cells[cell.name] = cell.text;
+  }
   return {.sheet = text_of(value, "sheet"),
           .columns = names_in(value, "columns"),
           .decimal = decimal_sign_from(text_of(value, "decimal")).value_or(DecimalSign::unknown),
-          .country = text_of(value, "country")};
+          .country = text_of(value, "country"),
+          .edits = std::move(edits),
+          .pay_at = time_from(text_of(value, "pay_at")).value_or(0)};
 }
 
 std::string json_of(const FileLayout& layout) {

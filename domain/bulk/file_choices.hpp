@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/written/written_amount.hpp"
 #include "domain/written/written_date.hpp"
+#include "text/time.hpp"
 
 #include <cstdint>
 #include <map>
@@ -10,6 +11,10 @@
 
 namespace settled {
 
+/// What a person has typed in place of a row's cells, by field. None: the row is dropped.
+using RowEdit = std::map<std::string, std::string>;
+inline constexpr std::size_t row_edits_max = 1'000;
+
 /// Answers to what a file leaves open. None is needed for a file that has one meaning.
 struct FileChoices {
   std::string sheet = {};  // of a workbook, by its name
@@ -17,7 +22,9 @@ struct FileChoices {
   std::map<std::string, std::string> columns = {};
   DecimalSign decimal = DecimalSign::unknown;
   DateOrder dates = DateOrder::unknown;
-  std::string country = {};  // the code for phone numbers without one, such as "221"
+  std::string country = {};                    // the code for phone numbers without one, such as "221"
+  std::map<std::int64_t, RowEdit> edits = {};  // by the number of the row
+  Micros pay_at = 0;                           // no row is sent before it
 };
 
 struct FileLayout {

@@ -25,6 +25,10 @@ std::string bulk_event_payload(std::int64_t number, const BulkJob& job) {
   for (const auto& [name, other] :
        {std::pair("rerun_of", job.rerun_of), {"replaces", job.replaces}, {"replaced_by", job.replaced_by}})
     if (other) payload.text(name, other.text());
+  if (!job.choices.edits.empty())
+    payload.raw("edited_rows",
+                json_array(job.choices.edits, [](const auto& edit) { return std::to_string(edit.first); }));
+  if (job.choices.pay_at != 0) payload.text("pay_at", rfc3339(job.choices.pay_at));
   if (!job.twins.empty())
     payload.raw("pays_again", json_array(job.twins, [](const BulkJob::Twin& twin) {
                   return JsonObject{}.text("job", twin.job.text()).number("rows", twin.rows).done();

@@ -82,6 +82,10 @@ std::vector<BulkJob> drafts_corrected_by(pqxx::transaction_base& tx, const BulkJ
                                        "' and uploaded_at > now() - interval '" + twins_within +
                                        "' order by id for update");
   std::erase_if(drafts, [&](const BulkJob& draft) {
+    const auto due = [&](const BulkJob& one) {
+      return std::max(one.choices.pay_at, job.approved_at) / one_day;
+    };
+    if (due(draft) != due(job)) return true;  // the payroll of another day
     auto shared = rows_in_both(tx, draft.id, job.id, same_amount);
     if (draft.wrong == 0 && shared == draft.payments() && shared == job.payments()) return true;
     if (!job.file_name.empty() && draft.file_name == job.file_name)

@@ -100,6 +100,16 @@ void append_bulk(std::string& out, const BulkView& view, Lang lang) {
   append_json_member(out, "account", job.account.text());
   append_json_member(out, "currency", job.currency.code());
   append_json_nullable(out, "country", job.choices.country);
+  append_json_time(out, "pay_at", job.choices.pay_at);
+  append_json_name(out, "edits");
+  out += json_array(job.choices.edits, [](const auto& edit) {
+    JsonObject cells;
+    for (const auto& [field, typed] : edit.second) cells.text(field, typed);
+    return JsonObject()
+        .number("row", edit.first)
+        .raw("cells", edit.second.empty() ? "null" : cells.done())
+        .done();
+  });
   append_json_name(out, "layout");
   out += json_of(job.layout);
   append_json_number(out, "rows", job.rows);

@@ -2,11 +2,13 @@
 
 #include "domain/written/written_phone.hpp"
 #include "formats/payroll.hpp"
+#include "http/json/json_values.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
 #include "http/upload.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/catalogue/payments.hpp"
 
 #include <algorithm>
@@ -22,8 +24,8 @@ const std::vector<std::string_view>& upload_settings() {
     return names;
   }();
   static const auto all = [] {
-    std::vector<std::string_view> names{"account",   "sender_msisdn", "policy", "country",
-                                        "file_name", "replaces",      "sheet",  "decimal"};
+    std::vector<std::string_view> names{"account",  "sender_msisdn", "policy",  "country", "file_name",
+                                        "replaces", "sheet",         "decimal", "pay_at"};
     names.insert(names.end(), columns.begin(), columns.end());
     return names;
   }();
@@ -35,6 +37,28 @@ std::optional<std::string> country_from(std::string_view text, const NumberPlans
   text.remove_prefix(std::min(text.size(), text.find_first_not_of("+ 0")));
   return std::ranges::count(plans, text, &NumberPlan::code) > 0 ? std::optional(std::string(text))
                                                                 : std::nullopt;
+}
+
+/// An earlier day is a slip of the hand, which would pay at once.
+std::optional<Micros> pay_time_from(std::string_view text, Micros now) {
+  const auto at = time_from(text);
+  return at && *at >= now / one_day * one_day && *at <= now + settlement_days_ahead * one_day ? at
+                                                                                              : std::nullopt;
+}
+
+void read_row_edit(const JsonTree& tree, std::uint32_t node, const std::string& pointer,
+                   UploadBulk::Correction& correction, std::vector<Refusal>& errors) {
+  if (tree[node].kind != JsonKind::object) return errors.push_back(not_an_object(tree[node].kind, pointer));
+  std::vector<std::string_view> known{"row", "drop"};
+  for (const TableColumn& column : payroll_form().columns) known.push_back(column.field);
+  JsonFields fields(tree, node, pointer, known, errors);
+  RowEdit cells;
+  for (const TableColumn& column : payroll_form().columns)
+    if (auto typed = fields.line(column.field, false, 0, 200)) cells.emplace(column.field, *std::move(typed));
+  const int row = read_whole(fields, "row", true, 1, 10'000'000).value_or(0);
+  if (fields.boolean("drop").value_or(false) != cells.empty() ||
+      !correction.edits.emplace(row, std::move(cells)).second)
+    fields.refuse("row", {Errc::invalid_value, "", say_office("edit_unclear"), say_office("cells_or_drop")});
 }
 
 /// REQUIRES: `country` is set before `sender_msisdn`.
@@ -66,6 +90,11 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, Ca
       upload.choices.country = *code;
     else
       refuse(say_payment("country_code_form"));
+  } else if (name == "pay_at") {
+    if (const auto at = pay_time_from(value, call.now))
+      upload.choices.pay_at = *at;
+    else
+      refuse(say_office("pay_time_form"));
   } else if (name == "file_name") {
     upload.file_name = shown_file_name(value);
   } else {
@@ -110,4 +139,29 @@ Task upload_bulk(Call& call) {
       [](Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }, &FrontLimits::job_max);
 }
 
+Task correct_bulk(Call& call) {
+  const auto read = [&](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
+    UploadBulk::Correction correction;
+    if (const auto rows = read_array(fields, "rows", false, say_office("cells_or_drop")))
+      for (std::uint32_t node = *rows + 1, n = 0; node < tree[*rows].end; node = tree[node].end)
+        read_row_edit(tree, node, "/rows/" + std::to_string(n++), correction, errors);
+    if (const auto text = fields.text("pay_at", false)) {
+      correction.pay_at = pay_time_from(*text, call.now);
+      if (!correction.pay_at)
+        fields.refuse("pay_at", not_allowed("pay_at", std::string(*text), say_office("pay_time_form")));
+    } else if (fields.names("pay_at")) {
+      correction.pay_at = 0;
+    }
+    return correction;
+  };
+  UploadBulk wish;
+  wish.caller = call.acting();
+  wish.replaces = id_in_path<BulkId>(call).value_or(BulkId());
+  wish.correction =
+      body_of(call, parse_object<UploadBulk::Correction>(call.request.body, {"rows", "pay_at"}, read));
+  if (!call.errors.empty()) return {};
+  return ask<BulkFound>(
+      &FrontActors::bulk, std::move(wish),
+      [](Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }, &FrontLimits::job_max);
+}
 }  // namespace settled

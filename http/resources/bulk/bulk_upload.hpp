@@ -7,6 +7,7 @@ namespace settled {
 
 /// The function of the routes that take a file.
 Task upload_bulk(Call& call);
+Task correct_bulk(Call& call);
 /// Answers with the job, or with the reasons why there is none.
 void answer_bulk(Ticket& ticket, BulkFound& found, int status);
 
