@@ -153,6 +153,15 @@ void only_transfers_of(const Viewer& viewer, ListSettlements& question) {
   question.only_owner = viewer.owner;
 }
 
+void only_activity_of(const Viewer& viewer, ListSettlements& question) {
+  question.as_ordered = true;
+  question.flows = flows_where([&](const FlowRow& row) {
+    return row.carrier != Carrier::banks || viewer.scopes.has(Scope::settlements_read);
+  });
+  question.only_bank = viewer.bank;
+  question.only_owner = viewer.owner;
+}
+
 void only_own(const Viewer& viewer, ListPayments& question) { question.only_owner = viewer.owner; }
 
 void only_own(const Viewer& viewer, ListAccounts& question) {

@@ -40,6 +40,7 @@ std::vector<std::string> parties_of(const Viewer& viewer);
 // Narrow a question to what the viewer may see.
 void only_settlements_of(const Viewer& viewer, ListSettlements& question);
 void only_transfers_of(const Viewer& viewer, ListSettlements& question);
+void only_activity_of(const Viewer& viewer, ListSettlements& question);
 void only_own(const Viewer& viewer, ListPayments& question);
 void only_own(const Viewer& viewer, ListAccounts& question);
 void only_own(const Viewer& viewer, ReadTimeline& question);

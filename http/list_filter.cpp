@@ -42,4 +42,14 @@ void add_filter(Call& call, const Query& query, const TypeOfFlow& type_of, ListS
   question.created = filter.created;
   if (!filter.flows.empty()) question.flows = filter.flows;
 }
+
+AmountRange amount_filter(Call& call, const Query& query) {
+  using Bound = AmountRange::Bound;
+  AmountRange range;
+  for (const auto& [name, bound] :
+       {std::pair("amount", Bound::exactly), {"amount_min", Bound::at_least}, {"amount_max", Bound::at_most}})
+    if (const auto& text = query[name]; !text.empty() && !range.narrow(text, bound))
+      call.errors.push_back(not_allowed(name, text, say("amount_form")));
+  return range;
+}
 }  // namespace settled

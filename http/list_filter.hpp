@@ -17,6 +17,9 @@ ListFilter filter_of(Call& call, const Query& query, std::string_view type);
 /// REQUIRES: the question has the flows that the client may see.
 void add_filter(Call& call, const Query& query, const TypeOfFlow& type_of, ListSettlements& question);
 
+/// From amount, amount_min and amount_max.
+AmountRange amount_filter(Call& call, const Query& query);
+
 inline void append_outcome(std::string& out, PaymentOutcome outcome) {
   append_json_member(out, "outcome", to_string(outcome));
 }

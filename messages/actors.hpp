@@ -5,6 +5,7 @@
 #include "messages/daily.hpp"
 #include "messages/differences.hpp"
 #include "messages/hub.hpp"
+#include "messages/office.hpp"
 #include "messages/operating.hpp"
 #include "messages/payments.hpp"
 #include "messages/rails.hpp"
@@ -23,11 +24,11 @@ using IntakeActor = caf::typed_actor<
     caf::replies_to<AwaitSettlement>::with<SettlementFound>, caf::reacts_to<AskedOnce>,
     caf::reacts_to<SettlementFollows>, caf::replies_to<ApproveAction>::with<ActionAnswered>,
     caf::replies_to<CancelSettlement>::with<ActionAnswered>, caf::replies_to<ChangeRules>::with<RulesFound>,
-    caf::replies_to<DecideRecord>::with<RecordsFound>, caf::replies_to<ReadWindow>::with<WindowFound>,
-    caf::replies_to<RetryParked>::with<Count>, caf::replies_to<WatchEnded>::with<Count>,
-    caf::replies_to<LookAfterLocks>::with<Count>, caf::replies_to<ReadRecovery>::with<RecoveryReport>,
-    caf::replies_to<BookNetting>::with<NettingBooked>, caf::replies_to<ReadHealth>::with<HealthReport>,
-    caf::replies_to<ProveByStatement>::with<ActionAnswered>,
+    caf::replies_to<DecideRecord>::with<RecordsFound>, caf::replies_to<ReadSessions>::with<SessionsFound>,
+    caf::replies_to<ReadWindow>::with<WindowFound>, caf::replies_to<RetryParked>::with<Count>,
+    caf::replies_to<WatchEnded>::with<Count>, caf::replies_to<LookAfterLocks>::with<Count>,
+    caf::replies_to<ReadRecovery>::with<RecoveryReport>, caf::replies_to<BookNetting>::with<NettingBooked>,
+    caf::replies_to<ReadHealth>::with<HealthReport>, caf::replies_to<ProveByStatement>::with<ActionAnswered>,
     caf::replies_to<BookReturns>::with<ActionAnswered>>;
 
 /// actors/settlement: one per settlement in flight. It sends the payment and asks the bank until the end.
@@ -52,9 +53,9 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ReadRecords>::with<RecordsFound>, caf::replies_to<ChangeRecord>::with<RecordsFound>,
     caf::replies_to<DecideRecord>::with<RecordsFound>, caf::replies_to<ReportConnector>::with<IncidentFound>,
     caf::replies_to<ChangeIncident>::with<IncidentFound>, caf::replies_to<NoteEvent>::with<EventNoted>,
-    caf::replies_to<PlanWays>::with<WaysFound>, caf::replies_to<TryOrders>::with<OrdersTried>,
-    caf::replies_to<RecordNotice>::with<RecordsFound>, caf::replies_to<ReadInFlight>::with<InFlight>,
-    caf::replies_to<ProveByStatement>::with<ActionAnswered>,
+    caf::replies_to<PlanWays>::with<WaysFound>, caf::replies_to<PreviewOrder>::with<OrderPreview>,
+    caf::replies_to<TryOrders>::with<OrdersTried>, caf::replies_to<RecordNotice>::with<RecordsFound>,
+    caf::replies_to<ReadInFlight>::with<InFlight>, caf::replies_to<ProveByStatement>::with<ActionAnswered>,
     caf::replies_to<BookReturns>::with<ActionAnswered>, caf::replies_to<FundByStatement>::with<Count>,
     caf::replies_to<ReportDifferences>::with<Count>>;
 
@@ -105,7 +106,10 @@ using ReaderActor = caf::typed_actor<
     caf::replies_to<ReadShift>::with<ShiftReport>, caf::replies_to<ReadDay>::with<DayReport>,
     caf::replies_to<ReadStatement>::with<StatementFound>, caf::replies_to<ReadPayment>::with<PaymentPage>,
     caf::replies_to<ListPayments>::with<PaymentPage>, caf::replies_to<ListRefunds>::with<RefundPage>,
-    caf::replies_to<ReadPaymentTimeline>::with<EventPage>, caf::replies_to<ReadWays>::with<WaysFound>>;
+    caf::replies_to<ReadPaymentTimeline>::with<EventPage>, caf::replies_to<ReadWays>::with<WaysFound>,
+    caf::replies_to<ListActivity>::with<ActivityPage>, caf::replies_to<ReadOverview>::with<Overview>,
+    caf::replies_to<ReadBalances>::with<BalanceCourse>, caf::replies_to<ListAudit>::with<EventPage>,
+    caf::replies_to<ReadLiquidity>::with<LiquidityFound>>;
 
 /// storage/check/pg_keeper: checks the ledger, archives old holds and records when each job ran.
 using KeeperActor =

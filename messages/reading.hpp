@@ -48,6 +48,10 @@ struct ListSettlements {  // answer: SettlementPage
   TimeRange created = {}, finalized = {};
   std::optional<PaymentOutcome> outcome = {};
   bool with_aftermaths = false;
+  /// Only what clients have ordered, of all kinds. Then one of `only_bank` and `only_owner` is enough, and
+  /// `outcome` also lets through what others follow.
+  bool as_ordered = false;
+  PhoneNumber phone = {};  // of payer or payee
 };
 /// How many settlements match, and how much money that is, by status and currency. `before` and `limit` mean
 /// nothing.
@@ -131,6 +135,8 @@ struct ListAccounts {  // answer: AccountPage
   int limit = 50;
   std::string only_bank;        // accounts that this bank owns: a nostro at this bank is ours
   std::string only_owner = {};  // and the wallets of this participant
+  std::string name = {};        // a part of it. Capitals and accents make no difference
+  std::string owner = {};
 };
 struct AccountPage {
   std::vector<Account> accounts;

@@ -185,6 +185,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const BookReturns& request) { return book_returns(self, request); },
       [=](const ChangeRules& request) { return change_rules(self, request); },
       [=](const DecideRecord& request) { return decide_rule(self, request); },
+      [=](const ReadSessions& question) { return read_sessions(self->state, question); },
       [=](const ReadWindow& question) { return read_window(self->state, question); },
       [=](const RetryParked&) { return retry_parked(self); },
       [=](const LookAfterLocks& request) { return look_after_locks(self, request); },

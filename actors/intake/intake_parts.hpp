@@ -63,6 +63,7 @@ caf::result<RecordsFound> decide_rule(IntakeSelf self, const DecideRecord& reque
 /// The calendars that lack next year's announced holidays, as a text for health; empty if there are none.
 std::string calendars_to_look_at(const IntakeState& state);
 WindowFound read_window(IntakeState& state, const ReadWindow& question);
+SessionsFound read_sessions(IntakeState& state, const ReadSessions& question);
 
 // intake_people.cpp: decisions of people, and jobs that look again at what has ended or stopped.
 

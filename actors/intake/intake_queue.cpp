@@ -230,4 +230,19 @@ std::string calendars_to_look_at(const IntakeState& state) {
 WindowFound read_window(IntakeState& state, const ReadWindow& question) {
   return {window_at(state, question.currency, question.method, question.at)};
 }
+
+SessionsFound read_sessions(IntakeState& state, const ReadSessions& question) {
+  SessionsFound found;
+  const Micros now = state.settings.clock();
+  for (const Currency currency : question.currencies) {
+    const auto [entry, fresh] = found.sessions.try_emplace(currency);
+    for (Micros at = now; fresh && at < now + one_week;) {
+      auto session = window_at(state, currency, Method::LOCAL_ACH, at);
+      if (session.state == WindowState::none || session.next_cut_off * one_second <= at) break;
+      at = session.next_cut_off * one_second;
+      entry->second.push_back(std::move(session));
+    }
+  }
+  return found;
+}
 }  // namespace settled

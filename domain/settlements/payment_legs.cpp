@@ -70,4 +70,28 @@ std::optional<RefundLegs> refund_in(Legs legs, SettlementId id) {
   if (!gives_back(leg->order)) return refund_in(legs, leg->order.parent);
   return RefundLegs{*leg, end_of_chain(legs, *leg)};
 }
+
+PaymentOutcome outcome_of_order(Legs legs) {
+  const Settlement& first = legs.front();
+  if (legs.size() == 1) return outcome_of(first);
+  if (gives_back(first.order)) return RefundLegs{first, last_leg(legs)}.outcome();
+  if (!is_slice(first.order)) return payment_outcome(legs);
+  OutcomeOfParts parts;
+  for (const Settlement& leg : legs)
+    parts.add(outcome_of(leg), std::ranges::none_of(legs, [&](const Settlement& next) {
+                return next.order.parent == leg.id;
+              }));
+  return parts.get();
+}
+
+std::string_view activity_type(Flow flow) {
+  const FlowRow& row = row_of(flow);
+  if (row.gives_back) return "refund";
+  if (row.transit == ViaTransit::out) return "";
+  if (row.carrier == Carrier::banks) return "settlement";
+  if (row.carrier == Carrier::treasury) return "payout";
+  if (row.carrier == Carrier::ledger || flow == Flow::to_another_house) return "wallet_transfer";
+  if (flow == Flow::operator_collection) return "transfer";
+  return row.kind == OrderKind::collection ? "collect" : "disburse";
+}
 }  // namespace settled

@@ -30,4 +30,10 @@ struct RefundLegs {
 };
 /// The refund that has a settlement with this id.
 std::optional<RefundLegs> refund_in(Legs legs, SettlementId id);
+
+/// Of any order of a client. `legs` begin with its own settlement, also if it is a refund or a slice.
+PaymentOutcome outcome_of_order(Legs legs);
+/// What the one list of all payments calls an order of this flow. Empty: no client orders it.
+std::string_view activity_type(Flow flow);
+
 }  // namespace settled

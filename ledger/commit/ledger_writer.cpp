@@ -409,6 +409,8 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
                             [](const auto& book, const auto& asked) { return book.records().read(asked); }),
       question<PlanWays>(self,
                          [](const auto& book, const auto& asked) { return book.ways.plan_ways(asked); }),
+      question<PreviewOrder>(
+          self, [](const auto& book, const auto& asked) { return book.orders.preview(asked.order); }),
       question<ReadInFlight>(
           self, [](const auto& book, const auto&) { return InFlight{book.open_orders().oldest_first()}; }),
       [=](const WriteBatch& due) {

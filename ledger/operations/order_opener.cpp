@@ -178,4 +178,17 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
 
   return {.kind = Submission::Kind::accepted, .settlement = row, .refusal = {}};
 }
+
+OrderPreview OrderOpener::preview(const SettlementOrder& order) const {
+  Settlement s{.order = order, .created_at = settings_.clock()};
+  Draft draft{s};
+  if (auto refusal = check_accounts({}, draft)) return {.refusal = std::move(*refusal)};
+  OrderPreview found;
+  const AccountTable& accounts = core_.accounts();
+  for (const SliceCut& slice : draft.slices)
+    found.route.push_back({slice.connector, accounts.whole(accounts.at(slice.account)).bank, slice.amount});
+  if (draft.slices.empty())
+    found.route.push_back({s.connector, outer_party(s.order).bank, order.amount.minor});
+  return found;
+}
 }  // namespace settled

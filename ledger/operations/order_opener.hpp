@@ -10,6 +10,7 @@
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/risk_book.hpp"
+#include "messages/office.hpp"
 
 namespace settled {
 
@@ -34,6 +35,8 @@ class OrderOpener {
   /// replays. REQUIRES: the order's idempotency key is new.
   Submission open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                   const SettlementPtr& original = {});
+  /// Only its plan: screening and the rules against fraud must not be tried out.
+  OrderPreview preview(const SettlementOrder& order) const;
 
  private:
   /// What the checks have found of an order that will be recorded.

@@ -6,6 +6,7 @@
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/read/pg_daily.hpp"
 #include "storage/read/pg_find.hpp"
+#include "storage/read/pg_office.hpp"
 #include "storage/read/pg_payments.hpp"
 #include "storage/read/pg_records.hpp"
 #include "storage/read/pg_settlement_search.hpp"
@@ -56,9 +57,13 @@ AccountPage read(pqxx::work& tx, const ListAccounts& q) {
              where ($1 = '' or kind = $1) and ($2 = '' or bank = any(spellings($2))) and ($3 = '' or currency = $3)
                and ($4::uuid is null or id > $4::uuid) and ($6::bigint = 0 or msisdn = $6::bigint)
                and ($7 = '' or (bank = any(spellings($7)) and kind = 'vostro') or (owner <> '' and owner = $8))
+               and ($9 = '' or name <> '' and strpos(lower(translate(name, $11, $12)), lower(translate($9, $11, $12))) > 0)
+               and ($10 = '' or owner <> '' and owner = $10)
              order by id limit $5)",
                                         q.kind, q.bank, q.currency, or_null(q.after), q.limit + 1,
-                                        q.phone.digits(), q.only_bank, q.only_owner))
+                                        q.phone.digits(), q.only_bank, q.only_owner, q.name, q.owner,
+                                        "àâäãáçéèêëîïíôöõóùûüúñÀÂÄÃÁÇÉÈÊËÎÏÍÔÖÕÓÙÛÜÚÑ’",
+                                        "aaaaaceeeeiiioooouuuunaaaaaceeeeiiioooouuuun'"))
     page.accounts.push_back(account_from_row(row));
   cut_page(page.accounts, q.limit, page, [](auto& p, const auto& last) { p.next = last.id.uuid; });
   return page;
@@ -161,6 +166,11 @@ PaymentPage read(pqxx::work& tx, const ListPayments& q) { return list_payments(t
 RefundPage read(pqxx::work& tx, const ListRefunds& q) { return list_refunds(tx, q); }
 EventPage read(pqxx::work& tx, const ReadPaymentTimeline& q) { return read_payment_timeline(tx, q); }
 WaysFound read(pqxx::work& tx, const ReadWays& q) { return read_ways(tx, q); }
+ActivityPage read(pqxx::work& tx, const ListActivity& q) { return list_activity(tx, q); }
+Overview read(pqxx::work& tx, const ReadOverview& q) { return read_overview(tx, q); }
+BalanceCourse read(pqxx::work& tx, const ReadBalances& q) { return read_balances(tx, q); }
+EventPage read(pqxx::work& tx, const ListAudit& q) { return list_audit(tx, q); }
+LiquidityFound read(pqxx::work& tx, const ReadLiquidity& q) { return read_liquidity(tx, q); }
 
 template <class Question, class... Others>
 constexpr bool is_one_of = (std::is_same_v<Question, Others> || ...);
@@ -168,7 +178,8 @@ constexpr bool is_one_of = (std::is_same_v<Question, Others> || ...);
 template <class Question>
 constexpr bool is_search =
     is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
-              ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays>;
+              ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays, ListActivity,
+              ReadOverview, ReadBalances, ListAudit, ReadLiquidity>;
 
 /// Answers one question. If the connection has died since the last one, it tries once more on a new
 /// connection.
@@ -242,6 +253,11 @@ ReaderActor::behavior_type pg_reader(PgReaderSelf self, DatabaseUrl database_url
       [=](const ListRefunds& q) { return ask(self, q); },
       [=](const ReadPaymentTimeline& q) { return ask(self, q); },
       [=](const ReadWays& q) { return ask(self, q); },
+      [=](const ListActivity& q) { return ask(self, q); },
+      [=](const ReadOverview& q) { return ask(self, q); },
+      [=](const ReadBalances& q) { return ask(self, q); },
+      [=](const ListAudit& q) { return ask(self, q); },
+      [=](const ReadLiquidity& q) { return ask(self, q); },
   };
 }
 }  // namespace settled

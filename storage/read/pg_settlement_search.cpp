@@ -22,7 +22,8 @@ namespace {
 /// What a row must have, as SQL, and the values of its parameters.
 class Conditions {
  public:
-  explicit Conditions(const ListSettlements& q);
+  /// `wallets`: the ids of those that have the question's phone number.
+  explicit Conditions(const ListSettlements& q, std::vector<std::string> wallets = {});
 
   const std::string& all() const { return all_; }
   /// A table with the newest of those that match, and its order. It may set how the server plans the rest of
@@ -47,6 +48,7 @@ class Conditions {
   }
   void of_parties(const ListSettlements& q);
   void of_times(const ListSettlements& q);
+  void of_orders(std::optional<PaymentOutcome> outcome);
   void of_amount(const AmountRange& range, const std::string& currency);
   void of_bank(const std::string& bank);
   /// What follows a column that must have this bank, in either spelling.
@@ -56,7 +58,7 @@ class Conditions {
   }
 
   std::string source_;  // the few rows that can match; empty: any settlement can
-  std::vector<std::string> values_;
+  std::vector<std::string> values_, wallets_;
   std::string all_ = "true";
   SearchTerms terms_;
 };
@@ -88,18 +90,19 @@ const std::string same_order_later = R"(
 const std::string paid_after_the_end =
     "select settlement_id from breaks where state = 'open' and kind = 'late_success'";
 
-Conditions::Conditions(const ListSettlements& q) {
+Conditions::Conditions(const ListSettlements& q, std::vector<std::string> wallets)
+    : wallets_(std::move(wallets)) {
   of_times(q);
   of_parties(q);
   of_amount(q.amount, q.currency);
-  if (q.outcome) add(has_outcome(*q.outcome));
+  if (q.outcome && !q.as_ordered) add(has_outcome(*q.outcome));
   if (!q.status.empty()) add("status = any(" + parameter('{' + q.status + '}') + "::settlement_status[])");
   if (!q.failure_code.empty())
     add("status in ('FAILED', 'ROLLED_BACK') and failure_code = " + parameter(q.failure_code));
   if (q.in_doubt) add("status = 'CONFIRMING' and unknown_since is not null");
   if (!q.flows.empty()) add(flow_in(q.flows));
   terms_.any_flow(q.flows);
-  if (q.outcome == PaymentOutcome::failed) terms_.add(Searched::unpaid, "true");
+  if (q.outcome == PaymentOutcome::failed && !q.as_ordered) terms_.add(Searched::unpaid, "true");
   equal("currency", Searched::currency, q.currency);
   equal("caller", Searched::caller, q.caller);
   equal("connector", Searched::connector, q.connector);
@@ -111,6 +114,7 @@ Conditions::Conditions(const ListSettlements& q) {
       q.outcome == PaymentOutcome::in_doubt ||
       (!q.status.empty() && q.status.find("COMPLETED") == std::string::npos))
     terms_ = {};
+  if (q.as_ordered) of_orders(q.outcome);
   if (!q.obligation_id.empty()) {
     const auto same = has_obligation(parameter(q.obligation_id));
     add(same);
@@ -133,6 +137,29 @@ std::string Conditions::newest(pqxx::transaction_base& tx, std::int64_t most) co
   return (source_.empty() ? "settlement_transactions" : source_) + " where " + all_ + " order by id desc";
 }
 
+void Conditions::of_orders(std::optional<PaymentOutcome> outcome) {
+  add("(parent is null or " + flow_where([](const FlowRow& row) { return row.gives_back; }) + ')');
+  if (!outcome) return;
+  add('(' + has_outcome(*outcome) +
+      " or exists (select from settlement_transactions next where next.parent = settlement_transactions.id "
+      "offset 0))");
+  if (outcome == PaymentOutcome::partial) terms_.any_flow({Flow::payout_slice});
+  if (outcome == PaymentOutcome::failed) {
+    std::vector<SearchTerms::Term> terms{{Searched::unpaid, "true"}};
+    for (const FlowRow& row : flow_rows)
+      if (row.if_paid)
+        terms.push_back({Searched::flow, std::string(row.name)});  // a later leg may have failed
+    terms_.any_of(std::move(terms));
+  }
+  if (has_ended(*outcome)) return;
+  source_ = R"((
+    with recursive up(id, parent) as (
+      select id, parent from settlement_transactions where )" +
+            has_outcome(*outcome) + R"(
+      union select s.* from up, lateral (select id, parent from settlement_transactions where id = up.parent offset 0) s)
+    select s.* from (table up order by id desc) up, lateral (select * from settlement_transactions where id = up.id offset 0) s) settlement_transactions)";
+}
+
 void Conditions::of_times(const ListSettlements& q) {
   if (q.before) add("id < " + parameter(to_string(q.before)) + "::uuid");
   add(ids_around("id", q.created));
@@ -153,7 +180,26 @@ void Conditions::of_parties(const ListSettlements& q) {
   };
   party("from_bank", "payer_msisdn", Searched::payer, q.from_bank);
   party("to_bank", "payee_msisdn", Searched::payee, q.to_bank);
+  if (q.phone) {
+    const auto number = q.phone.text();
+    // A payment over an operator, or to a bank, names its wallet here by the account.
+    std::vector<SearchTerms::Term> terms{{Searched::payer, number}, {Searched::payee, number}};
+    for (const auto& id : wallets_) terms.push_back({Searched::account, id});
+    add(fmt::format(
+        "({} in (from_bank, to_bank) or {} in (payer_msisdn, payee_msisdn) or own_account = any('{{{}}}'))",
+        parameter(number), q.phone.digits(), fmt::join(wallets_, ",")));
+    terms_.any_of(std::move(terms));
+  }
   of_bank(q.bank);
+  if (q.as_ordered && !q.only_owner.empty()) {
+    add(seen_by_participant(parameter(q.only_bank), parameter(q.only_owner)));
+    const auto second = other_spelling(q.only_bank);
+    return terms_.any_of({{Searched::owner, q.only_owner},
+                          {Searched::payer, q.only_bank},
+                          {Searched::payer, second},
+                          {Searched::payee, q.only_bank},
+                          {Searched::payee, second}});
+  }
   of_bank(q.only_bank);
   if (q.only_owner.empty()) return;
   const auto owner = parameter(q.only_owner);
@@ -239,7 +285,12 @@ std::map<SettlementId, Aftermath> read_aftermaths(pqxx::transaction_base& tx,
 }
 
 SettlementPage search_settlements(pqxx::transaction_base& tx, const ListSettlements& q) {
-  const Conditions wanted(q);
+  std::vector<std::string> wallets;
+  if (q.phone)
+    for (const auto& row :
+         tx.exec_params("select id from accounts where kind = 'wallet' and msisdn = $1", q.phone.digits()))
+      wallets.emplace_back(row[0].c_str());
+  const Conditions wanted(q, std::move(wallets));
   SettlementPage page;
   const auto rows = wanted.run(tx, fmt::format("select {} from {} limit {}", settlement_columns,
                                                wanted.newest(tx, q.limit + 1), q.limit + 1));

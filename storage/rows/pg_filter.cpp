@@ -1,5 +1,6 @@
 #include "storage/rows/pg_filter.hpp"
 
+#include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_period.hpp"
 
 namespace settled {
@@ -41,5 +42,11 @@ std::string ids_around(const std::string& column, const TimeRange& period) {
   constexpr Micros most_apart = 3'600'000'000;
   return (period.from == 0 ? "true" : column + " >= " + id_at(period.from - most_apart)) +
          (period.to == 0 ? "" : " and " + column + " < " + id_at(period.to + most_apart));
+}
+
+std::string seen_by_participant(const std::string& bank, const std::string& owner) {
+  return "(owner = " + owner + " or payee_owner = " + owner + " and status = 'COMPLETED' or " +
+         flow_where([](const FlowRow& row) { return row.carrier == Carrier::banks; }) + " and spellings(" +
+         bank + ") && array[from_bank, to_bank])";
 }
 }  // namespace settled

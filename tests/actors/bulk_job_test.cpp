@@ -118,6 +118,7 @@ IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, const BooksPtr
       [](const CancelSettlement&) { return ActionAnswered{}; },
       [](const ChangeRules&) { return RulesFound{}; },
       [](const DecideRecord&) { return RecordsFound{}; },
+      [](const ReadSessions&) { return SessionsFound{}; },
       [](const ReadWindow&) { return WindowFound{}; },
       [](const RetryParked&) { return Count{}; },
       [](const WatchEnded&) { return Count{}; },

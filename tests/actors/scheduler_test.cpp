@@ -59,6 +59,7 @@ IntakeActor::behavior_type silent_intake(IntakeActor::stateful_pointer<Promises>
       [](const CancelSettlement&) { return ActionAnswered{}; },
       [](const ChangeRules&) { return RulesFound{}; },
       [](const DecideRecord&) { return RecordsFound{}; },
+      [](const ReadSessions&) { return SessionsFound{}; },
       [](const ReadWindow&) { return WindowFound{}; },
       [](const RetryParked&) { return Count{}; },
       [](const WatchEnded&) { return Count{}; },

@@ -277,6 +277,7 @@ inline IntakeActor::behavior_type fake_intake(IntakeActor::stateful_pointer<Fake
             const std::lock_guard lock(books->mutex);
             return books->change(q);
           },
+          [](const ReadSessions&) { return SessionsFound{}; },
           [=](const ReadWindow& q) -> WindowFound {
             const std::lock_guard lock(books->mutex);
             books->last_window = q;
@@ -413,6 +414,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
         return {books->incident, {}};
       },
       [](const PlanWays&) { return WaysFound{}; },
+      [](const PreviewOrder&) { return OrderPreview{}; },
       [](const TryOrders& q) {
         return OrdersTried{std::vector<OrdersTried::Verdict>(q.orders.size()), {}};
       },
@@ -613,6 +615,11 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
                 found.choices.push_back({id, books->way});
             return found;
           },
+          [](const ListActivity&) { return ActivityPage{}; },
+          [](const ReadOverview&) { return Overview{}; },
+          [](const ReadBalances&) { return BalanceCourse{}; },
+          [](const ListAudit&) { return EventPage{}; },
+          [](const ReadLiquidity&) { return LiquidityFound{}; },
           [=](const ReadDay& q) -> DayReport {
             if (q.zone == "Mars/Phobos") return {.known_zone = false};
             const Currency ghs = *currency_from("GHS");

@@ -57,7 +57,7 @@ Task open(Call& call) {
 
 Task list_of_kind(Call& call, std::string_view fixed_kind) {
   std::vector<std::string_view> known{"bank", "currency", "limit", "cursor"};
-  if (fixed_kind.empty()) known.insert(known.end(), {"kind", "msisdn"});
+  if (fixed_kind.empty()) known.insert(known.end(), {"kind", "msisdn", "name", "owner"});
   const auto query = query_of(call, known);
   if (!query) return {};
   ListAccounts question;
@@ -75,6 +75,8 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
       call.errors.push_back(not_allowed("msisdn", number, phone.refusal().allowed));
   }
   question.currency = currency_filter(call, *query);
+  question.name = (*query)["name"];
+  question.owner = (*query)["owner"];
   question.limit = limit_of(call, *query);
   question.after = cursor_of(call, *query);
   only_own(call.viewer(), question);
@@ -253,7 +255,7 @@ Resource account_resource() {
                .summary = "Accounts, oldest first",
                .needs = Scope::accounts_read,
                .answer = "[Account]",
-               .parameters = {"kind", "bank", "msisdn", "currency"},
+               .parameters = {"kind", "bank", "msisdn", "currency", "name_part", "account_owner"},
                .refusals = {Errc::search_too_long},
                .read = list_accounts,
                .answered_by = AnsweredBy::any_node},

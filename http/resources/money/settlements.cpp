@@ -31,16 +31,6 @@ void check_statuses(Call& call, std::string_view all) {
   }
 }
 
-AmountRange amount_filter(Call& call, const Query& query) {
-  using Bound = AmountRange::Bound;
-  AmountRange range;
-  for (const auto& [name, bound] :
-       {std::pair("amount", Bound::exactly), {"amount_min", Bound::at_least}, {"amount_max", Bound::at_most}})
-    if (const auto& text = query[name]; !text.empty() && !range.narrow(text, bound))
-      call.errors.push_back(not_allowed(name, text, say("amount_form")));
-  return range;
-}
-
 bool flag_filter(Call& call, const Query& query, const char* name) {
   const auto& value = query[name];
   if (!value.empty() && value != "true" && value != "false")

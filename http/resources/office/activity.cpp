@@ -1,0 +1,199 @@
+// The one list of payments of all kinds, its export, and the audit log.
+#include "domain/settlements/payment_legs.hpp"
+#include "domain/written/written_phone.hpp"
+#include "formats/csv.hpp"
+#include "formats/workbook.hpp"
+#include "http/answers.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_out.hpp"
+#include "http/list_filter.hpp"
+#include "http/resources/office/activity_row.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/office.hpp"
+
+#include <sstream>
+
+namespace settled {
+namespace {
+constexpr int export_page = 2'000;
+/// A workbook is made in memory. CSV is streamed, and has no limit.
+constexpr std::size_t workbook_rows_max = 50'000;
+
+std::optional<Query> activity_query(Call& call, std::vector<std::string_view> known) {
+  known.insert(known.end(),
+               {"currency", "amount", "amount_min", "amount_max", "msisdn", "bank", "reference"});
+  return query_of(call, with_filter(std::move(known)));
+}
+
+ListActivity activity_filters(Call& call, const Query& query) {
+  ListSettlements filters;
+  only_activity_of(call.viewer(), filters);
+  add_filter(call, query, activity_type, filters);
+  filters.currency = currency_filter(call, query);
+  filters.amount = amount_filter(call, query);
+  filters.bank = bank_filter(call, query, "bank");
+  filters.obligation_id = query["reference"];
+  if (const auto& number = query["msisdn"]; !number.empty()) {
+    if (const auto phone = phone_from(number, call.plans, {.currency = filters.currency}))
+      filters.phone = *phone;
+    else
+      call.errors.push_back(not_allowed("msisdn", number, phone.refusal().allowed));
+  }
+  return {std::move(filters)};
+}
+
+Task show_activity(Call& call) {
+  const auto query = activity_query(call, {"limit", "cursor"});
+  if (!query) return {};
+  auto question = activity_filters(call, *query);
+  question.filters.limit = limit_of(call, *query);
+  question.filters.before = cursor_of(call, *query);
+  return search<ActivityPage>(
+      std::move(question),
+      [](Ticket& ticket, const ActivityPage& page) {
+        answer_page(
+            ticket, page.items, page.next ? base32(page.next) : "",
+            [&](std::string& out, const auto& item) { append_activity(out, page, item, ticket.viewer); });
+      },
+      say_office("fewer_days"));
+}
+
+/// Spreadsheets in French expect ';' between the cells and a comma in numbers.
+std::string as_csv(CellRows rows, Lang lang) {
+  std::ostringstream text;
+  CsvWriter csv(text, lang == Lang::fr ? ';' : ',');
+  for (auto& row : rows) {
+    for (SheetCell& cell : row) {
+      const bool is_number = cell.kind == SheetCell::Kind::number;
+      if (is_number && lang == Lang::fr) std::ranges::replace(cell.text, '.', ',');
+      is_number ? csv.number(cell.text) : csv.text(cell.text);
+    }
+    csv.end_row();
+  }
+  return std::move(text).str();
+}
+
+/// Only one actor at a time has it: the front while a page is read, and then the answer maker.
+struct ActivityExport {
+  ListActivity question;
+  Viewer viewer;
+  bool as_workbook = false;
+  std::vector<ActivityPage> pages = {};  // that are not written yet
+  std::size_t rows_read = 0;
+  bool begun = false;
+
+  Response write() {
+    const bool first = !std::exchange(begun, true);
+    CellRows rows;
+    if (first) rows.push_back(activity_titles(viewer.lang));
+    for (ActivityPage& page : std::exchange(pages, {}))
+      add_activity_rows(rows, std::exchange(page, {}), viewer);
+    const auto name = say_office("export_name").in(viewer.lang);
+    Response response;
+    response.content_type = as_workbook ? workbook_type : "text/csv; charset=utf-8";
+    response.headers.emplace_back("Content-Disposition",
+                                  "attachment; filename=\"" + name + (as_workbook ? ".xlsx\"" : ".csv\""));
+    response.body = as_workbook ? write_workbook(name, rows)
+                                : (first ? "\xEF\xBB\xBF" : "") + as_csv(std::move(rows), viewer.lang);
+    return response;
+  }
+};
+
+/// Other lists get their turn between two pages.
+Task export_next_page(const std::shared_ptr<ActivityExport>& job) {
+  return [job](Desk desk, const TicketPtr& ticket) {
+    const auto take = [=](Ticket& t, const ActivityPage& page) {
+      job->question.filters.before = page.next;
+      job->pages.push_back(page);
+      job->rows_read += page.items.size();
+      if (job->as_workbook && job->rows_read > workbook_rows_max)
+        return t.decline({Errc::invalid_value, "?format", say_office("workbook_too_long", workbook_rows_max),
+                          say_office("csv_or_fewer")});
+      if (page.next && (job->as_workbook || page.items.empty())) return export_next_page(job)(desk, ticket);
+      const auto rest = page.next ? t.continued(desk, export_next_page(job)) : nullptr;
+      desk.answer_later(ticket, [=](Ticket& one) {
+        auto response = job->write();
+        response.rest = rest;
+        one.answer(std::move(response));
+      });
+    };
+    desk.search<ActivityPage>(job->question, ticket, take, say_office("fewer_days"));
+  };
+}
+
+Task export_activity(Call& call) {
+  const auto query = activity_query(call, {"format", "lang"});
+  if (!query) return {};
+  const auto &format = (*query)["format"], &lang = (*query)["lang"];
+  if (!format.empty() && format != "csv" && format != "xlsx")
+    call.errors.push_back(not_allowed("format", format, verbatim("csv, xlsx")));
+  ActivityExport job{activity_filters(call, *query), call.viewer(), format == "xlsx"};
+  if (lang == "en" || lang == "fr")
+    job.viewer.lang = lang == "fr" ? Lang::fr : Lang::en;
+  else if (!lang.empty())
+    call.errors.push_back(not_allowed("lang", lang, verbatim("en, fr")));
+  job.question.filters.limit = export_page;
+  return export_next_page(std::make_shared<ActivityExport>(std::move(job)));
+}
+
+Task show_audit(Call& call) {
+  const auto query = query_of(call, {"kind", "client", "limit", "cursor"});
+  if (!query) return {};
+  return search<EventPage>(
+      ListAudit{(*query)["kind"], (*query)["client"], number_cursor_of(call, *query), limit_of(call, *query)},
+      [](Ticket& ticket, const EventPage& page) {
+        answer_page(ticket, page.events, page.next != 0 ? std::to_string(page.next) : "", append_event);
+      },
+      Text());
+}
+
+std::vector<std::string_view> activity_parameters(std::vector<std::string_view> own) {
+  own.insert(own.end(),
+             {"currency", "amount", "amount_min", "amount_max", "either_msisdn", "bank", "own_reference"});
+  return with_filter(std::move(own));
+}
+}  // namespace
+
+Resource activity_resource() {
+  return {.schemas = R"json({
+"ActivitySide": {"type": "object", "required": ["name", "id", "account"], "properties": {"name": {"type": ["string", "null"]},
+  "id": {"type": ["string", "null"], "description": "A phone number, a BIC or an account at a bank."}, "account": {"type": ["string", "null"], "description": "In this ledger, if you may see it."}}},
+"Activity": {"type": "object", "required": ["id", "type", "outcome", "amount", "currency", "fee", "payer", "payee", "reference", "purpose", "payout", "created_at"], "properties": {
+  "id": {"type": "string"}, "type": {"enum": ["collect", "disburse", "transfer", "wallet_transfer", "payout", "settlement", "refund"]},
+  "outcome": {"$ref": "#/components/schemas/Outcome"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
+  "fee": {"$ref": "#/components/schemas/AmountText"}, "payer": {"$ref": "#/components/schemas/ActivitySide"}, "payee": {"$ref": "#/components/schemas/ActivitySide"},
+  "reference": {"type": ["string", "null"]}, "purpose": {"type": ["string", "null"]},
+  "payout": {"type": ["string", "null"], "description": "A payout that was cut has a row for each slice."}, "created_at": {"$ref": "#/components/schemas/Time"}}}
+})json",
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/activity",
+               .summary = "Payments of all kinds, newest first",
+               .needs = Scope::transfers_read,
+               .answer = "[Activity]",
+               .parameters = activity_parameters({}),
+               .refusals = {Errc::search_too_long},
+               .read = show_activity,
+               .answered_by = AnsweredBy::any_node},
+              {.method = "GET",
+               .pattern = "/api/v1/activity/export",
+               .summary = "The same list as a file for spreadsheets",
+               .needs = Scope::transfers_read,
+               .answer = "text/csv",
+               .parameters = activity_parameters({"export_format", "lang"}),
+               .refusals = {Errc::search_too_long},
+               .read = export_activity,
+               .answered_by = AnsweredBy::any_node},
+              {.method = "GET",
+               .pattern = "/api/v1/audit",
+               .summary = "Who has changed or decided what, newest first",
+               .needs = house_only(Scope::events_read),
+               .answer = "[Event]",
+               .parameters = {"audit_kind", "client"},
+               .refusals = {Errc::search_too_long},
+               .read = show_audit,
+               .answered_by = AnsweredBy::any_node},
+          }};
+}
+}  // namespace settled

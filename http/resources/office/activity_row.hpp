@@ -1,0 +1,15 @@
+// A payment of any kind, as the one list shows and exports it.
+#pragma once
+#include "api/viewer.hpp"
+#include "formats/sheet.hpp"
+#include "messages/office.hpp"
+
+namespace settled {
+
+using CellRows = std::vector<std::vector<SheetCell>>;
+
+void append_activity(std::string& out, const ActivityPage& page, const ActivityPage::Item& item,
+                     const Viewer& viewer);
+std::vector<SheetCell> activity_titles(Lang lang);
+void add_activity_rows(CellRows& rows, const ActivityPage& page, const Viewer& viewer);
+}  // namespace settled

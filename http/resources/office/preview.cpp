@@ -1,0 +1,70 @@
+// The route of an order, before it is sent. fees.cpp has its fee.
+#include "http/answers.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_payment.hpp"
+#include "http/resources/payouts/payout_body.hpp"
+#include "http/resources/resources.hpp"
+
+namespace settled {
+namespace {
+void answer_preview(Ticket& ticket, const OrderPreview& found, Currency currency) {
+  if (refused(ticket, found.refusal)) return;
+  const auto step = [&](const OrderPreview::Step& one) {
+    return JsonObject()
+        .text("connector", one.connector)
+        .text("bank", one.bank)
+        .text("amount", format_amount(one.amount, currency))
+        .done();
+  };
+  answer_json(ticket, 200, [&](std::string& out) {
+    out += JsonObject().raw("route", json_array(found.route, step)).done();
+  });
+}
+
+Task preview(Call& call, Parsed<SettlementOrder> parsed) {
+  auto order = body_of(call, std::move(parsed));
+  if (!order) return {};
+  order->owner = call.client().only_owner();
+  return ask<OrderPreview>(&FrontActors::ledger, PreviewOrder{*order},
+                           [order = *order](Ticket& ticket, OrderPreview& found) {
+                             // By trying amounts, a participant could learn what we have at each bank and
+                             // operator.
+                             if (!ticket.viewer.of_the_house() && order.flow != Flow::collection) {
+                               found.route.clear();
+                               if (found.refusal.code == Errc::operator_funds) found.refusal = {};
+                             }
+                             answer_preview(ticket, found, order.amount.currency);
+                           });
+}
+
+Route preview_route(std::string_view pattern, std::string_view body, Task (*read)(Call&)) {
+  return {.method = "POST",
+          .pattern = pattern,
+          .summary = "Which route it would take now",
+          .needs = Scope::transfers_write,
+          .control = Control::free,
+          .body = body,
+          .answer = "Preview",
+          .refusals = with_amount({Errc::unknown_account, Errc::account_closed, Errc::currency_mismatch,
+                                   Errc::amount_below_min, Errc::amount_above_max, Errc::no_operator,
+                                   Errc::no_rail, Errc::insufficient_funds, Errc::operator_funds}),
+          .read = read};
+}
+}  // namespace
+
+Resource preview_resource() {
+  return {.schemas = R"json({
+"Preview": {"type": "object", "required": ["route"], "properties": {"route": {"type": "array", "description": "The first leg of a payment, or the slices of a payout. A participant gets it only for a collection.",
+  "items": {"type": "object", "required": ["connector", "bank", "amount"], "properties": {"connector": {"type": "string"},
+    "bank": {"type": "string", "description": "Our bank, or the operator."}, "amount": {"$ref": "#/components/schemas/AmountText"}}}}}}
+})json",
+          .routes = {preview_route("/api/v1/payments/preview", "NewPayment",
+                                   [](Call& call) {
+                                     return preview(call, parse_payment(call.request.body, call.plans));
+                                   }),
+                     preview_route("/api/v1/payouts/preview", "NewPayout", [](Call& call) {
+                       return preview(call, parse_payout(call.request.body));
+                     })}};
+}
+}  // namespace settled

@@ -1,0 +1,104 @@
+// The questions of the back office. storage/read/pg_reader answers them, unless another is named.
+#pragma once
+#include "domain/liquidity.hpp"
+#include "messages/reading.hpp"
+
+namespace settled {
+
+/// Payments of all kinds, the newest first.
+struct ListActivity {  // answer: ActivityPage
+  ListSettlements filters;
+};
+struct ActivityPage {
+  struct Item {
+    Settlement first;
+    PaymentOutcome outcome = PaymentOutcome::pending;
+    std::int64_t fee = 0;  // of all its legs that have not failed
+  };
+  std::vector<Item> items;
+  Uuid next;
+  std::map<AccountId, Account> accounts;  // the wallets and vostros that they move
+};
+
+/// What was ordered on a day of UTC.
+struct ReadOverview {  // answer: Overview
+  Micros day = 0;
+  ListSettlements visible;
+  bool with_balances = false;
+};
+/// Amounts are decimal texts, because a sum can be larger than an int64.
+struct Overview {
+  struct Sums {
+    std::int64_t succeeded = 0, failed = 0, open = 0;
+    std::string amount, fees;
+  };
+  struct OfCurrency {
+    Sums day;
+    std::map<Micros, Sums> hours;
+    std::map<Micros, std::string>
+        balances;  // of the house's accounts at banks and operators, or of a participant's own
+  };
+  std::map<Currency, OfCurrency> currencies;
+};
+
+struct ReadBalances {  // answer: BalanceCourse
+  AccountId account;
+  TimeRange time;
+};
+struct BalanceCourse {
+  std::map<Micros, std::string> balances;
+};
+
+/// All events but the steps of settlements, the newest first.
+struct ListAudit {   // answer: EventPage
+  std::string kind;  // its beginning
+  std::string client;
+  std::int64_t before = 0;
+  int limit = 50;
+};
+
+struct ReadLiquidity {  // answer: LiquidityFound
+  Micros now = 0;
+};
+struct LiquidityFound {
+  std::vector<LiquidityFacts> accounts;
+};
+
+/// Asks actors/intake/intake for the sessions of the coming week.
+struct ReadSessions {  // answer: SessionsFound
+  std::vector<Currency> currencies;
+};
+struct SessionsFound {
+  std::map<Currency, std::vector<WindowAnswer>> sessions;
+};
+
+inline ReadSessions sessions_for(const LiquidityFound& found) {
+  ReadSessions question;
+  for (const LiquidityFacts& one : found.accounts) question.currencies.push_back(one.account.currency);
+  return question;
+}
+
+inline std::vector<LiquidityOutlook> foresee_all(const LiquidityFound& found, SessionsFound windows,
+                                                 Micros now) {
+  std::vector<LiquidityOutlook> all;
+  all.reserve(found.accounts.size());
+  for (const LiquidityFacts& one : found.accounts)
+    all.push_back(foresee(one, windows.sessions[one.account.currency], now));
+  return all;
+}
+
+/// Asks ledger/commit/ledger_writer how a payment over operators or a payout would go now. Nothing is
+/// recorded.
+struct PreviewOrder {  // answer: OrderPreview
+  SettlementOrder order;
+};
+struct OrderPreview {
+  struct Step {
+    std::string connector, bank;
+    std::int64_t amount = 0;
+  };
+  Refusal refusal;
+
+  std::vector<Step> route = {};
+};
+}  // namespace settled

@@ -1,0 +1,83 @@
+// The lists of what has happened: payments of all kinds, and the audit log.
+#include "domain/settlements/kinds.hpp"
+#include "domain/settlements/payment_legs.hpp"
+#include "storage/read/pg_office.hpp"
+#include "storage/read/pg_payments.hpp"
+#include "storage/read/pg_settlement_search.hpp"
+#include "storage/rows/pg_event.hpp"
+#include "storage/rows/pg_filter.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+
+namespace settled {
+namespace {
+bool may_be_followed(const Settlement& s) {
+  return has_successors(s.order) && final_status(s.status) &&
+         (into_transit(s.order) || outcome_of(s) != PaymentOutcome::succeeded);
+}
+
+ActivityPage::Item activity_of(Legs legs) {
+  ActivityPage::Item item{legs.front(), outcome_of_order(legs)};
+  if (is_slice(item.first.order))
+    item.first.order.payee = legs.back().order.payee;  // a replay may have corrected it
+  for (const Settlement& leg : legs)
+    if (of_a_refund(leg.order) == of_a_refund(item.first.order) && !leg.compensated_by &&
+        outcome_of(leg) != PaymentOutcome::failed)
+      item.fee += leg.fee;
+  return item;
+}
+
+std::vector<ActivityPage::Item> with_outcomes(pqxx::transaction_base& tx,
+                                              const std::vector<Settlement>& ordered) {
+  std::vector<Uuid> followed;
+  for (const Settlement& s : ordered)
+    if (may_be_followed(s)) followed.push_back(s.id.uuid);
+  const auto chains = followed.empty() ? std::vector<PaymentView>() : whole_payments(tx, followed);
+  std::vector<ActivityPage::Item> items;
+  items.reserve(ordered.size());
+  for (auto chain = chains.begin(); const Settlement& s : ordered)
+    items.push_back(activity_of(may_be_followed(s) ? Legs(chain++->legs) : Legs(&s, 1)));
+  return items;
+}
+}  // namespace
+
+ActivityPage list_activity(pqxx::transaction_base& tx, const ListActivity& q) {
+  ActivityPage page;
+  const auto candidates = [&](Uuid before, int most) {
+    auto part = q.filters;
+    part.before = before;
+    part.limit = most;
+    return with_outcomes(tx, search_settlements(tx, part).settlements);
+  };
+  page.next = fill_page(
+      page.items, q.filters.before, q.filters.limit, candidates,
+      [](const auto& one) { return one.first.id.uuid; },
+      [&](const auto& one) { return !q.filters.outcome || q.filters.outcome == one.outcome; });
+  std::string ids;
+  for (const auto& one : page.items)
+    for (const AccountId id : {one.first.debit_account, one.first.credit_account})
+      ids += (ids.empty() ? "" : ",") + to_string(id.uuid);
+  for (const auto& row :
+       tx.exec_params("select " + account_columns +
+                          " from accounts where id = any($1::uuid[]) and kind in ('wallet', 'vostro')",
+                      '{' + ids + '}')) {
+    const Account account = account_from_row(row);
+    page.accounts.emplace(account.id, account);
+  }
+  return page;
+}
+
+EventPage list_audit(pqxx::transaction_base& tx, const ListAudit& q) {
+  EventPage page;
+  for (const auto& row : tx.exec_params(std::string("select ") + event_columns + R"(
+           where stream = 0 and kind not like 'settlement%' and ($1::bigint = 0 or seq < $1) and starts_with(kind, $2)
+             and ($3 = '' or payload::json ->> 'client' = $3)
+           order by seq desc limit $4)",
+                                        q.before, q.kind, q.client, q.limit + 1)) {
+    if (std::ssize(page.events) == q.limit)
+      page.next = page.events.back().seq;
+    else
+      page.events.push_back(event_from_row(row));
+  }
+  return page;
+}
+}  // namespace settled

@@ -1,0 +1,56 @@
+// The facts from which domain/liquidity.hpp foresees.
+#include "domain/bank.hpp"
+#include "storage/pg/pg_columns.hpp"
+#include "storage/read/pg_office.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+
+namespace settled {
+namespace {
+constexpr const char* moved_by_hour = R"(
+  select account_id, date_bin('1 hour', minute, 'epoch'), least(sum(came_in), $2), least(sum(went_out), $2)
+  from seal_movements where minute >= $1 group by 1, 2)";
+
+/// Orders that wait without a hold, and the rows of approved files that are not sent. Of a file that has
+/// begun, each operator is taken to have got its share.
+constexpr const char* due_without_hold = R"(
+  select credit_account, greatest(release_at, $1), least(sum(amount), $2) from settlement_transactions
+  where status in ('PENDING', 'VALIDATING') group by 1, 2
+  union all
+  select a.id, greatest((j.choices::json ->> 'pay_at')::timestamptz, $1), div(t.amount * greatest(row_count - last_row, 0), row_count)
+  from bulk_jobs j, json_to_recordset(j.totals::json) t(operator text, amount numeric), lateral (
+    select id from accounts where kind = 'nostro' and status = 'open' and bank = t.operator and currency = j.currency order by balance desc limit 1) a
+  where j.state in ('APPROVED', 'RUNNING', 'PAUSED'))";
+}  // namespace
+
+LiquidityFound read_liquidity(pqxx::transaction_base& tx, const ReadLiquidity& q) {
+  const Micros sealed_until =
+      micros_from(tx.exec1("select coalesce((select last_at from seals where sealed_at is not null order by "
+                           "number desc limit 1), 'epoch')")[0]
+                      .c_str());
+  std::map<std::string, LiquidityFacts> by_id;
+  for (const auto& row :
+       tx.exec("select " + account_columns + " from accounts where kind = 'nostro' and status = 'open'")) {
+    const Account account = account_from_row(row);
+    by_id[to_string(account.id.uuid)] = {.account = account,
+                                         .known_from = q.now,
+                                         .known_until = sealed_until,
+                                         .follows_windows = static_cast<bool>(bic_from(account.bank))};
+  }
+  const auto for_each_row = [&](const char* sql, Micros time, auto take) {
+    for (const auto& row : tx.exec_params(sql, rfc3339(time), largest_balance))
+      if (const auto facts = by_id.find(row[0].c_str()); facts != by_id.end())
+        take(facts->second, micros_from(row[1].c_str()), row);
+  };
+  for_each_row(moved_by_hour, q.now - liquidity_weeks * one_week - one_day,
+               [](LiquidityFacts& facts, Micros hour, const pqxx::row& row) {
+                 facts.hours[hour] = {row[2].as<std::int64_t>(), row[3].as<std::int64_t>()};
+                 facts.known_from = std::min(facts.known_from, hour);
+               });
+  for_each_row(due_without_hold, q.now, [](LiquidityFacts& facts, Micros at, const pqxx::row& row) {
+    facts.due.push_back({at, row[2].as<std::int64_t>()});
+  });
+  LiquidityFound found;
+  for (auto& [id, facts] : by_id) found.accounts.push_back(std::move(facts));
+  return found;
+}
+}  // namespace settled
