@@ -31,10 +31,27 @@ void read_accounts(FiguresSelf self, const char* kind) {
           [=](const caf::error&) { answered(self); });
 }
 
+void look_ahead(FiguresSelf self) {
+  const auto silence = [](const caf::error&) {};
+  const Micros now = wall_time();
+  const auto with_facts = [=](const LiquidityFound& found) {
+    self->request(self->state.settings.intake, self->state.settings.patience, sessions_for(found))
+        .then(
+            [=](const SessionsFound& windows) {
+              self->state.settings.on_liquidity(foresee_all(found, windows, now));
+            },
+            silence);
+  };
+  self->request(self->state.settings.searcher, self->state.settings.patience, ReadLiquidity{now})
+      .then(with_facts, silence);
+}
+
 void look(FiguresSelf self) {
   const auto& s = self->state.settings;
   const auto silence = [self](const caf::error&) { answered(self); };
   s.on_look();
+  // Not at the first look, which is a part of the start.
+  if (s.searcher && s.intake && self->state.looks++ % s.looks_per_outlook == 1) look_ahead(self);
   self->state.open = s.intake ? 4 : 3;
   if (s.intake)
     self->request(s.intake, s.patience, ReadHealth{})

@@ -35,6 +35,9 @@ struct FiguresSettings {
   std::function<void(const HealthReport&)> on_load = [](const HealthReport&) {};
   /// At the beginning of each look, for what is quickly read without an actor.
   std::function<void()> on_look = [] {};
+  ReaderActor searcher = {};  // empty: liquidity is not foreseen
+  std::function<void(const std::vector<LiquidityOutlook>&)> on_liquidity = {};
+  int looks_per_outlook = 30;
   std::chrono::milliseconds every{2'000};
   std::chrono::milliseconds patience{5'000};
   int page = 250;  // accounts of each kind in one look
@@ -44,6 +47,7 @@ struct FiguresState {
   FiguresSettings settings;
   int open = 0;                             // questions of this look without an answer yet
   std::map<std::string, AccountPage> read;  // by kind: the pages so far, as one
+  std::int64_t looks = 0;
   static inline const char* name = "figures";
 };
 FiguresActor::behavior_type figures(FiguresActor::stateful_pointer<FiguresState> self,

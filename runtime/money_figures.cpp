@@ -38,4 +38,12 @@ void MoneyFigures::at_banks(const std::vector<std::string>& connectors, const Mo
   }
   metrics_.unknown_oldest(oldest == 0 ? 0 : static_cast<double>(clock_() - oldest) / 1e6);
 }
+
+void MoneyFigures::liquidity(const std::vector<LiquidityOutlook>& all) {
+  for (auto& [of, amount] : to_add_) amount = 0;
+  for (const LiquidityOutlook& one : all)
+    to_add_[{one.account.bank, one.account.currency}] +=
+        major_units({one.urgent ? one.to_add : 0, one.account.currency});
+  for (const auto& [of, amount] : to_add_) metrics_.liquidity_to_add(of.first, of.second.code(), amount);
+}
 }  // namespace settled

@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/account.hpp"
 #include "domain/clock.hpp"
+#include "domain/liquidity.hpp"
 #include "messages/bank_watch.hpp"
 #include "telemetry/metrics.hpp"
 
@@ -25,12 +26,15 @@ class MoneyFigures {
   void accounts(const std::vector<Account>& all);
   /// `connectors` are all that there are: one without money is shown with 0.
   void at_banks(const std::vector<std::string>& connectors, const MoneyAtBanks& money);
+  void liquidity(const std::vector<LiquidityOutlook>& all);
 
  private:
   Metrics& metrics_;
   Clock clock_;
   /// In major units, by connector and currency. A currency stays: nothing in doubt is shown as 0.
   std::map<std::string, std::map<std::string, double>> in_doubt_;
+  std::map<std::pair<std::string, Currency>, double>
+      to_add_;  // by bank. That of a closed account stays, as 0
 };
 
 }  // namespace settled

@@ -227,7 +227,9 @@ void System::Impl::start_figures() {
             const auto disk = std::filesystem::space(config.storage.data_dir, unreadable);
             if (!unreadable)
               metrics.disk(static_cast<double>(disk.available), static_cast<double>(disk.capacity));
-          }};
+          },
+      .searcher = searcher,
+      .on_liquidity = [this](const auto& all) { money_figures.liquidity(all); }};
   supervised(ActorKind::figures, [settings](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(figures, settings));
   });

@@ -179,6 +179,9 @@ struct Metrics::Impl {
   Balances vostro{gauges("vostro_balance", "Vostro balance, in major units, for display only")};
 
   Gauges<1> unknown{gauges("settled_unknown", "Payments in doubt, by rail"), {"rail"}};
+  Gauges<2> liquidity_to_add{
+      gauges("settled_liquidity_to_add", "What a nostro needs within two hours, in major units"),
+      {"bank", "currency"}};
   Gauges<2> unknown_amount{
       gauges("settled_unknown_amount", "Money in doubt, in major units, for display only"),
       {"rail", "currency"}};
@@ -397,6 +400,9 @@ void Metrics::unknown(std::string_view rail, std::size_t count) {
 }
 void Metrics::unknown_amount(std::string_view rail, std::string_view currency, double major) {
   impl_->unknown_amount({rail, currency}).Set(major);
+}
+void Metrics::liquidity_to_add(std::string_view bank, std::string_view currency, double major) {
+  impl_->liquidity_to_add({bank, currency}).Set(major);
 }
 void Metrics::unknown_oldest(double seconds) { impl_->unknown_oldest.Set(seconds); }
 void Metrics::waits_for_rail(std::string_view rail, std::size_t count) {

@@ -49,6 +49,7 @@ class Metrics {
   void unknown(std::string_view rail, std::size_t count);
   void unknown_amount(std::string_view rail, std::string_view currency, double major);
   void unknown_oldest(double seconds);
+  void liquidity_to_add(std::string_view bank, std::string_view currency, double major);
   /// Payments that hold their money and wait for this rail.
   void waits_for_rail(std::string_view rail, std::size_t count);
   /// People hold this rail: nothing is sent over it.

@@ -65,7 +65,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Open breaks of the kind {{ $labels.kind }}: {{ $value }}. Money is stuck, or the books and a bank disagree."
-          summary_fr: "Désaccords ouverts de la sorte {{ $labels.kind }} : {{ $value }}. De l'argent est bloqué, ou les comptes et une banque ne sont pas d'accord."
+          summary_fr: "Écarts ouverts de la sorte {{ $labels.kind }} : {{ $value }}. De l'argent est bloqué, ou les comptes et une banque ne sont pas d'accord."
           console: "{{ $externalLabels.settled_url }}/console/breaks"
           runbook: docs/runbook.md#breaks
 
@@ -130,6 +130,16 @@ groups:
           summary_fr: "{{ $labels.connector }} a cessé de répondre {{ $value | printf \"%.0f\" }} fois en 24 heures."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
           runbook: docs/runbook.md#bank-slow
+
+      - alert: SettledRunsDry
+        expr: settled_liquidity_to_add > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Our account at {{ $labels.bank }} will run dry. Add {{ $value | humanize }} {{ $labels.currency }} within two hours."
+          summary_fr: "Notre compte chez {{ $labels.bank }} va être à sec. Ajoutez {{ $value | humanize }} {{ $labels.currency }} dans les deux heures."
+          console: "{{ $externalLabels.settled_url }}/console/liquidity"
+          runbook: docs/runbook.md#runs-dry
 
       - alert: SettledBankSlow
         expr: molam_bank_connector_latency_seconds{quantile="0.95"} > 5

@@ -110,6 +110,20 @@ tests:
           - {labels: '{alertname="SettledRailFull"}', value: 1}
           - {labels: '{alertname="SettledBreakerTrips"}', value: 1}
 
+  - name: A float will run dry, and is filled
+    interval: 1m
+    input_series:
+      - {series: 'settled_liquidity_to_add{job="settled",bank="MTN-CI",currency="XOF"}', values: '500000+0x5 0+0x5'}
+      - {series: 'up{job="settled"}', values: '1+0x12'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="SettledRunsDry"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples: []
+
   - name: The books are wrong
     interval: 1m
     input_series:
