@@ -1,11 +1,13 @@
 // settlectl demo: fills a development server with accounts and payments of each kind, and checks its books.
 // It may be run again, also after it was interrupted: all that moves money has a key.
 #include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/install/demo_days.hpp"
 #include "apps/settlectl/install/practice.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "config/places.hpp"
 #include "formats/csv.hpp"
 #include "text/catalogue/install.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/time.hpp"
 
 #include <CLI/CLI.hpp>
@@ -50,6 +52,7 @@ class Demo {
       throw Stop(exit_away, say_install("no_examples", examples_.string()));
     std::filesystem::create_directories(results_);
     open_banks();
+    open_reconciled_nostro();
     step(say_install("demo_csv"));
     settle("settlements-2026-11-20.csv", "settlements.result.csv");
     step(say_install("demo_pain"));
@@ -65,6 +68,15 @@ class Demo {
     const int code = check_the_books();
     reconcile_one_nostro();
     print(say_install("demo_console", client_.url() + "/console"));
+    return code;
+  }
+
+  int run_days(PastServer& server, Micros first_day) {
+    open_banks();
+    live_through_days(context_, server, first_day);
+    pay_a_bank_account();
+    const int code = check_the_books();
+    reconcile_one_nostro();
     return code;
   }
 
@@ -88,6 +100,11 @@ class Demo {
                          "demo-1-" + account.kind + '-' + account.holder + '-' + account.currency);
   }
 
+  /// Its funds must be of the day of its statement.
+  std::string open_reconciled_nostro() {
+    return open({"nostro", "ACCRGHAC", "GHS", "5000000.00", "Nostro Black Star, Accra"});
+  }
+
   // The banks are invented. One of them is poor on purpose.
   void open_banks() {
     step(say_install("demo_banks"));
@@ -100,10 +117,9 @@ class Demo {
              {"vostro", "LOMETGTG", "XOF", "2500000", "Caisse du Golfe, Lomé"},
              {"vostro", "ACCRGHAC", "GHS", "5000000.00", "Black Star Bank, Accra"},
              {"vostro", "KUMAGHKU", "GHS", "5000000.00", "Ashanti Trust, Kumasi"},
-             {"nostro", "DAKRSNDA", "XOF", "2000000000", "our francs in Dakar", true},
-             {"nostro", "ABIDCIAB", "XOF", "2000000000", "our francs in Abidjan"},
-             {"nostro", "KUMAGHKU", "GHS", "5000000.00", "our cedis in Kumasi", true},
-             {"nostro", "ACCRGHAC", "GHS", "5000000.00", "our cedis in Accra"}})
+             {"nostro", "DAKRSNDA", "XOF", "2000000000", "Nostro Teranga, Dakar", true},
+             {"nostro", "ABIDCIAB", "XOF", "2000000000", "Nostro Lagune, Abidjan"},
+             {"nostro", "KUMAGHKU", "GHS", "5000000.00", "Nostro Ashanti, Kumasi", true}})
       open(account);
     show({"account", "list", "--kind", "vostro"});
   }
@@ -158,7 +174,7 @@ class Demo {
         client_.get("/api/v1/connectors/sandbox_files").status == 404)
       return print(say_install("demo_no_sandbox"));
     const std::string number = "SBX-SANDSNDA-XOF", funds = "100000000";
-    const auto treasury = open({"treasury", "SANDSNDA", "XOF", funds, "our francs for payouts"});
+    const auto treasury = open({"treasury", "SANDSNDA", "XOF", funds, "Sandbox Bank, Dakar"});
     require(client_.send("PATCH", "/api/v1/accounts/" + treasury, dumped({{"external_id", number}})),
             client_.url());
     show({"payout", "send", "750000", "XOF", "--account", open({"vostro", "ABIDCIAB", "XOF"}), "--name",
@@ -197,7 +213,7 @@ class Demo {
     const auto local = read_endpoint(context_);
     if (!local || local->http != client_.url() || local->sandbox.empty())
       return print(say_install("demo_no_sandbox"));
-    const auto nostro = open({"nostro", "ACCRGHAC", "GHS"});
+    const auto nostro = open_reconciled_nostro();
     if (fetch(client_, "/api/v1/reconciliations?account=" + nostro).at("data").empty()) {
       constexpr const char* number = "SBX-ACCRGHAC-GHS";
       const json deposit{
@@ -227,6 +243,27 @@ class Demo {
   int steps_ = 0;
   std::string acknowledged_ = "id\n", completed_;
 };
+
+int demo_of_days(Line& line, int days) {
+  Context& context = line.context;
+  const auto is_new = [&] {
+    return !std::filesystem::exists(context.data_dir) || std::filesystem::is_empty(context.data_dir);
+  };
+  if (!is_new()) {
+    const auto used =
+        std::exchange(context.data_dir, std::filesystem::canonical(context.data_dir).string() + "-demo");
+    print(say_office("month_elsewhere", used, context.data_dir));
+  }
+  if (!is_new()) throw Stop(exit_usage, say_office("month_needs_folder", context.data_dir));
+  context = {.data_dir = context.data_dir,
+             .data_dir_named = true};  // and no address or key of another server
+  const Micros first_day = (wall_time() / one_day - days) * one_day;
+  PastServer server(context, first_day - one_hour);
+  const int code = Demo(line).run_days(server, first_day);
+  print(
+      say_office("month_done", (program_folder() / "settled").string() + " --data-dir " + context.data_dir));
+  return code;
+}
 }  // namespace
 
 void add_demo(CLI::App& app, Line& line) {
@@ -234,8 +271,14 @@ void add_demo(CLI::App& app, Line& line) {
                     "  settled           in one terminal\n"
                     "  settlectl demo    in another one, in the same folder\n\n"
                     "It pays nothing twice when it is run again. Staging and production are refused.\n");
-  c->callback([&line] {
-    line.run = [&line] {
+  const auto days = std::make_shared<int>(0);
+  c->add_option(
+       "--days", *days,
+       "Generate so many past days in a new data folder, with a server of its own. Start settled afterwards")
+      ->check(CLI::Range(1, 90));
+  c->callback([&line, days] {
+    line.run = [&line, days] {
+      if (*days > 0) return demo_of_days(line, *days);
       wait_for_a_server(line.context);
       return Demo(line).run();
     };

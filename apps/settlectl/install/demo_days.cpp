@@ -1,0 +1,259 @@
+#include "apps/settlectl/install/demo_days.hpp"
+
+#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/install/practice.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/office.hpp"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include <random>
+#include <thread>
+
+namespace settled::ctl {
+namespace {
+struct DemoMerchant {
+  const char *id, *name, *phone, *currency;
+  double usual_sale;
+};
+constexpr auto demo_merchants = std::to_array<DemoMerchant>(
+    {{"marche-cocody", "Marché de Cocody", "+2250755501001", "XOF", 14'000},
+     {"pharmacie-plateau", "Pharmacie du Plateau", "+2250755501002", "XOF", 8'000},
+     {"cars-lagune", "Cars de la Lagune", "+2250755501003", "XOF", 6'000},
+     {"makola-fabrics", "Makola Fabrics", "+233245551004", "GHS", 180}});
+constexpr std::array demo_stalls{"Kiosque Adjamé", "Boulangerie Yopougon", "Atelier Treichville",
+                                 "Maquis du Port", "Librairie Marcory",    "Garage Koumassi"};
+constexpr std::array demo_banks{"ABIDCIAB", "DAKRSNDA", "COTOBJBJ", "BAMKMLBA", "OUAGBFBF"};
+constexpr std::array<double, 24> payments_by_hour{1,  0.5, 0.5, 0.5, 1,  2,  4,  8,  13, 17, 19, 18,
+                                                  15, 13,  14,  16,  18, 20, 17, 12, 8,  5,  3,  1};
+constexpr std::array<double, 7> weight_from_monday{1, 0.9, 0.95, 1, 1.3, 1.1, 0.5};
+
+Context as_second_person(Context context) {
+  context.as_approver = true;
+  return context;
+}
+
+class DemoDays {
+ public:
+  DemoDays(const Context& context, PastServer& server, Micros seed)
+      : context_(context),
+        server_(server),
+        client_(context),
+        approver_(as_second_person(context)),
+        chance_(static_cast<std::uint64_t>(seed)) {}
+
+  void found_the_house() {
+    for (const DemoMerchant& one : demo_merchants) {
+      record("participant", one.id, {{"kind", "merchant"}, {"name", one.name}});
+      record("client", std::string(one.id) + "-till",
+             {{"participant", one.id}, {"name", one.name}, {"role", "operator"}});
+      tills_.push_back(text(post("/accounts", {{"kind", "wallet"},
+                                               {"msisdn", one.phone},
+                                               {"currency", one.currency},
+                                               {"name", one.name},
+                                               {"owner", one.id}}),
+                            "id"));
+    }
+    for (std::size_t i = 0; i < demo_stalls.size(); ++i)
+      open({"wallet", stall_number(i), "XOF", "2500000", demo_stalls.at(i)});
+    employer_ = open({"wallet", "+2250755500909", "XOF", "", "Cacao du Bandama"});
+    float_ = open({"nostro", "MTN-CI", "XOF", "", "MTN MoMo Côte d'Ivoire"});
+    open({"nostro", "MTN-GH", "GHS", "60000", "MTN MoMo Ghana"});
+    open({"nostro", "TELECEL-GH", "GHS", "90000", "Telecel Cash"});
+    for (const char* name : {"XOF-collect", "GHS-collect", "GHS-transfer"})
+      record("fee_schedule", name, R"({"paid_by": "receiver", "bands": [{"percent": "1.5"}]})"_json);
+    record(
+        "fee_schedule", "XOF-payout",
+        R"({"paid_by": "sender", "bands": [{"up_to": "50000", "flat": "250"}, {"percent": "0.5", "max": "2500"}]})"_json);
+    record(
+        "risk_rule", "large-payment",
+        R"({"check": "amount", "action": "hold", "currency": "XOF", "above": "1500000", "text": "> 1 500 000 XOF"})"_json);
+    top_up();
+  }
+
+  void live(Micros day, Micros end) {
+    const auto weekday = static_cast<std::size_t>((day / one_day + 3) % 7);
+    const int before = serial_;
+    for (std::size_t hour = 0; hour < payments_by_hour.size(); ++hour) {
+      const Micros at = day + static_cast<Micros>(hour) * one_hour;
+      if (at >= end) break;
+      server_.move_to(at);
+      const bool office_hours = weekday < 5 && hour >= 8 && hour < 16;
+      if (office_hours && hour == 8) top_up();
+      if (weekday == 4 && hour == 10) pay_wages(day);
+      const double usual = payments_by_hour.at(hour) * weight_from_monday.at(weekday);
+      pay_in_hour(at, end, std::lround(usual * spread(0.2)), office_hours);
+    }
+    print(say_office("month_day", rfc3339(day).substr(0, 10), serial_ - before));
+    std::fflush(stdout);
+  }
+
+  void leave_work() {
+    post("/payments/initiate", {{"type", "disburse"},
+                                {"amount", "1850000"},
+                                {"currency", "XOF"},
+                                {"account", employer_},
+                                {"payee_msisdn", "+2250555507001"},
+                                {"reference", "ACHAT-LOT-88"}});
+    propose("fee_schedule", "XOF-collect",
+            R"({"paid_by": "receiver", "bands": [{"percent": "1.4", "min": "50"}]})"_json);
+    post("/jobs/check_invariants/run", json::object());  // seals the days, from which liquidity is foreseen
+  }
+
+ private:
+  std::size_t pick(std::size_t count) { return chance_() % count; }
+  double spread(double by) { return std::lognormal_distribution(0.0, by)(chance_); }
+  std::string about(double usual) {
+    const long step = usual > 1'000 ? 100 : 1;
+    return std::to_string(std::lround(usual * spread(0.5)) / step * step + step);
+  }
+  static std::string stall_number(std::size_t n) {
+    return fmt::format("+22507555020{:02}", n % demo_stalls.size());
+  }
+  /// The sandbox refuses numbers that end in 99100 or 99200.
+  std::string customer(const char* prefix) {
+    return prefix + std::to_string(pick(25) == 0 ? 99'100 + 100 * pick(2) : 50'000 + pick(400));
+  }
+
+  json post(const std::string& path, const json& body) {
+    const auto key = fresh_key();
+    return parsed(
+        with_patience(context_, client_, [&] { return client_.post("/api/v1" + path, dumped(body), key); }),
+        client_.url());
+  }
+  std::string open(const PracticeAccount& account) {
+    return open_and_fund(context_, client_, account, fresh_key());
+  }
+  json propose(const std::string& kind, const std::string& name, const json& value) {
+    return parsed(client_.send("PUT", "/api/v1/records/" + kind + '/' + name, dumped({{"value", value}})),
+                  client_.url())
+        .at("proposal");
+  }
+  void approve(const std::string& path, const json& shown) {
+    require(approver_.post(path + "/approve", dumped({{"digest", shown.at("digest")}})), approver_.url());
+  }
+  void record(const std::string& kind, const std::string& name, const json& value) {
+    if (const auto proposal = propose(kind, name, value); !proposal.is_null())
+      approve("/api/v1/records/" + kind + '/' + name, proposal);
+  }
+
+  void top_up() {
+    for (const auto& [account, wanted] : {std::pair(float_, 7'500'000), {employer_, 15'000'000}})
+      if (const auto missing =
+              wanted - std::stoll(text(fetch(client_, "/api/v1/accounts/" + account), "balance"));
+          missing > 0)
+        post("/accounts/" + account + "/fund", {{"amount", std::to_string(missing)}, {"currency", "XOF"}});
+  }
+
+  void pay_wages(Micros day) {
+    const auto date = rfc3339(day).substr(0, 10);
+    std::string file = "Nom;Téléphone;Montant\n";
+    for (int row = 1; row <= 20; ++row)
+      file += fmt::format("Équipe {0};+22505555030{0:02};{1}\n", row,
+                          30'000 + 100 * row + 25 * (day / one_week % 8));
+    const auto job =
+        parsed(client_.upload("/api/v1/bulk?account=" + employer_ + "&file_name=paie-" + date + ".csv",
+                              FileBytes(file)),
+               client_.url());
+    const auto path = "/api/v1/bulk/" + text(job, "id");
+    approve(path, job);
+    wait_until([&] { return !fetch(client_, path).at("ended_at").is_null(); });
+  }
+
+  /// A refusal belongs to a believable day.
+  std::string order(const char* path, const json& body) {
+    const auto answer = client_.post(std::string("/api/v1") + path, dumped(body), fresh_key());
+    return answer.status == 422 || answer.status == 409 ? "" : text(parsed(answer, client_.url()), "id");
+  }
+
+  void transfer_between_stalls() {
+    ++serial_;
+    const auto who = pick(demo_stalls.size());
+    order("/transfers", {{"sender_msisdn", stall_number(who)},
+                         {"receiver_msisdn", stall_number(who + 1 + pick(4))},
+                         {"amount", about(12'000)},
+                         {"currency", "XOF"}});
+  }
+
+  void pay_once(bool office_hours) {
+    const auto number = std::to_string(++serial_);
+    const auto dice = pick(100), who = pick(60);
+    if (dice < 2 && !refundable_.empty()) {
+      order("/refunds", {{"payment", std::exchange(refundable_, "")}});
+    } else if (dice < 26) {
+      order("/payments/initiate", {{"type", "disburse"},
+                                   {"amount", about(48'000)},
+                                   {"currency", "XOF"},
+                                   {"account", employer_},
+                                   {"payee_msisdn", "+22505555" + std::to_string(40'000 + who)},
+                                   {"reference", "ACHAT-" + number}});
+    } else if (dice < 31) {
+      order("/payments/initiate", {{"type", "transfer"},
+                                   {"amount", about(120)},
+                                   {"currency", "GHS"},
+                                   {"payer_msisdn", customer("+2332455")},
+                                   {"payee_msisdn", "+2332055" + std::to_string(50'000 + who)}});
+    } else if (dice < 40 && office_hours) {
+      order("/settlements", {{"obligation_id", "OB-" + number},
+                             {"from_bank", demo_banks.at(who % demo_banks.size())},
+                             {"to_bank", demo_banks.at((who + 1) % demo_banks.size())},
+                             {"amount", about(150'000)},
+                             {"currency", "XOF"}});
+    } else {
+      const DemoMerchant& shop = demo_merchants.at(who % tills_.size());
+      last_sale_ = order(
+          "/payments/initiate",
+          {{"type", "collect"},
+           {"amount", about(shop.usual_sale)},
+           {"currency", shop.currency},
+           {"account", tills_.at(who % tills_.size())},
+           {"payer_msisdn", customer(shop.currency == std::string_view("XOF") ? "+22505555" : "+2332455")},
+           {"reference", "CMD-" + number}});
+    }
+  }
+
+  /// A few at a time, because each step of the clock has to wait for them.
+  void pay_in_hour(Micros hour, Micros end, long count, bool office_hours) {
+    for (long n = 0; n < count; ++n) {
+      const Micros at = hour + (n * 3'500 + static_cast<Micros>(pick(3'500))) * one_second / count;
+      if (at >= end) return;
+      server_.move_to(at);
+      // The server takes a jump of its clock for a sleep, and sends nothing of its first commit after it.
+      transfer_between_stalls();
+      for (auto together = 2 + pick(5); together > 0 && n < count; --together, ++n) pay_once(office_hours);
+      wait_until_all_have_ended();
+    }
+  }
+
+  static void wait_until(const std::function<bool()>& holds) {
+    using namespace std::chrono;
+    for (const auto until = steady_clock::now() + 10s; !holds() && steady_clock::now() < until;)
+      std::this_thread::sleep_for(4ms);
+  }
+
+  /// What is still open would expire when the clock jumps.
+  void wait_until_all_have_ended() {
+    wait_until([&] { return fetch(client_, "/api/v1/activity?outcome=pending&limit=1").at("data").empty(); });
+    refundable_ = std::exchange(last_sale_, "");
+  }
+
+  const Context& context_;
+  PastServer& server_;
+  ApiClient client_, approver_;
+  std::mt19937_64 chance_;
+  std::vector<std::string> tills_;  // the wallets of the merchants
+  std::string employer_, float_, last_sale_, refundable_;
+  int serial_ = 1'000;
+};
+}  // namespace
+
+void live_through_days(const Context& context, PastServer& server, Micros first_day) {
+  DemoDays days(context, server, first_day);
+  days.found_the_house();
+  const Micros end = wall_time();
+  for (Micros day = first_day; day < end; day += one_day) days.live(day, end);
+  server.move_to(end + one_day);
+  days.leave_work();
+}
+}  // namespace settled::ctl
