@@ -144,7 +144,9 @@ int account_set(const Context& context, const AccountSetOptions& o) {
 
 int account_list(const Context& context, const AccountListOptions& o) {
   ApiClient client(context);
-  const auto accounts = find_accounts(client, o.kind, o.bank, o.currency);
+  const auto accounts = all_pages(client, "/api/v1/accounts?limit=200" + filter("kind", o.kind) +
+                                              filter("bank", o.bank) + filter("currency", o.currency) +
+                                              filter("name", o.name) + filter("owner", o.owner));
   if (context.json)
     for (const auto& a : accounts) std::puts(a.dump().c_str());
   else if (accounts.empty())

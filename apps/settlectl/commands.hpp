@@ -48,7 +48,7 @@ struct AccountSetOptions {
 };
 int account_set(const Context& context, const AccountSetOptions& options);
 struct AccountListOptions {
-  std::string kind, bank, currency;
+  std::string kind, bank, currency, name, owner;
 };
 int account_list(const Context& context, const AccountListOptions& options);
 int account_show(const Context& context, const std::string& id);

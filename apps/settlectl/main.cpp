@@ -195,6 +195,8 @@ void add_account(CLI::App& app, Line& line, MainFlags& options) {
   auto& l = options.accounts;
   auto* list = command(*account, "list", "List accounts", "  settlectl account list --kind vostro\n");
   list->add_option("--kind", l.kind);
+  list->add_option("--name", l.name, "A part of it");
+  list->add_option("--owner", l.owner, "A participant");
   list->add_option("--bank", l.bank);
   list->add_option("--currency", l.currency);
   list->callback([&] { line.run = [&] { return account_list(line.context, l); }; });
@@ -390,6 +392,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_directory(app, line);
   add_actors(app, line);
   add_cluster(app, line);
+  add_office(app, line);
   add_desk(app, line);
   add_statements(app, line);
   add_reconciliation(app, line);
