@@ -80,6 +80,7 @@ export class Refusal extends Error {
     message: string,
     readonly pointer = "",
     readonly allowed = "",
+    readonly fields: { pointer: string; words: string }[] = [],
   ) {
     super(message);
   }
@@ -92,17 +93,27 @@ export class Refusal extends Error {
 export const session = signal<Session | null>(null);
 /** Nobody is signed in here, and somebody must be. */
 export const signedOut = signal(false);
+/** Another person must not find the pages and forms of the one before. */
+export function signedIn(now: Session): void {
+  const before = session.value;
+  if (before && before.client !== now.client) {
+    location.reload();
+    return;
+  }
+  session.value = now;
+  signedOut.value = false;
+}
 /** In development this signs in, too. */
 export async function whoAmI(): Promise<void> {
   try {
-    session.value = await call<Session>("GET", "/api/v1/session");
-    signedOut.value = false;
+    signedIn(await call<Session>("GET", "/api/v1/session"));
   } catch (error) {
     if (error instanceof Refusal && error.status === 401) signedOut.value = true;
+    else if (!session.value) setTimeout(whoAmI, 2_000);
   }
 }
 
-export async function call<T>(method: string, path: string, body?: unknown, headers: Record<string, string> = {}): Promise<T> {
+async function request(method: string, path: string, body?: unknown, headers: Record<string, string> = {}): Promise<Response> {
   let answer: Response;
   // A form has a file. The browser writes its type, and it may be large.
   const form = body instanceof FormData;
@@ -115,12 +126,12 @@ export async function call<T>(method: string, path: string, body?: unknown, head
         ...headers,
       },
       body: body === undefined ? undefined : form ? body : JSON.stringify(body),
-      signal: AbortSignal.timeout(form || path.endsWith("/certification") ? 180_000 : 25_000),
+      signal: AbortSignal.timeout(form || /\/(certification|correct)$|[?&]format=/.test(path) ? 180_000 : 25_000),
     });
   } catch {
     throw new Refusal(0, "no_answer", "");
   }
-  if (answer.ok) return (answer.status === 204 ? undefined : await answer.json()) as T;
+  if (answer.ok) return answer;
   const problem = (await answer.json().catch(() => ({}))) as {
     code?: string;
     detail?: string;
@@ -129,7 +140,31 @@ export async function call<T>(method: string, path: string, body?: unknown, head
   if (answer.status === 401 && path !== "/api/v1/session") void whoAmI();
   const errors = problem.errors ?? [];
   const words = errors.length > 1 ? errors.map((error) => `${error.pointer}: ${error.reason}`).join("\n") : problem.detail;
-  throw new Refusal(answer.status, problem.code ?? "", words ?? answer.statusText, errors[0]?.pointer, errors[0]?.allowed);
+  const fields = errors.map(({ pointer, reason, allowed }) => ({ pointer, words: allowed ? `${reason} → ${allowed}` : reason }));
+  throw new Refusal(answer.status, problem.code ?? "", words ?? answer.statusText, errors[0]?.pointer, errors[0]?.allowed, fields);
+}
+
+const cutOff = (): never => {
+  throw new Refusal(0, "no_answer", "");
+};
+/** Counts what this tab has changed. */
+export const changes = signal(0);
+
+export async function call<T>(method: string, path: string, body?: unknown, headers?: Record<string, string>): Promise<T> {
+  const answer = await request(method, path, body, headers);
+  const data = answer.status === 204 ? undefined : await answer.json().catch(cutOff);
+  if (method !== "GET" && method + path !== "DELETE/api/v1/session") changes.value++;
+  return data as T;
+}
+
+/** Unlike a link, it can tell of a refusal. The file passes through memory. */
+export async function download(path: string): Promise<void> {
+  const answer = await request("GET", path);
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(await answer.blob().catch(cutOff));
+  link.download = /filename="(.*)"/.exec(answer.headers.get("Content-Disposition") ?? "")?.[1] ?? "";
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
 export const get = <T>(path: string): Promise<T> => call<T>("GET", path);

@@ -3,7 +3,7 @@ import { signal } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
 import type { Account, Incident, Sum } from "./api";
-import { add, at, axisTime, compact, count, grouped, listed, milliseconds, money } from "./format";
+import { add, at, axisDay, axisTime, compact, count, grouped, listed, milliseconds, money } from "./format";
 import { Link, to } from "./route";
 import { now, recentSamples, samples } from "./store";
 import { lang, t } from "./text";
@@ -14,6 +14,7 @@ matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => them
 const colour = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 
 const timeAxis: uPlot.Axis = { values: (_, all) => all.map((s) => axisTime(s * 1_000)) };
+const courseAxis: uPlot.Axis = { values: (_, all) => all.map((s) => (axisTime(s * 1_000) === "00:00" ? axisDay : axisTime)(s * 1_000)) };
 const dayAxis: uPlot.Axis = {
   splits: (chart) => [...chart.data[0]],
   values: (_, all) => all.map((s) => new Date(s * 1_000).toLocaleDateString(lang.value, { weekday: "short" })),
@@ -24,6 +25,7 @@ export interface Line {
   colour: string;
   values: (number | null)[];
   fill?: boolean;
+  dashed?: boolean;
 }
 interface TimesProps {
   label: string;
@@ -36,9 +38,12 @@ interface TimesProps {
   height?: number;
   /** One value for each day. */
   days?: boolean;
+  /** Over hours or weeks. Its caption has the values under the pointer. "close": the scale begins near the lowest value. */
+  course?: "from zero" | "close";
 }
 
-export function Times({ label, times, lines, show, short = show, height = 150, days = false }: TimesProps) {
+export function Times({ label, times, lines, show, short = show, height = 150, days = false, course }: TimesProps) {
+  const [pointed, point] = useState<number | null>(null);
   const box = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot | undefined>(undefined);
   if (times.length === 1) [times, lines] = [[times[0]! - 5, ...times], lines.map((line) => ({ ...line, values: [null, ...line.values] }))];
@@ -57,10 +62,11 @@ export function Times({ label, times, lines, show, short = show, height = 150, d
         cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
         scales: {
           x: { range: (_, first, last) => [Math.min(first, last - 900), last] },
-          y: { range: (_, __, highest) => [0, Math.max(highest * 1.15, 1)] },
+          y: course === "close" ? {} : { range: (_, lowest, highest) => [Math.min(0, lowest * 1.15), Math.max(highest * 1.15, 1)] },
         },
+        hooks: { setCursor: course ? [({ cursor }) => point(cursor.idx ?? null)] : [] },
         axes: [
-          { ...axis, grid: { show: false }, size: 26, space: 70, ...(days ? dayAxis : timeAxis) },
+          { ...axis, grid: { show: false }, size: 26, space: 70, ...(days ? dayAxis : course ? courseAxis : timeAxis) },
           { ...axis, size: 64, space: 34, values: (_, all) => all.map((value) => short(value)) },
         ],
         series: [
@@ -69,6 +75,7 @@ export function Times({ label, times, lines, show, short = show, height = 150, d
             label: line.label,
             stroke: colour(line.colour),
             width: 1.75,
+            dash: line.dashed ? [4, 4] : [],
             fill: line.fill ? colour(`${line.colour}-soft`) : undefined,
             points: { show: days || times.length < 3 },
           })),
@@ -86,11 +93,19 @@ export function Times({ label, times, lines, show, short = show, height = 150, d
     };
   }, [looks, height]);
   useEffect(() => plot.current?.setData(data));
-  const last = (line: Line) => line.values.at(-1) ?? null;
+  const last = (line: Line) => (course ? line.values.findLast((value) => value !== null) : line.values.at(-1)) ?? null;
+  const caption = (line: Line) => {
+    const value = course ? (line.values[pointed ?? -1] ?? null) : last(line);
+    return value !== null ? show(value) : !course && "–";
+  };
   const highest = (line: Line) => Math.max(0, ...line.values.map((value) => value ?? 0));
   const words = lines.map((line) => {
     const value = last(line);
-    return t("line_in_words", { name: line.label, now: value === null ? "–" : show(value), most: show(highest(line)) });
+    return t(course ? "course_in_words" : "line_in_words", {
+      name: line.label,
+      now: value === null ? "–" : show(value),
+      most: show(highest(line)),
+    });
   });
   return (
     <figure class="times">
@@ -98,9 +113,10 @@ export function Times({ label, times, lines, show, short = show, height = 150, d
         {lines.map((line) => (
           <span key={line.label}>
             <i style={{ background: `var(--${line.colour})` }} />
-            {line.label} <b>{last(line) === null ? "–" : show(last(line)!)}</b>
+            {line.label} <b>{caption(line)}</b>
           </span>
         ))}
+        {pointed !== null && <span>{at(times[pointed]! * 1_000)}</span>}
       </figcaption>
       <div ref={box} role="img" aria-label={`${label}. ${words.join(" ")}`} />
     </figure>

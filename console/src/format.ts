@@ -76,6 +76,16 @@ export const zone = (): string =>
     .formatToParts(new Date())
     .find((part) => part.type === "timeZoneName")?.value ?? "";
 export const longDay = (when: number): string => format({ weekday: "long", day: "numeric", month: "long" }).format(when);
+export const hour = 3_600_000;
+/** 2026-12-17, in UTC. */
+export const dayOf = (when: number): string => new Date(when).toISOString().slice(0, 10);
+export const fullDay = (date: string): string =>
+  format({ ...day, weekday: "short", year: "numeric", timeZone: "UTC" }).format(Date.parse(date));
+export const axisDay = (when: number): string => format(day).format(when);
+export const percent = (share: number, signed = false): string =>
+  share.toLocaleString(lang.value, { style: "percent", maximumFractionDigits: 1, signDisplay: signed ? "exceptZero" : "auto" });
+/** A point of a chart. */
+export const rounded = (value: number, currency: string): string => money(value.toFixed(0), currency);
 /** For a chart's axis. */
 export const axisTime = (when: number): string => format(time).format(when);
 

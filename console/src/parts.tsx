@@ -1,11 +1,11 @@
 // The small things of which the views are made.
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Account, Page, Connector, Refusal, Sums } from "./api";
+import type { Account, Page, Connector, Refusal, Settlement, Sums } from "./api";
 import { at, grouped, lasting } from "./format";
 import { Link, to } from "./route";
-import { type Asked, now, useAsked } from "./store";
-import { known, t } from "./text";
+import { type Asked, may, now, useAsked } from "./store";
+import { known, lang, t } from "./text";
 
 /** A state is a shape, a colour and a word. */
 export type Tone = "good" | "act" | "doubt" | "wait" | "held" | "quiet";
@@ -26,7 +26,12 @@ export function Mark({ tone }: { tone: Tone }) {
 }
 
 export const toneOfBank: Record<Connector["state"], Tone> = {
-  working: "good", silent: "act", not_paying: "act", locked_out: "act", recovering: "wait", held: "held",
+  working: "good",
+  silent: "act",
+  not_paying: "act",
+  locked_out: "act",
+  recovering: "wait",
+  held: "held",
 };
 
 export function toneOf(status: string, unknown = false): Tone {
@@ -35,8 +40,22 @@ export function toneOf(status: string, unknown = false): Tone {
   if (status === "FAILED" || status === "ROLLED_BACK") return "quiet";
   return status === "EXECUTING" || status === "CONFIRMING" ? "held" : "wait";
 }
-export function StatusWord({ status, unknown = false, compensated_by }: { status: string; unknown?: boolean; compensated_by?: string | null }) {
-  if (compensated_by) return <span class="state"><Mark tone="quiet" />{t("status_given_back")}</span>;
+export function StatusWord({
+  status,
+  unknown = false,
+  compensated_by,
+}: {
+  status: string;
+  unknown?: boolean;
+  compensated_by?: string | null;
+}) {
+  if (compensated_by)
+    return (
+      <span class="state">
+        <Mark tone="quiet" />
+        {t("status_given_back")}
+      </span>
+    );
   return (
     <span class="state">
       <Mark tone={toneOf(status, unknown)} />
@@ -76,9 +95,14 @@ export function usePayerNames(): (bic: string) => string {
   const accounts = useAsked<Page<Account>>("/api/v1/accounts?kind=vostro&limit=200", 0).data?.data;
   return (bic) => accounts?.find((account) => account.bank === bic)?.name ?? "";
 }
+/** The work lists have the reason as it was recorded, in English. The payment itself has it in each language. */
+export function WhyItWaits({ settlement, why }: { settlement: string; why: string }) {
+  const { data, refusal } = useAsked<Settlement>(lang.value === "en" ? null : `/api/v1/settlements/${settlement}`, 0);
+  return <>{lang.value === "en" || refusal ? why : data && (data.waiting?.detail ?? known(`status_${data.status}`, why))}</>;
+}
 export function PaymentLink({ id, children }: { id: string; children?: ComponentChildren }) {
   return (
-    <Link class="id" href={to("payments", id)} tabIndex={-1}>
+    <Link class="id" href={to(may("operations:read") ? "payments" : "activity", id)} tabIndex={-1}>
       {children ?? id}
     </Link>
   );
@@ -86,11 +110,19 @@ export function PaymentLink({ id, children }: { id: string; children?: Component
 /** "12 min", with the exact time behind it. */
 export function Since({ when }: { when: string | null }) {
   if (!when) return <span class="none">–</span>;
-  return <time dateTime={when} title={`${at(when, true)}\n${when}`}>{lasting(now.value - Date.parse(when))}</time>;
+  return (
+    <time dateTime={when} title={`${at(when, true)}\n${when}`}>
+      {lasting(now.value - Date.parse(when))}
+    </time>
+  );
 }
 export function When({ when, seconds = false }: { when: string | null; seconds?: boolean }) {
   if (!when) return <span class="none">–</span>;
-  return <time dateTime={when} title={when}>{at(when, seconds)}</time>;
+  return (
+    <time dateTime={when} title={when}>
+      {at(when, seconds)}
+    </time>
+  );
 }
 
 /** Sums that are costly for the server are asked for seldom. Then the view says how old they are. */
@@ -98,17 +130,36 @@ function Counted({ asked }: { asked: Asked<unknown> }) {
   if (!asked.at || now.value - asked.at < 15_000) return null;
   return (
     <>
-      {" "}{t("counted_at", { at: at(asked.at, true) })} <button type="button" class="small again" onClick={asked.again}>{t("count_again")}</button>
+      {" "}
+      {t("counted_at", { at: at(asked.at, true) })}{" "}
+      <button type="button" class="small again" onClick={asked.again}>
+        {t("count_again")}
+      </button>
     </>
   );
 }
 
 /** A view begins with its answer. */
-export function Answer({ children, note, tone, counted }: { children: ComponentChildren; note?: ComponentChildren; tone?: Tone; counted?: Asked<unknown> }) {
+export function Answer({
+  children,
+  note,
+  tone,
+  counted,
+}: {
+  children: ComponentChildren;
+  note?: ComponentChildren;
+  tone?: Tone;
+  counted?: Asked<unknown>;
+}) {
   return (
     <header class={`answer ${tone ?? ""}`}>
       <h1 tabIndex={-1}>{children}</h1>
-      {(note || counted) && <p>{note}{counted && <Counted asked={counted} />}</p>}
+      {(note || counted) && (
+        <p>
+          {note}
+          {counted && <Counted asked={counted} />}
+        </p>
+      )}
     </header>
   );
 }
@@ -165,7 +216,9 @@ export function Copied({ text }: { text: string }) {
     <span class="copied">
       <code>{text}</code>
       <button
-        type="button" class="small" aria-label={`${t("copy")} ${text}`}
+        type="button"
+        class="small"
+        aria-label={`${t("copy")} ${text}`}
         onClick={() => void navigator.clipboard.writeText(text).then(() => setDone(true))}
       >
         {done ? t("was_copied") : t("copy")}
@@ -173,6 +226,8 @@ export function Copied({ text }: { text: string }) {
     </span>
   );
 }
+
+export const intoView = (element: HTMLElement | null) => element?.scrollIntoView({ block: "center" });
 
 interface DialogProps {
   title: string;
@@ -184,35 +239,47 @@ interface DialogProps {
   danger?: boolean;
   /** Why it cannot be done yet. */
   missing?: string;
-  act: () => Promise<void>;
+  /** At the side of the page. */
+  panel?: boolean;
+  /** The dialog closes afterwards, unless this returns "stay". */
+  act: () => Promise<unknown>;
   close: () => void;
 }
 /** Says what will be done before it is done. A refusal stays in it, and so does what was typed. */
-export function Dialog({ title, effects = [], children, verb, danger, missing, act, close }: DialogProps) {
+export function Dialog({ title, effects = [], children, verb, danger, missing, panel, act, close }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [refusal, setRefusal] = useState<string>();
   const [busy, setBusy] = useState(false);
+  // A second press may come before the page is drawn again.
+  const acting = useRef(false);
   const [before] = useState(document.activeElement as HTMLElement | null);
   // Before the next key arrives: without an open dialog, a letter changes the view.
   useLayoutEffect(() => dialog.current!.showModal(), []);
   useEffect(() => () => before?.focus(), []);
   const submit = async (event: Event) => {
     event.preventDefault();
-    if (busy) return;
+    if (acting.current) return;
     if (missing) return setRefusal(missing);
+    acting.current = true;
     setBusy(true);
     setRefusal(undefined);
     try {
-      await act();
-      close();
+      if ((await act()) !== "stay") close();
     } catch (error) {
       const { status, message } = error as Refusal;
       setRefusal(status === 0 ? t("no_answer_to_change") : status === 401 ? t("signed_out_in_form") : message);
     }
+    acting.current = false;
     setBusy(false);
   };
   return (
-    <dialog ref={dialog} onClose={close} aria-labelledby="dialog-title">
+    <dialog
+      ref={dialog}
+      class={panel ? "panel" : undefined}
+      onCancel={(event) => acting.current && event.preventDefault()}
+      onClose={close}
+      aria-labelledby="dialog-title"
+    >
       <form onSubmit={(event) => void submit(event)}>
         <h2 id="dialog-title">{title}</h2>
         {effects.length > 0 && (
@@ -224,15 +291,15 @@ export function Dialog({ title, effects = [], children, verb, danger, missing, a
         )}
         {children}
         {refusal && (
-          <p class="trouble" role="alert">
+          <p class="trouble" role="alert" ref={intoView}>
             {refusal}
           </p>
         )}
         <footer>
-          <button type="button" onClick={() => dialog.current!.close()}>
+          <button type="button" disabled={busy} onClick={() => dialog.current!.close()}>
             {t("leave_it")}
           </button>
-          <button type="submit" class={danger ? "danger" : "primary"} disabled={busy}>
+          <button type="submit" class={danger ? "danger" : "primary"} aria-disabled={busy}>
             {verb}
           </button>
         </footer>
@@ -257,13 +324,21 @@ export function Field({ label, value, change, hint, type = "text", focus, lines,
     if (focus) field.current?.focus();
   }, []);
   const shared = {
-    ref: field, value, autocomplete,
+    ref: field,
+    value,
+    autocomplete,
     onInput: (event: Event) => change((event.target as HTMLInputElement).value),
   };
   return (
     <label class="field">
       <span>{label}</span>
-      {lines ? <textarea rows={lines} {...shared} /> : type === "password" ? <input type="password" {...shared} /> : <input type="text" {...shared} />}
+      {lines ? (
+        <textarea rows={lines} {...shared} />
+      ) : type === "password" ? (
+        <input type="password" {...shared} />
+      ) : (
+        <input type="text" {...shared} />
+      )}
       {hint && <small>{hint}</small>}
     </label>
   );

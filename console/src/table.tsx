@@ -23,6 +23,8 @@ interface Props<T> {
   list: Listed<T>;
   id: (row: T) => string;
   href?: (row: T) => string;
+  /** In place of an address. */
+  open?: (row: T) => void;
   /** The rows that are selected, by id. */
   selected?: Signal<Map<string, T>>;
   empty: ComponentChildren;
@@ -43,14 +45,14 @@ function showIfCut({ currentTarget: cell }: { currentTarget: HTMLElement }): voi
   cell.title = cell.scrollWidth > cell.clientWidth ? cell.textContent : "";
 }
 
-export function Table<T>({ label, columns, list, id, href, selected, empty }: Props<T>) {
+export function Table<T>({ label, columns, list, id, href, open = href && ((row) => go(href(row))), selected, empty }: Props<T>) {
   const { rows } = list;
   const name = useRef(`table${++tables}`).current;
   const grid = useRef<HTMLDivElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const [active, setActive] = useState(0);
   const [seen, setSeen] = useState({ first: 0, last: 40 });
-  const height = phone.value ? 58 : 34;
+  const height = phone.value ? 58 : 40;
 
   const look = () => {
     if (!body.current) return;
@@ -70,7 +72,7 @@ export function Table<T>({ label, columns, list, id, href, selected, empty }: Pr
   }, [height]);
   useEffect(() => {
     if (list.more && seen.last >= rows.length) list.next();
-  }, [seen.last, rows.length, list.more]);
+  }, [seen.last, rows, list.more]);
 
   const current = Math.min(active, rows.length - 1);
   const show = (index: number) => {
@@ -92,33 +94,48 @@ export function Table<T>({ label, columns, list, id, href, selected, empty }: Pr
     if (!row || event.ctrlKey || event.metaKey || event.altKey) return;
     const page = Math.floor(innerHeight / height) - 6;
     const moves: Record<string, number> = {
-      ArrowDown: current + 1, j: current + 1, ArrowUp: current - 1, k: current - 1,
-      PageDown: current + page, PageUp: current - page, Home: 0, End: rows.length - 1,
+      ArrowDown: current + 1,
+      j: current + 1,
+      ArrowUp: current - 1,
+      k: current - 1,
+      PageDown: current + page,
+      PageUp: current - page,
+      Home: 0,
+      End: rows.length - 1,
     };
     const next = moves[event.key];
     if (next !== undefined) show(next);
-    else if (event.key === "Enter" && href) go(href(row));
+    else if (event.key === "Enter" && open) open(row);
     else if (event.key === " " && selected) toggle(row);
     else return;
     event.preventDefault();
     event.stopPropagation();
   };
 
-  if (list.loaded && rows.length === 0) return <div class="empty">{empty}</div>;
+  if (list.loaded && rows.length === 0 && !list.more) return <div class="empty">{empty}</div>;
   const [from, until] = printing.value ? [0, printed_max] : [seen.first, seen.last];
   const widths = (selected ? "1.75rem " : "") + columns.map((column) => column.width).join(" ");
   const everything = selected && rows.length > 0 && rows.slice(0, 1_000).every((row) => selected.value.has(id(row)));
   return (
     <div
-      ref={grid} class="table" role="grid" aria-label={label} aria-rowcount={list.more ? -1 : rows.length + 1}
-      aria-multiselectable={selected ? true : undefined} tabIndex={0} onKeyDown={press}
-      aria-activedescendant={rows.length ? `${name}-${current}` : undefined} style={{ "--columns": widths }}
+      ref={grid}
+      class="table"
+      role="grid"
+      aria-label={label}
+      aria-rowcount={list.more ? -1 : rows.length + 1}
+      aria-multiselectable={selected ? true : undefined}
+      tabIndex={0}
+      onKeyDown={press}
+      aria-activedescendant={rows.length ? `${name}-${current}` : undefined}
+      style={{ "--columns": widths }}
     >
       <div class="head" role="row" aria-rowindex={1}>
         {selected && (
           <span role="columnheader">
             <input
-              type="checkbox" checked={everything} aria-label={t("select_all", { count: Math.min(rows.length, 1_000) })}
+              type="checkbox"
+              checked={everything}
+              aria-label={t("select_all", { count: Math.min(rows.length, 1_000) })}
               onChange={() => (selected.value = everything ? new Map() : new Map(rows.slice(0, 1_000).map((row) => [id(row), row])))}
             />
           </span>
@@ -136,12 +153,16 @@ export function Table<T>({ label, columns, list, id, href, selected, empty }: Pr
             const chosen = selected?.value.has(id(row));
             return (
               <div
-                key={id(row)} id={`${name}-${index}`} role="row" aria-rowindex={index + 2} aria-selected={selected ? !!chosen : undefined}
-                class={`row${index === current ? " active" : ""}${chosen ? " chosen" : ""}${href ? " opens" : ""}`}
+                key={id(row)}
+                id={`${name}-${index}`}
+                role="row"
+                aria-rowindex={index + 2}
+                aria-selected={selected ? !!chosen : undefined}
+                class={`row${index === current ? " active" : ""}${chosen ? " chosen" : ""}${open ? " opens" : ""}`}
                 onClick={(event) => {
                   if ((event.target as HTMLElement).closest("a, button, input") || getSelection()?.toString()) return;
                   setActive(index);
-                  if (href) go(href(row));
+                  open?.(row);
                 }}
               >
                 {selected && (
@@ -151,7 +172,9 @@ export function Table<T>({ label, columns, list, id, href, selected, empty }: Pr
                 )}
                 {columns.map((column) => (
                   <span
-                    role="gridcell" key={column.head} onMouseEnter={showIfCut}
+                    role="gridcell"
+                    key={column.head}
+                    onMouseEnter={showIfCut}
                     class={`${column.right ? "right" : ""} ${column.phone ? `on-${column.phone}` : "off-phone"}`}
                   >
                     {column.cell(row)}

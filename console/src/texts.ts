@@ -1,6 +1,8 @@
 // The texts: English, French. How {values} work: text.ts.
 import { connectorTexts } from "./texts_connectors";
 import { clusterTexts } from "./texts_cluster";
+import { officeTexts } from "./texts_office";
+import { settingTexts } from "./texts_settings";
 import { payoutTexts } from "./texts_payouts";
 import { statementTexts } from "./texts_statements";
 
@@ -11,15 +13,15 @@ export const all = {
   view_banks: ["Banks", "Banques"],
   view_doubt: ["In doubt", "En doute"],
   view_waiting: ["Waiting", "En attente"],
-  view_payments: ["Payments", "Paiements"],
+  view_payments: ["Settlements", "Règlements"],
   view_find: ["Find", "Chercher"],
   view_signatures: ["Signatures", "Signatures"],
   view_failed: ["Not paid", "Non payés"],
-  view_breaks: ["Disagreements", "Désaccords"],
-  view_books: ["Books", "Comptes"],
+  view_breaks: ["Breaks", "Écarts"],
+  view_books: ["Ledger checks", "Contrôles"],
   view_shift: ["Shift", "Relève"],
-  view_wallets: ["Wallets", "Portefeuilles"],
-  view_files: ["Files", "Fichiers"],
+  view_wallets: ["Mobile money", "Paiement mobile"],
+  view_files: ["Payroll", "Paie"],
   view_hub: ["Hub", "Hub"],
   view_review: ["To review", "À examiner"],
   views: ["Views", "Vues"],
@@ -33,7 +35,7 @@ export const all = {
     "Le flux d'événements est interrompu. Tout est demandé toutes les quelques secondes.",
   ],
   not_live: ["Not live since {since}. What you see may be old.", "Plus en direct depuis {since}. L'affichage peut être ancien."],
-  no_such_view: ["There is no such view. Press 1 for the banks.", "Cette vue n'existe pas. Tapez 1 pour les banques."],
+  no_such_view: ["This page does not exist, or your role does not have it", "Cette page n'existe pas, ou votre rôle n'y a pas accès"],
   asking: ["One moment …", "Un instant…"],
   not_offered: [
     "This server does not offer it. It needs a newer settled.",
@@ -60,7 +62,6 @@ export const all = {
   may_not: ["Your key does not allow this ({scope}).", "Votre clé ne le permet pas ({scope})."],
   keys: ["Keys", "Touches"],
   keys_on: ["Single keys work (1, /, ?)", "Les touches simples sont actives (1, /, ?)"],
-  key_views: ["The views", "Les vues"],
   key_find: ["Find a payment", "Chercher un paiement"],
   key_rows: ["Up and down in a list", "Monter et descendre dans une liste"],
   key_open: ["Open the row", "Ouvrir la ligne"],
@@ -367,8 +368,8 @@ export const all = {
   ],
   the_new_order: ["Show the new order", "Voir le nouvel ordre"],
   next_decided: [
-    "Two people recorded it as paid ({first}, {second}): “{text}”. If the bank says something else, it appears under Disagreements.",
-    "Deux personnes l'ont noté comme payé ({first}, {second}) : « {text} ». Si la banque dit autre chose, cela apparaît sous Désaccords.",
+    "Two people recorded it as paid ({first}, {second}): “{text}”. If the bank says something else, it appears under Breaks.",
+    "Deux personnes l'ont noté comme payé ({first}, {second}) : « {text} ». Si la banque dit autre chose, cela apparaît sous Écarts.",
   ],
   next_unpaid: ["Not paid.", "Non payé."],
   status_given_back: ["given back", "rendu"],
@@ -485,9 +486,9 @@ export const all = {
     "The request was replaced by a newer one, or by the bank's answer.",
     "La demande a été remplacée par une plus récente, ou par la réponse de la banque.",
   ],
-  event_break_opened: ["A disagreement was opened for people to look at.", "Un désaccord a été ouvert pour examen."],
+  event_break_opened: ["A break was opened for people to look at.", "Un écart a été ouvert pour examen."],
   event_break_noted: ["{by}: {text}", "{by} : {text}"],
-  event_break_closed: ["{by} closed the disagreement: {text}", "{by} a clos le désaccord : {text}"],
+  event_break_closed: ["{by} closed the break: {text}", "{by} a clos l'écart : {text}"],
 
   // Find.
   find: ["Find a payment", "Chercher un paiement"],
@@ -509,7 +510,7 @@ export const all = {
   type_transfer: ["transfer", "transfert"],
   type_account: ["account", "compte"],
   type_action: ["decision", "décision"],
-  type_break: ["disagreement", "désaccord"],
+  type_break: ["break", "écart"],
   type_incident: ["outage", "panne"],
   type_client: ["client", "client"],
   matched_id: ["by its id", "par identifiant"],
@@ -595,12 +596,12 @@ export const all = {
   record_operator: ["Operator", "Opérateur"],
   record_routing: ["Choice of operators", "Choix des opérateurs"],
   record_participant: ["Participant", "Participant"],
-  record_client: ["Client", "Client"],
+  record_client: ["Person or system", "Personne ou système"],
   record_bank: ["Bank", "Banque"],
   record_key: ["Key", "Clé"],
   record_mandate: ["Mandate", "Mandat"],
   record_account_terms: ["Terms of the account", "Conditions du compte"],
-  record_break_closing: ["Closing of the disagreement", "Clôture du désaccord"],
+  record_break_closing: ["Closing of the break", "Clôture de l'écart"],
   record_hub_notice: ["Notice to the hub", "Avis au hub"],
   second_half: ["Second half of the key of {holder}", "Seconde moitié de la clé de {holder}"],
   second_half_hint: [
@@ -632,8 +633,8 @@ export const all = {
     "Tous les paiements des {hours} dernières heures sont payés ou en route",
   ],
   failed_note: [
-    "{sum}. The paying banks have this money back. What you send again leaves this list. A wallet payment may have taken another way: see Wallets.",
-    "{sum}. Les banques payeuses ont récupéré cet argent. Ce que vous renvoyez quitte cette liste. Un paiement de portefeuille a pu prendre un autre chemin : voir Portefeuilles.",
+    "{sum}. The paying banks have this money back. What you send again leaves this list. A wallet payment may have taken another way: see Mobile money.",
+    "{sum}. Les banques payeuses ont récupéré cet argent. Ce que vous renvoyez quitte cette liste. Un paiement de portefeuille a pu prendre un autre chemin : voir Paiement mobile.",
   ],
   failed_empty: ["Nothing of this time is left to send again.", "Il ne reste rien à renvoyer pour cette période."],
   of_the_last: ["Of the last", "Des dernières"],
@@ -680,13 +681,13 @@ export const all = {
   ],
   retry_progress: ["{done} of {count} sent.", "{done} sur {count} envoyés."],
 
-  // Disagreements.
+  // Breaks.
   breaks_answer: [
     "We and the banks disagree about {count} {count|payment|payments}",
     "Désaccord avec les banques sur {count} {count|paiement|paiements}",
   ],
-  breaks_none: ["No disagreement with a bank is open", "Aucun désaccord ouvert avec une banque"],
-  breaks_closed: ["Disagreements that were closed", "Désaccords clos"],
+  breaks_none: ["No break with a bank is open", "Aucun écart ouvert avec une banque"],
+  breaks_closed: ["Breaks that were closed", "Écarts clos"],
   breaks_note: ["{count|1 needs|{count} need} a person.", "{count|1 demande|{count} demandent} une personne."],
   ask_banks_now: ["Ask the banks now", "Interroger les banques"],
   ended_asked_every: [
@@ -695,7 +696,7 @@ export const all = {
   ],
   ended_asked: [
     "The banks are being asked. If one disagrees, it appears below.",
-    "Les banques sont interrogées. Tout désaccord apparaît ci-dessous.",
+    "Les banques sont interrogées. Tout écart apparaît ci-dessous.",
   ],
   breaks_passing: ["{count|1 closes by itself|{count} close by themselves}.", "{count|1 se ferme seul|{count} se ferment seuls}."],
   breaks_unheard: [
@@ -732,14 +733,14 @@ export const all = {
     "La banque l'a accepté, et dit maintenant ne pas le connaître. Elle a peut-être payé : ne le renvoyez pas. Appelez-la, et notez sa réponse.",
   ],
   advice_stuck_in_transit: [
-    "The money was collected, but has neither reached the payee nor gone back. Remove what stops it. If that is not possible, close the disagreement and say where the money goes.",
-    "L'argent a été encaissé, mais n'est ni arrivé au bénéficiaire ni reparti. Levez ce qui le bloque. Si c'est impossible, clôturez le désaccord en indiquant où va l'argent.",
+    "The money was collected, but has neither reached the payee nor gone back. Remove what stops it. If that is not possible, close the break and say where the money goes.",
+    "L'argent a été encaissé, mais n'est ni arrivé au bénéficiaire ni reparti. Levez ce qui le bloque. Si c'est impossible, clôturez l'écart en indiquant où va l'argent.",
   ],
   advice_no_verdict: [
-    "We gave it up, and the operator has not said whether the customer paid. Call the operator. If the customer paid, book it as paid. If not, close the disagreement.",
-    "Nous l'avons abandonné, et l'opérateur n'a pas dit si le client a payé. Appelez-le. Si le client a payé, comptabilisez-le comme payé. Sinon, clôturez le désaccord.",
+    "We gave it up, and the operator has not said whether the customer paid. Call the operator. If the customer paid, book it as paid. If not, close the break.",
+    "Nous l'avons abandonné, et l'opérateur n'a pas dit si le client a payé. Appelez-le. Si le client a payé, comptabilisez-le comme payé. Sinon, clôturez l'écart.",
   ],
-  the_disagreement: ["Show the disagreement", "Voir le désaccord"],
+  the_disagreement: ["Show the break", "Voir l'écart"],
   the_payment: ["Show the payment", "Voir le paiement"],
   what_to_do: ["What to do", "Que faire"],
   take_break: ["Add a note, and look after it", "Ajouter une note, et s'en charger"],
@@ -748,7 +749,7 @@ export const all = {
   break_note_effect: ["The list then shows that you look after it.", "La liste indique ensuite que vous vous en occupez."],
   add_note: ["Add a note", "Ajouter une note"],
   close_break: ["Close it", "Clore"],
-  close_break_title: ["Close this disagreement?", "Clore ce désaccord ?"],
+  close_break_title: ["Close this break?", "Clore cet écart ?"],
   close_break_effect: ["It does not come back while the bank says the same.", "Il ne revient pas tant que la banque dit la même chose."],
   close_break_money: ["No money moves.", "Aucun argent ne bouge."],
   close_break_doubt: [
@@ -783,8 +784,8 @@ export const all = {
   ],
   break_closed_by: ["Closed by", "Clos par"],
   next_dispute_closed: [
-    "{what}. {by} closed this disagreement and left the payment as it was: “{text}”.",
-    "{what}. {by} a clos ce désaccord sans changer le paiement : « {text} ».",
+    "{what}. {by} closed this break and left the payment as it was: “{text}”.",
+    "{what}. {by} a clos cet écart sans changer le paiement : « {text} ».",
   ],
   next_fails_at: ["If it cannot be sent, it fails at {at}.", "S'il ne peut pas partir, il échoue à {at}."],
   next_goes_at: ["It goes at {at}.", "Il part à {at}."],
@@ -840,9 +841,6 @@ export const all = {
   jobs: ["What it does by itself", "Ce qu'il fait tout seul"],
   accounts_in: ["Accounts in", "Comptes en"],
   account: ["Account", "Compte"],
-  account_nostro: ["ours, at the bank", "le nôtre, à la banque"],
-  account_vostro: ["theirs, with us", "le leur, chez nous"],
-  account_treasury: ["treasury", "trésorerie"],
   available: ["Available", "Disponible"],
   held_money: ["Reserved", "Réservé"],
   limit: ["Lowest allowed", "Minimum permis"],
@@ -980,7 +978,7 @@ export const all = {
     "Given back to payers in this time, and not taken off “Paid”: {sum}.",
     "Rendu aux payeurs pendant cette période, et non déduit de « Payés » : {sum}.",
   ],
-  shift_breaks: ["{count} {count|disagreement|disagreements}", "{count} {count|désaccord|désaccords}"],
+  shift_breaks: ["{count} {count|break|breaks}", "{count} {count|écart|écarts}"],
   shift_nothing_open: ["Nothing is open for the next shift.", "Rien n'est ouvert pour la relève."],
   since: ["Since", "Depuis"],
   until: ["Until", "Jusqu'à"],
@@ -1017,8 +1015,8 @@ export const all = {
   log_record_changed: ["{record}: changed by {by}. {text}", "{record} : modification par {by}. {text}"],
   log_shift_noted: ["{by}: {text}", "{by} : {text}"],
   log_break_opened: ["{what}.", "{what}."],
-  log_break_noted: ["{by}, about a disagreement: {text}", "{by}, à propos d'un désaccord : {text}"],
-  log_break_closed: ["{by} closed a disagreement: {text}", "{by} a clos un désaccord : {text}"],
+  log_break_noted: ["{by}, about a break: {text}", "{by}, à propos d'un écart : {text}"],
+  log_break_closed: ["{by} closed a break: {text}", "{by} a clos un écart : {text}"],
   log_account_adjusted: ["A difference was booked.", "Un écart a été comptabilisé."],
   log_job_run: ["{by} started the job {job}.", "{by} a lancé la tâche {job}."],
   log_bulk_uploaded: ["{by} sent a file.", "{by} a envoyé un fichier."],
@@ -1030,7 +1028,7 @@ export const all = {
   log_bulk_resumed: ["{by} let a file go on.", "{by} a repris un fichier."],
   log_bulk_stopped: ["{by} stopped a file.", "{by} a arrêté un fichier."],
   log_bulk_finished: ["A file is done.", "Un fichier est terminé."],
-  open_breaks: ["Open disagreements", "Désaccords ouverts"],
+  open_breaks: ["Open breaks", "Écarts ouverts"],
   day_not_over: [
     "This day is not over. Its closing balances can still change.",
     "Cette journée n'est pas finie. Ses soldes finaux peuvent encore changer.",
@@ -1086,9 +1084,6 @@ export const all = {
   file_detail: ["Payment or problem", "Paiement ou problème"],
   file_problems: ["Rows that are not paid", "Lignes non payées"],
   file_template: ["Download an empty workbook", "Télécharger un classeur vide"],
-  file_choose_account: ["Choose …", "Choisissez…"],
-  file_wallets: ["Wallets", "Portefeuilles"],
-  file_vostros: ["Accounts of banks", "Comptes des banques"],
   file_country: ["Country code of numbers without one", "Indicatif des numéros qui n'en ont pas"],
   file_policy: ["If a row cannot be paid", "Si une ligne ne peut pas être payée"],
   file_policy_continue: ["Pay the others", "Payer les autres"],
@@ -1216,4 +1211,6 @@ export const all = {
   ...connectorTexts,
   ...payoutTexts,
   ...clusterTexts,
+  ...officeTexts,
+  ...settingTexts,
 } satisfies Record<string, Pair>;

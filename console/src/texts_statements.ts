@@ -42,11 +42,8 @@ export const statementTexts = {
   proof_opening: ["Plus: difference at the opening", "Plus : écart d'ouverture"],
   proof_rest: ["Plus: not explained", "Plus : écart inexpliqué"],
   proof_print: ["The proof, to print", "L'état de rapprochement, à imprimer"],
-  breaks_by_age: ["Disagreements by age", "Désaccords par ancienneté"],
-  breaks_first_200: [
-    "Only the 200 newest open disagreements are counted.",
-    "Seuls les 200 désaccords ouverts les plus récents sont comptés.",
-  ],
+  breaks_by_age: ["Breaks by age", "Écarts par ancienneté"],
+  breaks_first_200: ["Only the 200 newest open breaks are counted.", "Seuls les 200 écarts ouverts les plus récents sont comptés."],
   age_today: ["under a day", "moins d'un jour"],
   age_days: ["1 to 3 days", "1 à 3 jours"],
   age_week: ["3 to 7 days", "3 à 7 jours"],

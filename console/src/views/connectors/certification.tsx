@@ -6,7 +6,7 @@ import { Dialog, Facts, Field, Mark, Section, Trouble } from "../../parts";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";
 import { callInWords } from "./exchanges";
-import { Grid } from "./grid";
+import { Grid } from "../../kit/grid";
 
 function Report({ report }: { report: Certification }) {
   const tones = { passed: "good", failed: "act", skipped: "quiet" } as const;

@@ -2,7 +2,7 @@
 import type { RecordStory } from "../../api";
 import { banks } from "../../store";
 import { t } from "../../text";
-import { Grid } from "./grid";
+import { Grid } from "../../kit/grid";
 
 export type Settings = Record<string, unknown>;
 

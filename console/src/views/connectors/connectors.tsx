@@ -11,7 +11,7 @@ import { CertificationOf } from "./certification";
 import { written } from "./changes";
 import { Exchanges } from "./exchanges";
 import { ConnectorForm } from "./form";
-import { Grid } from "./grid";
+import { Grid } from "../../kit/grid";
 
 const changes = ["record.", "connector."];
 
