@@ -3,7 +3,7 @@
 import type { Connector, Shown } from "./api";
 
 /** Events that change what people see. Those of single payments are too many for a stream: lists ask. */
-const kinds = "account.,action.,break.,connector.,incident.,record.,rules.";
+const kinds = "account.,action.,break.,bulk.,connector.,incident.,record.,rules.";
 const ask_every = 5_000;
 /** The server sends a comment every 15 s. */
 const silence_max = 20_000;
@@ -35,6 +35,7 @@ export class Feed {
 
   constructor(
     private readonly language: string,
+    private readonly seesBanks: boolean,
     private readonly tell: (news: News) => void,
   ) {
     void this.remember().then(() => this.ask());
@@ -43,6 +44,7 @@ export class Feed {
 
   /** The server has noted the last twelve hours. */
   private async remember(): Promise<void> {
+    if (!this.seesBanks) return;
     try {
       const answer = await fetch("/api/v1/connector-history", { signal: AbortSignal.timeout(4_000) });
       if (!answer.ok) return;
@@ -94,13 +96,13 @@ export class Feed {
   private async ask(): Promise<never> {
     for (;;) {
       try {
-        const answer = await fetch("/api/v1/connectors", {
+        const answer = await fetch(this.seesBanks ? "/api/v1/connectors" : "/health/live", {
           headers: { "Accept-Language": this.language },
           signal: AbortSignal.timeout(4_000),
         });
         if (answer.status === 401) this.tell({ about: "signed_out" });
         if (answer.status === 404) this.tell({ about: "no_banks" });
-        if (answer.ok) this.note(((await answer.json()) as { data: Connector[] }).data);
+        if (answer.ok && this.seesBanks) this.note(((await answer.json()) as { data: Connector[] }).data);
         this.became(answer.status < 500, this.streams);
       } catch {
         this.became(false, this.streams);

@@ -1,7 +1,7 @@
 // What every view knows: the banks, whether it is live, who is here. And how a view asks for the rest.
 import { computed, signal } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { type Connector, get, type Page, Refusal, session, whoAmI } from "./api";
+import { type Connector, changes, get, type Page, Refusal, session, whoAmI } from "./api";
 import { Feed, type News, type Sample } from "./feed";
 import { lang } from "./text";
 
@@ -45,14 +45,18 @@ function hear(news: News): void {
 }
 
 let hangUp = (): void => {};
-export function connect(): void {
+changes.subscribe(() => hear({ about: "event", kind: "*" }));
+
+/** Tabs share a feed only if they are one client's. */
+export function connect(client: string): void {
+  const seesBanks = session.peek()?.scopes.includes("operations:read") ?? false;
   hangUp();
   if (typeof SharedWorker === "undefined") {
-    const feed = new Feed(lang.value, hear);
+    const feed = new Feed(lang.value, seesBanks, hear);
     again = () => feed.again();
     return;
   }
-  const { port } = new SharedWorker("/console/assets/worker.js", { type: "module", name: `settled ${lang.value}` });
+  const { port } = new SharedWorker("/console/assets/worker.js", { type: "module", name: `${lang.value} ${seesBanks} ${client}` });
   port.onmessage = (event: MessageEvent<News>) => hear(event.data);
   again = () => port.postMessage("again");
   hangUp = () => {
@@ -61,9 +65,10 @@ export function connect(): void {
   };
 }
 addEventListener("pagehide", () => hangUp());
-addEventListener("pageshow", (event) => event.persisted && connect());
 
 export const may = (scope: string): boolean => session.value?.scopes.includes(scope) ?? false;
+
+export const ofTheHouse = (): boolean => session.value?.participant === "house";
 
 export interface Asked<T> {
   data?: T;
@@ -74,7 +79,7 @@ export interface Asked<T> {
 }
 
 /** The server counts a whole day for these. The longer that takes, the later it is asked again: after 2 minutes at most. */
-const restAfter = (path: string, took: number): number => (/\/(summary|report)/.test(path) ? Math.min(300 * took, 120_000) : 0);
+const restAfter = (path: string, took: number): number => (/\/(summary|report|overview)/.test(path) ? Math.min(300 * took, 120_000) : 0);
 
 /** Asks for `path` now, every `seconds`, and when an event comes whose kind begins with one of `on`. */
 export function useAsked<T>(path: string | null, seconds = 10, on: string[] = []): Asked<T> {

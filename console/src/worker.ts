@@ -1,10 +1,11 @@
-// The shared worker: one for all tabs of this browser that speak the same language.
+// The shared worker: one for all tabs of this browser with the same client and language.
 import { Feed, type News } from "./feed";
 
 declare const self: { name: string; onconnect: (event: MessageEvent) => void };
 
 const ports = new Set<MessagePort>();
-const feed = new Feed(self.name.slice(-2), (news: News) => {
+const [language = "en", seesBanks] = self.name.split(" ");
+const feed = new Feed(language, seesBanks === "true", (news: News) => {
   for (const port of ports) port.postMessage(news);
 });
 self.onconnect = (event) => {

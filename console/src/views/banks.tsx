@@ -13,7 +13,8 @@ export function Banks() {
   if (!banks.value) return <Answer>{t("asking")}</Answer>;
   const one = banks.value.find((bank) => bank.name === place.value.id);
   if (one) return <Bank bank={one} />;
-  if (place.value.id) return <Answer note={banks.value.map((bank) => bank.name).join(", ")}>{t("no_such_bank", { name: place.value.id })}</Answer>;
+  if (place.value.id)
+    return <Answer note={banks.value.map((bank) => bank.name).join(", ")}>{t("no_such_bank", { name: place.value.id })}</Answer>;
   return <All all={banks.value} />;
 }
 
@@ -24,10 +25,15 @@ const turnsUsAway = (bank: Connector): boolean => isDown(bank) && bank.state !==
 
 /** The situation in a sentence. */
 function situation(all: Connector[]): string {
-  if (all.some(turnsUsAway)) return all.filter(isDown).map((bank) => `${bank.name} ${stateInWords(bank)}`).join(". ");
+  if (all.some(turnsUsAway))
+    return all
+      .filter(isDown)
+      .map((bank) => `${bank.name} ${stateInWords(bank)}`)
+      .join(". ");
   const silent = all.filter((bank) => bank.state === "silent");
   const [first] = silent;
-  if (silent.length === 1 && first) return t(first.since ? "bank_silent_since" : "bank_silent", { name: first.name, since: at(first.since) });
+  if (silent.length === 1 && first)
+    return t(first.since ? "bank_silent_since" : "bank_silent", { name: first.name, since: at(first.since) });
   if (silent.length > 1) return t("banks_silent", { count: silent.length, names: silent.map((bank) => bank.name).join(", ") });
   const held = all.filter((bank) => bank.state === "held");
   if (held.length) return t("banks_held", { count: held.length, names: held.map((bank) => bank.name).join(", ") });
@@ -42,19 +48,31 @@ export function nextCheck({ next_check_at }: Connector): string {
 }
 /** The server's sentence about a silent bank names a time that soon passes. This one follows the clock. */
 export const bankInWords = (bank: Connector): string =>
-  bank.state === "silent" && bank.since && bank.next_check_at ? t("silent_in_words", { since: at(bank.since, true), next: nextCheck(bank) }) : bank.text;
+  bank.state === "silent" && bank.since && bank.next_check_at
+    ? t("silent_in_words", { since: at(bank.since, true), next: nextCheck(bank) })
+    : bank.text;
 
-const withoutTrouble = (bank: Connector): string =>
-  t(!answers(bank) ? "held_silent" : bank.last_answer_at ? "works" : "not_called_yet");
+const withoutTrouble = (bank: Connector): string => t(!answers(bank) ? "held_silent" : bank.last_answer_at ? "works" : "not_called_yet");
 
-function All({ all }: { all: Connector[] }) {
-  const incidents = useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]);
-  const disputes = useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data.filter(({ kind }) => isDispute(kind)).length ?? 0;
+const useIncidents = () => useAsked<Page<Incident>>("/api/v1/incidents?state=all&limit=200", 60, ["incident."]);
+const order = { silent: 0, locked_out: 0, not_paying: 0, held: 1, recovering: 2, working: 3 };
+const worstFirst = (some: Connector[]) => some.toSorted((a, b) => order[a.state] - order[b.state] || a.name.localeCompare(b.name));
+
+export function Disputes() {
+  const disputes =
+    useAsked<Page<Break>>("/api/v1/breaks?limit=200", 0, ["break."]).data?.data.filter(({ kind }) => isDispute(kind)).length ?? 0;
+  return disputes ? (
+    <p class="trouble">
+      <Link href={to("breaks")}>{t("breaks_answer", { count: disputes })}</Link>
+    </p>
+  ) : null;
+}
+
+export function Situation({ all, shown = all }: { all: Connector[]; shown?: Connector[] }) {
+  const incidents = useIncidents();
   const doubt = all.reduce((sum, bank) => sum + bank.in_doubt.count, 0);
   const waiting = all.reduce((sum, bank) => sum + bank.waiting.count, 0);
   const causes = all.filter(turnsUsAway).map((bank) => t("bank_cause", { name: bank.name, text: bank.text }));
-  const order = { silent: 0, locked_out: 0, not_paying: 0, held: 1, recovering: 2, working: 3 };
-  const sorted = all.toSorted((a, b) => order[a.state] - order[b.state] || a.name.localeCompare(b.name));
   return (
     <>
       <Answer
@@ -63,15 +81,24 @@ function All({ all }: { all: Connector[] }) {
       >
         {situation(all)}
       </Answer>
-      {disputes > 0 && <p class="trouble"><Link href={to("breaks")}>{t("breaks_answer", { count: disputes })}</Link></p>}
+      <Disputes />
       <ul class="banks">
-        {sorted.map((bank) => (
+        {worstFirst(shown).map((bank) => (
           <Row key={bank.name} bank={bank} outage={incidents.data?.data.find(({ id }) => id === bank.incident)} />
         ))}
       </ul>
+    </>
+  );
+}
+
+function All({ all }: { all: Connector[] }) {
+  const incidents = useIncidents();
+  return (
+    <>
+      <Situation all={all} />
       {incidents.data && (
         <Section title={t("last_hours", { hours: 12 })}>
-          <Night names={sorted.map((bank) => bank.name)} incidents={incidents.data.data} />
+          <Night names={worstFirst(all).map((bank) => bank.name)} incidents={incidents.data.data} />
         </Section>
       )}
     </>
@@ -115,7 +142,10 @@ function Row({ bank, outage }: { bank: Connector; outage?: Incident }) {
       )}
       {bank.hold && (
         <div class="next">
-          <span>{outage && t("outage_began", { at: at(outage.opened_at) })} {t(answers(bank) ? "held_answers" : "held_silent")} {t("hold_until")}</span>
+          <span>
+            {outage && t("outage_began", { at: at(outage.opened_at) })} {t(answers(bank) ? "held_answers" : "held_silent")}{" "}
+            {t("hold_until")}
+          </span>
           <Link class="button" href={address}>
             {t("release", { name: bank.name })}, {t("ask_or")}
           </Link>
@@ -172,19 +202,41 @@ function Bank({ bank }: { bank: Connector }) {
             bank.unpaid_banks.length > 0 && [t("unpaid_banks"), bank.unpaid_banks.join(", ")],
             bank.hold && [t("held_by"), `${bank.hold.by}, ${at(bank.hold.at)}: ${bank.hold.reason}`],
             [t("last_answer"), <When when={bank.last_answer_at} seconds />],
-            bank.last_error && [t("last_error"), <>{at(bank.last_error.at, true)} {bank.last_error.text}</>],
+            bank.last_error && [
+              t("last_error"),
+              <>
+                {at(bank.last_error.at, true)} {bank.last_error.text}
+              </>,
+            ],
             bank.next_check_at && [t("next_check"), nextCheck(bank)],
             [t("at_the_bank"), t("of_room", { count: bank.in_progress, room: bank.room })],
           ]}
         />
         <Facts
           rows={[
-            [t("view_doubt"), bank.in_doubt.count ? <Link href={to("doubt", "", { connector: bank.name })}>{t("payments", { count: bank.in_doubt.count })}</Link> : t("none")],
+            [
+              t("view_doubt"),
+              bank.in_doubt.count ? (
+                <Link href={to("doubt", "", { connector: bank.name })}>{t("payments", { count: bank.in_doubt.count })}</Link>
+              ) : (
+                t("none")
+              ),
+            ],
             bank.in_doubt.count > 0 && ["", <Total sums={bank.in_doubt} />],
             bank.in_doubt.count > 0 && [t("oldest"), <Since when={bank.in_doubt.oldest_at} />],
-            [t("view_waiting"), bank.waiting.count ? <Link href={to("waiting", "", { connector: bank.name })}>{t("payments", { count: bank.waiting.count })}</Link> : t("none")],
+            [
+              t("view_waiting"),
+              bank.waiting.count ? (
+                <Link href={to("waiting", "", { connector: bank.name })}>{t("payments", { count: bank.waiting.count })}</Link>
+              ) : (
+                t("none")
+              ),
+            ],
             bank.waiting.count > 0 && ["", <Total sums={bank.waiting} />],
-            bank.waiting.count > 0 && [t("first_fails"), first ? t("in_time", { time: countdown(Date.parse(first) - now.value) }) : t("never_while_held")],
+            bank.waiting.count > 0 && [
+              t("first_fails"),
+              first ? t("in_time", { time: countdown(Date.parse(first) - now.value) }) : t("never_while_held"),
+            ],
           ]}
         />
       </div>
@@ -193,7 +245,9 @@ function Bank({ bank }: { bank: Connector }) {
       <div class="two charts">
         <Section title={t("answer_time")}>
           <Times
-            label={t("answer_time")} times={times} show={milliseconds}
+            label={t("answer_time")}
+            times={times}
+            show={milliseconds}
             lines={[
               { label: t("half_within"), colour: "ink-3", values: of((each) => each.p50) },
               { label: t("most_within"), colour: "held", values: of((each) => each.p95) },
@@ -202,7 +256,9 @@ function Bank({ bank }: { bank: Connector }) {
         </Section>
         <Section title={t("failed_calls")}>
           <Times
-            label={t("failed_calls")} times={times} show={(n) => count(Math.round(n))}
+            label={t("failed_calls")}
+            times={times}
+            show={(n) => count(Math.round(n))}
             lines={[{ label: t("in_one_minute"), colour: "act", values: of((each) => each.failed), fill: true }]}
           />
         </Section>
@@ -220,7 +276,9 @@ function Hold({ bank, close }: { bank: Connector; close: () => void }) {
   const [reason, setReason] = useState("");
   return (
     <Dialog
-      title={t("hold_title", { name: bank.name })} verb={t("hold", { name: bank.name })} close={close}
+      title={t("hold_title", { name: bank.name })}
+      verb={t("hold", { name: bank.name })}
+      close={close}
       missing={reason.trim() ? undefined : t("reason_missing")}
       effects={[
         t("hold_sends_nothing", { name: bank.name }),
@@ -242,11 +300,15 @@ function Release({ bank, close }: { bank: Connector; close: () => void }) {
   const [reason, setReason] = useState("");
   return (
     <Dialog
-      title={t("release_title", { name: bank.name })} verb={t("release", { name: bank.name })} close={close}
+      title={t("release_title", { name: bank.name })}
+      verb={t("release", { name: bank.name })}
+      close={close}
       missing={reason.trim() ? undefined : t("reason_missing")}
       effects={[
         t(answers(bank) ? "held_answers" : "held_silent"),
-        bank.waiting.count ? t("release_sends", { count: bank.waiting.count, sum: listed(bank.waiting.amounts), name: bank.name }) : t("release_sends_new", { name: bank.name }),
+        bank.waiting.count
+          ? t("release_sends", { count: bank.waiting.count, sum: listed(bank.waiting.amounts), name: bank.name })
+          : t("release_sends_new", { name: bank.name }),
         t("release_slowly"),
         t("release_clock"),
       ]}

@@ -2,6 +2,7 @@
 import type { Account, Jobs, Page, Settlement, Shown } from "../api";
 import { Balance, isLow } from "../charts";
 import { countdown, grouped, lasting, listed, sums } from "../format";
+import { accountName } from "../kit/fields";
 import { Answer, Loaded, Mark, Section, Since } from "../parts";
 import { Link, place, to } from "../route";
 import { banks, now, useAsked } from "../store";
@@ -173,7 +174,8 @@ function Currency({ currency, all, wanted }: { currency: string; all: Account[];
           {all.map((account) => (
             <tr key={account.id} class={account.id === wanted ? "chosen" : ""}>
               <td>
-                <b>{account.bank ?? account.name}</b> <small>{known(`account_${account.kind}`, account.kind)}</small>
+                <Link href={to("accounts", account.id)}>{accountName(account)}</Link>{" "}
+                <small>{known(`kind_${account.kind}`, account.kind)}</small>
               </td>
               <td class="right money">{grouped(account.available ?? account.balance)}</td>
               <td class="picture">

@@ -1,15 +1,24 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
 import { type Action, answers, type Break, type Jobs, type Page, post, type RecordStory, session } from "../api";
-import { at, lasting, money } from "../format";
+import { at, grouped, lasting, money, shortId } from "../format";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, go, Link, place, to } from "../route";
 import { may, troubled, useAsked, useList } from "../store";
 import { Table } from "../table";
-import { known, t } from "../text";
+import { known, lang, t } from "../text";
 import { useProposals } from "./proposal";
 
 const closingOf = (row: Break): string => `break_closing:${row.id}`;
+
+/** Of "35.00 GHS: debit suspense, credit nostro …". */
+const bookingInWords = (booking: string): string =>
+  booking
+    .replace(/^[\d ]*\d\.\d+/, (sum) => grouped(sum.replaceAll(" ", "")))
+    .replace(
+      /\b(debit|credit) ([a-z]+)\b/g,
+      (_, side: "debit" | "credit", kind: string) => `${t(side)} ${known(`kind_${kind}`, kind).toLowerCase()}`,
+    );
 
 export function Breaks() {
   const state = place.value.filters.get("state") ?? "open";
@@ -48,9 +57,19 @@ export function Breaks() {
         <Section title={known(`break_${one.kind}`, one.kind)}>
           <Facts
             rows={[
-              [t("what_it_is"), one.detail],
+              [
+                t("what_it_is"),
+                lang.value === "en" ? (
+                  one.detail
+                ) : (
+                  <details>
+                    <summary>{t("recorded_text")}</summary>
+                    <span lang="en">{one.detail}</span>
+                  </details>
+                ),
+              ],
               one.amount && one.currency && [t("amount"), <Money amount={one.amount} currency={one.currency} />],
-              !one.closed_at && one.booking && [t("proposed_booking"), one.booking],
+              !one.closed_at && one.booking && [t("proposed_booking"), bookingInWords(one.booking)],
               one.our_account && [t("account"), <Link href={to("statements", one.our_account)}>{one.bank || one.our_account}</Link>],
               !!advice && [t("what_to_do"), advice],
               !!one.settlement && [t("payment"), <PaymentLink id={one.settlement} />],
@@ -106,14 +125,18 @@ export function Breaks() {
           { head: t("what_it_is"), width: "minmax(14rem, 1fr)", phone: "a", cell: (row) => known(`break_${row.kind}`, row.kind) },
           {
             head: t("amount"),
-            width: "8rem",
+            width: "10rem",
             right: true,
             phone: "d",
             cell: ({ amount, currency }) => amount && currency && <Money amount={amount} currency={currency} />,
           },
           { head: t("break_owner"), width: "9rem", phone: "c", cell: (row) => row.owner ?? t("break_no_owner") },
-          { head: t("detail"), width: "minmax(8rem, 1fr)", cell: (row) => row.detail },
-          { head: t("payment"), width: "8rem", cell: (row) => row.settlement && <PaymentLink id={row.settlement} /> },
+          { head: t("bank"), width: "8rem", cell: (row) => row.bank ?? row.connector },
+          {
+            head: t("payment"),
+            width: "8rem",
+            cell: (row) => row.settlement && <PaymentLink id={row.settlement}>{shortId(row.settlement)}</PaymentLink>,
+          },
           {
             head: t(state === "open" ? "open_for" : "ended"),
             width: "6.5rem",
@@ -185,7 +208,7 @@ function effectsOfClosing({ kind, amount = "", currency = "", booking }: Break, 
   if (booking)
     return [
       where === "proposed" ? (
-        <span class="act">{booking}</span>
+        <span class="act">{bookingInWords(booking)}</span>
       ) : (
         t(where === "nothing" ? "close_stays_open" : "close_other_booking", { sum })
       ),

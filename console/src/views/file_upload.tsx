@@ -1,14 +1,13 @@
 // A file of salaries is dropped, or chosen. Nothing is paid before a person has approved it.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Account, call, type Page, type Refusal } from "../api";
-import { money } from "../format";
+import { type Account, call, type Refusal } from "../api";
+import { Control } from "../kit/fields";
 import { go, to } from "../route";
 import { useAsked } from "../store";
 import { lang, t, type TextId } from "../text";
 
 export const path = "/api/v1/bulk";
-export const nameOf = (account: Account): string => account.name || account.bank || account.msisdn || account.id;
 
 /** What a corrected file takes over from the file that it replaces. */
 export interface Draft {
@@ -30,19 +29,15 @@ const choices: [string, TextId][] = [
 ];
 
 function firstSaid(draft?: Draft): Said {
-  if (draft) return { replaces: draft.id, account: draft.account, policy: draft.policy, country: draft.country ?? "" };
+  if (draft)
+    return {
+      replaces: draft.id,
+      account: draft.account,
+      policy: draft.policy,
+      country: draft.country ?? "",
+    };
   return Object.fromEntries(remembered.map((name) => [name, localStorage.getItem(`paying_${name}`) ?? ""]));
 }
-
-function useOpenAccounts(kind: string, wanted: boolean): Account[] {
-  const all = useAsked<Page<Account>>(wanted ? `/api/v1/accounts?kind=${kind}&limit=200` : null, 0);
-  return (all.data?.data ?? []).filter((each) => each.status === "open");
-}
-const option = (account: Account) => (
-  <option key={account.id} value={account.id}>
-    {nameOf(account)} · {money(account.available ?? account.balance, account.currency)}
-  </option>
-);
 
 /** A place onto which a file can be dropped. */
 export function Drop({ take, children }: { take: (file: File | undefined) => void; children: ComponentChildren }) {
@@ -67,21 +62,23 @@ export function Drop({ take, children }: { take: (file: File | undefined) => voi
 }
 
 export function Upload({ draft }: { draft?: Draft }) {
-  const wallets = useOpenAccounts("wallet", !draft);
-  const vostros = useOpenAccounts("vostro", !draft);
   const [said, setSaid] = useState(() => firstSaid(draft));
+  const [chosen, choose] = useState<Account>();
+  const lastUsed = useAsked<Account>(said.account && !chosen ? `/api/v1/accounts/${said.account}` : null, 0).data;
+  const payer = chosen ?? lastUsed;
+  const say = (name: string, value: string) => {
+    setSaid((before) => ({ ...before, [name]: value }));
+    if (!draft && remembered.includes(name)) localStorage.setItem(`paying_${name}`, value);
+  };
   const [busy, setBusy] = useState(false);
   const [refused, setRefused] = useState<{ file: File; words: string; asks?: string } | null>(null);
   const field = (name: string) => ({
     value: said[name] ?? "",
-    onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement | HTMLSelectElement }) => {
-      setSaid((before) => ({ ...before, [name]: value }));
-      if (!draft && remembered.includes(name)) localStorage.setItem(`paying_${name}`, value);
-    },
+    onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement | HTMLSelectElement }) => say(name, value),
   });
   const send = async (file: File | undefined) => {
     if (!file || busy) return;
-    if (!draft && ![...wallets, ...vostros].some(({ id }) => id === said.account)) return setRefused({ file, words: t("file_no_account") });
+    if (!draft && !payer) return setRefused({ file, words: t("file_no_account") });
     setBusy(true);
     setRefused(null);
     const form = new FormData();
@@ -101,14 +98,15 @@ export function Upload({ draft }: { draft?: Draft }) {
     <Drop take={(file) => void send(file)}>
       <div class="side-by-side">
         {!draft && (
-          <label class="field">
-            <span>{t("file_account")}</span>
-            <select {...field("account")}>
-              <option value="">{t("file_choose_account")}</option>
-              <optgroup label={t("file_wallets")}>{wallets.map(option)}</optgroup>
-              <optgroup label={t("file_vostros")}>{vostros.map(option)}</optgroup>
-            </select>
-          </label>
+          <Control
+            spec={{ name: "account", label: "file_account", kind: "account" }}
+            value={payer}
+            change={(value) => {
+              const account = value as Account | undefined;
+              choose(account);
+              say("account", account?.id ?? "");
+            }}
+          />
         )}
         <label class="field">
           <span>{t("file_country")}</span>
@@ -136,6 +134,9 @@ export function Upload({ draft }: { draft?: Draft }) {
             void send(input.files?.[0]).then(() => (input.value = ""));
           }}
         />
+        <b class="button" aria-hidden="true">
+          {t("choose_file")}
+        </b>
       </label>
       <p class="hint">
         {t(busy ? "file_reading" : draft ? "file_replace_hint" : "file_hint")}{" "}

@@ -2,13 +2,15 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { type Account, post, type Refusal, session, type Shown } from "../api";
-import { count, lasting, money } from "../format";
-import { Answer, Dialog, Facts, Loaded, Mark, Money, PaymentLink, Section, type Tone, Trouble, When } from "../parts";
+import { at, count, lasting, money } from "../format";
+import { Answer, Dialog, Facts, Loaded, Mark, Money, Section, type Tone, Trouble, When } from "../parts";
 import { go, Link, place, to } from "../route";
 import { may, now, useAsked, useList } from "../store";
 import { Table } from "../table";
 import { known, lang, t } from "../text";
-import { nameOf, path, Upload } from "./file_upload";
+import { accountName } from "../kit/fields";
+import { canBeCorrected, Edits, PayDate, RowForm, RowVerbs } from "./file_edits";
+import { path, Upload } from "./file_upload";
 
 type State = Shown<"BulkState">;
 type Summary = Shown<"BulkSummary">;
@@ -91,15 +93,20 @@ function One({ id }: { id: string }) {
 function OneFile({ job, again }: { job: Job; again: () => void }) {
   const rows = useList<Row>(`${path}/${job.id}/rows`, job.state === "RUNNING" ? 3 : 15);
   const account = useAsked<Account>(`/api/v1/accounts/${job.account}`, 0).data;
-  const payer = account ? nameOf(account) : job.account;
+  const [editing, edit] = useState<Row>();
+  useEffect(rows.again, [job.state]);
+  const payer = account ? accountName(account) : job.account;
   const values = { count: job.payments, sum: money(job.needed, job.currency), paid: job.paid, failed: job.failed };
   return (
     <>
       <Answer tone={job.state === "PAUSED" ? "act" : undefined} note={job.note ?? undefined}>
-        {t(job.replaced_by ? "file_answer_replaced" : `file_answer_${job.state}`, values)}
+        {job.state === "APPROVED" && job.pay_at
+          ? t("file_scheduled", { ...values, at: at(job.pay_at) })
+          : t(job.replaced_by ? "file_answer_replaced" : `file_answer_${job.state}`, values)}
       </Answer>
       {job.started_at && <progress max={Math.max(1, job.payments)} value={job.paid + job.failed} aria-label={t("file_progress")} />}
       <Verbs job={job} payer={payer} again={again} />
+      <Problems job={job} rows={rows.rows} />
       <div class="two">
         <Facts
           rows={[
@@ -119,6 +126,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
             ]),
             [t("file_needs"), <Money amount={job.needed} currency={job.currency} />],
             [t("file_account"), payer],
+            job.pay_at && [t("f_pay_at"), <When when={job.pay_at} />],
             [t("file_has"), <Money amount={job.available} currency={job.currency} />],
             job.state === "CHECKED" && [t("file_lasts"), lasting(job.expected_seconds * 1_000)],
             [
@@ -167,7 +175,8 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
           ]}
         />
       </div>
-      <Problems rows={rows.rows} />
+      <Edits job={job} />
+      {editing && <RowForm job={job} row={editing} close={() => edit(undefined)} />}
       <Section
         title={t("file_rows")}
         aside={
@@ -181,11 +190,12 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
           label={t("file_rows")}
           list={rows}
           id={(row) => String(row.row)}
+          open={canBeCorrected(job) ? edit : undefined}
           empty={t("files_empty")}
           columns={[
             { head: t("file_row"), width: "5rem", right: true, cell: (row) => count(row.row) },
-            { head: t("file_employee"), width: "1fr", cell: who },
-            { head: t("file_payee"), width: "11rem", phone: "a", cell: (row) => row.msisdn || "–" },
+            { head: t("file_employee"), width: "1fr", phone: "a", cell: (row) => who(row) || row.msisdn },
+            { head: t("file_payee"), width: "11rem", cell: (row) => row.msisdn || "–" },
             { head: t("amount"), width: "10rem", right: true, phone: "b", cell: (row) => (row.amount ? <Money {...row} /> : "–") },
             { head: t("state"), width: "9rem", phone: "c", cell: (row) => known(`row_${row.status}`, row.status) },
             { head: t("file_detail"), width: "1fr", phone: "d", cell: (row) => <Detail row={row} /> },
@@ -207,15 +217,18 @@ const who = (row: Row): string => [row.name, row.reference].filter(Boolean).join
 const problemOf = (row: Row): string => [...row.errors.map(({ message }) => message), row.failure?.detail].filter(Boolean).join(" ");
 
 /** A row of the table has one line, and a problem needs its whole text. The result file has all of them. */
-function Problems({ rows }: { rows: Row[] }) {
+function Problems({ job, rows }: { job: Job; rows: Row[] }) {
   const wrong = rows.filter(problemOf).slice(0, 50);
   if (wrong.length === 0) return null;
   return (
     <Section title={t("file_problems")}>
-      <ul class="problems">
+      <ul class="lines problems-of-file">
         {wrong.map((row) => (
           <li key={row.row}>
-            <strong>{[`${t("file_row")} ${row.row}`, who(row)].filter(Boolean).join(" · ")}</strong> {problemOf(row)}
+            <div>
+              <strong>{[`${t("file_row")} ${row.row}`, who(row)].filter(Boolean).join(" · ")}</strong> {problemOf(row)}
+            </div>
+            {canBeCorrected(job) && <RowVerbs job={job} row={row} />}
           </li>
         ))}
       </ul>
@@ -226,7 +239,11 @@ function Problems({ rows }: { rows: Row[] }) {
 function Detail({ row }: { row: Row }) {
   if (problemOf(row)) return <span class="act">{problemOf(row)}</span>;
   if (row.same_as_row) return <>{t("file_as_row", { row: row.same_as_row })}</>;
-  return row.transfer_id ? <PaymentLink id={row.transfer_id} /> : null;
+  return row.transfer_id ? (
+    <Link class="id" href={to("activity", row.transfer_id)} tabIndex={-1}>
+      {row.transfer_id}
+    </Link>
+  ) : null;
 }
 
 function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => void }) {
@@ -265,6 +282,12 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
             {t("file_replace")}…
           </button>
         )}
+        {canBeCorrected(job) && <PayDate job={job} />}
+        {job.ended_at && job.approved_by && (
+          <button type="button" onClick={() => print()}>
+            {t("print")}
+          </button>
+        )}
         {moves && (
           <button type="button" disabled={!may("transfers:write")} onClick={() => void act("pause")}>
             {t("file_pause")}
@@ -289,6 +312,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
       <p class="trouble" role="alert">
         {said}
       </p>
+      {open === "replace" && job.edits.length > 0 && <p class="trouble">{t("file_edits_lost")}</p>}
       {draft && open === "replace" && <Upload draft={job} />}
       {open === "approve" && <Approve job={job} payer={payer} close={() => setOpen(null)} again={again} />}
       {open === "stop" && (
@@ -322,6 +346,8 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
       effects={[
         t("file_pays", { count: job.payments, sum }),
         t("file_payer", { payer }),
+        job.pay_at && t("file_not_before", { at: at(job.pay_at) }),
+        job.edits.length > 0 && t("file_differs", { count: job.edits.length }),
         job.wrong > 0 && t("file_leaves_out", { count: job.wrong }),
         job.repeated > 0 && t("file_pays_twice", { count: job.repeated }),
         job.to_be_held > 0 && t("file_holds", { count: job.to_be_held }),

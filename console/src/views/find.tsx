@@ -12,7 +12,8 @@ const views: Record<string, string> = {
   settlement: "payments",
   action: "signatures",
   break: "breaks",
-  account: "books",
+  transfer: "activity",
+  account: "accounts",
   incident: "banks",
 };
 

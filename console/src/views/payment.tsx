@@ -16,8 +16,8 @@ import {
 } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
-import { go, Link, to } from "../route";
-import { banks, lookAgain, useAsked } from "../store";
+import { go, Link, place, to } from "../route";
+import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
 import { bankInWords, nextCheck } from "./banks";
 import { ExchangesOfPayment } from "./connectors/exchanges";
@@ -29,7 +29,7 @@ type Asking = "book" | "compensate" | "release" | "reject";
 export function Payment({ id }: { id: string }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
   const timeline = useAsked<Timeline>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
-  const actions = useAsked<Page<Action>>(`/api/v1/actions?limit=200`, 60, ["action."]);
+  const actions = useAsked<Page<Action>>(may("operations:read") ? "/api/v1/actions?limit=200" : null, 60, ["action."]);
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
@@ -81,6 +81,11 @@ export function Payment({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StatusWord {...payment} />
+        {(payment.kind as string) !== "settlement" && !payment.payout && place.value.view !== "activity" && (
+          <Link class="button" href={to("activity", id)}>
+            {t("whole_payment")}
+          </Link>
+        )}
         {payment.payout && (
           <Link class="button" href={to("payouts", payment.payout)}>
             {t(payment.returned ? "payout_RETURNED" : "view_payouts")}

@@ -119,7 +119,7 @@ export function SettlementTable({
             </a>
           ),
         },
-        { head: t("came"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
+        { head: t("came"), width: "8.75rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
       ]}
     />
   );

@@ -1,20 +1,24 @@
 // A change of a record that waits for a second person: a fee schedule, a rule against fraud, money that came in.
-import type { RecordStory, TimelineEvent } from "../api";
-import { listed } from "../format";
+import type { Account, RecordStory, TimelineEvent } from "../api";
+import { at, listed } from "../format";
+import { accountName } from "../kit/fields";
 import { Facts, PaymentLink, Trouble, When } from "../parts";
 import { Link, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
 import { ProposedSettings } from "./connectors/changes";
+import { Change } from "../kit/form";
+import { nameInWords, useKind } from "./settings/kinds";
 import { Decide, SignedText } from "./signing";
 
 /** "fee_schedule:XOF" names a record in an address. The id of an action has no colon. */
 export const recordId = ({ payload }: TimelineEvent): string => `${String(payload.kind)}:${String(payload.name)}`;
+export const recordPath = (kind: string, name: string): string => `/api/v1/records/${kind}/${encodeURIComponent(name)}`;
 export const isRecordId = (id: string): boolean => /^\w+:/.test(id);
 const kindAndName = (id: string) => [id.slice(0, id.indexOf(":")), id.slice(id.indexOf(":") + 1)] as const;
 export function recordTitle(id: string): string {
   const [kind, name] = kindAndName(id);
-  return t("record_title", { kind: known(`record_${kind}`, kind), name });
+  return t("record_title", { kind: known(`record_${kind}`, kind), name: nameInWords(kind, name) });
 }
 
 export function useProposals() {
@@ -29,11 +33,31 @@ export function useProposals() {
   return { open, answered: !!(data ?? refusal), refusal, again };
 }
 
+export function Planned({ story }: { story?: RecordStory }) {
+  const planned = story?.history.find(
+    ({ state, valid_from, version }) =>
+      state === "in_force" && version !== story.current?.version && Date.parse(valid_from ?? "") > Date.now(),
+  );
+  return planned ? <p class="hint">{t("planned_change", { at: at(planned.valid_from) })}</p> : null;
+}
+
+/** A proposal about an account has the old values in itself. */
+function beforeAndAfter(kind: string, { current, history }: RecordStory) {
+  const after = history[0]?.value ?? null;
+  const part = (names: string[], ending = "") => Object.fromEntries(names.map((name) => [name, after?.[name + ending]]));
+  if (kind === "funding") return { before: null, after: { ...after, account: undefined } };
+  const terms = ["floor", "tier", "external_id"];
+  return kind === "account_terms" ? { before: part(terms, "_before"), after: part(terms) } : { before: current?.value ?? null, after };
+}
+
 export function Proposal({ id, done }: { id: string; done: (approved?: RecordStory) => void }) {
   const [kind, name] = kindAndName(id);
-  const path = `/api/v1/records/${kind}/${encodeURIComponent(name)}`;
+  const path = recordPath(kind, name);
+  const described = useKind(kind);
   const { data, refusal, again } = useAsked<RecordStory>(path, 30, ["record."]);
   const newest = data?.history[0];
+  const accountId = kind === "account_terms" ? name : kind === "funding" && newest?.value?.account;
+  const account = useAsked<Account>(accountId ? `/api/v1/accounts/${accountId}` : null, 0).data;
   // A key can be read only while it waits.
   if (kind === "key" && refusal?.status === 404) return <p>{t("action_gone")}</p>;
   if (!newest) return <Trouble refusal={refusal} />;
@@ -61,7 +85,14 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
               {newest.approved_by}, {when}
             </>,
           ],
+          !!accountId && [
+            t("account"),
+            <Link href={to("accounts", String(accountId))}>
+              {account ? `${accountName(account)} · ${account.msisdn ?? account.bank} · ${account.currency}` : String(accountId)}
+            </Link>,
+          ],
           newest.reason && [t("reason"), newest.reason],
+          (newest.valid_from ?? "") > newest.at && [t("f_valid_from"), <When when={newest.valid_from} />],
           kind === "statement_acceptance" && [t("file"), <Link href={to("statements", name)}>{name}</Link>],
           kind === "key" && newest.value && [t("record_client"), String(newest.value.client)],
           closing && [t("what_it_is"), <Link href={to("breaks", name)}>{known(`break_${String(closing.kind)}`, name)}</Link>],
@@ -69,7 +100,10 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
         ]}
       />
       {proposal && kind === "connector" && <ProposedSettings name={name} story={data} />}
-      {proposal && <SignedText {...proposal} />}
+      <Planned story={data} />
+      {proposal && !newest.value && <p class="trouble">{t("proposes_removal")}</p>}
+      {proposal && described && <Change specs={described.fields} {...beforeAndAfter(kind, data)} />}
+      {proposal && <SignedText {...proposal} folded={!!described} />}
       {proposal && (
         // The key: what was typed for one proposal does not approve a newer one.
         <Decide<RecordStory>

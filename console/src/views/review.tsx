@@ -1,7 +1,7 @@
 // Which payments has a rule or the blocked list stopped, why, and how long do we have to decide?
 import type { Held } from "../api";
 import { countdown } from "../format";
-import { Answer, Money, Parties, Trouble } from "../parts";
+import { Answer, Money, Parties, Trouble, WhyItWaits } from "../parts";
 import { Link, to } from "../route";
 import { now, useList } from "../store";
 import { Table } from "../table";
@@ -39,7 +39,15 @@ export function Review() {
               <Parties from={row.payer_msisdn || row.from_bank || ""} to={row.beneficiary || row.payee_msisdn || row.to_bank || ""} />
             ),
           },
-          { head: t("why"), width: "minmax(10rem, 2fr)", cell: (row) => <span title={row.why}>{row.why}</span> },
+          {
+            head: t("why"),
+            width: "minmax(10rem, 2fr)",
+            cell: (row) => (
+              <small class="two-lines">
+                <WhyItWaits {...row} />
+              </small>
+            ),
+          },
           {
             head: t("view_signatures"),
             width: "8rem",

@@ -14,6 +14,7 @@ import {
   type Shown,
 } from "../api";
 import { at, count, grouped, listed, longDay, money, sums } from "../format";
+import { accountName } from "../kit/fields";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked } from "../store";
@@ -299,7 +300,7 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
                 {report.payments.map((row) => (
                   <tr key={row.connector + row.currency}>
                     <td>
-                      {row.connector || "–"} <small>{row.currency}</small>
+                      {row.connector === "house" ? t("our_ledger") : row.connector || "–"} <small>{row.currency}</small>
                     </td>
                     {parts.map((part) => (
                       <td class="right" key={part}>
@@ -327,7 +328,8 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
               <li key={row.kind + row.connector + row.currency}>
                 <Link href={to("breaks")}>{known(`break_${row.kind}`, row.kind)}</Link>{" "}
                 <span>
-                  {row.connector}, {t("payments", { count: row.count })}, {money(row.amount, row.currency)}
+                  {row.connector && `${row.connector}, `}
+                  {t("payments", { count: row.count })}, {money(row.amount, row.currency)}
                 </span>
               </li>
             ))}
@@ -376,9 +378,9 @@ function Day() {
                     href={`/api/v1/accounts/${account.id}/statement?date=${day}&format=csv`}
                     download={`${account.bank ?? account.kind}-${account.currency}-${day}.csv`}
                   >
-                    {account.bank ?? account.name} {account.currency}
+                    {accountName(account)} {account.currency}
                   </a>{" "}
-                  <small>{known(`account_${account.kind}`, account.kind)}, CSV</small>
+                  <small>{known(`kind_${account.kind}`, account.kind)}, CSV</small>
                 </li>
               ))}
           </ul>

@@ -98,7 +98,7 @@ const title = (action: Action): string =>
   known(`action_${action.kind}${verdict(action) && "_" + verdict(action)}`, "") === ""
     ? `${action.kind} ${verdict(action)}`
     : t(`action_${action.kind}${verdict(action) && "_" + verdict(action)}` as "action_compensate", { count: number(action) });
-const titleWithSum = (action: Action): string => [title(action), listed(amounts(action.shown))].filter(Boolean).join(" · ");
+export const titleWithSum = (action: Action): string => [title(action), listed(amounts(action.shown))].filter(Boolean).join(" · ");
 
 /** The sums in the text that is approved: "58 425 175 XOF in 209 payments", or "150000 XOF from ABIDCIAB …". */
 export const amounts = (shown: string) =>

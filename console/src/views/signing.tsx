@@ -2,16 +2,30 @@
 import { useState } from "preact/hooks";
 import { post, session } from "../api";
 import { grouped, listed, ungrouped, withoutCurrency } from "../format";
+import { Opens } from "../kit/page";
 import { Dialog, Field, Section } from "../parts";
 import { may } from "../store";
 import { t } from "../text";
 
 const codeOf = (digest: string): string => `${digest.slice(0, 4)} ${digest.slice(4, 8)}`;
 
-export function SignedText({ shown, digest }: { shown: string; digest: string }) {
+/** `folded`: the page has said the same in words. */
+export function SignedText({ shown, digest, folded }: { shown: string; digest: string; folded?: boolean }) {
   return (
-    <Section title={t("exactly_this")} aside={<span class="seal" title={digest}>{t("seal")} <b>{codeOf(digest)}</b></span>}>
-      <pre tabIndex={0}>{shown}</pre>
+    <Section
+      title={t("exactly_this")}
+      aside={
+        <span class="seal" title={digest}>
+          {t("seal")} <b>{codeOf(digest)}</b>
+        </span>
+      }
+    >
+      <details open={!folded}>
+        <summary>{t("signed_text")}</summary>
+        <pre tabIndex={0} lang="en">
+          {shown}
+        </pre>
+      </details>
     </Section>
   );
 }
@@ -32,15 +46,15 @@ export function Decide<T>({ title, path, digest, requester, sum, mayReject, done
   const [typed, setTyped] = useState("");
   const [said, setSaid] = useState("");
   const [busy, setBusy] = useState(false);
-  const [rejecting, setRejecting] = useState(false);
-  const [reason, setReason] = useState("");
+
   const own = requester === session.value?.client;
-  const verb = t(own ? "withdraw_request" : "reject_request");
+
   const approve = async (event: Event) => {
     event.preventDefault();
     if (busy) return;
     const given = (sum ? ungrouped(withoutCurrency(typed)).replace(",", ".") : typed.toLowerCase()).replace(/\s/g, "");
-    if (given !== (sum?.amount ?? digest.slice(0, 8))) return setSaid(t("amount_differs", { amount: sum ? grouped(sum.amount) : codeOf(digest) }));
+    if (given !== (sum?.amount ?? digest.slice(0, 8)))
+      return setSaid(t("amount_differs", { amount: sum ? grouped(sum.amount) : codeOf(digest) }));
     setBusy(true);
     try {
       done(await post<T>(`${path}/approve`, { digest }));
@@ -56,25 +70,48 @@ export function Decide<T>({ title, path, digest, requester, sum, mayReject, done
           <p class="hint field">{own ? t("own_request") : t("may_not", { scope: "approve" })}</p>
         ) : (
           <>
-            <Field label={sum ? t("type_amount", { sum: listed([sum]) }) : t("type_code", { code: codeOf(digest) })} value={typed} change={setTyped} />
-            <button type="submit" class="primary" disabled={busy}>{t("approve_verb")}</button>
+            <Field
+              label={sum ? t("type_amount", { sum: listed([sum]) }) : t("type_code", { code: codeOf(digest) })}
+              value={typed}
+              change={setTyped}
+            />
+            <button type="submit" class="primary" disabled={busy}>
+              {t("approve_verb")}
+            </button>
           </>
         )}
-        {mayReject && <button type="button" onClick={() => setRejecting(true)}>{verb}…</button>}
-        <p class="trouble" role="alert">{said}</p>
+
+        <p class="trouble" role="alert">
+          {said}
+        </p>
       </form>
-      {rejecting && (
+      {mayReject && (
+        <div class="actions">
+          <Reject title={title} path={path} requester={requester} done={done} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** The one who has asked withdraws; another rejects. */
+export function Reject({ title, path, requester, done }: { title: string; path: string; requester: string; done?: () => void }) {
+  const [reason, setReason] = useState("");
+  const verb = t(requester === session.value?.client ? "withdraw_request" : "reject_request");
+  return (
+    <Opens label={`${verb}…`}>
+      {(close) => (
         <Dialog
-          title={verb} verb={verb} close={() => setRejecting(false)} missing={reason.trim() ? undefined : t("reason_missing")}
+          title={verb}
+          verb={verb}
+          close={close}
+          missing={reason.trim() ? undefined : t("reason_missing")}
           effects={[t("request_ends", { what: title, by: requester }), t("request_changes_nothing")]}
-          act={async () => {
-            await post(`${path}/reject`, { reason: reason.trim() });
-            done();
-          }}
+          act={() => post(`${path}/reject`, { reason: reason.trim() }).then(() => done?.())}
         >
           <Field label={t("reason")} value={reason} change={setReason} focus hint={t("reason_hint")} />
         </Dialog>
       )}
-    </>
+    </Opens>
   );
 }

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { type FundLock, post, query, Refusal } from "../api";
 import { count, countdown, listed, sums } from "../format";
-import { Answer, Dialog, Field, Mark, Money, Parties, PaymentLink, Total, Trouble } from "../parts";
+import { Answer, Dialog, Field, Mark, Money, Parties, PaymentLink, Total, Trouble, WhyItWaits } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { banks, lookAgain, may, now, useList } from "../store";
 import { Table } from "../table";
@@ -22,9 +22,18 @@ export function Waiting() {
   const held = new Set(of.filter((bank) => bank.hold).map((bank) => bank.name));
   const waiting = { ...list, rows: unsent.map((lock) => (held.has(lock.connector) ? { ...lock, expires_at: null } : lock)) };
   const number = banks.value ? of.reduce((sum, bank) => sum + bank.waiting.count, 0) : waiting.rows.length;
-  const first = Math.min(...of.filter((bank) => !bank.hold).map((bank) => left(bank.waiting.first_fails_at)), ...waiting.rows.map((lock) => left(lock.expires_at)));
-  const why = ({ connector: name, why }: FundLock) =>
-    held.has(name) ? t("held_nothing_fails") : of.some((bank) => bank.name === name && bank.state === "silent") ? t("bank_silent", { name }) : why;
+  const first = Math.min(
+    ...of.filter((bank) => !bank.hold).map((bank) => left(bank.waiting.first_fails_at)),
+    ...waiting.rows.map((lock) => left(lock.expires_at)),
+  );
+  const why = ({ connector: name, ...hold }: FundLock) =>
+    held.has(name) ? (
+      t("held_nothing_fails")
+    ) : of.some((bank) => bank.name === name && bank.state === "silent") ? (
+      t("bank_silent", { name })
+    ) : (
+      <WhyItWaits {...hold} />
+    );
   const chosen = [...selected.value.values()];
   return (
     <>
@@ -52,9 +61,17 @@ export function Waiting() {
                     <>
                       <Mark tone="held" /> {t("held_nothing_fails")}
                     </>
-                  ) : time === Infinity ? t("nothing_fails") : t("first_fails_in", { time: countdown(time) })}
+                  ) : time === Infinity ? (
+                    t("nothing_fails")
+                  ) : (
+                    t("first_fails_in", { time: countdown(time) })
+                  )}
                 </span>
-                {!bank.hold && <Link class="button" href={to("banks", bank.name)}>{t("hold", { name: bank.name })}…</Link>}
+                {!bank.hold && (
+                  <Link class="button" href={to("banks", bank.name)}>
+                    {t("hold", { name: bank.name })}…
+                  </Link>
+                )}
               </li>
             );
           })}
@@ -73,17 +90,51 @@ export function Waiting() {
         <span>{chosen.length ? listed(sums(chosen)) : t("select_hint")}</span>
       </div>
       <Table
-        label={t("view_waiting")} list={waiting} id={(row) => row.settlement} href={(row) => to("payments", row.settlement)} selected={selected}
+        label={t("view_waiting")}
+        list={waiting}
+        id={(row) => row.settlement}
+        href={(row) => to("payments", row.settlement)}
+        selected={selected}
         empty={t("waiting_empty")}
         columns={[
-          { head: t("fails_in"), width: "6.5rem", right: true, phone: "b", cell: (row) => (row.expires_at ? <span class={`clock${left(row.expires_at) < 600_000 ? " act" : ""}`}>{countdown(left(row.expires_at))}</span> : "–") },
+          {
+            head: t("fails_in"),
+            width: "6.5rem",
+            right: true,
+            phone: "b",
+            cell: (row) =>
+              row.expires_at ? (
+                <span class={`clock${left(row.expires_at) < 600_000 ? " act" : ""}`}>{countdown(left(row.expires_at))}</span>
+              ) : (
+                "–"
+              ),
+          },
           { head: t("amount"), width: "minmax(9rem, 12rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          { head: t("payer_payee"), width: "minmax(12.5rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
-          { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <span title={row.why}>{why(row)}</span> },
-          { head: t("obligation"), width: "minmax(8rem, 1fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
+          {
+            head: t("payer_payee"),
+            width: "minmax(12.5rem, 1fr)",
+            phone: "c",
+            cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
+          },
+          { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <small class="two-lines">{why(row)}</small> },
+          {
+            head: t("obligation"),
+            width: "minmax(8rem, 1fr)",
+            cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink>,
+          },
         ]}
       />
-      {cancelling && <Cancel payments={chosen} close={() => setCancelling(false)} done={() => { selected.value = new Map(); list.again(); lookAgain(); }} />}
+      {cancelling && (
+        <Cancel
+          payments={chosen}
+          close={() => setCancelling(false)}
+          done={() => {
+            selected.value = new Map();
+            list.again();
+            lookAgain();
+          }}
+        />
+      )}
     </>
   );
 }
@@ -107,7 +158,11 @@ export async function each(payments: Payment[], act: (id: string) => Promise<unk
     told(index + 1);
   }
   if (refused.length)
-    throw new Refusal(409, "some_refused", `${t("some_refused", { done: payments.length - refused.length, count: refused.length })}\n${refused.slice(0, 5).join("\n")}`);
+    throw new Refusal(
+      409,
+      "some_refused",
+      `${t("some_refused", { done: payments.length - refused.length, count: refused.length })}\n${refused.slice(0, 5).join("\n")}`,
+    );
 }
 
 export function Cancel({ payments, close, done }: { payments: Payment[]; close: () => void; done: () => void }) {
@@ -117,7 +172,10 @@ export function Cancel({ payments, close, done }: { payments: Payment[]; close: 
   const sum = listed(sums(fixed));
   return (
     <Dialog
-      title={t("cancel_title", { count: fixed.length })} verb={ended ? `${count(ended)} / ${count(fixed.length)}` : t("cancel_verb", { count: fixed.length })} danger close={close}
+      title={t("cancel_title", { count: fixed.length })}
+      verb={ended ? `${count(ended)} / ${count(fixed.length)}` : t("cancel_verb", { count: fixed.length })}
+      danger
+      close={close}
       missing={reason.trim() ? undefined : t("reason_missing")}
       effects={[t("cancel_not_paid", { count: fixed.length, sum }), t("cancel_money"), t("cancel_sent")]}
       act={async () => {

@@ -1,11 +1,12 @@
 // One payment over operators: where its money went, why that way, and what happened.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Leg, post, type Timeline, type WalletPayment, type WayChoice, wayTerms } from "../api";
+import { type Account, type Leg, post, type Timeline, type WalletPayment, type WayChoice, wayTerms } from "../api";
 import { add, at, grouped, money } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, Trouble } from "../parts";
 import { Link, to } from "../route";
-import { may, useAsked } from "../store";
+import { accountName } from "../kit/fields";
+import { may, ofTheHouse, useAsked } from "../store";
 import { known, t } from "../text";
 import { ExchangesOfPayment } from "./connectors/exchanges";
 import { Story } from "./payment";
@@ -14,9 +15,11 @@ import { payeeOf, payerOf, WalletState } from "./wallets";
 export function OneWalletPayment({ id }: { id: string }) {
   const asked = useAsked<WalletPayment>(`/api/v1/payments/${id}`, 3);
   const timeline = useAsked<Timeline>(`/api/v1/payments/${id}/timeline?limit=200`, 3);
-  const routing = useAsked<{ choices: WayChoice[] }>(`/api/v1/payments/${id}/routing`, 10);
+  const routing = useAsked<{ choices: WayChoice[] }>(ofTheHouse() ? `/api/v1/payments/${id}/routing` : null, 10);
   const [open, setOpen] = useState<"cancel" | "refund" | null>(null);
-  const payment = asked.data && withOwnLegs(asked.data);
+  const account = useAsked<Account>(asked.data?.account ? `/api/v1/accounts/${asked.data.account}` : null, 0).data;
+  // All sentences call the account by its name.
+  const payment = asked.data && { ...withOwnLegs(asked.data), account: account ? accountName(account) : asked.data.account };
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const close = () => setOpen(null);
   const again = () => {
@@ -36,6 +39,11 @@ export function OneWalletPayment({ id }: { id: string }) {
           <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("cancel")}>
             {t("cancel_verb", { count: 1 })}…
           </button>
+        )}
+        {(payment.status === "VALIDATING" || payment.in_doubt) && may("operations:write") && (
+          <Link class="button" href={to("payments", payment.legs.at(-1)!.id)}>
+            {t("decide_about_it")}
+          </Link>
         )}
         {refundable && (
           <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("refund")}>
@@ -62,9 +70,9 @@ export function OneWalletPayment({ id }: { id: string }) {
         <Facts
           rows={[
             [t("payment"), <Copied text={payment.id} />],
-            payment.refund_of && [t("refund_of"), <Link href={to("wallets", payment.refund_of)}>{payment.refund_of}</Link>],
+            payment.refund_of && [t("refund_of"), <Link href={to("activity", payment.refund_of)}>{payment.refund_of}</Link>],
             payment.reference && [t("your_reference"), <Copied text={payment.reference} />],
-            payment.account && [t("account"), <Copied text={payment.account} />],
+            account && [t("account"), <Link href={to("accounts", account.id)}>{payment.account}</Link>],
             ...payment.legs.map((leg): [string, ComponentChildren] => [
               `${nameOf(leg)} ${leg.operator ?? ""}`,
               <Copied text={leg.operator_reference ?? leg.reference} />,

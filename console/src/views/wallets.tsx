@@ -1,7 +1,7 @@
 // Payments from and to wallets at operators: what moved today, our money there, and each payment.
 import { type Account, type Connector, type DailyReport, type Page, query, type WalletPayment } from "../api";
 import { Balance, Times } from "../charts";
-import { grouped, listed, type Sum, shortId, sums } from "../format";
+import { compact, grouped, listed, type Sum, sums } from "../format";
 import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../parts";
 import { filter, Link, place, to } from "../route";
 import { banks, useAsked, useList } from "../store";
@@ -76,9 +76,7 @@ function All() {
             head: t("payer_payee"),
             width: "minmax(19rem, 1.3fr)",
             phone: "c",
-            cell: (row) => (
-              <Parties from={row.payer_msisdn ?? shortId(payerOf(row))} to={row.payee_msisdn ?? row.payee_id ?? shortId(payeeOf(row))} />
-            ),
+            cell: (row) => <Parties from={row.payer_msisdn ?? ""} to={row.payee_msisdn ?? row.payee_id ?? ""} />,
           },
           { head: t("state"), width: "9rem", phone: "b", cell: (row) => <WalletState {...row} /> },
           {
@@ -86,9 +84,13 @@ function All() {
             width: "minmax(8rem, 1fr)",
             cell: (row) => [row.payer_operator, row.payee_operator].filter(Boolean).join(" → "),
           },
-          { head: t("why"), width: "minmax(6rem, 1fr)", cell: (row) => row.failure?.detail ?? row.waiting ?? "" },
+          {
+            head: t("why"),
+            width: "minmax(6rem, 1fr)",
+            cell: (row) => <small class="two-lines">{row.failure?.detail ?? row.waiting}</small>,
+          },
           { head: t("your_reference"), width: "minmax(5rem, 7rem)", cell: (row) => row.reference ?? "" },
-          { head: t("came"), width: "7.5rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
+          { head: t("came"), width: "8.75rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
         ]}
       />
     </>
@@ -134,6 +136,7 @@ function Week({ accounts, report }: { accounts: Account[]; report?: DailyReport 
           times={times}
           lines={lines(money)}
           show={(amount) => grouped(String(Math.round(amount)))}
+          short={compact}
           height={110}
           days
         />

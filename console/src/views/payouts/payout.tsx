@@ -1,6 +1,7 @@
 // One payout: where each slice is, and what a person can do about it.
 import { useState } from "preact/hooks";
-import { type Action, type Payout, post, type Slice } from "../../api";
+import { accountName } from "../../kit/fields";
+import { type Account, type Action, type Payout, post, type Slice } from "../../api";
 import { isZero, money } from "../../format";
 import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, Trouble, When } from "../../parts";
 import { go, Link, to } from "../../route";
@@ -84,7 +85,7 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
           slice.connector && [t("payout_through"), `${slice.connector}, ${slice.method}`],
           ["EndToEndId", <Copied text={slice.end_to_end_id} />],
           slice.file && [t("bank_file"), <Link href={to("payouts", slice.file)}>{slice.file}</Link>],
-          [t("payment"), <PaymentLink id={slice.id} />],
+          may("operations:read") && [t("payment"), <PaymentLink id={slice.id} />],
         ]}
       />
       <div class="actions">
@@ -107,6 +108,7 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
 
 export function OnePayout({ id }: { id: string }) {
   const { data: payout, refusal, again } = useAsked<Payout>(`/api/v1/payouts/${encodeURIComponent(id)}`, 3);
+  const account = useAsked<Account>(payout ? `/api/v1/accounts/${payout.account}` : null, 0).data;
   const [cancels, setCancels] = useState(false);
   if (!payout)
     return (
@@ -131,7 +133,7 @@ export function OnePayout({ id }: { id: string }) {
       </div>
       <Facts
         rows={[
-          [t("account"), payout.account],
+          [t("account"), <Link href={to("accounts", payout.account)}>{account ? accountName(account) : payout.account}</Link>],
           payout.reference && [t("your_reference"), payout.reference],
           [t("payout_created"), <When when={payout.created_at} seconds />],
           [t("payout_COMPLETED"), money(payout.paid, payout.currency)],

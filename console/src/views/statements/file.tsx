@@ -6,7 +6,8 @@ import { Answer, Dialog, Facts, Field, Section, type Tone, Trouble, When } from 
 import { go, Link, place, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";
-import { Drop, nameOf } from "../file_upload";
+import { accountName } from "../../kit/fields";
+import { Drop } from "../file_upload";
 import { changes } from "./proof";
 
 const path = "/api/v1/bank-statements";
@@ -47,7 +48,7 @@ export function StatementDrop() {
             <option value="">{t("statement_names_account")}</option>
             {nostros.map((one) => (
               <option key={one.id} value={one.id}>
-                {nameOf(one)} · {one.currency}
+                {accountName(one)} · {one.currency}
               </option>
             ))}
           </select>
@@ -59,6 +60,9 @@ export function StatementDrop() {
             disabled={busy}
             onChange={({ currentTarget: input }) => void send(input.files?.[0]).then(() => (input.value = ""))}
           />
+          <b class="button" aria-hidden="true">
+            {t("choose_file")}
+          </b>
         </label>
       </div>
       <p class="hint">{t(busy ? "statement_reading" : "statement_hint")}</p>

@@ -1,0 +1,102 @@
+// Will our money at each bank and operator last? How much must be added, and by when?
+import { Droplets } from "lucide";
+import { type Page, query, type Shown } from "../../api";
+import { Times } from "../../charts";
+import { at, compact, money, rounded } from "../../format";
+import { accountName } from "../../kit/fields";
+import { Card, Empty, filtersHere, Named, PageHead, StateLabel } from "../../kit/page";
+import { Trouble } from "../../parts";
+import { Link, to } from "../../route";
+import { useAsked } from "../../store";
+import { t } from "../../text";
+
+export type Outlook = Shown<"Liquidity">;
+const tones = { enough: "good", short: "wait", urgent: "act" } as const;
+export const OutlookLabel = ({ outlook }: { outlook: Outlook }) => (
+  <StateLabel tone={tones[outlook.state]}>{t(`outlook_${outlook.state}`)}</StateLabel>
+);
+
+export function advice({ runs_dry_at, add_by, to_add, account, expected }: Outlook): string {
+  if (!runs_dry_at) return t("outlook_lasts", { until: at(expected.at(-1)?.at) });
+  return t(add_by === expected[0]?.at ? "outlook_add_now" : "outlook_add_by", {
+    dry: at(runs_dry_at),
+    sum: money(to_add, account.currency),
+    by: at(add_by),
+  });
+}
+
+function OneOutlook({ outlook }: { outlook: Outlook }) {
+  const { account, expected } = outlook;
+  const sum = (amount: string | null) => money(amount ?? "0", account.currency);
+  return (
+    <Card
+      title={
+        <Link href={to("accounts", account.id)}>
+          <Named name={account.name} code={account.bank} />
+        </Link>
+      }
+      aside={<OutlookLabel outlook={outlook} />}
+    >
+      <p class="advice">{advice(outlook)}</p>
+      <Times
+        label={accountName(account)}
+        course="from zero"
+        height={130}
+        times={expected.map((point) => Date.parse(point.at) / 1_000)}
+        show={(value) => rounded(value, account.currency)}
+        short={compact}
+        lines={[
+          {
+            label: t("outlook_expected"),
+            colour: outlook.runs_dry_at ? tones[outlook.state] : "accent",
+            fill: true,
+            values: expected.map(({ balance }) => Number(balance)),
+          },
+        ]}
+      />
+      <dl class="pairs">
+        {[
+          [t("figure_available"), sum(account.available)],
+          [t("outlook_queued"), sum(outlook.queued)],
+          [t("outlook_scheduled"), sum(outlook.scheduled)],
+          [t("f_cut_off"), at(outlook.next_cut_off)],
+        ].map(([label, value]) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <small>{t(outlook.weeks_known ? "outlook_weeks" : "outlook_no_weeks", { count: outlook.weeks_known })}</small>
+    </Card>
+  );
+}
+
+export function Liquidity() {
+  const { data, refusal } = useAsked<Page<Outlook>>(`/api/v1/liquidity${query({ limit: 12, cursor: filtersHere().cursor })}`, 60, [
+    "account.funded",
+  ]);
+  return (
+    <>
+      <PageHead title={t("view_liquidity")} note={t("liquidity_note")} />
+      <Trouble refusal={refusal} />
+      {data?.data.length === 0 && (
+        <div class="card">
+          <Empty icon={Droplets}>{t("liquidity_empty")}</Empty>
+        </div>
+      )}
+      <div class="cards">
+        {data?.data.map((one) => (
+          <OneOutlook key={one.account.id} outlook={one} />
+        ))}
+      </div>
+      {data?.next_cursor && (
+        <div class="actions">
+          <Link class="button" href={to("liquidity", "", { cursor: data.next_cursor })}>
+            {t("next_page")}
+          </Link>
+        </div>
+      )}
+    </>
+  );
+}

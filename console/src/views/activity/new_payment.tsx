@@ -1,0 +1,107 @@
+// A new payment of any kind. Its fee and its route are shown before it can be sent.
+import { Plus } from "lucide";
+import { type Account, get, type Page, post, query, type Shown } from "../../api";
+import { at, money } from "../../format";
+import { amountField, bodyOf, currencyField, optionsOf, type Spec, type Values } from "../../kit/fields";
+import { FormPanel, Lines } from "../../kit/form";
+import { Opens } from "../../kit/page";
+import { Facts } from "../../parts";
+import { go, to } from "../../route";
+import { may, ofTheHouse, useAsked } from "../../store";
+import { t } from "../../text";
+
+export const types = ["disburse", "collect", "payout", "wallet_transfer", "transfer", "settlement"] as const;
+type Type = (typeof types)[number];
+const only = (...some: Type[]) => ({ when: (values: Values) => some.includes(values.type as Type) });
+
+const fields: Spec[] = [
+  {
+    name: "account",
+    label: "account",
+    kind: "account",
+    needed: true,
+    ...only("disburse", "collect", "payout", "wallet_transfer", "settlement"),
+  },
+  { name: "payer_msisdn", label: "f_payer_msisdn", hint: "f_msisdn_hint", needed: true, ...only("collect", "transfer") },
+  { name: "payee_msisdn", label: "f_payee_msisdn", hint: "f_msisdn_hint", needed: true, ...only("disburse", "transfer") },
+  { name: "receiver_msisdn", label: "f_payee_msisdn", hint: "f_msisdn_hint", needed: true, ...only("wallet_transfer") },
+  { name: "name", label: "beneficiary_name", needed: true, ...only("payout") },
+  { name: "account_number", label: "beneficiary_account_number", needed: true, ...only("payout") },
+  { name: "bank", label: "f_bic", kind: "code", ...only("payout") },
+  { name: "to_bank", label: "f_payee_bank", kind: "code", needed: true, ...only("settlement") },
+  amountField,
+  { ...currencyField, ...only("transfer") },
+  { name: "reference", label: "f_reference", ...only("disburse", "collect", "transfer", "payout") },
+  { name: "obligation_id", label: "f_reference", needed: true, ...only("settlement") },
+  { name: "description", label: "payout_purpose", ...only("disburse", "collect", "transfer") },
+  { name: "purpose", label: "payout_purpose", ...only("payout", "wallet_transfer", "settlement") },
+];
+
+function orderOf(values: Values): { path: string; preview?: string; body: Values } {
+  const { account: _, name, account_number, bank, ...rest } = bodyOf(fields, values);
+  const { type } = values;
+  const overOperators = { path: "payments/initiate", preview: "payments/preview" };
+  if (type === "transfer") return { ...overOperators, body: { type, ...rest } };
+  const { id: account, kind, currency, msisdn, bank: from_bank } = values.account as Account;
+  if (type === "payout")
+    return {
+      path: "payouts",
+      preview: "payouts/preview",
+      body: { account, currency, beneficiary: { name, account_number, bank }, ...rest },
+    };
+  if (type === "collect" || type === "disburse") return { ...overOperators, body: { type, account, currency, ...rest } };
+  if ((kind === "vostro") !== (type === "settlement")) throw new Error(t(kind === "vostro" ? "needs_wallet" : "needs_vostro"));
+  return kind === "vostro"
+    ? { path: "settlements", body: { from_bank, currency, ...rest } }
+    : { path: "transfers", body: { sender_msisdn: msisdn, currency, ...rest } };
+}
+
+async function review(values: Values) {
+  const { type } = values;
+  const { preview, body } = orderOf(values);
+  const [amount, currency] = [String(body.amount), String(body.currency)];
+  const steps = preview ? (await post<Shown<"Preview">>(`/api/v1/${preview}`, body)).route : [];
+  const route = steps.map((step) => `${step.bank} (${step.connector})${steps.length > 1 ? ` · ${money(step.amount, currency)}` : ""}`);
+  const quote = type === "settlement" ? undefined : await post<Shown<"Quote">>("/api/v1/fees/quote", { type, amount, currency });
+  const byBank = type === "settlement" || type === "payout";
+  const window = byBank && may("windows:read") ? await get<Shown<"NextWindow">>(`/api/v1/windows/next${query({ currency })}`) : undefined;
+  return (
+    <Facts
+      rows={[
+        [t("payer_pays"), <b>{money(quote?.sender_pays ?? amount, currency)}</b>],
+        [t("fee"), money(quote?.fee ?? "0", currency)],
+        [t("payee_gets"), <b>{money(quote?.receiver_gets ?? amount, currency)}</b>],
+        [t("route"), route.length ? <Lines lines={route} /> : t(byBank ? "route_by_bank" : preview ? "route_by_operator" : "route_inside")],
+        window && [t("leaves"), window.state === "open" ? t("now") : at(window.opens_at)],
+      ]}
+    />
+  );
+}
+
+async function send(values: Values, once: Record<string, string>): Promise<void> {
+  const { path, body } = orderOf(values);
+  go(to("activity", (await post<{ id: string }>(`/api/v1/${path}`, body, once)).id));
+}
+
+export function NewPayment({ account }: { account?: Account }) {
+  const hasVostro = useAsked<Page<Account>>(ofTheHouse() ? null : "/api/v1/accounts/vostro?limit=1", 0).data?.data[0] || ofTheHouse();
+  const offered = types.filter((type) => (type === "settlement" ? may("settlements:write") && hasVostro : may("transfers:write")));
+  if (!offered.length) return null;
+  const specs: Spec[] = [{ name: "type", label: "f_what_to_do", needed: true, options: optionsOf("new", offered) }, ...fields];
+  return (
+    <Opens label={t("new_payment")} icon={Plus} look="primary">
+      {(close) => (
+        <FormPanel
+          keyed="payment"
+          title={t("new_payment")}
+          verb={t("send_payment")}
+          specs={specs}
+          start={{ type: offered[0], account }}
+          review={review}
+          act={send}
+          close={close}
+        />
+      )}
+    </Opens>
+  );
+}

@@ -1,0 +1,88 @@
+// One address for a payment, whatever its kind.
+import { post, type Shown, type Timeline } from "../../api";
+import { add, isZero, money, negated } from "../../format";
+import { amountField, bodyOf, type Spec } from "../../kit/fields";
+import { FormPanel } from "../../kit/form";
+import { Opens } from "../../kit/page";
+import { Answer, Copied, Facts, Section, Trouble, When } from "../../parts";
+import { Link, to } from "../../route";
+import { may, useAsked } from "../../store";
+import { t } from "../../text";
+import { Payment, Story } from "../payment";
+import { OnePayout } from "../payouts/payout";
+import { OneWalletPayment } from "../wallet_payment";
+import { OutcomeLabel } from "./activity";
+
+function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
+  const { id, amount, currency, sender_msisdn: from, receiver_msisdn: payee } = transfer;
+  const path = `/api/v1/transfers/${id}`;
+  const timeline = useAsked<Timeline>(`${path}/timeline?limit=200`, 10);
+  const reason: Spec = { name: "reason", label: "reason" };
+  const cancel = t("cancel_verb", { count: 1 });
+  return (
+    <>
+      <Answer note={transfer.failure?.detail ?? transfer.purpose}>
+        {t("payment_title", { sum: money(amount, currency), from, to: payee })}
+      </Answer>
+      <div class="actions">
+        <OutcomeLabel outcome={transfer.outcome} />
+        {transfer.status === "CONFIRMED" && !transfer.refund_of && may("transfers:write") && (
+          <Opens label={`${t("refund_verb")}…`}>
+            {(close) => (
+              <FormPanel
+                keyed={`refund ${id}`}
+                title={t("refund_title", { phone: from })}
+                verb={t("refund_verb")}
+                close={close}
+                specs={[amountField, reason]}
+                start={{ amount: add(amount, negated(transfer.refunded)) }}
+                act={(values, once) => post("/api/v1/refunds", { payment: id, ...bodyOf([amountField, reason], values) }, once)}
+              />
+            )}
+          </Opens>
+        )}
+        {transfer.outcome === "pending" && may("transfers:write") && (
+          <Opens label={`${cancel}…`}>
+            {(close) => (
+              <FormPanel
+                title={t("cancel_payment_title")}
+                verb={cancel}
+                close={close}
+                specs={[reason]}
+                act={(values) => post(`${path}/cancel`, bodyOf([reason], values))}
+              />
+            )}
+          </Opens>
+        )}
+      </div>
+      <Section title={t("what_happened")}>
+        <Story events={timeline.data?.data ?? []} payment={{ amount, currency, from_bank: from, to_bank: payee }} />
+        <Trouble refusal={timeline.refusal} />
+      </Section>
+      <Section title={t("references")}>
+        <Facts
+          rows={[
+            [t("payment"), <Copied text={id} />],
+            transfer.refund_of && [t("refund_of"), <Link href={to("activity", transfer.refund_of)}>{transfer.refund_of}</Link>],
+            [t("fee"), money(transfer.fee, currency)],
+            !isZero(transfer.refunded) && [t("given_back"), money(transfer.refunded, currency)],
+            [t("came"), <When when={transfer.created_at} seconds />],
+          ]}
+        />
+      </Section>
+    </>
+  );
+}
+
+/** The id of a settlement does not tell its kind. Each resource knows only its own. */
+function OfAnyKind({ id }: { id: string }) {
+  const payment = useAsked<unknown>(`/api/v1/payments/${id}`, 60);
+  const transfer = useAsked<Shown<"Transfer">>(payment.refusal?.status === 404 ? `/api/v1/transfers/${id}` : null, 15);
+  if (payment.data) return <OneWalletPayment id={id} />;
+  if (transfer.data) return <OneTransfer transfer={transfer.data} />;
+  if (transfer.refusal?.status === 404) return <Payment id={id} />;
+  return <Answer note={<Trouble refusal={payment.refusal?.status === 404 ? transfer.refusal : payment.refusal} />}>{t("asking")}</Answer>;
+}
+
+export const OnePayment = ({ id }: { id: string }) =>
+  id.startsWith("set_") ? <OfAnyKind id={encodeURIComponent(id)} /> : <OnePayout id={id} />;

@@ -1,0 +1,74 @@
+// Who has changed or decided what. Each line opens to the event as it is in the hash chain.
+import { query, type TimelineEvent } from "../../api";
+import { money } from "../../format";
+import { optionsOf, orAll } from "../../kit/fields";
+import { Empty, Filters, filtersHere, PageHead } from "../../kit/page";
+import { Trouble, When } from "../../parts";
+import { useList } from "../../store";
+import { known, t } from "../../text";
+import { recordId, recordTitle } from "../proposal";
+
+const topics = [
+  "record",
+  "rules",
+  "action",
+  "account",
+  "bulk",
+  "break",
+  "statement",
+  "bank_file",
+  "connector",
+  "incident",
+  "webhook",
+  "netting",
+  "hub",
+  "job",
+];
+
+function about(event: TimelineEvent): string {
+  const [topic = "", deed = ""] = event.kind.split(".");
+  const { amount, currency, name, bank } = event.payload;
+  const thing = topic === "record" ? recordTitle(recordId(event)) : known(`topic_${topic}`, "");
+  const detail = topic !== "record" && (amount && currency ? money(String(amount), String(currency)) : (bank ?? name));
+  return [thing, known(`deed_${deed}`, ""), detail].filter(Boolean).join(" · ");
+}
+
+export function Audit() {
+  const { kind, client } = filtersHere();
+  const list = useList<TimelineEvent>(`/api/v1/audit${query({ kind, client })}`, 30);
+  return (
+    <>
+      <PageHead title={t("view_audit")} note={t("about_audit")} />
+      <Filters
+        specs={[
+          { name: "kind", label: "f_topic", options: orAll(optionsOf("topic", topics)) },
+          { name: "client", label: "f_who" },
+        ]}
+      />
+      <Trouble refusal={list.refusal} />
+      {list.loaded && (
+        <div class="card audit">
+          {list.rows.map((event) => (
+            <details key={event.id}>
+              <summary>
+                <When when={event.at} seconds />
+                <b>{String(event.payload.client ?? "settled")}</b>
+                <span>{about(event)}</span>
+                <code>{event.kind}</code>
+              </summary>
+              <pre>{JSON.stringify(event, null, 2)}</pre>
+            </details>
+          ))}
+          {!list.rows.length && <Empty>{t("nothing_matches")}</Empty>}
+          {list.more && (
+            <div class="actions">
+              <button type="button" onClick={list.next}>
+                {t("next_page")}
+              </button>
+            </div>
+          )}
+        </div>
+      )}
+    </>
+  );
+}
