@@ -9,7 +9,7 @@ export interface Place {
 }
 const read = (): Place => {
   const [, , view = "", id = ""] = location.pathname.split("/");
-  return { view: view || "banks", id: decodeURIComponent(id), filters: new URLSearchParams(location.search) };
+  return { view: view || "today", id: decodeURIComponent(id), filters: new URLSearchParams(location.search) };
 };
 export const place = signal<Place>(read());
 addEventListener("popstate", () => (place.value = read()));

@@ -1,7 +1,7 @@
 // Signing in: with a key, or through the house's identity provider.
 import { signal } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { get, post, type Refusal, type Session, type Shown, session, signedOut, whoAmI } from "./api";
+import { call, get, post, type Refusal, type Session, type Shown, session, signedIn, signedOut, whoAmI } from "./api";
 import { Field } from "./parts";
 import { go } from "./route";
 import { lookAgain } from "./store";
@@ -23,12 +23,42 @@ async function tried(step: () => Promise<void>): Promise<void> {
 async function toProvider(): Promise<void> {
   const { url } = await post<Shown<"SignInBegun">>("/api/v1/session/provider");
   sessionStorage.setItem(placeBefore, location.pathname + location.search);
-  location.assign(url);
+  // A form may be open in this tab.
+  if (session.value && open(url)) addEventListener("focus", () => signedOut.value && void whoAmI());
+  else location.assign(url);
+}
+
+const afterSignOut = "/console?signed-out";
+const otherTabs = new BroadcastChannel("signed out");
+/** A new page has nothing of the old one in its memory. */
+const leave = () => {
+  sessionStorage.clear();
+  session.value = null;
+  location.replace(afterSignOut);
+};
+otherTabs.onmessage = leave;
+// Nor does the way back show a page that the browser has kept.
+addEventListener("pageshow", (event) => event.persisted && location.reload());
+
+export async function signOut(): Promise<void> {
+  try {
+    await call("DELETE", "/api/v1/session");
+  } catch {
+    return alert(t("not_signed_out"));
+  }
+  for (const name of Object.keys(localStorage)) if (!/^(lang$|keys$|views )/.test(name)) localStorage.removeItem(name);
+  otherTabs.postMessage("");
+  leave();
 }
 
 /** Finds out who is here. A browser that comes back from the provider ends its sign-in first. */
 export async function arrive(): Promise<void> {
   const sent = new URLSearchParams(location.search);
+  // In development, the question alone would sign in again.
+  if (sent.has("signed-out")) {
+    signedOut.value = true;
+    return go("/console", true);
+  }
   const state = sent.get("state");
   const code = sent.get("code");
   if (location.pathname !== "/console" || !state || !(code || sent.has("error"))) return whoAmI();
@@ -54,13 +84,18 @@ export function SignIn() {
   const enter = (event: Event) => {
     event.preventDefault();
     void tried(async () => {
-      session.value = await post<Session>("/api/v1/session", { key: key.trim() });
-      signedOut.value = false;
+      signedIn(await post<Session>("/api/v1/session", { key: key.trim() }));
       lookAgain();
     });
   };
   return (
-    <dialog ref={dialog} class="sign-in" aria-labelledby="sign-in" onCancel={(event) => event.preventDefault()}>
+    <dialog
+      ref={dialog}
+      class="sign-in"
+      aria-labelledby="sign-in"
+      onClose={() => dialog.current?.showModal()}
+      onCancel={(event) => event.preventDefault()}
+    >
       <form onSubmit={enter}>
         <h2 id="sign-in">{t("sign_in")}</h2>
         {issuer && (

@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(each_metric_stands_in_the_operations_page) {
 }
 
 BOOST_AUTO_TEST_CASE(each_alert_speaks_two_languages_and_leads_to_a_view_and_to_a_section_of_the_runbook) {
-  const auto views = text_of("console/src/main.tsx");
+  const auto views = text_of("console/src/frame/views.ts");
   const auto english = text_of("docs/runbook.md"), french = text_of("docs/runbook.fr.md");
   for (const auto& alert : alerts()) {
     const auto name = alert.substr(0, alert.find('\n'));

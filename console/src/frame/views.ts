@@ -1,0 +1,100 @@
+// All views, by their names in addresses: where each stands in the menu, who sees it, and its key.
+import { ArrowLeftRight, Cable, Code, House, Inbox, Scale, Settings, Wallet } from "lucide";
+import type { FunctionComponent } from "preact";
+import { place } from "../route";
+import { may, ofTheHouse } from "../store";
+import { Accounts } from "../views/accounts/accounts";
+import { Liquidity } from "../views/accounts/liquidity";
+import { Activity } from "../views/activity/activity";
+import { Banks } from "../views/banks";
+import { Books } from "../views/books";
+import { Breaks } from "../views/breaks";
+import { Connectors } from "../views/connectors/connectors";
+import { Audit } from "../views/developers/audit";
+import { ApiKeys } from "../views/developers/keys";
+import { Webhooks } from "../views/developers/webhooks";
+import { Doubt } from "../views/doubt";
+import { Failed } from "../views/failed";
+import { Files } from "../views/files";
+import { Find } from "../views/find";
+import { Hub } from "../views/hub";
+import { Payments } from "../views/payments";
+import { Payouts } from "../views/payouts/payouts";
+import { Review } from "../views/review";
+import { Holidays } from "../views/settings/holidays";
+import { Netting } from "../views/settings/netting";
+import { settingsPage } from "../views/settings/records";
+import { Shift } from "../views/shift";
+import { Signatures } from "../views/signatures";
+import { Statements } from "../views/statements/statements";
+import { Today } from "../views/today/today";
+import { ToDo } from "../views/today/todo";
+import { Waiting } from "../views/waiting";
+import { Wallets } from "../views/wallets";
+
+export const groups = {
+  today: House,
+  payments: ArrowLeftRight,
+  accounts: Wallet,
+  todo: Inbox,
+  reconciliation: Scale,
+  connections: Cable,
+  developers: Code,
+  settings: Settings,
+};
+export type Group = keyof typeof groups;
+
+interface View {
+  group: Group;
+  show: FunctionComponent;
+  scope: string;
+  key?: string;
+  /** A merchant's menu does not have it. */
+  house?: boolean;
+}
+const operations = "operations:read";
+const setting = (show: FunctionComponent): View => ({ group: "settings", show, scope: "settings:read" });
+
+const views = {
+  today: { group: "today", show: Today, scope: "", key: "t" },
+  shift: { group: "today", show: Shift, scope: operations, key: "0" },
+  activity: { group: "payments", show: Activity, scope: "transfers:read", key: "l" },
+  files: { group: "payments", show: Files, scope: "transfers:read", key: "f", house: true },
+  wallets: { group: "payments", show: Wallets, scope: "transfers:read", key: "w", house: true },
+  payouts: { group: "payments", show: Payouts, scope: "transfers:read", key: "p", house: true },
+  payments: { group: "payments", show: Payments, scope: "settlements:read", key: "4", house: true },
+  waiting: { group: "payments", show: Waiting, scope: operations, key: "3" },
+  find: { group: "payments", show: Find, scope: operations, key: "5" },
+  accounts: { group: "accounts", show: Accounts, scope: "accounts:read", key: "b" },
+  liquidity: { group: "accounts", show: Liquidity, scope: "accounts:read", key: "q", house: true },
+  books: { group: "accounts", show: Books, scope: operations, key: "9" },
+  todo: { group: "todo", show: ToDo, scope: "", key: "i" },
+  signatures: { group: "todo", show: Signatures, scope: operations, key: "6" },
+  review: { group: "todo", show: Review, scope: operations, key: "r" },
+  doubt: { group: "todo", show: Doubt, scope: operations, key: "2" },
+  failed: { group: "todo", show: Failed, scope: "settlements:read", key: "7", house: true },
+  statements: { group: "reconciliation", show: Statements, scope: operations, key: "s" },
+  breaks: { group: "reconciliation", show: Breaks, scope: operations, key: "8" },
+  banks: { group: "connections", show: Banks, scope: operations, key: "1" },
+  connectors: { group: "connections", show: Connectors, scope: operations, key: "c" },
+  hub: { group: "connections", show: Hub, scope: operations, key: "h" },
+  keys: { group: "developers", show: ApiKeys, scope: "" },
+  webhooks: { group: "developers", show: Webhooks, scope: "events:read" },
+  audit: { group: "developers", show: Audit, scope: "events:read", house: true },
+  participants: setting(settingsPage("participants", ["participant"])),
+  people: setting(settingsPage("people", ["client"])),
+  fees: setting(settingsPage("fees", ["fee_schedule"])),
+  limits: setting(settingsPage("limits", ["wallet_limits", "bulk_limits", "rate_limit"])),
+  fraud: setting(settingsPage("fraud", ["risk_rule"])),
+  routing: setting(settingsPage("routing", ["routing"])),
+  windows: setting(settingsPage("windows", ["window"])),
+  holidays: setting(Holidays),
+  netting: setting(Netting),
+} satisfies Record<string, View>;
+
+const all = Object.entries<View>(views).map(([name, view]) => ({ ...view, name: name as keyof typeof views }));
+const allowed = ({ scope }: View): boolean => !scope || may(scope);
+
+export const myViews = () => all.filter((view) => allowed(view) && (!view.house || ofTheHouse()));
+/** An address opens a view also if the menu does not have it. */
+export const viewHere = () => all.find((view) => view.name === place.value.view && allowed(view));
