@@ -141,12 +141,12 @@ set_tests_properties(install_archive install_evidence install_connectors install
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
-  foreach(name console tokens browsers webhooks nats one_api examples)
+  foreach(name console tokens browsers webhooks nats one_api examples office office_api)
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
   endforeach()
   # The browser and the service take a core each.
-  set_tests_properties(console PROPERTIES PROCESSORS 2)
+  set_tests_properties(console office PROPERTIES PROCESSORS 2)
 endif()
 
 # Payments over Mojaloop against the real SDK. The name of its program is that of the target which builds what it needs

@@ -1,42 +1,16 @@
 // The console in a browser, used by keyboard alone, against a settled with a bank that falls silent.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 import { Night, until } from "./night.mjs";
+import { barriers, foreign, heading, openPage, tabTo } from "./people.mjs";
 import { views } from "./views.mjs";
 
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 let night;
 let page;
-const foreign = [];
 
-async function person(key) {
-  const context = await (await night.browser()).newContext({ locale: "en-GB", viewport: { width: 1280, height: 800 } });
-  context.on("request", (request) => {
-    if (!request.url().startsWith(night.url) && !request.url().startsWith("data:")) foreign.push(request.url());
-  });
-  const own = await context.newPage();
-  own.setDefaultTimeout(15_000);
-  own.on("pageerror", (error) => assert.fail(`the page failed: ${error.stack}`));
-  if (key) await context.request.post(`${night.url}/api/v1/session`, { data: { key }, headers: { Origin: night.url } });
-  return own;
-}
-/** Presses Tab until something with this text has the focus. */
-async function tabTo(own, text) {
-  for (let presses = 0; presses < 80; ++presses) {
-    await own.keyboard.press("Tab");
-    const focused = await own.evaluate(() => {
-      const element = document.activeElement;
-      if (element === document.body) return "";
-      return element.getAttribute("aria-label") ?? element.labels?.[0]?.textContent ?? element.textContent;
-    });
-    if (focused.includes(text)) return;
-  }
-  assert.fail(`Tab does not lead to "${text}"`);
-}
+const person = async (key) => openPage(await night.browser(), night.url, key);
 const approve = ({ id, digest }) => night.ask("POST", `/api/v1/actions/${id}/approve`, { digest }, { "X-API-Key": night.keys.second });
-const heading = (own, text) => own.locator("h1", { hasText: text }).waitFor();
 
 before(async () => {
   night = await Night.begin();
@@ -358,7 +332,7 @@ test("a file shows its errors and the account that pays, and is paid after its a
   await heading(page, "Done: 1 paid, 0 failed");
 });
 
-test("the hub shows who is missing, and a disagreement shows who looks after it", async () => {
+test("the hub shows who is missing, and a break shows who looks after it", async () => {
   await night.hub();
   await page.goto(`${night.url}/console/hub`);
   await page.getByText("wave-sn").first().waitFor();
@@ -406,17 +380,8 @@ test("no view has a serious barrier", async () => {
       await page.goto(`${night.url}/console/${view}`);
       await page.locator("h1").waitFor();
       await page.waitForTimeout(200); // its lists
-      await page.evaluate(axe);
       // In the dark only the colours are other ones.
-      const { violations } = await page.evaluate(
-        (rules) => globalThis.axe.run(rules),
-        scheme === "dark" ? { runOnly: ["color-contrast"] } : {},
-      );
-      const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
-      assert.deepEqual(
-        serious.map(({ id, nodes }) => `${view}, ${scheme}: ${id}: ${nodes[0].html}`),
-        [],
-      );
+      assert.deepEqual(await barriers(page, scheme === "dark" ? { runOnly: ["color-contrast"] } : {}), []);
     }
   }
 });

@@ -1,11 +1,23 @@
-// A picture of each view in the middle of an outage, for people to look at: node screenshots.mjs FOLDER
-import { mkdirSync } from "node:fs";
+// A picture of each view, for people to look at: on empty books, with the demo's month, and in an outage. node screenshots.mjs FOLDER
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { Door, freePort } from "./door.mjs";
+import { takePictures } from "./pictures.mjs";
 import { Night, until } from "./night.mjs";
 import { views as plainViews } from "./views.mjs";
 
 const folder = process.argv[2];
+for (const scene of ["empty", "month"]) {
+  const door = new Door(await freePort());
+  if (scene === "month") await door.settlectl("demo", "--days", "30");
+  await door.start(scene === "month" && { SECRET_KEY: readFileSync(join(door.folder, "data/secret_key"), "utf8").trim() });
+  const one = async (list) => (await door.ask(door.first, "GET", `${list}?limit=1`)).data.map(({ id }) => `${list}/${id}`);
+  await takePictures(door.url, [...plainViews, ...(await one("accounts")), ...(await one("activity"))], join(folder, scene)).finally(() =>
+    door.end(),
+  );
+}
+
 const views = [...plainViews.filter((view) => view !== "find"), "banks/DAKAR", "find?text=1250041", "signatures/risk_rule:large"];
 const night = await Night.begin();
 try {
@@ -48,21 +60,7 @@ try {
   await upload.waitForURL("**/files/*");
   views.push(upload.url().split("/console/")[1]);
   await upload.close();
-  for (const [size, viewport] of Object.entries({ desktop: { width: 1360, height: 860 }, phone: { width: 390, height: 844 } }))
-    for (const locale of ["en-GB", "fr-SN"])
-      for (const colorScheme of ["light", "dark"]) {
-        const context = await browser.newContext({ viewport, locale, colorScheme, timezoneId: "Africa/Dakar" });
-        const page = await context.newPage();
-        const into = join(folder, `${size}-${locale.slice(0, 2)}-${colorScheme}`);
-        mkdirSync(into, { recursive: true });
-        for (const view of [...views, `payments/${doubts[0]}`, `wallets/${overOperators.id}`]) {
-          await page.goto(`${night.url}/console/${view}`);
-          await page.locator(".strip").waitFor();
-          await page.waitForTimeout(500);
-          await page.screenshot({ path: join(into, `${view.replace(/[?/].*/, (rest) => (rest.startsWith("/") ? "-one" : ""))}.png`) });
-        }
-        await context.close();
-      }
+  await takePictures(night.url, [...views, `payments/${doubts[0]}`, `wallets/${overOperators.id}`], join(folder, "outage"));
   console.log(`The pictures are in ${folder}.`);
 } finally {
   await night.end();

@@ -1,0 +1,305 @@
+// Four days' work in the console, by keyboard and without a terminal; and what can go wrong in a form.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { after, before, test } from "node:test";
+import { Door, freePort } from "./door.mjs";
+import { launchBrowser, until } from "./night.mjs";
+import { barriers, foreign, heading, openPage, tabTo } from "./people.mjs";
+import { rowsIn, workbookOf } from "./workbook.mjs";
+
+const door = new Door(await freePort());
+const received = [];
+const receiver = createServer(async (request, response) => {
+  received.push(JSON.parse(Buffer.concat(await request.toArray())));
+  response.end();
+});
+const shop = "<b>Épicerie</b> du Port";
+let browser, admin, second, merchant, merchantKey;
+
+const get = (path) => door.ask(door.first, "GET", path);
+const visit = (page, view) => page.goto(`${door.url}/console/${view}`);
+const sees = (page, text) => page.getByText(text).first().waitFor();
+const top = async (page) => ((await page.locator("dialog[open]").count()) ? page.locator("dialog[open]").last() : page);
+async function person(key, locale) {
+  const page = await openPage(browser, door.url, key, locale);
+  await visit(page, "");
+  return page;
+}
+
+/** Only what Tab can reach. */
+async function press(page, name, role = "button") {
+  const control = (await top(page)).getByRole(role, { name }).first();
+  assert.equal(await control.evaluate((element) => element.tabIndex), 0);
+  await control.press("Enter");
+}
+async function follow(page, ...names) {
+  for (const name of names) await press(page, name, "link");
+}
+/** A choice is made by typing its beginning. */
+async function type(page, fields, within = page.locator("dialog[open]").last()) {
+  for (const [label, text] of Object.entries(fields)) {
+    const field = within.getByLabel(label, { exact: true });
+    if (await field.evaluate((element) => element.tagName === "SELECT")) {
+      await field.locator("option", { hasText: text }).first().waitFor({ state: "attached" });
+      await field.pressSequentially(text);
+    } else await field.fill(text);
+  }
+}
+async function review(page) {
+  await press(page, "Review");
+  await page.locator(".reviewed").waitFor();
+  await page.waitForTimeout(500); // a press before this counts as a double click
+  return page.locator(".reviewed").innerText();
+}
+async function finish(page, verb) {
+  await press(page, verb);
+  await page.locator("dialog[open]").waitFor({ state: "detached" });
+}
+async function add(view, fields) {
+  await follow(admin, "Settings", view);
+  await press(admin, "Add");
+  await type(admin, fields);
+  await review(admin);
+  assert.deepEqual(await barriers(admin), []);
+  await finish(admin, "Save");
+}
+async function makeKey(name) {
+  await follow(admin, "Developers");
+  await press(admin, "New key");
+  await type(admin, { "Person or system": name });
+  await finish(admin, "Make the key");
+  return admin.locator(".secret code").textContent();
+}
+async function openAccount(fields, funds) {
+  await follow(admin, "Accounts");
+  await press(admin, "Open an account");
+  await type(admin, { ...fields, Currency: "xof" });
+  await finish(admin, "Open an account");
+  await press(admin, "Add funds");
+  await type(admin, { Amount: funds });
+  await review(admin);
+  await finish(admin, "Add funds");
+}
+async function downloaded(page, name, role) {
+  const [file] = await Promise.all([page.waitForEvent("download"), press(page, name, role)]);
+  return readFileSync(await file.path());
+}
+async function draftPayment(page, reference) {
+  await press(page, "New payment");
+  await type(page, { Account: "<b>", "Payee's number": "+225 05 55 50 77 01", Amount: "1 000", Reference: reference });
+  await review(page);
+}
+
+before(async () => {
+  await once(receiver.listen(0, "127.0.0.1"), "listening");
+  await door.start();
+  browser = await launchBrowser();
+  admin = await person(door.first);
+});
+after(async () => {
+  await browser?.close();
+  receiver.close();
+  await door.end();
+});
+
+test("an admin sets up a second person, a merchant and fees", async () => {
+  await add("People", { Identifier: "controle", Name: "Contrôle interne", Role: "Approver" });
+  await admin.getByRole("row", { name: /Contrôle interne.*Our house.*Approver/ }).waitFor();
+  await add("Participants", { Identifier: "port", Name: shop });
+  await add("People", { Identifier: "caisse", Name: "Caisse", "Works for": "<b>" });
+  merchantKey = await makeKey("Caisse");
+  await openAccount({ Type: "Nostro", Name: "MTN", "Bank or operator": "MTN-CI" }, "5 000 000");
+  await openAccount({ Name: shop, "Phone number": "+225 07 55 50 10 01", Owner: "<b>" }, "900 000");
+  await heading(admin, shop);
+  await add("Fees", { Currency: "XOF", Percent: "1,5" });
+  await sees(admin, "Another person must approve it");
+
+  second = await person(door.second);
+  await follow(second, "To do", "XOF · Collections");
+  await second.getByRole("row", { name: "Bands – Percent: 1.5" }).waitFor();
+  await tabTo(second, "type the code");
+  await second.keyboard.type(`${await second.locator(".seal b").textContent()}\n`);
+  await sees(second, "Approved by");
+  assert.deepEqual((await get("records/fee_schedule/XOF-collect")).current.value, { paid_by: "receiver", bands: [{ percent: "1.5" }] });
+});
+
+test("a clerk corrects a faulty French workbook in place, and files its result", async () => {
+  const clerk = await person(door.first, "fr-CI");
+  await follow(clerk, "Paiements", /^Paie$/);
+  await clerk.locator("option", { hasText: shop }).waitFor({ state: "attached" });
+  await clerk.locator("main select").first().pressSequentially("<b>");
+  await clerk.getByPlaceholder("221").fill("225");
+  const buffer = workbookOf([
+    ["Nom", "Téléphone", "Net à payer"],
+    ["Équipe A", "05 55 50 01 01", 185000],
+    ["Équipe B", "05 55 50", 90000],
+    ["Équipe C", "05 55 50 01 03", "à voir"],
+  ]);
+  await clerk.locator("[type=file]").setInputFiles({ name: "paie.xlsx", mimeType: "application/octet-stream", buffer });
+  await press(clerk, "Corriger Ligne 3 · Équipe B");
+  await type(clerk, { "Numéro de téléphone": "05 55 50 01 02" });
+  await finish(clerk, "Enregistrer");
+  await press(clerk, "Retirer Ligne 4 · Équipe C");
+  await finish(clerk, "Retirer");
+  await sees(clerk, "Retirée");
+  assert.deepEqual(await barriers(clerk), []);
+
+  await follow(second, "To do", /paie.xlsx · 275\s000/);
+  await press(second, /^Pay /);
+  await sees(second, "2 rows were corrected or left out");
+  await finish(second, /^Pay /);
+  await heading(second, "Done: 2 paid, 0 failed");
+  assert.match(String(await downloaded(clerk, /résultat/i, "link")), /225 0555500102;90000;XOF;;Équipe B;payé/);
+});
+
+test("an accountant reconciles a day, and prints the proof", async () => {
+  await openAccount({ Type: "Nostro", Name: "Bamako", "Bank or operator": "BAMKMLBA", "Number at the bank": "ML77" }, "750 000");
+  await press(admin, "Statement");
+  assert.match(String(await downloaded(admin, "Download")), /funding.*750000/);
+  const day = new Date().toISOString().slice(2, 10).replaceAll("-", "");
+  const file = [
+    ":20:1",
+    ":25:ML77",
+    ":28C:1",
+    `:60F:C${day}XOF0,`,
+    `:61:${day}C750000,NTRFNONREF//A`,
+    `:62F:C${day}XOF750000,`,
+    "-",
+    "",
+  ].join("\n");
+  await follow(admin, "Reconciliation");
+  await admin.getByLabel("The bank's file").setInputFiles({ name: "bamako.sta", mimeType: "text/plain", buffer: Buffer.from(file) });
+  await heading(admin, "bamako.sta");
+  await follow(admin, "ML77");
+  const [proof] = await Promise.all([admin.context().waitForEvent("page"), follow(admin, /print/i)]);
+  await sees(proof, /750\s000/);
+  assert.match(String(await proof.pdf()), /^%PDF/);
+  await proof.close();
+  assert.equal((await get(`matches?state=matched&account=${admin.url().split("/").at(-1)}`)).data.length, 1);
+});
+
+test("a merchant collects, refunds, resends the webhook and exports, and is refused nothing", async () => {
+  merchant = await openPage(browser, door.url, merchantKey);
+  const refused = [];
+  merchant.on("response", (answer) => answer.status() === 403 && refused.push(answer.url()));
+  await visit(merchant, "");
+  await follow(merchant, "Developers", "Webhooks");
+  assert.deepEqual(await merchant.locator(".menu span").allTextContents(), ["Today", "Payments", "Accounts", "To do", "Developers"]);
+  await press(merchant, "New webhook");
+  await type(merchant, { Address: `http://127.0.0.1:${receiver.address().port}/`, Events: "refund.*" });
+  await finish(merchant, "Save");
+
+  await follow(merchant, "Payments");
+  await press(merchant, "New payment");
+  await type(merchant, { "What to do": "Collect", Account: "<b>", "Payer's number": "+225 05 55 50 12 34", Amount: "20 000" });
+  assert.match(await review(merchant), /Fee\s+300\sXOF.*19\s700.*MTN-CI/s);
+  await finish(merchant, "Send the payment");
+  await press(merchant, /^Refund|^Give/);
+  await finish(merchant, /^Refund|^Give/);
+  await until("the refund is told", () => received.length === 1);
+  await follow(merchant, "Developers", "Webhooks", "127.0.0.1");
+  await press(merchant, "Resend refund.succeeded");
+  await until("it is told again", () => received.length === 2);
+  assert.equal(received[1].id, received[0].id);
+  assert.deepEqual(await barriers(merchant), []);
+
+  await follow(merchant, "Payments");
+  await type(merchant, { Type: "Refund" }, merchant);
+  await press(merchant, "Save this view");
+  await type(merchant, { Name: "Returns" });
+  await finish(merchant, "Save");
+  await follow(merchant, "Accounts", "Payments", "Returns");
+  assert.match(String(await downloaded(merchant, "CSV", "link")), /^[^\n]*\n[^\n]*Refund,Paid,20000[^\n]*\n$/);
+  assert.equal(rowsIn(await downloaded(merchant, "Excel")), 2);
+  assert.deepEqual(refused, []);
+});
+
+test("a payment whose answer was lost is sent again, and paid once", async () => {
+  await draftPayment(merchant, "lost");
+  await merchant.route(
+    "**/initiate",
+    async (route) => {
+      await route.fetch();
+      await route.abort();
+    },
+    { times: 1 },
+  );
+  await press(merchant, "Send the payment");
+  await sees(merchant, /did not answer/);
+  await merchant.getByRole("button", { name: "Send the payment" }).dblclick();
+  await merchant.waitForURL("**/activity/set_*");
+  assert.equal((await get("activity?reference=lost")).data.length, 1);
+});
+
+test("a form outlives its session", async () => {
+  await follow(merchant, "Today");
+  await draftPayment(merchant, "later");
+  // As in production, where nobody is signed in without a key.
+  await merchant.route("**/api/v1/session", (route) =>
+    route.request().method() === "GET" ? route.fulfill({ status: 401, json: {} }) : route.continue(),
+  );
+  await merchant.context().clearCookies();
+  await merchant.keyboard.press("Enter");
+  await merchant.locator("[type=password]").fill(merchantKey);
+  await merchant.keyboard.press("Enter");
+  await merchant.locator(".sign-in").waitFor({ state: "detached" });
+  await merchant.unroute("**/api/v1/session");
+  await finish(merchant, "Send the payment");
+  assert.equal((await get("activity?reference=later")).data.length, 1);
+});
+
+test("a name that is too long and a colleague's change are told, and what was typed stays", async () => {
+  await follow(admin, "Settings");
+  await press(admin, "Edit port");
+  await type(admin, { Name: "W".repeat(200) });
+  await review(admin);
+  await press(admin, "Save");
+  await admin.locator(".field:has([aria-invalid=true])", { hasText: "140" }).waitFor();
+  await type(admin, { Name: "Mine" });
+  await review(admin);
+  await door.record("participant/port", { kind: "merchant", name: "Theirs" });
+  await press(admin, "Save");
+  await sees(admin, "has changed this record meanwhile");
+  assert.equal((await get("records/participant/port")).current.value.name, "Theirs");
+  assert.match(await review(admin), /since you opened it.*Theirs\s+Mine/s);
+  await finish(admin, "Save");
+});
+
+test("the other settings are proposed by their forms, and one is withdrawn in the inbox", async () => {
+  await add("Fraud rules", {
+    Name: "often",
+    "Looks at": "The number",
+    Above: "5",
+    "Counted for each": "Payer",
+    "Within (seconds)": "60",
+    Explanation: "Too often",
+  });
+  await add("Limits", { Currency: "GHS", "KYC tier": "0", "Largest payment": "2 000,50" });
+  await add("Routing", {});
+  await add("Windows", { Name: "Lomé", Currency: "XOF" });
+  assert.equal((await get("records/wallet_limits/GHS-0")).history[0].value.transfer_max, "2000.50");
+  assert.equal((await get("records/window/Lom%C3%A9")).history[0].value.sessions[0].cut_off, "15:00");
+  await follow(admin, "To do");
+  await admin.locator("li", { hasText: "often" }).getByRole("button", { name: "Withdraw" }).press("Enter");
+  await admin.getByLabel("Reason").fill("Not yet");
+  await finish(admin, "Withdraw");
+  assert.equal((await get("records/risk_rule/often")).history[0].state, "rejected");
+});
+
+test("signing out leaves nothing in any tab", async () => {
+  const other = await admin.context().newPage();
+  await visit(other, "accounts");
+  await sees(other, "Bamako");
+  await admin.evaluate(() => localStorage.setItem("paying_account", "acc_1"));
+  await press(admin, /^default$/);
+  await press(admin, "Sign out");
+  for (const page of [admin, other]) {
+    await page.locator(".sign-in").waitFor();
+    assert.equal(await page.locator("main, nav").count(), 0);
+  }
+  assert.deepEqual(await admin.context().storageState(), { cookies: [], origins: [] });
+});
+
+test("no request leaves the machine", () => assert.deepEqual(foreign, []));
