@@ -31,6 +31,7 @@ std::vector<Result> payments(Lab& lab);
 std::vector<Result> payouts(Lab& lab);
 std::vector<Result> webhooks(Lab& lab);
 std::vector<Result> consoles(Lab& lab);
+std::vector<Result> console_pages(Lab& lab);
 std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
 std::vector<Result> takeover(Lab& lab);

@@ -50,10 +50,13 @@ std::vector<Polls> ten_views() {
        {"settlements?is_retry=true&created_from=" + shift + "&limit=200", 30}}};
   for (Micros n = 0; Polls & view : views) {
     view.insert(view.end(), {{"connectors", 5},
-                             {"actions?limit=200", 60},
-                             {"breaks?limit=200", 60},
-                             {"held?limit=200", 60},
-                             {"proposals", 60}});
+                             {"actions?limit=200", 30},
+                             {"breaks?limit=200", 30},
+                             {"held?limit=200", 30},
+                             {"unknowns?limit=200", 30},
+                             {"dead-letters?limit=200", 30},
+                             {"bulk?outcome=pending&limit=200", 30},
+                             {"proposals", 30}});
     for (Poll& poll : view) poll.due_in = poll.every_s * one_second * n / 10;  // not all at the same moment
     ++n;
   }
@@ -74,7 +77,7 @@ class Stream {
  public:
   explicit Stream(const Server& server)
       : client_("127.0.0.1", server.port()), listens_([this, &server] {
-          client_.Get("/api/v1/events?kind=account.,action.,break.,connector.,incident.,record.,rules.",
+          client_.Get("/api/v1/events?kind=account.,action.,break.,bulk.,connector.,incident.,record.,rules.",
                       {{"X-API-Key", server.api_key()}}, [](const char*, std::size_t) { return true; });
         }) {}
   ~Stream() { client_.stop(); }

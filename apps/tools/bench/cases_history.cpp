@@ -1,10 +1,13 @@
 // history: what a restart, the everyday questions and a settlement cost, and again with ten times the
-// settlements.
+// settlements. pages: how soon the views of the console are there on such books.
 #include "apps/tools/bench/cases.hpp"
+#include "config/places.hpp"
+#include "postgres/child_process.hpp"
 #include "storage/history/pg_archive.hpp"
 
 #include <csignal>
 #include <fstream>
+#include <sstream>
 
 namespace settled::bench {
 namespace {
@@ -49,6 +52,25 @@ class OldLedger {
     for (const auto& one : rounds.front())
       medians += "  " + one.first + ' ' + whole(median(column(rounds, one.first)));
     lab_.say(medians);
+    return rounds;
+  }
+
+  std::vector<Round> open_pages_at(std::uint64_t settlements) {
+    constexpr std::uint64_t unsealed = 5'000;
+    pay(settlements - stand_.acknowledged - unsealed);
+    wait_for_seals();
+    pay(unsealed);
+    std::vector<Round> rounds(static_cast<std::size_t>(lab_.options.rounds));
+    for (Round& round : rounds) {
+      const auto run = run_to_end(
+          {.command = {"/usr/bin/env", "node", SETTLED_BENCH_FOLDER "/../build/console/test/page_speed.mjs"},
+           .environment = {"PATH=/usr/local/bin:/usr/bin:/bin", "SETTLED_BIN=" + program_folder().string(),
+                           "SETTLED_URL=http://127.0.0.1:" + std::to_string(stand_.server().port()),
+                           "SETTLED_API_KEY=" + stand_.server().api_key()}});
+      if (run.code != 0) throw std::runtime_error("the browser failed: " + run.said);
+      std::istringstream lines(run.said);
+      for (std::string name; lines >> name;) lines >> round[name];
+    }
     return rounds;
   }
 
@@ -131,6 +153,17 @@ class OldLedger {
   Orders orders_;
 };
 }  // namespace
+
+std::vector<Result> console_pages(Lab& lab) {
+  const auto rounds = OldLedger(lab, "pages").open_pages_at(lab.options.quick ? 100'000 : 1'000'000);
+  std::vector<Result> results;
+  for (const auto& [name, first] : rounds.front()) {
+    const bool is_script = name == "script";
+    results.push_back(figure("pages." + name, median(column(rounds, name)), is_script ? "kB" : "ms",
+                             is_script ? 250 : 1'000, {}));
+  }
+  return results;
+}
 
 std::vector<Result> long_history(Lab& lab) {
   const std::uint64_t young = lab.options.quick ? 100'000 : 1'000'000, old = 10 * young;

@@ -45,6 +45,7 @@ const std::vector<Case>& all_cases() {
       {"transfers", "between wallets of the ledger, against http-single", false, transfers},
       {"payments", "over operators of wallets, against two-phase", false, payments},
       {"consoles", "http-single with ten open consoles", false, consoles},
+      {"pages", "each view of the console in Chromium, with 1,000,000 settlements", false, console_pages},
       {"many-wallets", "the start with 5,000,000 wallets", false, many_wallets},
       {"soak", "minutes at half the most, kill -9 after each", false, soak},
   };
@@ -63,7 +64,7 @@ constexpr const char* notes =
     "as 0. Progress goes to standard error, the table (or the JSON) to standard output.\n"
     "Exit codes: 0 every bar is met, 1 one is not, 64 wrong command line, 70 the bench itself cannot run.\n\n"
     "Examples:\n"
-    "  settled-bench                          all cases but soak, history and takeover\n"
+    "  settled-bench                          all cases but soak, history, pages and takeover\n"
     "  settled-bench --quick                  the short list, four minutes\n"
     "  settled-bench http-single http-batch --rounds 5\n"
     "  settled-bench --json >result.json\n"
@@ -83,7 +84,7 @@ std::vector<const Case*> chosen(const Options& options) {
     const bool named = std::find(options.cases.begin(), options.cases.end(), c.name) != options.cases.end();
     const bool by_default = options.cases.empty() && std::string(c.name) != "soak" &&
                             std::string(c.name) != "history" && std::string(c.name) != "takeover" &&
-                            (!options.quick || c.quick);
+                            std::string(c.name) != "pages" && (!options.quick || c.quick);
     if (named || by_default) out.push_back(&c);
   }
   return out;
@@ -140,7 +141,7 @@ int main(int argc, char** argv) {
   for (const Case& c : all_cases()) names.emplace_back(c.name);
   CLI::App app("settled-bench: measures settled next to what it stands on", "settled-bench");
   app.footer(notes);
-  app.add_option("case", options.cases, "cases to run (default: all but soak, history and takeover)")
+  app.add_option("case", options.cases, "cases to run (default: all but soak, history, pages and takeover)")
       ->check(CLI::IsMember(names));
   app.add_flag("--quick", options.quick, "the short list in four minutes");
   app.add_option("--rounds", options.rounds, "rounds of each case (default 3)")->check(CLI::Range(1, 100));
