@@ -46,9 +46,13 @@ class Mesh::Broker {
 
   void stop() {
     post([this] {
+      roster_ = {};
       while (!links_.empty()) drop(links_.begin()->first);
-      forwarder_.turn_away(Forwarder::Time::max());
-      self_->quit();
+      // The multiplexer must first write their last bytes.
+      post_after(100ms, [this] {
+        forwarder_.turn_away(Forwarder::Time::max());
+        self_->quit();
+      });
     });
   }
 
@@ -95,6 +99,15 @@ class Mesh::Broker {
             [this](std::function<void()> work) { post(std::move(work)); }};
   }
 
+  /// A broker that ends keeps its mail, so mail from itself would keep it. `delayed_anon_send` names a
+  /// sender.
+  void post_after(std::chrono::milliseconds pause, std::function<void()> work) {
+    auto& clock = self_->clock();
+    clock.schedule_message(
+        clock.now() + pause, caf::actor_cast<caf::strong_actor_ptr>(handle_),
+        caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, MeshWork{std::move(work)}));
+  }
+
   void aside(const std::function<void()>& work) {
     self_->system().spawn<caf::detached>([work] { work(); });
   }
@@ -136,14 +149,15 @@ class Mesh::Broker {
     if (std::ranges::count_if(links_, is_stranger) >= strangers_max)
       drop(std::ranges::find_if(links_, is_stranger)->first);
     end_if_stuck(static_cast<int>(socket.id()));
-    self_->configure_read(socket, caf::io::receive_policy::at_most(64 << 10));
     links_.emplace(++last_link_,
                    Link{socket,
                         address,
                         dialled,
                         {{context_.get(), dialled ? TlsChannel::Side::client : TlsChannel::Side::server},
                          {.installation = roster_.installation, .node = settings_.name}}});
-    if (roster_.installation.empty()) drop(last_link_);
+    // CAF never frees a socket that begins and ends to read in one turn.
+    if (roster_.installation.empty()) return drop(last_link_);
+    self_->configure_read(socket, caf::io::receive_policy::at_most(64 << 10));
   }
 
   void read(wire::LinkId id, std::string_view bytes) {
@@ -201,7 +215,7 @@ class Mesh::Broker {
 
   /// After the messages that are in the mailbox now, so that they share a write.
   void flush_soon() {
-    if (!std::exchange(flush_is_due_, true)) self_->send(self_, caf::flush_atom::value);
+    if (!std::exchange(flush_is_due_, true)) caf::anon_send(handle_, caf::flush_atom::value);
   }
 
   void flush() {
@@ -232,7 +246,7 @@ class Mesh::Broker {
   }
 
   void tick() {
-    self_->delayed_send(self_, tick_every, MeshWork{[this] { tick(); }});
+    post_after(tick_every, [this] { tick(); });
     for (auto at = links_.begin(); at != links_.end();)
       if (auto& [id, link] = *at++; (link.silent += tick_every) > settings_.silence_max) drop(id);
     send_heartbeats();
