@@ -28,6 +28,7 @@ names=(none ack_before_commit resend_without_inquiry no_unique_idempotency no_ep
 (($# == 0)) || names=("$@")
 
 out=$(mktemp -d)
+chmod 711 "$out" # Patroni runs as another user
 trap 'rm -rf "$out"' EXIT
 failed=0
 for name in "${names[@]}"; do
