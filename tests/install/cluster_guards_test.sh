@@ -89,6 +89,7 @@ test_no_order_is_acknowledged_or_sent_that_the_synchronous_standby_lacks() {
   post_order 503 a unreplicated &
   local waiting=$!
   # PostgreSQL reports success when the wait is cancelled, and when the last standby is taken away.
+  # shellcheck disable=SC2317 # called by eventually
   cancel_waits() {
     sql "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'"
     grep -q "wait for the synchronous standby was cancelled" a.log

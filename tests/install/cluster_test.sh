@@ -97,6 +97,7 @@ test_a_node_reads_by_itself_and_a_revoked_key_ends_there_within_a_second() {
   local key
   key="X-API-Key: $(member 'it["key"]' <key.json)"
   answers_with 200 b settlements -H "$key"
+  # shellcheck disable=SC2317 # called by eventually
   reads_alone() { answers_with 200 b settlements -H "$key" && has_figure b 'settled_http.*/api/v1/settlements".*200'; }
   eventually reads_alone
   ends_with 0 settlectl key revoke "$(member 'it["id"]' <key.json)"
@@ -110,6 +111,7 @@ test_lists_come_from_the_replica_until_it_falls_behind() {
   start_replica
   SETTLED_CLUSTER_REPLICA_URL=$replica start_node b
   use b
+  # shellcheck disable=SC2317 # called by eventually
   reads_replica() { api GET settlements >/dev/null && books=$replica counts 1 "pg_stat_activity where query = 'COMMIT'"; }
   eventually reads_replica
   sql "select pg_wal_replay_pause()" "${admin_url/$pg_port/$replica_port}" >/dev/null
