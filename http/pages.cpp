@@ -99,8 +99,11 @@ std::optional<Response> Pages::answer(const Request& request) {
   if (request.method != "GET" && request.method != "HEAD")
     return refusal(request, {.code = Errc::method_not_allowed, .allow = "GET, HEAD"},
                    say("no_such_method", request.method));
-  const auto path = folder_ / found->file;
   std::error_code missing;
+  const auto* accepted = request.header("accept-encoding");
+  const bool packed = accepted && (*accepted + ',').find("gzip,") != std::string::npos &&
+                      std::filesystem::exists(folder_ / (found->file + ".gz"), missing);
+  const auto path = folder_ / (found->file + (packed ? ".gz" : ""));
   const auto bytes = std::filesystem::file_size(path, missing);
   if (!missing && !may_answer(bytes))
     return refusal(request, {.code = Errc::overloaded, .retry_after = 10}, say("busy_pages"));
@@ -108,6 +111,9 @@ std::optional<Response> Pages::answer(const Request& request) {
   std::ostringstream text;
   if (std::ifstream file(path, std::ios::binary); !missing && file && text << file.rdbuf()) {
     response.body = std::move(text).str();
+    if (packed)
+      response.headers.insert(response.headers.end(),
+                              {{"Content-Encoding", "gzip"}, {"Vary", "Accept-Encoding"}});
   } else {
     response.status = 404;
     response.content_type = "text/html; charset=utf-8";

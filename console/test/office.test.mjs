@@ -302,4 +302,15 @@ test("signing out leaves nothing in any tab", async () => {
   assert.deepEqual(await admin.context().storageState(), { cookies: [], origins: [] });
 });
 
+test("the script is sent compressed to those who take that", async () => {
+  const [packed, plain] = await Promise.all(
+    ["gzip, br", "identity"].map((way) => fetch(`${door.url}/console/assets/main.js`, { headers: { "Accept-Encoding": way } })),
+  );
+  assert.deepEqual(
+    [packed, plain].map(({ headers }) => headers.get("Content-Encoding")),
+    ["gzip", null],
+  );
+  assert.equal(await packed.text(), await plain.text());
+});
+
 test("no request leaves the machine", () => assert.deepEqual(foreign, []));
