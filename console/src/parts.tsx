@@ -181,7 +181,12 @@ export function Trouble({ refusal }: { refusal?: Refusal }) {
   if (!refusal || refusal.status === 401) return null;
   if (refusal.notOffered) return <p class="trouble">{t("not_offered")}</p>;
   if (refusal.status === 0) return <p class="trouble">{t("no_answer")}</p>;
-  return <p class="trouble">{refusal.message}</p>;
+  const { message, allowed } = refusal;
+  return (
+    <p class="trouble">
+      {message.replace(/^\?\w+\s?: /, "")} {allowed && !message.includes(allowed) && t("file_needed", { allowed })}
+    </p>
+  );
 }
 /** The children, once there is something to show. An older answer stays until the next one. */
 export function Loaded<T>({ asked, children }: { asked: Asked<T>; children: (data: T) => ComponentChildren }) {
