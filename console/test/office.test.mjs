@@ -288,6 +288,49 @@ test("the other settings are proposed by their forms, and one is withdrawn in th
   assert.equal((await get("records/risk_rule/often")).history[0].state, "rejected");
 });
 
+test("a payout, a transfer and an order between banks are sent from the same form", async () => {
+  for (const account of [
+    { kind: "treasury", bank: "SANDSNDA", external_id: "SBX-1-XOF" },
+    { kind: "vostro", bank: "ABIDCIAB", name: "Lagune" },
+    { kind: "wallet", msisdn: "+2250755501002" },
+  ])
+    await door.openAccount({ ...account, currency: "XOF" }, "500000");
+  for (const [fields, route] of [
+    [
+      { "What to do": "Pay a bank", Beneficiary: "Pêcheries", "IBAN or account number": "SN08SN0100152000048500003035", BIC: "DAKRSNDA" },
+      /SANDSNDA/,
+    ],
+    [{ "What to do": "Transfer between two w", "Payee's number": "+2250755501002" }, /Inside this ledger/],
+    [{ "What to do": "Settle", Account: "Lagune", "BIC of the bank that is paid": "BAMKMLBA", Reference: "OB-1" }, /Local clearing/],
+  ]) {
+    await follow(admin, "Payments");
+    await press(admin, "New payment");
+    await type(admin, { Account: "<b>", Amount: "25 000", ...fields });
+    assert.match(await review(admin), route);
+    await finish(admin, "Send the payment");
+    await heading(admin, /25\s000\sXOF/);
+  }
+  await until("all are paid", async () => (await get("activity?amount=25000&outcome=succeeded")).data.length === 3);
+});
+
+test("an account gets a credit line and is closed, and a calendar gets a holiday", async () => {
+  const { id } = await door.ask(door.first, "POST", "accounts", { kind: "vostro", bank: "LOMETGTG", currency: "XOF" });
+  await visit(admin, `accounts/${id}`);
+  await press(admin, "Limits");
+  await type(admin, { "Lowest balance": "-5 000" });
+  await review(admin);
+  await finish(admin, "Save");
+  await press(admin, "Close account");
+  await finish(admin, "Close account");
+  const { floor, status } = await get(`accounts/${id}`);
+  assert.deepEqual([floor, status], ["-5000", "closed"]);
+  await follow(admin, "Settings", "Holidays");
+  await press(admin, "Add a holiday UEMOA");
+  await type(admin, { Name: "Jour chômé", Date: `${new Date().getFullYear() + 1}-02-17` });
+  await finish(admin, "Save");
+  assert.ok((await get("records/calendar/UEMOA")).history[0].value.rules.some(({ name }) => name === "Jour chômé"));
+});
+
 test("signing out leaves nothing in any tab", async () => {
   const other = await admin.context().newPage();
   await visit(other, "accounts");
