@@ -8,6 +8,7 @@
 #include <prometheus/summary.h>
 #include <prometheus/text_serializer.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <charconv>

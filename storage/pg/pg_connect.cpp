@@ -197,6 +197,7 @@ std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_go
   const std::shared_ptr<PGcancel> session(PQgetCancel(db.handle()), PQfreeCancel);
   return std::jthread([session, keep_going = std::move(keep_going)](const std::stop_token& stop) {
     std::mutex mutex;
+    // cppcheck-suppress localMutex
     std::unique_lock mine(mutex);
     std::condition_variable_any stopped;
     std::array<char, 256> why{};
