@@ -185,7 +185,7 @@ class Calls(Case):
         key = partner("lome", "LOMETGTG")["key"]
         rest("PUT", "records/rate_limit/lome", {"value": {"requests": 2, "seconds": 3600}})
         call("GetVostroBalance", pb.BalanceRequest(), key)
-        self.assertIn("data", rest("GET", "accounts", key=key))
+        self.assertIn("data", rest("GET", "windows", key=key))  # in a cluster, the owner answers and counts this list
         self.assertGreater(self.refused(Code.RESOURCE_EXHAUSTED, call, "GetVostroBalance", pb.BalanceRequest(), key).retry_after_seconds, 0)
 
     def test_a_stream_resumes_by_id_and_ends_with_its_key(self):
