@@ -5,8 +5,7 @@
 #include "http/desk.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/office.hpp"
-
-#include <charconv>
+#include "text/whole_number.hpp"
 
 namespace settled {
 namespace {
@@ -58,9 +57,8 @@ Task show_balances(Call& call) {
   const auto id = id_in_path<AccountId>(call);
   if (!query || !id) return {};
   const auto& text = (*query)["days"];
-  int days = 30;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), days);
-  if (!text.empty() && (error != std::errc() || *end != '\0' || days < 1 || days > 366)) {
+  const int days = text.empty() ? 30 : whole_number_in<int>(text).value_or(0);
+  if (days < 1 || days > 366) {
     call.errors.push_back(not_allowed("days", text, verbatim("1 … 366")));
     return {};
   }
