@@ -687,7 +687,8 @@ BOOST_AUTO_TEST_CASE(a_crash_between_an_approval_and_its_event_neither_loses_nor
       Running::it->end(SIGKILL);
     }
     Running::it->start();
-    in_database("drop function waits cascade");
+    // The drop alone would lock the partitions before their table, and so deadlock with the ledger writer.
+    in_database("lock " + step.substr(step.rfind(' ')) + "; drop function waits cascade");
     BOOST_TEST(eventually([&] { return kinds_of_events(job).ends_with("bulk.finished "); }));
     BOOST_TEST(kinds_of_events(job) == "bulk.uploaded bulk.approved bulk.finished ");
   }
