@@ -32,7 +32,7 @@ function(settled_tests folder)
   foreach(source ${sources})
     get_filename_component(suite ${source} NAME_WE)
     string(REGEX REPLACE "_test$" "" name ${suite})
-    add_test(NAME ${folder}_${name} COMMAND ${folder}_tests --run_test=${suite} --log_level=test_suite)
+    add_test(NAME ${folder}_${name} COMMAND ${folder}_tests --run_test=${suite} --log_level=message)
     set_tests_properties(${folder}_${name} PROPERTIES TIMEOUT ${time_limit} LABELS "${arg_LABELS}"
                          ENVIRONMENT "${test_environment}")
   endforeach()
