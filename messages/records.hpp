@@ -36,7 +36,7 @@ struct DecideRecord {
   Caller caller;
   std::string kind, name;
   bool approve = true;
-  Digest digest{};  // only to approve
+  Digest digest{};  // of the proposal; a rejection without it ends whichever waits
   std::string reason;
   Digest second_half{};  // to approve a key: SHA-256 of the half that this person gets
 };

@@ -218,12 +218,15 @@ int approve_record(const Context& context, const RecordFlags& o) {
               say_ctl("ctl_approved"));
 }
 
-int reject_record(const Context& context, const RecordFlags& o) {
-  ApiClient api(context);
-  return told(
-      context,
-      parsed(api.post(path_of(o.kind, o.name) + "/reject", dumped({{"reason", o.reason}})), api.url()),
-      say_ctl("ctl_rejected"));
+/// `verb` is "reject" or "withdraw".
+auto end_proposal(const char* verb) {
+  return [verb](const Context& context, const RecordFlags& o) {
+    ApiClient api(context);
+    return told(
+        context,
+        parsed(api.post(path_of(o.kind, o.name) + '/' + verb, dumped({{"reason", o.reason}})), api.url()),
+        say_ctl("ctl_rejected"));
+  };
 }
 
 template <class Run>
@@ -335,9 +338,11 @@ void add_record(CLI::App& app, Line& line) {
             }));
   named(add("approve", "Approve a change, as the second person", "KIND NAME", approve_record))
       ->add_option("--digest", o->digest, "Of what you have read: approves without asking");
-  named(add("reject", "Reject a change", "KIND NAME --reason 'wrong rate'", reject_record))
-      ->add_option("--reason", o->reason)
-      ->required();
+  for (const auto& [verb, about] :
+       {std::pair("reject", "Reject a change"), {"withdraw", "Withdraw a change that you have proposed"}})
+    named(add(verb, about, "KIND NAME --reason 'wrong rate'", end_proposal(verb)))
+        ->add_option("--reason", o->reason)
+        ->required();
 }
 }  // namespace
 

@@ -175,7 +175,8 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   if (auto refusal = cannot_be_second(request.caller, proposal->changed_by, proposal->at);
       refusal && request.approve)
     return refused(std::move(*refusal));
-  if (request.approve && request.digest != sha256(shown_text(*proposal, records_)))
+  if ((request.approve || request.digest != Digest{}) &&
+      request.digest != sha256(shown_text(*proposal, records_)))
     return refused({Errc::digest_mismatch, "/digest", say("another_record_digest"),
                     verbatim("GET /api/v1/records/" + request.kind + '/' + request.name)});
   Record decided = *proposal;

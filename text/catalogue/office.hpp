@@ -86,6 +86,9 @@ inline constexpr auto office_catalogue = std::to_array<Phrase>({
      "All names and payments are generated. To look at them, start the server and open /console: {command}",
      "Tous les noms et paiements sont générés. Pour les voir, démarrez le serveur et ouvrez /console : "
      "{command}"},
+    {"not_your_proposal",
+     "{client} has proposed this change: only that person withdraws it, and an approver can reject it",
+     "{client} a proposé ce changement : seule cette personne le retire, et un approbateur peut le rejeter"},
 });
 
 /// say_office("id", values…)

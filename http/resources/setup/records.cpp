@@ -15,6 +15,7 @@
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {
@@ -244,7 +245,13 @@ Task approve_connector(const Call& call, const DecideRecord& decision) {
   };
 }
 
-Task decide(Call& call, bool approve) {
+Task ask_decision(Micros now, DecideRecord decision) {
+  // The intake judges each order by the rules, so it must learn of their changes.
+  if (is_rule(decision.kind)) return ask_change(now, &FrontActors::intake, std::move(decision));
+  return ask_change(now, &FrontActors::ledger, std::move(decision));
+}
+
+std::optional<DecideRecord> decision_of(Call& call, bool approve) {
   const RecordType* type = type_in_path(call, true);
   DecideRecord decision{
       .caller = call.acting(), .name = name_in_path(call, 1), .approve = approve, .reason = {}};
@@ -254,17 +261,45 @@ Task decide(Call& call, bool approve) {
     decision.reason = body_of(call, parse_reason(call.request.body)).value_or("");
   if (!call.errors.empty()) return {};
   decision.kind = type->name;
-  if (approve && type->name == key_type.name) return approve_key(call, std::move(decision));
-  if (approve && type->name == connector_record_type.name) return approve_connector(call, decision);
-  if (approve && type->name == notice_type.name) return approve_notice(call, decision);
-  if (approve && (type->name == statement_acceptance_type.name || type->name == break_closing_type.name))
-    return approve_and_compare(call, decision);
-  // The intake judges each order by the rules, so it must learn of their changes.
-  if (is_rule(type->name)) return ask_change(call.now, &FrontActors::intake, std::move(decision));
-  return ask_change(call.now, &FrontActors::ledger, std::move(decision));
+  return decision;
 }
-Task approve_record(Call& call) { return decide(call, true); }
-Task reject(Call& call) { return decide(call, false); }
+
+Task approve_record(Call& call) {
+  auto decision = decision_of(call, true);
+  if (!decision) return {};
+  const auto& kind = decision->kind;
+  if (kind == key_type.name) return approve_key(call, *std::move(decision));
+  if (kind == connector_record_type.name) return approve_connector(call, *decision);
+  if (kind == notice_type.name) return approve_notice(call, *decision);
+  if (kind == statement_acceptance_type.name || kind == break_closing_type.name)
+    return approve_and_compare(call, *decision);
+  return ask_decision(call.now, *std::move(decision));
+}
+
+Task reject(Call& call) {
+  auto decision = decision_of(call, false);
+  return decision ? ask_decision(call.now, *std::move(decision)) : Task();
+}
+
+/// The digest keeps it from ending a proposal that a colleague has made meanwhile.
+Task withdraw_proposal(Call& call) {
+  const auto asked = decision_of(call, false);
+  if (!asked) return {};
+  return [wish = *asked, now = call.now](Desk desk, const TicketPtr& ticket) {
+    const auto end_if_own = [=](Ticket& t, const RecordsFound& found) {
+      const Record* proposal = found.records.proposed(wish.kind, wish.name);
+      if (!proposal)
+        return t.decline({Errc::already_resolved, "path:name", say("no_proposal", wish.kind, wish.name)});
+      if (proposal->changed_by != wish.caller.client)
+        return t.decline(
+            {Errc::forbidden, "path:name", say_office("not_your_proposal", proposal->changed_by)});
+      DecideRecord decision = wish;
+      decision.digest = sha256(shown_text(*proposal, found.records));
+      ask_decision(now, std::move(decision))(desk, ticket);
+    };
+    desk.ask<RecordsFound>(&FrontActors::ledger, ReadRecords{wish.kind, wish.name}, ticket, end_if_own);
+  };
+}
 
 const std::vector<Errc> decision_refusals{
     Errc::not_found,        Errc::already_resolved,   Errc::same_person,
@@ -365,6 +400,16 @@ Resource record_resource() {
                .answer = "RecordStory",
                .refusals = decision_refusals,
                .read = reject,
+               .by_person = true},
+              {.method = "POST",
+               .pattern = "/api/v1/records/{kind}/{name}/withdraw",
+               .summary = "Withdraw a change of a record that you have proposed",
+               .needs = Scope::settings_read,
+               .control = Control::free,
+               .body = "Reason",
+               .answer = "RecordStory",
+               .refusals = decision_refusals,
+               .read = withdraw_proposal,
                .by_person = true},
           }};
 }
