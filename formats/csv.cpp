@@ -137,7 +137,9 @@ CsvWriter& CsvWriter::number(std::string_view cell) {
   const auto body = cell.starts_with('-') ? cell.substr(1) : cell;
   const auto plain = [](char c) { return (c >= '0' && c <= '9') || c == '.' || c == ','; };
   if (body.empty() || !std::all_of(body.begin(), body.end(), plain)) return text(cell);
-  write(cell);
+  std::string digits(cell);
+  std::ranges::replace(digits, '.', decimal_mark_);
+  write(digits);
   return *this;
 }
 

@@ -61,6 +61,9 @@ class CsvReader {
 class CsvWriter {
  public:
   explicit CsvWriter(std::ostream& out, char delimiter = ',') : out_(out), delimiter_(delimiter) {}
+  /// For a spreadsheet of this language. In French it expects ';' between the cells and a comma in numbers.
+  CsvWriter(std::ostream& out, Lang lang)
+      : out_(out), delimiter_(lang == Lang::fr ? ';' : ','), decimal_mark_(lang == Lang::fr ? ',' : '.') {}
   /// For text from outside. Puts an apostrophe before a leading = + - @ TAB CR or NUL.
   CsvWriter& text(std::string_view cell);
   /// For numbers that we write, such as "-12.50" or "-12,50". They stay numbers. Anything else is treated as
@@ -72,6 +75,7 @@ class CsvWriter {
   void write(std::string_view cell);
   std::ostream& out_;
   char delimiter_;
+  char decimal_mark_ = '.';
   bool first_ = true;
 };
 

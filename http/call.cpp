@@ -1,6 +1,7 @@
 #include "http/call.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/written/written_phone.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/time.hpp"
@@ -80,13 +81,29 @@ std::string bank_filter(Call& call, const Query& query, std::string_view name) {
 }
 
 std::int64_t time_filter(Call& call, const Query& query, std::string_view name, bool to) {
-  constexpr std::int64_t day = 86'400'000'000;
   constexpr std::size_t size_of_day = std::string_view("2026-12-17").size();
   const auto& value = query[name];
   if (value.empty()) return 0;
   const auto at = time_from(value);
   if (!at) call.errors.push_back(not_allowed(name, value, say("day_or_time")));
-  return at.value_or(0) + (at && to && value.size() == size_of_day ? day : 0);
+  return at.value_or(0) + (at && to && value.size() == size_of_day ? one_day : 0);
+}
+
+PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) {
+  const auto& text = query[name];
+  if (text.empty()) return {};
+  const auto phone = phone_from(text, call.plans, {.currency = query["currency"]});
+  if (phone) return *phone;
+  call.errors.push_back(not_allowed(name, text, phone.refusal().allowed));
+  return {};
+}
+
+Lang lang_of(Call& call, const Query& query) {
+  const auto& tag = query["lang"];
+  for (const Lang lang : {Lang::en, Lang::fr})
+    if (tag == to_string(lang)) return lang;
+  if (!tag.empty()) call.errors.push_back(not_allowed("lang", tag, verbatim("en, fr")));
+  return lang_from(call.request);
 }
 
 std::string currency_filter(Call& call, const Query& query) {

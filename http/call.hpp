@@ -70,6 +70,10 @@ std::int64_t number_cursor_of(Call& call, const Query& query);
 /// A BIC, or an ISO 4217 code; empty when absent.
 std::string bank_filter(Call& call, const Query& query, std::string_view name);
 std::string currency_filter(Call& call, const Query& query);
+/// A number without its country is read with the parameter `currency`. Empty when absent.
+PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name);
+/// From the parameter `lang`, or else from Accept-Language, which a link in a browser cannot set.
+Lang lang_of(Call& call, const Query& query);
 /// A moment, or the beginning of a day; 0 when absent. `to`: a day is then meant to its end.
 std::int64_t time_filter(Call& call, const Query& query, std::string_view name, bool to = false);
 Refusal not_allowed(std::string_view name, const std::string& value, Text allowed);

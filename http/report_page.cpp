@@ -7,17 +7,11 @@
 
 namespace settled {
 namespace {
-std::string in_own_decimals(std::string number, Lang lang) {
-  if (lang == Lang::fr) std::replace(number.begin(), number.end(), '.', ',');
-  return number;
-}
-
 void write_csv(CsvWriter& csv, const ReportTable& table, Lang lang) {
   for (const Text& title : table.titles) csv.text(title.in(lang));
   csv.end_row();
   for (const auto& row : table.rows) {
-    for (std::size_t i = 0; i < row.size(); ++i)
-      i < table.texts ? csv.text(row[i]) : csv.number(in_own_decimals(row[i], lang));
+    for (std::size_t i = 0; i < row.size(); ++i) i < table.texts ? csv.text(row[i]) : csv.number(row[i]);
     csv.end_row();
   }
 }
@@ -29,7 +23,8 @@ std::string grouped(std::string number, Lang lang) {
     at -= 3;
     number.insert(at, "\u202f");
   }
-  return in_own_decimals(std::move(number), lang);
+  if (lang == Lang::fr) std::ranges::replace(number, '.', ',');
+  return number;
 }
 
 std::string html_of(const ReportTable& table, Lang lang) {
@@ -76,19 +71,14 @@ ReportForm::Format format_of(Call& call, const std::string& text) {
 }  // namespace
 
 ReportForm report_form_of(Call& call, const Query& query) {
-  const auto format = format_of(call, query["format"]);
-  const auto& lang = query["lang"];
-  for (const Lang one : {Lang::en, Lang::fr})
-    if (lang == to_string(one)) return {format, one};
-  if (!lang.empty()) call.errors.push_back(not_allowed("lang", lang, verbatim("en, fr")));
-  return {format, lang_from(call.request)};
+  return {format_of(call, query["format"]), lang_of(call, query)};
 }
 
 std::string report_csv(const std::vector<std::string>& heading, std::span<const ReportTable> tables,
                        Lang lang) {
   std::ostringstream text;
   text << "\xEF\xBB\xBF";  // so that spreadsheets read it as UTF-8
-  CsvWriter csv(text, lang == Lang::fr ? ';' : ',');
+  CsvWriter csv(text, lang);
   for (const std::string& cell : heading) csv.text(cell);
   csv.end_row();
   for (const ReportTable& table : tables) write_csv(csv, table, lang);

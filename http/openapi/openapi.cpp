@@ -153,7 +153,6 @@ Json parameters() {
       {"respond_async", parameter("header", "Prefer", text,
                                   "respond-async: answer when the file is stored, and check it afterwards.")},
       {"template_format", parameter("query", "format", {{"enum", {"csv", "xlsx"}}}, "Without it: csv.")},
-      {"lang", parameter("query", "lang", {{"enum", {"en", "fr"}}}, "In place of Accept-Language.")},
       {"file_name", parameter("query", "file_name", text, "What people call the file.")},
       {"replaces",
        parameter("query", "replaces", text, "The draft that this file corrects, blk_…. It is stopped.")},

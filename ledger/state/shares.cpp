@@ -1,14 +1,13 @@
 #include "ledger/state/shares.hpp"
 
+#include "text/time.hpp"
+
 #include <algorithm>
 
 namespace settled {
-namespace {
-constexpr Micros length_of_a_day = 86'400'000'000;
-}  // namespace
 
 void OperatorShares::use(const std::string& owner, AccountId funds, std::int64_t amount, Micros now) {
-  if (const Micros day = now / length_of_a_day; day > day_) {
+  if (const Micros day = now / one_day; day > day_) {
     used_.clear();
     day_ = day;
   }
@@ -17,7 +16,7 @@ void OperatorShares::use(const std::string& owner, AccountId funds, std::int64_t
 
 std::int64_t OperatorShares::left(const std::string& owner, AccountId funds, std::int64_t available,
                                   int percent, std::int64_t of_others, Micros now) const {
-  const auto at = now / length_of_a_day > day_ ? used_.end() : used_.find({owner, funds});
+  const auto at = now / one_day > day_ ? used_.end() : used_.find({owner, funds});
   const auto before = std::max<std::int64_t>(0, available + (at == used_.end() ? 0 : at->second));
   return available - std::clamp<std::int64_t>(of_others, 0, before / 100 * (100 - percent));
 }

@@ -105,9 +105,8 @@ int import_file(const Context& context, const FileFlags& o) {
 }
 
 int fetch_file(const Context& context, const FileFlags& o) {
-  constexpr Micros day = 86'400'000'000;
   const auto yesterday =
-      rfc3339(Micros{std::time(nullptr)} * 1'000'000 - day).substr(0, std::size("2026-11-20") - 1);
+      rfc3339(Micros{std::time(nullptr)} * one_second - one_day).substr(0, std::size("2026-11-20") - 1);
   ApiClient client(context);
   client.wait_long();
   const json body{{"account", o.account}, {"date", o.date.empty() ? yesterday : o.date}};

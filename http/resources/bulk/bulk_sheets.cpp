@@ -18,7 +18,7 @@ constexpr int result_page = 1'000;
 
 /// A CSV file as a spreadsheet of this language opens it.
 struct CsvFile {
-  explicit CsvFile(Lang lang) : csv(text, lang == Lang::fr ? ';' : ',') { text << byte_order_mark; }
+  explicit CsvFile(Lang lang) : csv(text, lang) { text << byte_order_mark; }
   std::ostringstream text;
   CsvWriter csv;
   bool with_banks = false;  // a result has two more columns
@@ -71,10 +71,6 @@ void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const
   const BulkRow& row = item.row;
   const bool to_bank = with_banks && row.operator_code == at_a_bank;
   const Settlement* payment = item.payment ? &**item.payment : nullptr;
-  const auto number = [&](std::string digits) {
-    if (lang == Lang::fr) std::replace(digits.begin(), digits.end(), '.', ',');
-    csv.number(digits);
-  };
   csv.number(std::to_string(row.number));
   // With a blank, so that a spreadsheet does not shorten it to 2.2E+11.
   if (const auto digits = std::to_string(row.payee.digits()); row.payee)
@@ -84,17 +80,17 @@ void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const
   else
     csv.text(row.party ? row.party.text() : row.given_payee);
   if (row.amount != 0)
-    number(format_amount(row.amount, job.currency));
+    csv.number(format_amount(row.amount, job.currency));
   else
     csv.text(row.given_amount);
   csv.text(job.currency.code()).text(row.reference).text(row.name).text(status_in(lang, item.status()));
   csv.text(operator_of(item) == in_house ? say_file("in_the_house").in(lang) : operator_of(item));
   csv.text(payment ? payment->id.text() : "").text(payment ? payment->bank_reference : "");
   if (payment && item.status() != BulkItemStatus::FAILED)
-    number(format_amount(payment->fee, job.currency));
+    csv.number(format_amount(payment->fee, job.currency));
   else
     csv.text("");
-  number(item.payee_fee);
+  csv.number(item.payee_fee);
   const bool failed = payment && !payment->failure_code.empty();
   std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
   if (payment && payment->returned != 0) why = return_in_words(*payment).in(lang);
@@ -141,14 +137,6 @@ Response template_in(Lang lang, bool as_workbook) {
   return download(name + ".csv", std::move(file.text).str());
 }
 
-/// A link in a browser cannot set Accept-Language.
-std::optional<Lang> lang_in_query(Call& call, const Query& query) {
-  const auto& tag = query["lang"];
-  for (const Lang lang : {Lang::en, Lang::fr})
-    if (tag == to_string(lang)) return lang;
-  if (!tag.empty()) call.errors.push_back(not_allowed("lang", tag, verbatim("en, fr")));
-  return std::nullopt;
-}
 }  // namespace
 
 Task bulk_template(Call& call) {
@@ -157,8 +145,8 @@ Task bulk_template(Call& call) {
   const auto& format = (*query)["format"];
   if (!format.empty() && format != "csv" && format != "xlsx")
     call.errors.push_back(not_allowed("format", format, verbatim("csv, xlsx")));
-  return [lang = lang_in_query(call, *query), as_workbook = format == "xlsx"](Desk, const TicketPtr& ticket) {
-    ticket->answer(template_in(lang.value_or(ticket->lang), as_workbook));
+  return [lang = lang_of(call, *query), as_workbook = format == "xlsx"](Desk, const TicketPtr& ticket) {
+    ticket->answer(template_in(lang, as_workbook));
   };
 }
 
@@ -166,8 +154,8 @@ Task bulk_result(Call& call) {
   const auto query = query_of(call, {"lang"});
   const auto id = id_in_path<BulkId>(call);
   if (!query || !id) return {};
-  return [id = *id, lang = lang_in_query(call, *query)](Desk desk, const TicketPtr& ticket) {
-    ticket->lang = lang.value_or(ticket->lang);
+  return [id = *id, lang = lang_of(call, *query)](Desk desk, const TicketPtr& ticket) {
+    ticket->lang = lang;
     const auto file = std::make_shared<CsvFile>(ticket->lang);
     write_result(desk, ticket, file, {.job = id, .after = 0, .limit = result_page});
   };

@@ -4,7 +4,6 @@
 #include "api/idempotency.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
-#include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/account_fields.hpp"
@@ -67,13 +66,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
         not_allowed("kind", question.kind,
                     verbatim("nostro, vostro, wallet, treasury, fee, suspense, clearing, transit")));
   question.bank = bank_filter(call, *query, "bank");
-  if (const std::string number((*query)["msisdn"]); !number.empty()) {
-    const auto phone = phone_from(number, call.plans, {.currency = (*query)["currency"]});
-    if (phone)
-      question.phone = *phone;
-    else
-      call.errors.push_back(not_allowed("msisdn", number, phone.refusal().allowed));
-  }
+  question.phone = phone_filter(call, *query, "msisdn");
   question.currency = currency_filter(call, *query);
   question.name = (*query)["name"];
   question.owner = (*query)["owner"];

@@ -4,7 +4,6 @@
 
 #include "api/payments.hpp"
 #include "domain/bank.hpp"
-#include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -162,15 +161,6 @@ Task read_repayment(Call& call) {
 }
 
 // ---- Many payments.
-
-PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) {
-  const auto& text = query[name];
-  if (text.empty()) return {};
-  const auto phone = phone_from(text, call.plans, {.currency = query["currency"]});
-  if (phone) return *phone;
-  call.errors.push_back(not_allowed(name, text, phone.refusal().allowed));
-  return {};
-}
 
 Task list_payments(Call& call) {
   const auto query = query_of(call, with_filter({"payer_msisdn", "payee_msisdn", "msisdn", "operator",

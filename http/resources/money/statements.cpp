@@ -8,6 +8,7 @@
 #include "http/json/account_fields.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/time.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -59,18 +60,11 @@ void append_statement(std::string& out, const Account& account, const ReadStatem
   out += '}';
 }
 
-/// Spreadsheets in French expect ';' between the cells and a comma in numbers.
 std::string csv_of(const Account& account, const ReadStatement& period, const StatementFound& found,
                    Lang lang) {
-  const bool french = lang == Lang::fr;
   std::ostringstream text;
-
-  CsvWriter csv(text, french ? ';' : ',');
-  const auto amount = [&](std::int64_t minor) {
-    auto digits = format_amount(minor, account.currency);
-    if (french) std::replace(digits.begin(), digits.end(), '.', ',');
-    csv.number(digits);
-  };
+  CsvWriter csv(text, lang);
+  const auto amount = [&](std::int64_t minor) { csv.number(format_amount(minor, account.currency)); };
 
   const auto balance = [&](Micros at, const Text& what, std::int64_t minor) {
     csv.text(rfc3339(at)).text("").text(what.in(lang));
@@ -80,7 +74,7 @@ std::string csv_of(const Account& account, const ReadStatement& period, const St
     csv.end_row();
   };
   if (period.rest.empty()) {
-    text << "\xEF\xBB\xBF";  // so that they read it as UTF-8
+    text << "\xEF\xBB\xBF";  // so that spreadsheets read it as UTF-8
     for (const Text& title : {say("column_time"), say("column_value_date"), say("column_kind"),
                               say("column_counterparty"), say("column_obligation"), say("column_reference"),
                               say("column_bank_reference"), say("column_purpose"), say("column_debit"),
@@ -147,15 +141,14 @@ Task read_entries(Account account, StatementAsked asked) {
 
 /// A day, or the time between two moments.
 ReadStatement period_of(Call& call, const Query& query) {
-  constexpr std::int64_t day = 86'400'000'000;
   ReadStatement period{
       .account = {}, .from = time_filter(call, query, "from"), .to = time_filter(call, query, "to", true)};
   const auto date = time_filter(call, query, "date");
   if (date != 0 && (period.from != 0 || period.to != 0))
     call.errors.push_back(not_allowed("date", query["date"], say("date_or_times")));
   if (period.from == 0 && period.to == 0) {
-    period.from = date != 0 ? date / day * day : call.now / day * day;
-    period.to = period.from + day;
+    period.from = (date != 0 ? date : call.now) / one_day * one_day;
+    period.to = period.from + one_day;
   }
   if (period.to == 0) period.to = call.now;
   if (period.from >= period.to && call.errors.empty())

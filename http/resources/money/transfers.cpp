@@ -3,7 +3,6 @@
 #include "api/transfers.hpp"
 
 #include "domain/settlements/kinds.hpp"
-#include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -171,16 +170,8 @@ Task list_transfers(Call& call) {
   if (!query) return {};
   ListSettlements question;
   only_transfers_of(call.viewer(), question);
-  for (const auto& [name, place] :
-       {std::pair("sender_msisdn", &question.from_bank), {"receiver_msisdn", &question.to_bank}}) {
-    const std::string text((*query)[name]);
-    if (text.empty()) continue;
-    auto phone = phone_from(text, call.plans, {.currency = (*query)["currency"]});
-    if (phone)
-      *place = phone->text();
-    else
-      call.errors.push_back(not_allowed(name, text, phone.refusal().allowed));
-  }
+  if (const auto phone = phone_filter(call, *query, "sender_msisdn")) question.from_bank = phone.text();
+  if (const auto phone = phone_filter(call, *query, "receiver_msisdn")) question.to_bank = phone.text();
   add_filter(
       call, *query, [](Flow flow) { return flow == Flow::refund ? "refund" : "transfer"; }, question);
   question.currency = currency_filter(call, *query);

@@ -1,6 +1,5 @@
 // The one list of payments of all kinds, its export, and the audit log.
 #include "domain/settlements/payment_legs.hpp"
-#include "domain/written/written_phone.hpp"
 #include "formats/csv.hpp"
 #include "formats/workbook.hpp"
 #include "http/answers.hpp"
@@ -34,12 +33,7 @@ ListActivity activity_filters(Call& call, const Query& query) {
   filters.amount = amount_filter(call, query);
   filters.bank = bank_filter(call, query, "bank");
   filters.obligation_id = query["reference"];
-  if (const auto& number = query["msisdn"]; !number.empty()) {
-    if (const auto phone = phone_from(number, call.plans, {.currency = filters.currency}))
-      filters.phone = *phone;
-    else
-      call.errors.push_back(not_allowed("msisdn", number, phone.refusal().allowed));
-  }
+  filters.phone = phone_filter(call, query, "msisdn");
   return {std::move(filters)};
 }
 
@@ -59,16 +53,12 @@ Task show_activity(Call& call) {
       say_office("fewer_days"));
 }
 
-/// Spreadsheets in French expect ';' between the cells and a comma in numbers.
-std::string as_csv(CellRows rows, Lang lang) {
+std::string as_csv(const CellRows& rows, Lang lang) {
   std::ostringstream text;
-  CsvWriter csv(text, lang == Lang::fr ? ';' : ',');
-  for (auto& row : rows) {
-    for (SheetCell& cell : row) {
-      const bool is_number = cell.kind == SheetCell::Kind::number;
-      if (is_number && lang == Lang::fr) std::ranges::replace(cell.text, '.', ',');
-      is_number ? csv.number(cell.text) : csv.text(cell.text);
-    }
+  CsvWriter csv(text, lang);
+  for (const auto& row : rows) {
+    for (const SheetCell& cell : row)
+      cell.kind == SheetCell::Kind::number ? csv.number(cell.text) : csv.text(cell.text);
     csv.end_row();
   }
   return std::move(text).str();
@@ -94,8 +84,8 @@ struct ActivityExport {
     response.content_type = as_workbook ? workbook_type : "text/csv; charset=utf-8";
     response.headers.emplace_back("Content-Disposition",
                                   "attachment; filename=\"" + name + (as_workbook ? ".xlsx\"" : ".csv\""));
-    response.body = as_workbook ? write_workbook(name, rows)
-                                : (first ? "\xEF\xBB\xBF" : "") + as_csv(std::move(rows), viewer.lang);
+    response.body =
+        as_workbook ? write_workbook(name, rows) : (first ? "\xEF\xBB\xBF" : "") + as_csv(rows, viewer.lang);
     return response;
   }
 };
@@ -125,14 +115,11 @@ Task export_next_page(const std::shared_ptr<ActivityExport>& job) {
 Task export_activity(Call& call) {
   const auto query = activity_query(call, {"format", "lang"});
   if (!query) return {};
-  const auto &format = (*query)["format"], &lang = (*query)["lang"];
+  const auto& format = (*query)["format"];
   if (!format.empty() && format != "csv" && format != "xlsx")
     call.errors.push_back(not_allowed("format", format, verbatim("csv, xlsx")));
   ActivityExport job{activity_filters(call, *query), call.viewer(), format == "xlsx"};
-  if (lang == "en" || lang == "fr")
-    job.viewer.lang = lang == "fr" ? Lang::fr : Lang::en;
-  else if (!lang.empty())
-    call.errors.push_back(not_allowed("lang", lang, verbatim("en, fr")));
+  job.viewer.lang = lang_of(call, *query);
   job.question.filters.limit = export_page;
   return export_next_page(std::make_shared<ActivityExport>(std::move(job)));
 }
