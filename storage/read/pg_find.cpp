@@ -154,7 +154,7 @@ class Finder {
   }
 
   void by_phone(const PhoneNumber& phone) {
-    accounts("msisdn = $1::bigint", std::to_string(phone.digits()), "msisdn");
+    accounts("kind = 'wallet' and msisdn = $1::bigint", std::to_string(phone.digits()), "msisdn");
     settlements({.bank = phone.text()}, "msisdn");
   }
 

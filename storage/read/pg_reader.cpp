@@ -55,7 +55,7 @@ AccountPage read(pqxx::work& tx, const ListAccounts& q) {
   for (const auto& row : tx.exec_params("select " + account_columns + R"(
              from accounts
              where ($1 = '' or kind = $1) and ($2 = '' or bank = any(spellings($2))) and ($3 = '' or currency = $3)
-               and ($4::uuid is null or id > $4::uuid) and ($6::bigint = 0 or msisdn = $6::bigint)
+               and ($4::uuid is null or id > $4::uuid) and ($6::bigint = 0 or kind = 'wallet' and msisdn = $6::bigint)
                and ($7 = '' or (bank = any(spellings($7)) and kind = 'vostro') or (owner <> '' and owner = $8))
                and ($9 = '' or name <> '' and strpos(lower(translate(name, $11, $12)), lower(translate($9, $11, $12))) > 0)
                and ($10 = '' or owner <> '' and owner = $10)

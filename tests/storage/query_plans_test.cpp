@@ -100,6 +100,22 @@ BOOST_FIXTURE_TEST_CASE(lists_read_few_rows_of_a_large_table, ManySettlements) {
             [](pqxx::work& tx) { return list_payments(tx, {}).payments.size(); });
 }
 
+BOOST_FIXTURE_TEST_CASE(find_reads_few_of_many_accounts, DatabaseFixture) {
+  execute(R"(
+    insert into accounts(id, kind, bank, msisdn, currency, name)
+    select gen_random_uuid(), 'wallet', '', 221770000000 + n, 'XOF', '' from generate_series(1, 5000) n
+    union all select gen_random_uuid(), 'vostro', n || 'CIAB', null, 'XOF', '' from generate_series(1000, 5000) n;
+    analyze accounts)");
+  const auto session = pg_connect(url);
+  pqxx::work tx(*session);
+  BOOST_TEST(find_text(tx, {"+221770000042"}).things.size() == 1U);
+  BOOST_TEST(find_text(tx, {"1042ciab"}).things.size() == 1U);
+  BOOST_TEST(find_text(tx, {"4 711"}).things.empty());
+  BOOST_TEST(
+      tx.exec1(std::string(rows_read) + "pg_stat_xact_user_tables where relname = 'accounts'")[0].as<int>() <
+      few_rows);
+}
+
 BOOST_FIXTURE_TEST_CASE(the_ledger_writer_reads_few_rows_of_a_large_table, ManySettlements) {
   const auto read_so_far = [&] {
     // A session reports what it has read before it leaves this list.
