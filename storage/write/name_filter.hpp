@@ -22,10 +22,10 @@ class NameFilter {
   }
 
  private:
-  /// All five bits are in one word, so that a name costs one access to memory.
+  /// All four bits are in one word, so that a name costs one access to memory.
   std::pair<std::size_t, std::uint64_t> place_of(std::string_view name) const {
     std::uint64_t hash = std::hash<std::string_view>{}(name), bits = 0;
-    for (int i = 0; i < 5; ++i, hash >>= 6U) bits |= std::uint64_t{1} << (hash & 63U);
+    for (int i = 0; i < 4; ++i, hash >>= 6U) bits |= std::uint64_t{1} << (hash & 63U);
     return {hash % words_.size(), bits};
   }
 

@@ -9,8 +9,10 @@
 
 namespace settled {
 namespace {
-constexpr std::int64_t bytes_per_settlement = 4, settlements_min = 250'000;
-/// A larger filter would take more than a gigabyte. Then the database is always asked.
+/// Eight bits for a name. When half as many have been added, about one new name in ten is looked up, and the
+/// filter is made anew.
+constexpr std::int64_t bytes_per_settlement = 2, settlements_min = 250'000;
+/// A larger filter would take more than 500 MB. Then the database is always asked.
 constexpr std::int64_t settlements_max = 250'000'000;
 }  // namespace
 
@@ -61,7 +63,7 @@ void PgNameFilter::fill(const std::stop_token& stop) try {
   const auto filter = std::make_shared<NameFilter>(settlements * bytes_per_settlement);
   std::unique_lock mine(mutex_);
   filter_ = filter;
-  room_ = settlements;
+  room_ = settlements / 2;
   const auto before = last_batch_;
   mine.unlock();
 
