@@ -2,7 +2,7 @@
 // or j and k move, Enter opens, Space selects.
 import { signal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { go } from "./route";
 import { count } from "./format";
 import type { Listed } from "./store";
@@ -13,8 +13,8 @@ export interface Column<T> {
   /** Of the column, as CSS: "7rem", "1fr". */
   width: string;
   right?: boolean;
-  /** Where it stands on a phone, which shows two lines for a row: a b / c d. Left out: nowhere. */
-  phone?: "a" | "b" | "c" | "d";
+  /** Where it stands on a phone, which shows a row in lines: a b / c d / e. Left out: nowhere. */
+  phone?: "a" | "b" | "c" | "d" | "e";
   cell: (row: T) => ComponentChildren;
 }
 interface Props<T> {
@@ -41,8 +41,22 @@ addEventListener("afterprint", () => (printing.value = false));
 const printed_max = 2_000;
 let tables = 0;
 
-function showIfCut({ currentTarget: cell }: { currentTarget: HTMLElement }): void {
-  cell.title = cell.scrollWidth > cell.clientWidth ? cell.textContent : "";
+/** A long text makes its row higher. A row that was never drawn counts with the least height. */
+function useRowHeights(least: number) {
+  const measured = useMemo(() => new Map<number, number>(), [least]);
+  return {
+    measured,
+    topOf(index: number): number {
+      let top = index * least;
+      for (const [row, height] of measured) if (row < index) top += height - least;
+      return top;
+    },
+    rowAt(offset: number): number {
+      let index = 0;
+      for (let top = 0; top < offset; ++index) top += measured.get(index) ?? least;
+      return index;
+    },
+  };
 }
 
 export function Table<T>({ label, columns, list, id, href, open = href && ((row) => go(href(row))), selected, empty }: Props<T>) {
@@ -53,11 +67,15 @@ export function Table<T>({ label, columns, list, id, href, open = href && ((row)
   const [active, setActive] = useState(0);
   const [seen, setSeen] = useState({ first: 0, last: 40 });
   const height = phone.value ? 58 : 40;
+  const { measured, topOf, rowAt } = useRowHeights(height);
+  /** The keyboard has moved to a row that is not in view yet. */
+  const following = useRef(false);
 
   const look = () => {
     if (!body.current) return;
-    const above = -body.current.getBoundingClientRect().top;
-    const first = Math.max(0, Math.floor(above / height) - 10);
+    for (const row of body.current.children)
+      measured.set(Number(row.ariaRowIndex) - 2, Math.max(height, row.getBoundingClientRect().height));
+    const first = Math.max(0, rowAt(-body.current.getBoundingClientRect().top) - 10);
     const last = first + Math.ceil(innerHeight / height) + 20;
     setSeen((before) => (before.first === first && before.last === last ? before : { first, last }));
   };
@@ -78,11 +96,19 @@ export function Table<T>({ label, columns, list, id, href, open = href && ((row)
   const show = (index: number) => {
     const next = Math.max(0, Math.min(rows.length - 1, index));
     setActive(next);
-    const top = body.current!.getBoundingClientRect().top + next * height;
-    const covered = parseFloat(getComputedStyle(document.documentElement).getPropertyValue("--top")) + 70;
-    if (top < covered) scrollBy(0, top - covered);
-    else if (top + height > innerHeight - 60) scrollBy(0, top + height - innerHeight + 60);
+    following.current = next !== current;
+    bringIntoView(next);
   };
+  const bringIntoView = (index: number) => {
+    const drawn = document.getElementById(`${name}-${index}`);
+    if (drawn) {
+      following.current = false;
+      drawn.scrollIntoView({ block: "nearest" });
+    } else scrollBy(0, (body.current?.getBoundingClientRect().top ?? 0) + topOf(index));
+  };
+  useLayoutEffect(() => {
+    if (following.current) bringIntoView(current);
+  }, [seen]);
   const toggle = (row: T) => {
     if (!selected) return;
     const next = new Map(selected.value);
@@ -113,7 +139,9 @@ export function Table<T>({ label, columns, list, id, href, open = href && ((row)
   };
 
   if (list.loaded && rows.length === 0 && !list.more) return <div class="empty">{empty}</div>;
-  const [from, until] = printing.value ? [0, printed_max] : [seen.first, seen.last];
+  const from = printing.value ? 0 : Math.min(seen.first, rows.length);
+  const until = Math.min(printing.value ? printed_max : seen.last, rows.length);
+  const below = printing.value ? 0 : topOf(rows.length) - topOf(until);
   const widths = (selected ? "1.75rem " : "") + columns.map((column) => column.width).join(" ");
   const everything = selected && rows.length > 0 && rows.slice(0, 1_000).every((row) => selected.value.has(id(row)));
   return (
@@ -146,44 +174,41 @@ export function Table<T>({ label, columns, list, id, href, open = href && ((row)
           </span>
         ))}
       </div>
-      <div ref={body} role="rowgroup" class="rows" style={{ height: printing.value ? "auto" : `${rows.length * height}px` }}>
-        <div role="presentation" style={{ transform: printing.value ? "none" : `translateY(${from * height}px)` }}>
-          {rows.slice(from, until).map((row, at) => {
-            const index = from + at;
-            const chosen = selected?.value.has(id(row));
-            return (
-              <div
-                key={id(row)}
-                id={`${name}-${index}`}
-                role="row"
-                aria-rowindex={index + 2}
-                aria-selected={selected ? !!chosen : undefined}
-                class={`row${index === current ? " active" : ""}${chosen ? " chosen" : ""}${open ? " opens" : ""}`}
-                onClick={(event) => {
-                  if ((event.target as HTMLElement).closest("a, button, input") || getSelection()?.toString()) return;
-                  setActive(index);
-                  open?.(row);
-                }}
-              >
-                {selected && (
-                  <span role="gridcell" class="pick">
-                    <input type="checkbox" tabIndex={-1} checked={chosen} onChange={() => toggle(row)} aria-label={t("select_row")} />
-                  </span>
-                )}
-                {columns.map((column) => (
-                  <span
-                    role="gridcell"
-                    key={column.head}
-                    onMouseEnter={showIfCut}
-                    class={`${column.right ? "right" : ""} ${column.phone ? `on-${column.phone}` : "off-phone"}`}
-                  >
-                    {column.cell(row)}
-                  </span>
-                ))}
-              </div>
-            );
-          })}
-        </div>
+      <div ref={body} role="rowgroup" class="rows" style={{ padding: `${topOf(from)}px 0 ${below}px` }}>
+        {rows.slice(from, until).map((row, at) => {
+          const index = from + at;
+          const chosen = selected?.value.has(id(row));
+          return (
+            <div
+              key={id(row)}
+              id={`${name}-${index}`}
+              role="row"
+              aria-rowindex={index + 2}
+              aria-selected={selected ? !!chosen : undefined}
+              class={`row${index === current ? " active" : ""}${chosen ? " chosen" : ""}${open ? " opens" : ""}`}
+              onClick={(event) => {
+                if ((event.target as HTMLElement).closest("a, button, input") || getSelection()?.toString()) return;
+                setActive(index);
+                open?.(row);
+              }}
+            >
+              {selected && (
+                <span role="gridcell" class="pick">
+                  <input type="checkbox" tabIndex={-1} checked={chosen} onChange={() => toggle(row)} aria-label={t("select_row")} />
+                </span>
+              )}
+              {columns.map((column) => (
+                <span
+                  role="gridcell"
+                  key={column.head}
+                  class={`${column.right ? "right" : ""} ${column.phone ? `on-${column.phone}` : "off-phone"}`}
+                >
+                  {column.cell(row)}
+                </span>
+              ))}
+            </div>
+          );
+        })}
       </div>
       {(list.more || printing.value) && rows.length > 0 && (
         <div class="rest">{list.more ? t("rows_so_far", { count: rows.length }) : count(rows.length)}</div>

@@ -7,15 +7,29 @@ import { takePictures } from "./pictures.mjs";
 import { Night, until } from "./night.mjs";
 import { views as plainViews } from "./views.mjs";
 
+/** Views of one thing, each with the list of the API that has such things. */
+const listsOfDetails = [
+  ["accounts", "accounts"],
+  ["activity", "activity"],
+  ["breaks", "breaks"],
+  ["connectors", "connectors"],
+  ["files", "bulk"],
+  ["payouts", "payouts"],
+  ["statements", "bank-statements"],
+  ["statements", "reconciliations"],
+];
+
 const folder = process.argv[2];
 for (const scene of ["empty", "month"]) {
   const door = new Door(await freePort());
   if (scene === "month") await door.settlectl("demo", "--days", "30");
   await door.start(scene === "month" && { SECRET_KEY: readFileSync(join(door.folder, "data/secret_key"), "utf8").trim() });
-  const one = async (list) => (await door.ask(door.first, "GET", `${list}?limit=1`)).data.map(({ id }) => `${list}/${id}`);
-  await takePictures(door.url, [...plainViews, ...(await one("accounts")), ...(await one("activity"))], join(folder, scene)).finally(() =>
-    door.end(),
-  );
+  const details = [];
+  for (const [view, list] of listsOfDetails) {
+    const [first] = (await door.ask(door.first, "GET", list)).data;
+    if (first) details.push(`${view}/${first.id ?? first.account ?? first.name}`);
+  }
+  await takePictures(door.url, [...plainViews, ...details], join(folder, scene)).finally(() => door.end());
 }
 
 const views = [...plainViews.filter((view) => view !== "find"), "banks/DAKAR", "find?text=1250041", "signatures/risk_rule:large"];

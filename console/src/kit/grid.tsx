@@ -1,13 +1,23 @@
 // A short table, all of which is drawn.
 import type { ComponentChildren } from "preact";
 
-export function Grid({ label, heads, rows }: { label: string; heads: string[]; rows: [key: string, ...cells: ComponentChildren[]][] }) {
+interface Props {
+  label: string;
+  heads: string[];
+  rows: [key: string, ...cells: ComponentChildren[]][];
+  /** The columns from this one on have numbers. */
+  numbersFrom?: number;
+}
+export function Grid({ label, heads, rows, numbersFrom = heads.length }: Props) {
+  const look = (column: number) => (column >= numbersFrom ? "right" : undefined);
   return (
     <table class="plain grid" aria-label={label}>
       <thead>
         <tr>
-          {heads.map((head) => (
-            <th key={head}>{head}</th>
+          {heads.map((head, index) => (
+            <th key={head} class={look(index)}>
+              {head}
+            </th>
           ))}
         </tr>
       </thead>
@@ -15,7 +25,7 @@ export function Grid({ label, heads, rows }: { label: string; heads: string[]; r
         {rows.map(([key, ...cells]) => (
           <tr key={key}>
             {heads.map((head, index) => (
-              <td key={head} data-head={head}>
+              <td key={head} data-head={head} class={look(index)}>
                 <div>{cells[index]}</div>
               </td>
             ))}

@@ -123,7 +123,7 @@ export function Failed() {
           {
             head: t("why"),
             width: "minmax(10rem, 3fr)",
-            phone: "b",
+            phone: "e",
             cell: (row) => (
               <span title={row.failure?.detail}>
                 {row.failure?.code === "bank_refused" || row.failure?.code === "cancelled"

@@ -42,8 +42,9 @@ export function Review() {
           {
             head: t("why"),
             width: "minmax(10rem, 2fr)",
+            phone: "e",
             cell: (row) => (
-              <small class="two-lines">
+              <small class="why">
                 <WhyItWaits {...row} />
               </small>
             ),

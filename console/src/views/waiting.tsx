@@ -116,7 +116,7 @@ export function Waiting() {
             phone: "c",
             cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
           },
-          { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <small class="two-lines">{why(row)}</small> },
+          { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <small class="why">{why(row)}</small> },
           {
             head: t("obligation"),
             width: "minmax(8rem, 1fr)",
