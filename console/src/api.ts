@@ -150,12 +150,16 @@ const cutOff = (): never => {
 /** Counts what this tab has changed. */
 export const changes = signal(0);
 
+const bodyOf = async <T>(answer: Response): Promise<T> => (answer.status === 204 ? undefined : await answer.json().catch(cutOff)) as T;
+
 export async function call<T>(method: string, path: string, body?: unknown, headers?: Record<string, string>): Promise<T> {
-  const answer = await request(method, path, body, headers);
-  const data = answer.status === 204 ? undefined : await answer.json().catch(cutOff);
+  const data = await bodyOf<T>(await request(method, path, body, headers));
   if (method !== "GET" && method + path !== "DELETE/api/v1/session") changes.value++;
-  return data as T;
+  return data;
 }
+/** A POST that changes nothing, so no view has to ask again. */
+export const tryOut = async <T>(path: string, body: unknown, headers?: Record<string, string>): Promise<T> =>
+  bodyOf<T>(await request("POST", path, body, headers));
 
 /** Unlike a link, it can tell of a refusal. The file passes through memory. */
 export async function download(path: string): Promise<void> {

@@ -1,6 +1,6 @@
 // A new payment of any kind. Its fee and its route are shown before it can be sent.
 import { Plus } from "lucide";
-import { type Account, get, type Page, post, query, type Shown } from "../../api";
+import { type Account, get, type Page, post, query, type Shown, tryOut } from "../../api";
 import { at, money } from "../../format";
 import { amountField, bodyOf, currencyField, optionsOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel, Lines } from "../../kit/form";
@@ -60,9 +60,9 @@ async function review(values: Values) {
   const { type } = values;
   const { preview, body } = orderOf(values);
   const [amount, currency] = [String(body.amount), String(body.currency)];
-  const steps = preview ? (await post<Shown<"Preview">>(`/api/v1/${preview}`, body)).route : [];
+  const steps = preview ? (await tryOut<Shown<"Preview">>(`/api/v1/${preview}`, body)).route : [];
   const route = steps.map((step) => `${step.bank} (${step.connector})${steps.length > 1 ? ` · ${money(step.amount, currency)}` : ""}`);
-  const quote = type === "settlement" ? undefined : await post<Shown<"Quote">>("/api/v1/fees/quote", { type, amount, currency });
+  const quote = type === "settlement" ? undefined : await tryOut<Shown<"Quote">>("/api/v1/fees/quote", { type, amount, currency });
   const byBank = type === "settlement" || type === "payout";
   const window = byBank && may("windows:read") ? await get<Shown<"NextWindow">>(`/api/v1/windows/next${query({ currency })}`) : undefined;
   return (

@@ -1,7 +1,7 @@
 // Nets what waits for a window: the positions first, and then the booking.
 import { Scale } from "lucide";
 import { useRef } from "preact/hooks";
-import { post, Refusal, type Shown } from "../../api";
+import { post, Refusal, type Shown, tryOut } from "../../api";
 import { count, money } from "../../format";
 import { bodyOf, currencyField, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
@@ -25,7 +25,7 @@ function NewNetting({ close }: { close: () => void }) {
   ];
   const reviewed = useRef("");
   const trial = (values: Values) =>
-    post<Shown<"NettingDryRun">>(path, { window: bodyOf(specs, values), dry_run: true }, { "Idempotency-Key": `trial-${Date.now()}` });
+    tryOut<Shown<"NettingDryRun">>(path, { window: bodyOf(specs, values), dry_run: true }, { "Idempotency-Key": `trial-${Date.now()}` });
   const book = async (values: Values, once: Record<string, string>) => {
     if (JSON.stringify((await trial(values)).positions) !== reviewed.current)
       throw new Refusal(409, "changed_meanwhile", t("netting_changed"));

@@ -1,6 +1,6 @@
 // Makes or changes a record: before and after first, and never over a colleague's change that this person has not seen.
 import { useRef, useState } from "preact/hooks";
-import { call, get, post, type RecordStory, Refusal, type Shown } from "../../api";
+import { call, get, type RecordStory, Refusal, type Shown, tryOut } from "../../api";
 import { count } from "../../format";
 import { bodyOf, type Spec, type Values, withChanges } from "../../kit/fields";
 import { Change, FormPanel } from "../../kit/form";
@@ -25,7 +25,7 @@ async function storyOf(kind: string, name: string): Promise<RecordStory | undefi
 }
 
 async function whatIf(weights: Values) {
-  const { payments, changed, connectors } = await post<Shown<"WhatIfAnswer">>("/api/v1/routing/what-if", { weights });
+  const { payments, changed, connectors } = await tryOut<Shown<"WhatIfAnswer">>("/api/v1/routing/what-if", { weights });
   return (
     <>
       <p>{t("what_if", { payments, changed })}</p>
