@@ -1,4 +1,5 @@
 // The texts: English, French. How {values} work: text.ts.
+import { auditTexts } from "./texts_audit";
 import { connectorTexts } from "./texts_connectors";
 import { clusterTexts } from "./texts_cluster";
 import { officeTexts } from "./texts_office";
@@ -835,6 +836,11 @@ export const all = {
   health_rules: ["Rules", "Règles"],
   health_hub: ["Hub", "Hub"],
   health_database: ["Database", "Base de données"],
+  health_clock: ["Clock", "Horloge"],
+  health_disk: ["Disk", "Disque"],
+  health_process: ["Process", "Processus"],
+  health_secrets: ["Secrets", "Secrets"],
+  health_intake: ["Intake", "Réception des ordres"],
   health_lost: ["Lost in a restore", "Perdu lors d'une restauration"],
   check_of_books: ["The check of the books", "La vérification des comptes"],
   check_failed: ["The last check could not run", "La dernière vérification n'a pas pu tourner"],
@@ -1211,6 +1217,7 @@ export const all = {
   ...connectorTexts,
   ...payoutTexts,
   ...clusterTexts,
+  ...auditTexts,
   ...officeTexts,
   ...settingTexts,
 } satisfies Record<string, Pair>;

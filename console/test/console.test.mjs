@@ -301,7 +301,7 @@ test("by keyboard alone, a payment over two operators shows its way and the reas
   assert.equal(await page.locator(".way li").count(), 2);
   await page.getByText("Why this operator").first().waitFor();
   await page.getByText("We ask for 30.00 GHS of +233241234567.").waitFor();
-  assert.ok((await page.locator(".terms .chosen").count()) > 0);
+  assert.ok((await page.locator(".term.chosen").count()) > 0);
 });
 
 test("by keyboard alone, a payment that a rule holds is found with its reason", async () => {

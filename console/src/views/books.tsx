@@ -3,7 +3,9 @@ import type { Account, Jobs, Page, Settlement, Shown } from "../api";
 import { Balance, isLow } from "../charts";
 import { countdown, grouped, lasting, listed, sums } from "../format";
 import { accountName } from "../kit/fields";
+import { Grid } from "../kit/grid";
 import { Answer, Loaded, Mark, Section, Since } from "../parts";
+import { recorded } from "../recorded";
 import { Link, place, to } from "../route";
 import { banks, now, useAsked } from "../store";
 import { known, t } from "../text";
@@ -83,22 +85,19 @@ export function Books() {
       <Section title={t("jobs")}>
         <Loaded asked={jobs}>
           {(found) => (
-            <table class="plain">
-              <tbody>
-                {found.jobs.map((job) => (
-                  <tr key={job.name}>
-                    <td>
-                      <Mark tone={job.last_ok === false ? "act" : job.last_ok ? "good" : "quiet"} /> {job.name}
-                    </td>
-                    <td>{known(`purpose_${job.name}`, job.purpose)}</td>
-                    <td>{job.last_result}</td>
-                    <td class="right">
-                      <Since when={job.last_ended} />
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+            <Grid
+              label={t("jobs")}
+              heads={[t("f_name"), t("what_it_is"), t("job_result"), t("since")]}
+              rows={found.jobs.map((job) => [
+                job.name,
+                <span title={job.name}>
+                  <Mark tone={job.last_ok === false ? "act" : job.last_ok ? "good" : "quiet"} /> {known(`job_${job.name}`, job.name)}
+                </span>,
+                known(`purpose_${job.name}`, job.purpose),
+                recorded(job.last_result),
+                <Since when={job.last_ended} />,
+              ])}
+            />
           )}
         </Loaded>
       </Section>

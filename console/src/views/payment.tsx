@@ -16,6 +16,7 @@ import {
 } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
+import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
@@ -77,7 +78,7 @@ export function Payment({ id }: { id: string }) {
   return (
     <>
       <Answer tone={dispute ? "act" : payment.unknown ? "doubt" : undefined} note={note}>
-        {t("payment_title", { sum, from: payment.from_bank, to: payment.to_bank })}
+        {t("payment_title", { sum, from: payment.from_bank || t("our_ledger"), to: payment.to_bank || t("our_ledger") })}
       </Answer>
       <div class="actions">
         <StatusWord {...payment} />
@@ -150,7 +151,7 @@ export function Payment({ id }: { id: string }) {
       <Section title={t("references")}>
         <Facts
           rows={[
-            [t("obligation"), payment.obligation_id],
+            payment.obligation_id && [t("obligation"), payment.obligation_id],
             [t("our_reference"), <Copied text={payment.reference} />],
             payment.bank_reference && [t("bank_reference"), <Copied text={payment.bank_reference} />],
             [t("payment"), <Copied text={payment.id} />],
@@ -190,7 +191,7 @@ function next(payment: Settlement, bank?: Connector): string {
     const why =
       cause === "bank" && bank?.state === "silent"
         ? t("bank_silent", { name: bank.name })
-        : detail.charAt(0).toUpperCase() + detail.slice(1);
+        : recorded(detail).replace(/^./, (first) => first.toUpperCase());
     const when = release_at ? t("next_goes_at", { at: at(release_at) }) : until ? t("next_fails_at", { at: at(until) }) : "";
     return `${t("next_not_sent")} ${why.replace(/\.$/, "")}. ${when}`;
   }

@@ -4,7 +4,7 @@ import { at, listed } from "../format";
 import { accountName } from "../kit/fields";
 import { Facts, PaymentLink, Trouble, When } from "../parts";
 import { Link, to } from "../route";
-import { may, useAsked } from "../store";
+import { useAsked } from "../store";
 import { known, t } from "../text";
 import { ProposedSettings } from "./connectors/changes";
 import { Change } from "../kit/form";
@@ -113,7 +113,6 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
           digest={proposal.digest}
           requester={newest.changed_by}
           sum={sum}
-          mayReject={may("approve")}
           done={(approved) => {
             again();
             done(approved);

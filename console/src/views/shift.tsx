@@ -15,7 +15,10 @@ import {
 } from "../api";
 import { at, count, grouped, listed, longDay, money, sums } from "../format";
 import { accountName } from "../kit/fields";
+import { Grid } from "../kit/grid";
+import { Named } from "../kit/page";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
+import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked } from "../store";
 import { known, t } from "../text";
@@ -154,12 +157,13 @@ function told(event: TimelineEvent): string {
     return typeof found === "string" ? found : "";
   };
   const decision = `action_${text("kind")}${text("verdict") && "_" + text("verdict")}`;
+  const words = text("why", "text", "reason", "owner", "detail", "cause");
   const values = {
     name: text("connector", "name", "bank"),
     by: text("rejected_by", "approved_by", "by", "requested_by", "caller", "client"),
     first: text("requested_by"),
-    text: text("why", "text", "reason", "owner", "detail", "cause"),
-    job: text("job"),
+    text: kind === "incident.opened" ? recorded(words) : words,
+    job: known(`job_${text("job")}`, text("job")),
     record: recordTitle(recordId(event)),
     what: known(decision, "")
       ? t(decision as "action_compensate", { count: Number(payload.settlements ?? 1) })
@@ -284,40 +288,24 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
       )}
       {report.payments.length > 0 && (
         <Section title={t("by_bank")}>
-          <div class="wide" tabIndex={0}>
-            <table class="plain">
-              <thead>
-                <tr>
-                  <th>{t("bank")}</th>
-                  {parts.map((part) => (
-                    <th class="right" key={part}>
-                      {t(`part_${part}`)}
-                    </th>
-                  ))}
-                </tr>
-              </thead>
-              <tbody>
-                {report.payments.map((row) => (
-                  <tr key={row.connector + row.currency}>
-                    <td>
-                      {row.connector === "house" ? t("our_ledger") : row.connector || "–"} <small>{row.currency}</small>
-                    </td>
-                    {parts.map((part) => (
-                      <td class="right" key={part}>
-                        {row[part].count ? (
-                          <>
-                            {count(row[part].count)} <small class="money">({grouped(row[part].amount)})</small>
-                          </>
-                        ) : (
-                          <span class="none">–</span>
-                        )}
-                      </td>
-                    ))}
-                  </tr>
-                ))}
-              </tbody>
-            </table>
-          </div>
+          <Grid
+            label={t("by_bank")}
+            heads={[t("bank"), ...parts.map((part) => t(`part_${part}`))]}
+            numbersFrom={1}
+            rows={report.payments.map((row) => [
+              row.connector + row.currency,
+              <Named name={row.connector === "house" ? t("our_ledger") : row.connector || "–"} code={row.currency} />,
+              ...parts.map((part) =>
+                row[part].count ? (
+                  <>
+                    {count(row[part].count)} <small class="money">({grouped(row[part].amount)})</small>
+                  </>
+                ) : (
+                  <span class="none">–</span>
+                ),
+              ),
+            ])}
+          />
           {givenBack.length > 0 && <p>{t("shift_given_back", { sum: listed(sums(givenBack)) })}</p>}
         </Section>
       )}

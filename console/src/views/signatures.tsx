@@ -3,9 +3,10 @@ import { useEffect, useState } from "preact/hooks";
 import { type Action, type Outcome, type Page, paymentsOf, type RecordStory, session, signedOut } from "../api";
 import { at, listed } from "../format";
 import { Answer, Copied, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
+import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
-import { lookAgain, may, useAsked } from "../store";
-import { known, t } from "../text";
+import { lookAgain, useAsked } from "../store";
+import { known, lang, t } from "../text";
 import { isRecordId, Proposal, useProposals } from "./proposal";
 import { Decide, SignedText } from "./signing";
 
@@ -157,7 +158,8 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
           one && [t("payment"), <PaymentLink id={one} />],
         ]}
       />
-      <SignedText {...action} />
+      {lang.value === "fr" && <pre tabIndex={0}>{recorded(action.shown).replace(/.*/, title(action))}</pre>}
+      <SignedText {...action} folded={lang.value === "fr"} />
       {results.length > 0 && (
         <Section title={t("what_became")}>
           {left.length > 0 && <p class="trouble">{t("left_out", { count: left.length })}</p>}
@@ -177,7 +179,6 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
           digest={action.digest}
           requester={action.requested_by}
           sum={total[0]}
-          mayReject={may("approve") || action.requested_by === session.value?.client}
           done={(approved) => {
             setResults(approved?.action.results ?? []);
             done();

@@ -38,11 +38,11 @@ interface Props<T> {
   requester: string;
   /** The second person types it. Without a sum, that person types the code. */
   sum?: { amount: string; currency: string };
-  mayReject: boolean;
+
   /** With the server's answer, if the request was approved. */
   done: (approved?: T) => void;
 }
-export function Decide<T>({ title, path, digest, requester, sum, mayReject, done }: Props<T>) {
+export function Decide<T>({ title, path, digest, requester, sum, done }: Props<T>) {
   const [typed, setTyped] = useState("");
   const [said, setSaid] = useState("");
   const [busy, setBusy] = useState(false);
@@ -85,11 +85,9 @@ export function Decide<T>({ title, path, digest, requester, sum, mayReject, done
           {said}
         </p>
       </form>
-      {mayReject && (
-        <div class="actions">
-          <Reject title={title} path={path} requester={requester} done={done} />
-        </div>
-      )}
+      <div class="actions">
+        <Reject title={title} path={path} requester={requester} done={done} />
+      </div>
     </>
   );
 }
@@ -97,7 +95,10 @@ export function Decide<T>({ title, path, digest, requester, sum, mayReject, done
 /** The one who has asked withdraws; another rejects. */
 export function Reject({ title, path, requester, done }: { title: string; path: string; requester: string; done?: () => void }) {
   const [reason, setReason] = useState("");
-  const verb = t(requester === session.value?.client ? "withdraw_request" : "reject_request");
+  const own = requester === session.value?.client;
+  if (!own && !may("approve")) return null;
+  const verb = t(own ? "withdraw_request" : "reject_request");
+  const route = own && path.startsWith("/api/v1/records/") ? "withdraw" : "reject";
   return (
     <Opens label={`${verb}…`}>
       {(close) => (
@@ -107,7 +108,7 @@ export function Reject({ title, path, requester, done }: { title: string; path: 
           close={close}
           missing={reason.trim() ? undefined : t("reason_missing")}
           effects={[t("request_ends", { what: title, by: requester }), t("request_changes_nothing")]}
-          act={() => post(`${path}/reject`, { reason: reason.trim() }).then(() => done?.())}
+          act={() => post(`${path}/${route}`, { reason: reason.trim() }).then(() => done?.())}
         >
           <Field label={t("reason")} value={reason} change={setReason} focus hint={t("reason_hint")} />
         </Dialog>

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { type Account, type Leg, post, type Timeline, type WalletPayment, type WayChoice, wayTerms } from "../api";
 import { add, at, grouped, money } from "../format";
+import { Grid } from "../kit/grid";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, Trouble } from "../parts";
 import { Link, to } from "../route";
 import { accountName } from "../kit/fields";
@@ -139,52 +140,33 @@ function Way({ payment }: { payment: WalletPayment }) {
 /** A bar for each term of each operator. */
 function Choice({ choice }: { choice: WayChoice["choice"] }) {
   return (
-    <div class="wide">
-      <table class="plain terms">
-        <thead>
-          <tr>
-            <th>{t("operator")}</th>
-            {wayTerms.map((term) => (
-              <th key={term}>
-                {t(`term_${term}`)} <small>{choice.weights[term]}</small>
-              </th>
-            ))}
-            <th class="right">{t("score")}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {choice.ways.map((way) => {
-            const chosen = way.connector === choice.connector && way.operator === choice.operator;
-            return (
-              <tr key={`${way.connector} ${way.operator}`} class={chosen ? "chosen" : ""}>
-                <td>
-                  <Mark tone={chosen ? "good" : way.working && !way.excluded ? "quiet" : "act"} />{" "}
-                  {chosen ? <b>{way.operator}</b> : way.operator} <small>{way.connector}</small>
-                </td>
-                {way.excluded ? (
-                  <td colSpan={wayTerms.length + 1}>{known(`excluded_${way.excluded}`, way.excluded)}</td>
-                ) : (
-                  <>
-                    {wayTerms.map((term) => (
-                      <td key={term}>
-                        <span
-                          class="term"
-                          role="img"
-                          aria-label={t("term_in_words", { name: t(`term_${term}`), value: String(way.terms[term]) })}
-                        >
-                          <i style={{ width: `${way.terms[term] / 10}%` }} />
-                        </span>
-                      </td>
-                    ))}
-                    <td class="right">{way.score}</td>
-                  </>
-                )}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
-    </div>
+    <Grid
+      label={t("operator")}
+      heads={[t("operator"), ...wayTerms.map((term) => `${t(`term_${term}`)} (${choice.weights[term]})`), t("score")]}
+      numbersFrom={wayTerms.length + 1}
+      rows={choice.ways.map((way) => {
+        const chosen = way.connector === choice.connector && way.operator === choice.operator;
+        const key = `${way.connector} ${way.operator}`;
+        const name = (
+          <>
+            <Mark tone={chosen ? "good" : way.working && !way.excluded ? "quiet" : "act"} /> {chosen ? <b>{way.operator}</b> : way.operator}{" "}
+            <small>{way.connector}</small>
+            {way.excluded && <p>{known(`excluded_${way.excluded}`, way.excluded)}</p>}
+          </>
+        );
+        if (way.excluded) return [key, name];
+        const bars = wayTerms.map((term) => (
+          <span
+            class={chosen ? "term chosen" : "term"}
+            role="img"
+            aria-label={t("term_in_words", { name: t(`term_${term}`), value: String(way.terms[term]) })}
+          >
+            <i style={{ width: `${way.terms[term] / 10}%` }} />
+          </span>
+        ));
+        return [key, name, ...bars, way.score];
+      })}
+    />
   );
 }
 

@@ -3,6 +3,7 @@ import { type Account, type Connector, type DailyReport, type Page, query, type 
 import { Balance, Times } from "../charts";
 import { compact, grouped, listed, type Sum, sums } from "../format";
 import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../parts";
+import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { banks, useAsked, useList } from "../store";
 import { Table } from "../table";
@@ -35,14 +36,14 @@ function All() {
   const report = useAsked<DailyReport>(path + query({ zone, format: "json" }), 30);
   const accounts = useAsked<Page<Account>>("/api/v1/accounts?kind=nostro&limit=200", 10, ["account."]);
   const list = useList<WalletPayment>(`/api/v1/payments${set.size ? "?" + set.toString() : ""}`, 5);
-  const moved = report.data?.accounts.filter((one) => isOperator(one.operator)) ?? [];
+  const moved = report.data?.accounts.filter((one) => isOperator(one.operator) && Number(one.came_in) + Number(one.went_out) > 0) ?? [];
   const total = (which: "came_in" | "went_out"): Sum[] => sums(moved.map((one) => ({ currency: one.currency, amount: one[which] })));
-  const some = moved.some((one) => Number(one.came_in) + Number(one.went_out) > 0);
+
   const there = accounts.data?.data.filter((account) => isOperator(account.bank) && account.status === "open") ?? [];
   return (
     <>
       <Answer counted={report} note={t("wallets_note")}>
-        {some
+        {moved.length
           ? t("wallets_answer", { came: listed(total("came_in")), went: listed(total("went_out")) })
           : report.data
             ? t("wallets_none")
@@ -87,7 +88,7 @@ function All() {
           {
             head: t("why"),
             width: "minmax(6rem, 1fr)",
-            cell: (row) => <small class="two-lines">{row.failure?.detail ?? row.waiting}</small>,
+            cell: (row) => <small class="why">{row.failure?.detail ?? recorded(row.waiting)}</small>,
           },
           { head: t("your_reference"), width: "minmax(5rem, 7rem)", cell: (row) => row.reference ?? "" },
           { head: t("came"), width: "8.75rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },

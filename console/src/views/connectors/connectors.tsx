@@ -48,21 +48,23 @@ function AllConnectors() {
       </Answer>
       <Trouble refusal={asked.refusal} />
       <OpenChanges />
-      <Grid
-        label={t("view_connectors")}
-        heads={[t("connector_name"), t("connector_type"), t("banks"), t("connector_priority"), t("connector_status"), t("state")]}
-        rows={(all ?? []).map((one) => [
-          one.name,
-          <Link href={to("connectors", one.name)}>{one.name}</Link>,
-          one.type,
-          written(one.banks) || t("connector_all_banks"),
-          one.priority || "–",
-          t(`connector_status_${one.status}`),
-          <>
-            <State connector={one} /> <span class="act">{one.trouble}</span>
-          </>,
-        ])}
-      />
+      <div class="card">
+        <Grid
+          label={t("view_connectors")}
+          heads={[t("connector_name"), t("connector_type"), t("banks"), t("connector_priority"), t("connector_status"), t("state")]}
+          rows={(all ?? []).map((one) => [
+            one.name,
+            <Link href={to("connectors", one.name)}>{one.name}</Link>,
+            one.type,
+            written(one.banks) || t("connector_all_banks"),
+            one.priority || "–",
+            t(`connector_status_${one.status}`),
+            <>
+              <State connector={one} /> <span class="act">{one.trouble}</span>
+            </>,
+          ])}
+        />
+      </div>
       <div class="actions">
         <button type="button" class="primary" disabled={!may("settings:write")} onClick={() => setAdding(true)}>
           {t("connector_add")}…

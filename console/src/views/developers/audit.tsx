@@ -28,9 +28,9 @@ const topics = [
 function about(event: TimelineEvent): string {
   const [topic = "", deed = ""] = event.kind.split(".");
   const { amount, currency, name, bank } = event.payload;
-  const thing = topic === "record" ? recordTitle(recordId(event)) : known(`topic_${topic}`, "");
+  const thing = topic === "record" ? recordTitle(recordId(event)) : known(`topic_${topic}`, topic);
   const detail = topic !== "record" && (amount && currency ? money(String(amount), String(currency)) : (bank ?? name));
-  return [thing, known(`deed_${deed}`, ""), detail].filter(Boolean).join(" · ");
+  return [thing, known(`deed_${deed}`, deed), detail].filter(Boolean).join(" · ");
 }
 
 export function Audit() {
@@ -54,7 +54,6 @@ export function Audit() {
                 <When when={event.at} seconds />
                 <b>{String(event.payload.client ?? "settled")}</b>
                 <span>{about(event)}</span>
-                <code>{event.kind}</code>
               </summary>
               <pre>{JSON.stringify(event, null, 2)}</pre>
             </details>

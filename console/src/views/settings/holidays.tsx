@@ -5,6 +5,7 @@ import { bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Card, Opens, PageHead, StateLabel } from "../../kit/page";
 import { Trouble } from "../../parts";
+import { recorded } from "../../recorded";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";
 import { useRecords } from "./kinds";
@@ -48,14 +49,14 @@ export function Holidays() {
       <Proposed kinds={["calendar"]} />
       <div class="cards">
         {data?.data.map(({ name, next }) => (
-          <Card key={name} title={name} aside={records && may("settings:write") && verbs(name)}>
+          <Card key={name} title={recorded(name)} aside={records && may("settings:write") && verbs(name)}>
             <ul class="lines">
               {next
                 .filter(({ date }) => Date.parse(date) > Date.now() - 86_400_000)
                 .slice(0, 8)
                 .map((day) => (
                   <li key={day.date + day.name}>
-                    <div>{day.name}</div>
+                    <div>{recorded(day.name)}</div>
                     {day.provisional && <StateLabel tone="wait">{t("provisional")}</StateLabel>}
                     <small>{fullDay(day.date)}</small>
                   </li>

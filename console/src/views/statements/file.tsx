@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { type Account, call, type Page, post, type Refusal, type StatementFile } from "../../api";
 import { count, grouped } from "../../format";
+import { Grid } from "../../kit/grid";
 import { Answer, Dialog, Facts, Field, Section, type Tone, Trouble, When } from "../../parts";
 import { go, Link, place, to } from "../../route";
 import { may, useAsked } from "../../store";
@@ -11,6 +12,7 @@ import { Drop } from "../file_upload";
 import { changes } from "./proof";
 
 const path = "/api/v1/bank-statements";
+const totals = ["opening", "credits", "debits", "closing"] as const;
 export const toneOfFile: Record<StatementFile["standing"], Tone> = {
   evidence: "good",
   unconfirmed: "wait",
@@ -89,36 +91,19 @@ function StatementsOfFile({ file }: { file: StatementFile }) {
         </Section>
       )}
       <Section title={t("view_statements")}>
-        <div class="wide">
-          <table class="plain">
-            <thead>
-              <tr>
-                <th>{t("account")}</th>
-                <th>{t("day")}</th>
-                {(["statement_opening", "statement_credits", "statement_debits", "statement_closing"] as const).map((head) => (
-                  <th key={head} class="right">
-                    {t(head)}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {file.statements.map((one) => (
-                <tr key={one.line}>
-                  <td>
-                    <Link href={to("statements", one.our_account)}>{one.account ?? one.our_account}</Link> {one.currency}
-                  </td>
-                  <td>{one.closing_date}</td>
-                  {(["opening", "credits", "debits", "closing"] as const).map((sum) => (
-                    <td key={sum} class="right">
-                      {grouped(one[sum] ?? "–")}
-                    </td>
-                  ))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <Grid
+          label={t("view_statements")}
+          heads={[t("account"), t("day"), ...totals.map((sum) => t(`statement_${sum}`))]}
+          numbersFrom={2}
+          rows={file.statements.map((one) => [
+            String(one.line),
+            <>
+              <Link href={to("statements", one.our_account)}>{one.account ?? one.our_account}</Link> {one.currency}
+            </>,
+            one.closing_date,
+            ...totals.map((sum) => grouped(one[sum] ?? "–")),
+          ])}
+        />
       </Section>
     </>
   );

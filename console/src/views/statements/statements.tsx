@@ -1,10 +1,12 @@
 // Do the banks say what our books say?
 import { useState } from "preact/hooks";
-import { type Comparison, post, type StatementFile } from "../../api";
+import { type Account, type Comparison, post, type StatementFile } from "../../api";
 import { count, isZero } from "../../format";
+import { accountName } from "../../kit/fields";
+import { Named } from "../../kit/page";
 import { Answer, Mark, Money, Section, type Tone, Trouble, When } from "../../parts";
 import { place, to } from "../../route";
-import { may, useList } from "../../store";
+import { may, useAsked, useList } from "../../store";
 import { Table } from "../../table";
 import { t } from "../../text";
 import { BreaksByAge } from "./ages";
@@ -38,6 +40,11 @@ function CompareNow({ done }: { done: () => void }) {
   );
 }
 
+function NamedAccount({ account, bank, external_id }: Comparison) {
+  const { data } = useAsked<Account>(may("accounts:read") ? `/api/v1/accounts/${account}` : null, 0);
+  return <Named name={data ? accountName(data) : bank} code={external_id} />;
+}
+
 function Overview() {
   const accounts = useList<Comparison>("/api/v1/reconciliations", 15, changes);
   const files = useList<StatementFile>("/api/v1/bank-statements", 60, changes);
@@ -68,7 +75,7 @@ function Overview() {
                 phone: "a",
                 cell: (row) => (
                   <>
-                    <Mark tone={toneOfAccount(row)} /> {row.bank} {row.external_id}
+                    <Mark tone={toneOfAccount(row)} /> <NamedAccount {...row} />
                   </>
                 ),
               },
@@ -76,7 +83,13 @@ function Overview() {
               { head: t("side_books"), width: "10rem", right: true, cell: (row) => sum(row.book_balance, row) },
               { head: t("side_bank"), width: "10rem", right: true, phone: "d", cell: (row) => sum(row.bank_balance, row) },
               { head: t("suggestions"), width: "6.5rem", right: true, cell: (row) => count(row.suggestions) },
-              { head: t("view_breaks"), width: "7.5rem", right: true, phone: "c", cell: (row) => count(row.breaks) },
+              {
+                head: t("view_breaks"),
+                width: "7.5rem",
+                right: true,
+                phone: "c",
+                cell: (row) => t("breaks_counted", { count: row.breaks }),
+              },
             ]}
           />
           <CompareNow done={accounts.again} />
@@ -103,7 +116,7 @@ function Overview() {
                 </>
               ),
             },
-            { head: t("statement_lines"), width: "6rem", right: true, phone: "d", cell: (row) => count(row.lines) },
+            { head: t("statement_lines"), width: "6rem", right: true, phone: "d", cell: (row) => t("lines_counted", { count: row.lines }) },
             { head: t("imported"), width: "8rem", right: true, phone: "b", cell: (row) => <When when={row.imported_at} /> },
           ]}
         />

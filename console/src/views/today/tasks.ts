@@ -18,7 +18,7 @@ export interface Task {
   /** The scope of those who can do it, if that is not the usual one. */
   needs?: string;
   /** Of a request for a signature. */
-  request?: { path: string; by: string; mayEnd: boolean };
+  request?: { path: string; by: string };
 }
 export const tasks = signal<{ all: Task[]; more: boolean; loaded: boolean; refusal?: Refusal }>({ all: [], more: false, loaded: false });
 
@@ -45,11 +45,7 @@ export function useTasks(): void {
       note: one.reason,
       at: one.requested_at,
       href: to("signatures", one.id),
-      request: {
-        path: `/api/v1/actions/${one.id}`,
-        by: one.requested_by,
-        mayEnd: may("approve") || one.requested_by === session.value?.client,
-      },
+      request: { path: `/api/v1/actions/${one.id}`, by: one.requested_by },
     })),
     useSource<Shown<"Record">>(may("settings:read"), "proposals", ["record.", "rules."], ({ kind, name, reason, at, changed_by }) => ({
       kind: "signatures",
@@ -57,7 +53,7 @@ export function useTasks(): void {
       note: reason,
       at,
       href: to("signatures", `${kind}:${name}`),
-      request: { path: recordPath(kind, name), by: changed_by, mayEnd: may("approve") },
+      request: { path: recordPath(kind, name), by: changed_by },
     })),
     useSource<Shown<"BulkSummary">>(
       ofTheHouse() && may("transfers:read"),

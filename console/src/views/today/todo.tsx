@@ -22,7 +22,7 @@ export function TaskList({ some, brief }: { some: Task[]; brief?: boolean }) {
               {[request?.by, !brief && note].map((part) => part && ` · ${part}`)}
             </small>
           </div>
-          {!brief && request?.mayEnd && <Reject title={title} path={request.path} requester={request.by} />}
+          {!brief && request && <Reject title={title} path={request.path} requester={request.by} />}
           <StateLabel tone={tones[kind]}>{t(`task_${kind}`)}</StateLabel>
         </li>
       ))}
