@@ -6,7 +6,8 @@ import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
 import { launchBrowser, until } from "./night.mjs";
-import { barriers, foreign, heading, openPage, tabTo } from "./people.mjs";
+import { barriers, foreign, heading, openPage, reach, tabTo } from "./people.mjs";
+import { cutOff } from "./pictures.mjs";
 import { rowsIn, workbookOf } from "./workbook.mjs";
 
 const door = new Door(await freePort());
@@ -28,10 +29,9 @@ async function person(key, locale) {
   return page;
 }
 
-/** Only what Tab can reach. */
 async function press(page, name, role = "button") {
   const control = (await top(page)).getByRole(role, { name }).first();
-  assert.equal(await control.evaluate((element) => element.tabIndex), 0);
+  await reach(control);
   await control.press("Enter");
 }
 async function follow(page, ...names) {
@@ -41,6 +41,7 @@ async function follow(page, ...names) {
 async function type(page, fields, within = page.locator("dialog[open]").last()) {
   for (const [label, text] of Object.entries(fields)) {
     const field = within.getByLabel(label, { exact: true });
+    await reach(field);
     if (await field.evaluate((element) => element.tagName === "SELECT")) {
       await field.locator("option", { hasText: text }).first().waitFor({ state: "attached" });
       await field.pressSequentially(text);
@@ -329,6 +330,93 @@ test("an account gets a credit line and is closed, and a calendar gets a holiday
   await type(admin, { Name: "Jour chômé", Date: `${new Date().getFullYear() + 1}-02-17` });
   await finish(admin, "Save");
   assert.ok((await get("records/calendar/UEMOA")).history[0].value.rules.some(({ name }) => name === "Jour chômé"));
+});
+
+test("an operator withdraws a proposal of their own, and none of a colleague", async () => {
+  await door.record("client/guichet", { participant: "house", role: "operator", person: true });
+  const { key } = await door.ask(door.first, "POST", "keys", { client: "guichet" });
+  await door.ask(key, "PUT", "records/fee_schedule/GHS-payout", { value: { paid_by: "sender", bands: [{ percent: "2" }] } });
+  const operator = await person(key);
+  await follow(operator, "To do");
+  await press(operator, "Withdraw");
+  await operator.getByLabel("Reason").fill("Wrong rate");
+  await finish(operator, "Withdraw");
+  assert.equal((await get("records/fee_schedule/GHS-payout")).history[0].state, "rejected");
+  assert.equal(await operator.getByRole("button", { name: /Reject/ }).count(), 0);
+  assert.equal((await door.call(key, "POST", "records/wallet_limits/GHS-0/withdraw", { reason: "Not mine" })).status, 403);
+  assert.ok((await get("records/wallet_limits/GHS-0")).proposal);
+  await door.settlectl("record", "withdraw", "wallet_limits", "GHS-0", "--reason", "Too low");
+  assert.equal((await get("records/wallet_limits/GHS-0")).proposal, null);
+});
+
+test("a key is replaced, and the old one works for the hours that were given", async () => {
+  await follow(admin, "Developers");
+  await press(admin, "Rotate caisse");
+  await finish(admin, "Rotate");
+  const next = await admin.locator(".secret code").textContent();
+  assert.notEqual(next, merchantKey);
+  for (const key of [merchantKey, next]) assert.equal((await door.call(key, "GET", "accounts")).status, 200);
+});
+
+test("a payroll gets a date in its form", async () => {
+  await follow(admin, "Payments", /^Payroll$/);
+  await admin.locator("option", { hasText: shop }).waitFor({ state: "attached" });
+  await admin.locator("main select").first().pressSequentially("<b>");
+  await admin
+    .locator("[type=file]")
+    .setInputFiles({ name: "prime.csv", mimeType: "text/csv", buffer: Buffer.from("msisdn,amount\n+2250555500109,700\n") });
+  await press(admin, "Date of payment");
+  const when = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 16);
+  await admin.locator("dialog[open] input").fill(when);
+  await finish(admin, "Save");
+  assert.equal(Date.parse((await get(`bulk/${admin.url().split("/").at(-1)}`)).pay_at), Date.parse(when));
+});
+
+test("orders that wait for their day are netted after a look at the positions", async () => {
+  const settlement_date = new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10);
+  for (const bank of ["ABIDCIAB", "DAKRSNDA"])
+    for (const kind of ["vostro", "nostro"]) await door.openAccount({ kind, bank, currency: "NGN" }, "1000");
+  for (const [from_bank, to_bank, amount] of [
+    ["ABIDCIAB", "DAKRSNDA", "900"],
+    ["DAKRSNDA", "ABIDCIAB", "700"],
+  ])
+    await door.ask(door.first, "POST", "settlements", {
+      obligation_id: `N-${amount}`,
+      from_bank,
+      to_bank,
+      amount,
+      currency: "NGN",
+      settlement_date,
+    });
+  await follow(admin, "Settings", "Netting");
+  await press(admin, /^Net /);
+  await type(admin, { Currency: "NGN", "Value date": settlement_date });
+  assert.match(await review(admin), /1\s600\.00\sNGN.*200\.00\sNGN/);
+  await finish(admin, /^Book/);
+  assert.deepEqual(
+    (await get("nettings")).data.map(({ obligations }) => obligations.length),
+    [2],
+  );
+});
+
+test("the longest name is shown whole in a list, also on a phone", async () => {
+  const name = "Coopérative des pêcheurs et mareyeuses ".repeat(4).slice(0, 140);
+  await door.ask(door.first, "POST", "accounts", { kind: "wallet", msisdn: "+2250755501003", currency: "XOF", name });
+  await visit(second, "accounts");
+  await sees(second, name);
+  assert.deepEqual(await cutOff(second), []);
+  await second.setViewportSize({ width: 390, height: 844 });
+  assert.deepEqual(await cutOff(second), []);
+});
+
+test("a French page has the recorded holidays and results of jobs in French", async () => {
+  const clerk = await person(door.first, "fr-CI");
+  await visit(clerk, "holidays");
+  await sees(clerk, "Vendredi saint");
+  assert.doesNotMatch(await clerk.locator("main").innerText(), /Day|day\b/);
+  await visit(clerk, "books");
+  await sees(clerk, "les comptes sont justes");
+  assert.doesNotMatch(await clerk.locator("main").innerText(), /archived|kept|opened|seals|taken up|compared|set up/);
 });
 
 test("signing out leaves nothing in any tab", async () => {

@@ -33,6 +33,19 @@ export async function tabTo(own, text) {
   assert.fail(`Tab does not lead to "${text}"`);
 }
 
+/** Presses Tab or Shift+Tab until this control has the focus. */
+export async function reach(control) {
+  for (let presses = 0; presses < 200; ++presses) {
+    const key = await control.evaluate((element) => {
+      if (element === document.activeElement) return null;
+      return document.activeElement.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING ? "Tab" : "Shift+Tab";
+    });
+    if (!key) return;
+    await control.page().keyboard.press(key);
+  }
+  assert.fail(`Tab does not lead to ${control}`);
+}
+
 export const heading = (own, text) => own.locator("h1", { hasText: text }).waitFor();
 
 /** What axe-core finds serious. */
