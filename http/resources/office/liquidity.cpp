@@ -7,6 +7,7 @@
 #include "http/resources/resources.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 namespace settled {
 namespace {
@@ -35,8 +36,9 @@ Task show_liquidity(Call& call) {
   if (!query) return {};
   const auto answer = [skipped = number_cursor_of(call, *query), limit = limit_of(call, *query)](
                           Ticket& ticket, std::vector<LiquidityOutlook> all) {
-    std::ranges::stable_sort(
-        all, {}, [](const LiquidityOutlook& one) { return std::pair(one.add_by == 0, one.add_by); });
+    std::ranges::stable_sort(all, {}, [](const LiquidityOutlook& one) {
+      return std::tuple(!one.urgent, one.add_by == 0, one.add_by);
+    });
     const auto first = std::clamp<std::int64_t>(skipped, 0, std::ssize(all)),
                end = std::min<std::int64_t>(first + limit, std::ssize(all));
     answer_page(ticket, std::span(all.begin() + first, all.begin() + end),
