@@ -1,9 +1,9 @@
 // MESH: this node's links to all others. A broker of CAF's network layer.
 //
-// Spawned by   runtime/cluster/node, in an actor system of its own: it lives longer than the actors of an
-// owner. Remembers    the calls that are under way. The database says which nodes there are. Links Each node
-// dials each other one. It forwards over the links that it has dialled. On failure   A link that is refused
-// or silent is closed, and dialled again. If the actor fails, the process ends.
+// Spawned by   runtime/cluster/node, in an actor system of its own, which outlives the actors of an owner.
+// Remembers    the calls that are under way. The database says which nodes there are.
+// Links        Each node dials each other one, and forwards over the links that it has dialled.
+// On failure   A refused or silent link is closed and dialled again. If the actor fails, the process ends.
 #pragma once
 #include "cluster/forwarder.hpp"
 #include "cluster/receiver.hpp"

@@ -1,9 +1,10 @@
 // BULK JOB: has the rows of one approved file paid, portion by portion.
 //
 // Spawned by   actors/bulk/bulk_desk, one for each job that is approved or running, and again after a
-// restart. Remembers    nothing that the store does not have, but for the portions in progress. It can end at
-// any
-//              moment: a row that is sent again has the same key, and gets the settlement that it has.
+//              restart.
+// Remembers    nothing that the store does not have, but for the portions in progress. It can end at
+//              any moment: a row that is sent again has the same key, and gets the settlement that it
+//              has.
 // Asks         the store before each portion. So no portion begins after a pause or a stop is recorded.
 // Waits for    the intake, if it has no room, and for the operators: at most `open_max` payments are on
 //              their way. If an error stops the job, a portion waits for the end of the one before.
