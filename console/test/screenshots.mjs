@@ -7,16 +7,16 @@ import { takePictures } from "./pictures.mjs";
 import { Night, until } from "./night.mjs";
 import { views as plainViews } from "./views.mjs";
 
-/** Views of one thing, each with the list of the API that has such things. */
+/** Views of one thing, each with the list of the API that has such things, and their key if it is not `id`. */
 const listsOfDetails = [
   ["accounts", "accounts"],
   ["activity", "activity"],
   ["breaks", "breaks"],
-  ["connectors", "connectors"],
+  ["connectors", "connectors", "name"],
   ["files", "bulk"],
   ["payouts", "payouts"],
   ["statements", "bank-statements"],
-  ["statements", "reconciliations"],
+  ["statements", "reconciliations", "account"],
 ];
 
 const folder = process.argv[2];
@@ -25,9 +25,9 @@ for (const scene of ["empty", "month"]) {
   if (scene === "month") await door.settlectl("demo", "--days", "30");
   await door.start(scene === "month" && { SECRET_KEY: readFileSync(join(door.folder, "data/secret_key"), "utf8").trim() });
   const details = [];
-  for (const [view, list] of listsOfDetails) {
+  for (const [view, list, key = "id"] of listsOfDetails) {
     const [first] = (await door.ask(door.first, "GET", list)).data;
-    if (first) details.push(`${view}/${first.id ?? first.account ?? first.name}`);
+    if (first) details.push(`${view}/${first[key]}`);
   }
   await takePictures(door.url, [...plainViews, ...details], join(folder, scene)).finally(() => door.end());
 }
