@@ -147,7 +147,10 @@ test("a clerk corrects a faulty French workbook in place, and files its result",
   await sees(clerk, "Retirée");
   assert.deepEqual(await barriers(clerk), []);
 
-  await follow(second, "To do", /paie.xlsx · 275\s000/);
+  await follow(second, "To do");
+  // The draft before the last correction has the same name and sum, and may still stand in the inbox.
+  await second.locator(`main a[href="${new URL(clerk.url()).pathname}"]`).waitFor();
+  await follow(second, /paie.xlsx · 275\s000/);
   await press(second, /^Pay /);
   await sees(second, "2 rows were corrected or left out");
   await finish(second, /^Pay /);
@@ -359,7 +362,7 @@ test("a key is replaced, and the old one works for the hours that were given", a
 });
 
 test("a payroll gets a date in its form", async () => {
-  await follow(admin, "Payments", /^Payroll$/);
+  await follow(admin, "Payments", /^Payroll/);
   await admin.locator("option", { hasText: shop }).waitFor({ state: "attached" });
   await admin.locator("main select").first().pressSequentially("<b>");
   await admin
