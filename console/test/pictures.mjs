@@ -11,7 +11,7 @@ export const cutOff = (page) =>
     [document.documentElement, ...document.querySelectorAll(":is(main, .top) :not(svg *, input, textarea, select)")]
       .filter((one) => {
         const { overflowX, overflowY } = getComputedStyle(one);
-        const confined = overflowX !== "visible" || one.matches("html, [role=gridcell]");
+        const confined = overflowX !== "visible" || one.matches("html, dt, [role=gridcell]");
         const higher = overflowY === "hidden" && one.scrollHeight > one.clientHeight + 2;
         return one.clientWidth > 1 && confined && (one.scrollWidth > one.clientWidth + 1 || higher);
       })

@@ -39,6 +39,7 @@ export function Payment({ id }: { id: string }) {
   const dispute = breaks?.find(({ kind, closed_at }) => !closed_at && known(`advice_${kind}`, ""));
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
+  const named = { ...payment, from_bank: payment.from_bank || t("our_ledger"), to_bank: payment.to_bank || t("our_ledger") };
   const later = payment.replaced_by;
   const allows = (action: Settlement["actions"][number]) => payment.actions.includes(action);
   const row = { settlement: payment.id, amount: payment.amount, currency: payment.currency };
@@ -78,7 +79,7 @@ export function Payment({ id }: { id: string }) {
   return (
     <>
       <Answer tone={dispute ? "act" : payment.unknown ? "doubt" : undefined} note={note}>
-        {t("payment_title", { sum, from: payment.from_bank || t("our_ledger"), to: payment.to_bank || t("our_ledger") })}
+        {t("payment_title", { sum, from: named.from_bank, to: named.to_bank })}
       </Answer>
       <div class="actions">
         <StatusWord {...payment} />
@@ -144,7 +145,7 @@ export function Payment({ id }: { id: string }) {
         )}
       </div>
       <Section title={t("what_happened")}>
-        <Story events={timeline.data?.data ?? []} payment={payment} />
+        <Story events={timeline.data?.data ?? []} payment={named} />
         <Trouble refusal={timeline.refusal} />
       </Section>
       <ExchangesOfPayment exchanges={timeline.data?.exchanges} />

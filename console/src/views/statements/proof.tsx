@@ -48,7 +48,8 @@ function Sides({ both, choice }: SidesProps) {
                     <time>{item.date}</time>
                   </td>
                   <td>
-                    {[item.party, item.text].filter(Boolean).join(" · ")} <small>{item.reference}</small>
+                    {[item.party, item.text === "funding" ? t("record_funding") : item.text].filter(Boolean).join(" · ")}{" "}
+                    <small>{item.reference}</small>
                   </td>
                   <td class="right">
                     <span class="money">{grouped(item.amount)}</span>
