@@ -140,9 +140,16 @@ bool final_absence(const SettlementState& state, const Attempt& attempt, Micros 
   return state.settlement->accepted_at == 0 && final_not_found(state, attempt, asked_at);
 }
 
+/// Such a refusal speaks of another copy, which the bank may have paid.
+bool refused_as_duplicate(const SettlementState& state, const RailAnswer& answer) {
+  return !answer.withdrawn && has_window(state.settlement->order) &&
+         class_of_reason(answer.code) == ReasonClass::duplicate;
+}
+
 /// True if the bank has not executed the payment and never will.
 bool last_word(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
-  return attempt.answer.outcome == Outcome::rejected || final_absence(state, attempt, asked_at);
+  if (attempt.answer.outcome == Outcome::rejected) return !refused_as_duplicate(state, attempt.answer);
+  return final_absence(state, attempt, asked_at);
 }
 
 void expire(AdvanceSettlement& step, const Text& why) {
@@ -195,6 +202,22 @@ void reject(AdvanceSettlement& step, const SettlementState& state, const RailAns
   }
 }
 
+/// After a second send it shows that the first one has arrived. Otherwise the bank takes another payment for
+/// this one, and people must ask it.
+void after_duplicate(AdvanceSettlement& step, const SettlementState& state, const RailAnswer& refusal) {
+  RailAnswer& answer = step.attempt.answer;
+  if (state.settlement->attempts > 1 && answer.outcome == Outcome::rejected) {
+    answer.outcome = Outcome::accepted;
+    step.path.push_back(Event::accept);
+    return;
+  }
+  answer.outcome = Outcome::unknown;
+  answer.code = refusal.code;
+  answer.detail = "it refuses it: " + reason_in_words(refusal.code).in(Lang::en);
+  answer.needs_people = step.contradicts = true;
+  step.path.push_back(Event::doubt);
+}
+
 /// The operator still waits for its customer.
 bool approval_missed(const SettlementState& state) {
   return needs_approval(state.settlement->order) && left_to_approve(state).count() <= 0;
@@ -203,10 +226,14 @@ std::int64_t minutes_of(std::chrono::milliseconds time) {
   return std::chrono::ceil<std::chrono::minutes>(time).count();
 }
 
-/// A customer must not be asked hours after leaving the shop.
+std::chrono::microseconds left_to_reach_customer(const SettlementState& state) {
+  return state.context->settings.approval_max -
+         std::chrono::microseconds(state.context->clock() - state.settlement->locked_at);
+}
+
+/// A customer must not be asked after leaving the shop, whatever has kept the request back.
 bool customer_has_left(const SettlementState& state) {
-  return needs_approval(state.settlement->order) &&
-         state.context->clock() - state.settlement->locked_at >= micros(state.context->settings.approval_max);
+  return needs_approval(state.settlement->order) && left_to_reach_customer(state).count() <= 0;
 }
 
 /// The cut-off of the order. If people held the connector while the order waited, it has at least
@@ -248,8 +275,10 @@ void after_absence(AdvanceSettlement& step, const SettlementState& state) {
 }
 
 /// True if this answer about a payment in FUNDS_LOCKED shows that the bank has it, or had it, after all.
-bool bank_has_it(const SettlementState& state, Outcome outcome) {
+bool bank_has_it(const SettlementState& state, const RailAnswer& answer) {
   const Settlement& s = state.settlement;
+  const Outcome outcome = answer.outcome;
+  if (outcome == Outcome::rejected && refused_as_duplicate(state, answer)) return true;
   return outcome == Outcome::completed || outcome == Outcome::accepted || s.accepted_at != 0 ||
          (outcome == Outcome::rejected && s.sent_at != 0 && state.gives_up.empty());
 }
@@ -259,7 +288,7 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
   AdvanceSettlement step{.attempt = attempt};
   if (state.settlement->status == Status::FUNDS_LOCKED) {
     // The bank was asked in quarantine, before the order was given up, or by the circuit breaker.
-    if (!bank_has_it(state, attempt.answer.outcome)) {
+    if (!bank_has_it(state, attempt.answer)) {
       if (state.gives_up.empty() || !last_word(state, attempt, asked_at)) return step;
       expire(step, state.gives_up);
       if (attempt.answer.outcome == Outcome::not_found) step.proof = proof_of_absence(state, asked_at);
@@ -285,13 +314,10 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
       }
       break;
     case Outcome::rejected:
-      if (is_slice(state.settlement->order) &&
-          class_of_reason(attempt.answer.code) == ReasonClass::duplicate) {
-        step.attempt.answer.outcome = Outcome::accepted;
-        step.path.push_back(Event::accept);
-      } else {
+      if (refused_as_duplicate(state, attempt.answer))
+        after_duplicate(step, state, attempt.answer);
+      else
         reject(step, state, attempt.answer);
-      }
       break;
     case Outcome::not_sent:
       step.path.push_back(attempt.kind == Attempt::Kind::send ? Event::not_sent : Event::doubt);
@@ -302,12 +328,17 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
         step.contradicts = final_not_found(state, attempt, asked_at);
         break;
       }
+      if (state.refusal && refused_as_duplicate(state, *state.refusal)) {
+        after_duplicate(step, state, *state.refusal);
+        break;
+      }
       if (executing) step.path.push_back(Event::doubt);
       after_absence(step, state);
       step.proof = proof_of_absence(state, asked_at);
       break;
     case Outcome::unknown:
       step.path.push_back(Event::doubt);
+      step.contradicts = attempt.answer.needs_people;
       break;
   }
   return step;
@@ -421,7 +452,9 @@ void stand_in_line(SettlementSelf self, bool to_ask) {
   auto& state = self->state;
   state.in_line = true;
   // The longest wait before the clock is checked again: the cut-off may come before the place.
-  constexpr std::chrono::milliseconds longest(60'000);
+  std::chrono::microseconds longest = std::chrono::seconds(60);
+  if (!to_ask && needs_approval(state.settlement->order) && !customer_has_left(state))
+    longest = std::clamp(left_to_reach_customer(state), std::chrono::microseconds(1'000), longest);
   const Micros began = state.context->steady();
   const auto go = [=](bool its_turn) {
     auto& s = self->state;
@@ -432,7 +465,7 @@ void stand_in_line(SettlementSelf self, bool to_ask) {
     constexpr Micros at_once = 1'000'000;
     if (its_turn && refused_since != 0 && s.context->steady() - began < at_once)
       s.refused_for += began - refused_since;
-    if (its_turn && s.settlement->status == Status::FUNDS_LOCKED && s.asked)
+    if (its_turn && s.settlement->status == Status::FUNDS_LOCKED && s.asked && !customer_has_left(s))
       record(self, {.path = {Event::send}});
     else
       next_step(self);
@@ -515,9 +548,10 @@ void wait_for_bank(SettlementSelf self) {
   const Micros most = std::chrono::microseconds(settings.transaction_timeout).count();
   const auto& connector = state.settlement->connector;
   const auto hold = state.context->hold();
-  if (hold.held()) return stand_in_line(self, false);
-  if (customer_has_left(state))
+  // In quarantine it may have left after the backup.
+  if (customer_has_left(state) && !(hold.held() && state.context->quarantined()))
     return give_up(self, say_payment("customer_not_reached", connector, minutes_of(settings.approval_max)));
+  if (hold.held()) return stand_in_line(self, false);
   if (state.refused_for >= most)
     return give_up(self, say("turned_away", connector, state.refused_for / 1'000'000));
   const bool lost = state.absences >= settings.absences_max;

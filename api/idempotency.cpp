@@ -65,7 +65,8 @@ Digest payout_digest(const SettlementOrder& o) {
       lines({"bank-payout/1", o.payer.account.text(), o.payee.name, o.payee.id.text(), o.payee.bank,
              o.payout.clearing_number, address.street, address.postcode, address.town, address.country,
              std::to_string(o.amount.minor), o.amount.currency.code(), o.obligation_id, o.purpose,
-             to_string(o.method), to_string(o.priority), o.settlement_date, o.metadata}));
+             to_string(o.method), to_string(o.priority), o.settlement_date, o.metadata}) +
+      (o.allow_repeat ? lines({"again"}) : ""));
 }
 
 Digest transfer_digest(const SettlementOrder& o, std::string_view key) {

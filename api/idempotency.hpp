@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/settlements/netting.hpp"
 #include "messages/operating.hpp"
+#include "messages/settling.hpp"
 #include "security/digest.hpp"
 
 namespace settled {
@@ -48,6 +49,19 @@ Digest payment_digest(const SettlementOrder& order, std::string_view refund_of =
 Digest payout_digest(const SettlementOrder& order);
 /// Of a transfer or its refund. A transfer_id that serves as the `key` is no part of it.
 Digest transfer_digest(const SettlementOrder& order, std::string_view key);
+/// False if the order of members cannot matter in this JSON text.
+inline bool has_several_members(std::string_view metadata) { return metadata.find(',') != metadata.npos; }
+/// The order as the intake takes it. `digest_of` is one of the three above.
+NewSettlement with_digest(std::string key, SettlementOrder order, const std::string& trace_id,
+                          const auto& digest_of) {
+  NewSettlement fresh{std::move(key), digest_of(order), std::move(order), trace_id};
+  if (has_several_members(fresh.order.metadata))
+    fresh.digest_with = [asked = fresh.order, digest_of](const std::string& metadata) mutable {
+      asked.metadata = metadata;
+      return digest_of(asked);
+    };
+  return fresh;
+}
 /// As order_digest; the account is part of the request.
 Digest funding_digest(AccountId account, const FundingIn& in);
 Digest netting_digest(const std::vector<Obligation>& obligations);

@@ -56,9 +56,10 @@ Refusal in_words_of_payments(const PaymentView& payment, SettlementId id, const 
 
 NewSettlement new_payment(const Client& client, SettlementOrder order, std::string key,
                           const std::string& trace_id, std::string_view refund_of) {
-  const auto digest = payment_digest(order, refund_of);
   order.owner = client.only_owner();
-  return {std::move(key), digest, std::move(order), trace_id};
+  return with_digest(
+      std::move(key), std::move(order), trace_id,
+      [of = std::string(refund_of)](const SettlementOrder& o) { return payment_digest(o, of); });
 }
 
 void find_payment(const Desk& desk, const RequesterPtr& requester, SettlementId id, const WithPayment& then) {

@@ -34,15 +34,15 @@ std::string_view payout_state(const PayoutView& payout) {
     if (!slice.followed) states.insert(slice.status);
   const auto all_are = [&](std::string_view state) { return states.size() == 1 && states.contains(state); };
   if (open_slice_of(payout)) return all_are("pending") ? "PENDING" : "PROCESSING";
+  if (states.contains("partly_returned")) return "PARTIAL";
   if (states.contains("settled")) return all_are("settled") ? "COMPLETED" : "PARTIAL";
   return all_are("cancelled") ? "CANCELLED" : all_are("returned") ? "RETURNED" : "FAILED";
 }
 
 NewSettlement new_payout(const Viewer& viewer, SettlementOrder order, std::string key,
                          const std::string& trace_id) {
-  const auto digest = payout_digest(order);
   order.owner = viewer.owner;
-  return {std::move(key), digest, std::move(order), trace_id};
+  return with_digest(std::move(key), std::move(order), trace_id, &payout_digest);
 }
 
 void find_payout(const Desk& desk, const RequesterPtr& requester, Uuid id, const WithPayout& then) {
@@ -87,6 +87,18 @@ void cancel_payout(const Desk& desk, const RequesterPtr& requester, const Cancel
       if (!final_status(slice.settlement().status)) open.push_back(slice.settlement().id);
     cancel_slices(desk, requester, wish, std::move(open),
                   [=] { find_payout(desk, requester, wish.id.uuid, answer); });
+  });
+}
+
+void dismiss_dead_letter(const Desk& desk, const RequesterPtr& requester, CancelSettlement wish,
+                         const WithPayout& then) {
+  wish.dismisses = true;
+  find_payout(desk, requester, wish.id.uuid, [=](const PayoutView&) {
+    desk.ask<ActionAnswered>(
+        &FrontActors::intake, wish, requester, [=](Requester& asker, const ActionAnswered& answer) {
+          answer.refusal.code != Errc::ok ? asker.decline(answer.refusal)
+                                          : find_payout(desk, requester, wish.id.uuid, then);
+        });
   });
 }
 

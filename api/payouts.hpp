@@ -28,6 +28,10 @@ void await_payout(const Desk& desk, const RequesterPtr& requester, SettlementId 
 void cancel_payout(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
                    const WithPayout& then);
 
+/// It is not to be paid, and can no longer be replayed. The same request may come again.
+void dismiss_dead_letter(const Desk& desk, const RequesterPtr& requester, CancelSettlement wish,
+                         const WithPayout& then);
+
 struct Replay {
   Caller caller;
   SettlementId dead_letter;

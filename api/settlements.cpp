@@ -13,10 +13,19 @@ Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string ke
     return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", client.id, in.order.payer.bank),
                    client.bank == no_bank ? say("participant_no_bank") : verbatim(client.bank)};
   const auto digest = order_digest(in);
+  decltype(NewSettlement::digest_with) digest_with;
+  if (has_several_members(in.order.metadata))
+    digest_with = [in](const std::string& metadata) {
+      OrderIn other = in;
+      other.order.metadata = metadata;
+      return order_digest(other);
+    };
   // A day that was not asked for is no earliest day. What "today" is depends on the window's zone, not on
   // UTC.
   if (in.order.settlement_date != in.asked_date) in.order.settlement_date.clear();
-  return NewSettlement{std::move(key), digest, std::move(in.order), trace_id, std::move(in.former_key)};
+  NewSettlement fresh{std::move(key), digest, std::move(in.order), trace_id, std::move(in.former_key)};
+  fresh.digest_with = std::move(digest_with);
+  return fresh;
 }
 
 void find_settlement_if(Concerns concerns, Text otherwise, const Desk& desk, const RequesterPtr& requester,
@@ -77,6 +86,7 @@ void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Cal
     const auto digest = order_digest(in);
     SubmitSettlements again{.caller = caller,
                             .orders = {{"retry-" + id.text(), digest, std::move(in.order), trace_id}}};
+    again.orders.front().earlier_try = id;
     desk.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
                           [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
   };

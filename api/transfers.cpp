@@ -28,9 +28,9 @@ void find_by_own_id(const Desk& desk, const RequesterPtr& requester, const ListS
 
 NewSettlement new_transfer(const Client& client, SettlementOrder order, std::string key,
                            const std::string& trace_id) {
-  const auto digest = transfer_digest(order, key);
   order.owner = client.only_owner();
-  return {std::move(key), digest, std::move(order), trace_id};
+  return with_digest(key, std::move(order), trace_id,
+                     [key](const SettlementOrder& o) { return transfer_digest(o, key); });
 }
 
 void find_transfer(const Desk& desk, const RequesterPtr& requester, const std::string& caller, const Uuid& id,

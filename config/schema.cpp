@@ -279,6 +279,7 @@ std::vector<Setting<Config>> make_config_settings() {
            {"OTEL_EXPORTER_OTLP_ENDPOINT"}),
       secret_in("OTEL_EXPORTER_OTLP_HEADERS", "telemetry.otlp_headers", AT(telemetry.otlp_headers)),
       secret_in("SECRET_KEY", "security.secret_key", AT(security.secret_key)),
+      number<Config>("security.controls", AT(security.controls), 1, 2, "the level of controls"),
       on_off<Config>("jwt.enabled", AT(jwt.enabled)),
       secret_in("JWT_SECRET_KEY", "jwt.secret", AT(jwt.secret)),
       text<Config>("jwt.audience", AT(jwt.audience), "the claim aud"),

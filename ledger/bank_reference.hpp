@@ -16,5 +16,9 @@ namespace settled {
 std::string bank_reference_of(std::string_view caller, std::string_view idempotency_key);
 /// The old form, made of the settlement's id. Rows of that time keep it.
 std::string bank_reference_of(SettlementId id);
+/// The idempotency key of a payout's slice from the second on.
+inline std::string slice_key(std::size_t number, const std::string& reference_of_first) {
+  return "slice " + std::to_string(number) + " of " + reference_of_first;
+}
 
 }  // namespace settled

@@ -22,6 +22,8 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
     open_.keep(s);
     incidents_.count_doubt(s);
   }
+  for (const auto& [beneficiary, slice] : snapshot.refused_slices) open_.note_refused(beneficiary, slice);
+  restore.known = std::move(snapshot.after_restore);
   for (const auto& [leg, money] : snapshot.in_transit) {
     transit_.add(leg, money);
     if (const Settlement& s = open_.at(leg); !holds_nothing(s.status)) transit_.holds(leg, s.credit_account);
@@ -36,15 +38,14 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
   }
 }
 
-RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch,
-                                       const PastSettlement& past) {
+RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch, BreakFacts known) {
   const Record* open = request.approve ? records_.records().proposed(request.kind, request.name) : nullptr;
   if (open && !open->removed()) {
     const Record proposal = *open;  // the decision adds a version
     if (request.kind == funding_type.name) return accounts.approve_funding(request, proposal, batch);
     if (request.kind == account_terms_type.name) return accounts.approve_terms(request, proposal, batch);
     if (request.kind == break_closing_type.name)
-      return break_desk.approve_closing(request, proposal, past, batch);
+      return break_desk.approve_closing(request, proposal, std::move(known), batch);
   }
   return rule_desk.decide_record(request, batch);
 }

@@ -11,11 +11,12 @@
 // After a decision the memory is ahead of the database. So the caller commits the batch before it answers, or
 // discards the book.
 #pragma once
+#include "ledger/checks/restore_check.hpp"
 #include "ledger/operations/account_desk.hpp"
+#include "ledger/operations/fact_desk.hpp"
 #include "ledger/operations/netting_desk.hpp"
 #include "ledger/operations/order_opener.hpp"
 #include "ledger/operations/order_queue.hpp"
-#include "ledger/operations/return_desk.hpp"
 #include "ledger/operations/rule_desk.hpp"
 #include "ledger/operations/statement_desk.hpp"
 #include "ledger/operations/two_people.hpp"
@@ -44,6 +45,7 @@ class LedgerBook {
   LedgerBook(const LedgerBook&) = delete;
   LedgerBook& operator=(const LedgerBook&) = delete;
 
+  RestoreCheck restore{settings_, core_};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_, screener_};
   WayChooser ways{settings_, core_, records_, rules_};
@@ -52,21 +54,22 @@ class LedgerBook {
 
   SettlementSteps steps{settings_, core_,      records_, open_,     actions_, breaks_,
                         transit_,  incidents_, risk_,    screener_, funds_,   facts};
-  OrderOpener orders{settings_, core_, open_, risk_, screener_, funds_, on_behalf, risk_check, facts, steps};
-  OrderQueue queue{settings_, core_, records_, open_, risk_, screener_, funds_, steps};
-  BreakDesk break_desk{settings_, core_,      records_,  open_,  breaks_,
-                       transit_,  incidents_, screener_, funds_, steps};
-  TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, break_desk};
-  StatementDesk statements{settings_, core_, records_, breaks_, funds_, steps, break_desk};
-  ReturnDesk returns{settings_, core_, breaks_, steps};
+  OrderOpener orders{settings_, core_,      open_,   risk_, screener_, funds_,
+                     on_behalf, risk_check, restore, facts, steps};
+  OrderQueue queue{settings_, core_, records_, open_, risk_, screener_, funds_, restore, steps};
+  FactBook fact_book{settings_, core_, breaks_, steps};
+  BreakDesk break_desk{settings_,  core_,     records_, open_, breaks_,  transit_,
+                       incidents_, screener_, funds_,   steps, fact_book};
+  FactDesk fact_desk{settings_, core_, breaks_, steps, fact_book, break_desk};
+  TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_desk};
+  StatementDesk statements{settings_, core_, records_, breaks_, funds_, steps, fact_book, break_desk};
   NettingDesk netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
-  AccountDesk accounts{settings_, core_, records_, open_, sums_};
+  AccountDesk accounts{settings_, core_, records_, open_, funds_, sums_};
   RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways, open_};
 
   /// An approved funding, credit line, tier or closing of a break is carried out at once.
-  /// REQUIRES: a funding's account has none with its reference; `past` is that of a break that is closed.
-  RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch,
-                             const PastSettlement& past = {});
+  /// REQUIRES: a funding's account has none with its reference; `known` is of the break that is closed.
+  RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch, BreakFacts known = {});
 
   // Outages of banks.
   IncidentFound report_connector(const ReportConnector& report, LedgerBatch& batch);
@@ -74,6 +77,7 @@ class LedgerBook {
     return incidents_.change(request, settings_.clock(), core_, batch);
   }
 
+  const LedgerBookSettings& settings() const { return settings_; }
   const OpenOrders& open_orders() const { return open_; }
   const Breaks& breaks() const { return breaks_; }
   const Transit& transit() const { return transit_; }

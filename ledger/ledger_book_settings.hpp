@@ -32,6 +32,8 @@ struct LedgerBookSettings {
   /// A second person approves what widens a right or decides who bears a loss: windows, calendars, the end of
   /// a bank's suspension, credit lines, tiers, people, their keys, and the closing of a break about money.
   bool two_people = false;
+  /// `security.controls`. At level 2, a payout that is equal to an open or paid one must say `again`.
+  int controls = 1;
   /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked
   /// about it.
   std::function<bool()> quarantined = [] { return false; };

@@ -29,7 +29,7 @@ using IntakeActor = caf::typed_actor<
     caf::replies_to<WatchEnded>::with<Count>, caf::replies_to<LookAfterLocks>::with<Count>,
     caf::replies_to<ReadRecovery>::with<RecoveryReport>, caf::replies_to<BookNetting>::with<NettingBooked>,
     caf::replies_to<ReadHealth>::with<HealthReport>, caf::replies_to<ProveByStatement>::with<ActionAnswered>,
-    caf::replies_to<BookReturns>::with<ActionAnswered>>;
+    caf::replies_to<TellFacts>::with<ActionAnswered>>;
 
 /// actors/settlement: one per settlement in flight. It sends the payment and asks the bank until the end.
 using SettlementActor =
@@ -56,7 +56,7 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<PlanWays>::with<WaysFound>, caf::replies_to<PreviewOrder>::with<OrderPreview>,
     caf::replies_to<TryOrders>::with<OrdersTried>, caf::replies_to<RecordNotice>::with<RecordsFound>,
     caf::replies_to<ReadInFlight>::with<InFlight>, caf::replies_to<ProveByStatement>::with<ActionAnswered>,
-    caf::replies_to<BookReturns>::with<ActionAnswered>, caf::replies_to<FundByStatement>::with<Count>,
+    caf::replies_to<TellFacts>::with<ActionAnswered>, caf::replies_to<FundByStatement>::with<Count>,
     caf::replies_to<ReportDifferences>::with<Count>>;
 
 /// actors/rails/connector: exchanges messages with one bank.

@@ -22,7 +22,8 @@ struct DayReport {
   Micros from = 0, to = 0;
   Micros kept_at = 0;  // 0: it was made for this answer
   /// What ended on this day: CONFIRMED, FAILED, EXPIRED or CANCELLED. And what was still open when the report
-  /// was made: PENDING, PROCESSING or IN_DOUBT.
+  /// was made: PENDING, PROCESSING or IN_DOUBT. And what payers got back on this day: RETURNED or
+  /// COMPENSATED.
   struct Payments {
     std::string at, kind, state;
     Currency currency;
@@ -30,7 +31,7 @@ struct DayReport {
     std::string amount, fees;
   };
   std::vector<Payments> payments;
-  /// What our ledger has booked there on this day. `other` are fundings and compensations.
+  /// What our ledger has booked there on this day. `other` are fundings, returns and compensations.
   struct Account {
     std::string at;
     Currency currency;

@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/differences.hpp"
+#include "domain/settlements/facts.hpp"
 #include "messages/local.hpp"
 
 #include <vector>
@@ -32,10 +33,11 @@ struct ReportDifferences {
   std::vector<StatementBreak> found = {};
 };
 
-/// Books what a bank has sent back to the payers. Sent by a courier to actors/intake/intake, which passes it
-/// on to the ledger writer. Answered with ActionAnswered: a part for each.
-struct BookReturns {
-  std::vector<ReturnedPayment> payments;  // each settlement once
+/// Records what banks have said about payments, and books what follows from all their facts. Sent by a
+/// courier, or by the reconciler without new facts, to actors/intake/intake, which passes it on to the ledger
+/// writer. Answered with ActionAnswered: a part for each.
+struct TellFacts {
+  std::vector<ToldFacts> payments;  // each settlement once
 };
 
 }  // namespace settled

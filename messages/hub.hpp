@@ -73,10 +73,11 @@ struct NoteEvent {
   /// A notice that contradicts an earlier one with the same reference. It opens a break.
   std::optional<HubNotice> conflict = {};
   Caller caller = {};  // none: the runtime
-  /// A bank's file that cannot be used. It opens a break.
+  /// A bank's file, or lines in it, that cannot be used. Each fault opens a break.
   struct FaultyFile {
     BankFileId id;
-    std::string connector, bank, why;
+    std::string connector, bank;
+    std::vector<std::string> faults;
   };
   std::optional<FaultyFile> faulty_file = {};
 };

@@ -73,6 +73,7 @@ struct CancelSettlement {
   Caller caller;
   SettlementId id;
   std::string reason;
+  bool dismisses = false;  // it is a dead letter, which is not to be paid
 };
 
 /// Tries to start every order that waits without a hold, the most urgent first, then the oldest. Sent by
@@ -119,7 +120,8 @@ struct EscalateUnknowns {
 };
 /// Closes a break, and posts its difference. A break that a statement has opened needs a second person, and
 /// in production each one about money does. Answered with ActionAnswered. It has an action if the booking is
-/// a compensation. Refusals: already_resolved, forbidden, invalid_value, illegal_transition,
+/// a compensation. For a break that is closed, it asks to give what that has in suspense to `book_to`.
+/// Refusals: already_resolved, forbidden, invalid_value, illegal_transition,
 /// insufficient_funds.
 struct CloseBreak {
   Caller caller;

@@ -13,6 +13,7 @@
 #include "messages/views.hpp"
 
 #include <chrono>
+#include <functional>
 
 namespace settled {
 
@@ -24,6 +25,12 @@ struct NewSettlement {
   std::string trace_id;  // 32 hex digits
   /// A key that an earlier version of the client has made for this order. If it was used, nothing is paid.
   std::string former_key = {};
+  SettlementId earlier_try = {};  // of a retry or a re-run: the settlement that it repeats
+  /// It is a transfer of a pain.001, which may also have come as an order between banks.
+  bool of_order_file = false;
+  /// What `request_digest` would be with this metadata. It may be empty if the metadata has one member at
+  /// most.
+  std::function<Digest(const std::string& metadata)> digest_with = {};
 };
 
 /// The orders of one request. The API sends them to actors/intake/intake, which answers with one Submission
@@ -83,6 +90,7 @@ class RiskBook;  // ledger/state/risk_book.hpp
 struct TryOrders {
   std::vector<SettlementOrder> orders;
   std::shared_ptr<RiskBook> tried = {};
+  bool of_order_file = false;  // as in NewSettlement
 };
 struct OrdersTried {
   struct Verdict {
@@ -122,8 +130,8 @@ struct AdvanceSettlement {
   Micros next_cut_off = 0;  // with `postpone`: cut-off of the order's new session; 0: no change
   std::string value_date;   // value date of that session
   Text warning;             // with `postpone`: when and why the order will fail; opens a break
-  /// With `doubt`: the rail has accepted the payment, and now says finally that it does not know it. Opens a
-  /// break.
+  /// With `doubt`: the rail has accepted the payment, and now says finally that it does not know it; or its
+  /// answer needs a person. Opens a break.
   bool contradicts = false;
   bool ends_watch = false;  // of a settlement that has ended: see WatchEnded::need_verdict
 };

@@ -71,7 +71,8 @@ std::string BooksSeen::sign_of_restore(const std::string& database_url, const In
     return "this data folder does not know how far the ledger had come";
   if (books.era < seen.era || (books.restored && books.quarantine))
     return "the database is from before the end of the last quarantine";
-  return {};
+  // The data folder may be as old as the database.
+  return books.restored ? "the database was restored, and may lack what came after its backup" : "";
 }
 
 Quarantine BooksSeen::quarantine_of(const std::string& sign, std::int64_t last_event,

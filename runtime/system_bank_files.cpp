@@ -1,5 +1,6 @@
 // Banks that take files: their trays and their couriers.
 #include "actors/rails/courier_actor.hpp"
+#include "domain/bank.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/bank_files/pg_bank_file_store.hpp"
@@ -38,6 +39,15 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
   const auto sends_stopped = [=, this] {
     return testing() || !books.sends_held().empty() || !holds.why_held(connector).empty();
   };
+  const auto siblings = [this](const FileChannel& own) {
+    std::vector<std::shared_ptr<const FileChannel>> found;
+    for (const auto all = rails.now(); const RailRule& rule : all->rules)
+      if (auto other = rule.terms.takes_files && rule.connector != own.connector ? channel_of(rule.connector)
+                                                                                 : nullptr;
+          other && other->tray && one_bank(other->bank, own.bank))
+        found.push_back(std::move(other));
+    return found;
+  };
   const CourierSettings settings{
       .channel = [=, this] { return channel_of(connector); },
       .open_store = [=, this] { return pg_bank_file_store(database_url, connector, process.cipher); },
@@ -48,7 +58,9 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
                 .quarantined = [this] { return books.quarantined(); },
                 .testing = testing,
                 .is_closed = [this](const std::string& calendar,
-                                    Micros at) { return is_closed_day(records.get(), calendar, at); }},
+                                    Micros at) { return is_closed_day(records.get(), calendar, at); },
+                .siblings = siblings,
+                .shared_inbox = shared_inbox},
       .ledger = ledger,
       .intake = intake_actor,
       .reconciler = reconciler_actor};

@@ -74,6 +74,7 @@ void System::Impl::start_ledger() {
                .operator_share_percent = config.limits.operator_share_percent,
                .funding_needs_reference = production,
                .two_people = production,
+               .controls = config.security.controls,
                .quarantined = [this] { return books.quarantined(); },
                .wallet_rails = [this] { return board.now(); },
                .connector_for =

@@ -39,6 +39,7 @@
 #include <atomic>
 #include <chrono>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <sysexits.h>
 #include <system_error>
@@ -117,6 +118,8 @@ struct System::Impl {
   std::atomic<bool> webhooks_changed{false};  // or the records, which have their participants
 
   RailDirectory rails;
+  /// Held by the courier that reads an inbox: connectors may share one.
+  std::shared_ptr<std::mutex> shared_inbox = std::make_shared<std::mutex>();
   std::shared_ptr<RailYard> yard;
   const std::shared_ptr<ExchangeQueue> exchanges = std::make_shared<ExchangeQueue>();
 

@@ -19,7 +19,9 @@ Text found_in(const std::array<Word, n>& words, std::string_view name) {
 }  // namespace
 
 Text state_in_words(std::string_view state) {
-  static constexpr std::array<Word, 10> words{{
+  static constexpr std::array<Word, 12> words{{
+      {"RETURNED", [] { return say_payment("state_returned"); }},
+      {"COMPENSATED", [] { return say_payment("state_compensated"); }},
       {"INITIATED", [] { return say_payment("state_initiated"); }},
       {"VALIDATING", [] { return say_payment("state_validating"); }},
       {"PENDING", [] { return say_payment("state_pending"); }},

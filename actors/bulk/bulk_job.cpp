@@ -100,8 +100,12 @@ void send(JobSelf self, std::int64_t portion) {
   question.caller.seconded = state.job.seconded;
   question.orders.reserve(rows.size());
   for (const BulkRow& row : rows)
-    question.orders.push_back({bulk_key(state.job.id, row.number), bulk_digest(state.job.id, row),
-                               order_of(state.job, row), trace_of(state.job.id)});
+    question.orders.push_back({.idempotency_key = bulk_key(state.job.id, row.number),
+                               .request_digest = bulk_digest(state.job.id, row),
+                               .order = order_of(state.job, row),
+                               .trace_id = trace_of(state.job.id),
+                               .earlier_try = row.earlier_try,
+                               .of_order_file = is_order_file(state.job)});
   const auto sent = std::make_shared<std::vector<BulkRow>>(std::move(rows));
   // A repeat is safe: whatever was recorded is found again under its key.
   self->request(state.settings.intake, state.settings.answer_max, std::move(question))

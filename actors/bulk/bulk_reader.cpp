@@ -61,7 +61,7 @@ void keep_rows(ReaderSelf self, std::vector<BulkRow> rows) {
 
 void ask_the_rules(ReaderSelf self, std::vector<BulkRow> rows) {
   auto& state = self->state;
-  TryOrders question{.orders = {}, .tried = state.tried};
+  TryOrders question{.orders = {}, .tried = state.tried, .of_order_file = is_order_file(state.job)};
   question.orders.reserve(rows.size());
   for (const BulkRow& row : rows)
     if (row.errors.empty()) question.orders.push_back(order_of(state.job, row));

@@ -18,7 +18,8 @@ auto trial_failed(TrialSelf self) {
 void try_rows_after(TrialSelf self, std::int64_t after);
 
 void try_rows(TrialSelf self, const std::vector<BulkRow>& rows) {
-  TryOrders question{.orders = {}, .tried = self->state.tried};
+  TryOrders question{
+      .orders = {}, .tried = self->state.tried, .of_order_file = is_order_file(self->state.job)};
   for (const BulkRow& row : rows) question.orders.push_back(order_of(self->state.job, row));
   self->request(self->state.settings.ledger, caf::infinite, std::move(question))
       .then(

@@ -182,7 +182,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const ApproveAction& request) { return approve(self, request); },
       [=](const CancelSettlement& request) { return cancel(self, request); },
       [=](const ProveByStatement& request) { return prove(self, request); },
-      [=](const BookReturns& request) { return book_returns(self, request); },
+      [=](const TellFacts& request) { return tell_facts(self, request); },
       [=](const ChangeRules& request) { return change_rules(self, request); },
       [=](const DecideRecord& request) { return decide_rule(self, request); },
       [=](const ReadSessions& question) { return read_sessions(self->state, question); },

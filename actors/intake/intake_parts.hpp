@@ -70,7 +70,7 @@ SessionsFound read_sessions(IntakeState& state, const ReadSessions& question);
 caf::result<ActionAnswered> approve(IntakeSelf self, const ApproveAction& request);
 caf::result<ActionAnswered> cancel(IntakeSelf self, const CancelSettlement& request);
 caf::result<ActionAnswered> prove(IntakeSelf self, const ProveByStatement& request);
-caf::result<ActionAnswered> book_returns(IntakeSelf self, const BookReturns& request);
+caf::result<ActionAnswered> tell_facts(IntakeSelf self, const TellFacts& request);
 Count retry_parked(IntakeSelf self);
 caf::result<Count> look_after_locks(IntakeSelf self, const LookAfterLocks& request);
 Count watch(IntakeSelf self, const WatchEnded& ended);

@@ -1,5 +1,7 @@
 #include "actors/intake/intake_parts.hpp"
+#include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/tries.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <algorithm>
@@ -53,7 +55,7 @@ caf::result<ActionAnswered> ask_ledger(IntakeSelf self, const Request& request, 
       .then(
           [=](ActionAnswered& answer) mutable {
             if constexpr (std::is_same_v<Request, CancelSettlement>)
-              if (answer.refusal.code == Errc::illegal_transition)
+              if (answer.refusal.code == Errc::illegal_transition && !request.dismisses)
                 return withdraw(self, request, answer, promise);
             if (answer.refusal.code == Errc::ok) tell(answer);
             for (const SettlementPtr& next : answer.successors) take_up_next(self, next);
@@ -66,7 +68,12 @@ caf::result<ActionAnswered> ask_ledger(IntakeSelf self, const Request& request, 
 
 caf::result<ActionAnswered> approve(IntakeSelf self, const ApproveAction& request) {
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
-    if (answer.action.kind == ActionKind::recall) return;
+    if (answer.action.kind == ActionKind::recall) {
+      // Its courier would keep it out of the next file, too. This does not wait for that file.
+      if (const auto context = context_of(self->state, answer.settlement); context && !context->quarantined())
+        context->withdraw(answer.settlement, refusal_of(Stop::recalled));
+      return;
+    }
     const bool waited = answer.action.kind == ActionKind::decide;
     if (answer.parts.empty()) return moved_by_people(self, answer.settlement, waited);
     for (const auto& part : answer.parts)
@@ -76,7 +83,8 @@ caf::result<ActionAnswered> approve(IntakeSelf self, const ApproveAction& reques
 
 caf::result<ActionAnswered> cancel(IntakeSelf self, const CancelSettlement& request) {
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
-    moved_by_people(self, answer.settlement, answer.settlement->status == Status::FAILED);
+    if (!request.dismisses)
+      moved_by_people(self, answer.settlement, answer.settlement->status == Status::FAILED);
   });
 }
 
@@ -86,10 +94,10 @@ caf::result<ActionAnswered> prove(IntakeSelf self, const ProveByStatement& reque
   });
 }
 
-caf::result<ActionAnswered> book_returns(IntakeSelf self, const BookReturns& request) {
+caf::result<ActionAnswered> tell_facts(IntakeSelf self, const TellFacts& request) {
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
     for (const auto& part : answer.parts)
-      if (part.refusal.code == Errc::ok) moved_by_people(self, part.settlement, false);
+      if (final_status(part.settlement->status)) moved_by_people(self, part.settlement, false);
   });
 }
 
@@ -157,6 +165,10 @@ Count watch(IntakeSelf self, const WatchEnded& ended) {
                 return;
               hide_numbers(answer, s.order);
               const bool paid = s.status == Status::COMPLETED;
+              // The bank may call a second copy a duplicate for ever.
+              if (paid && class_of_reason(answer.code) == ReasonClass::duplicate &&
+                  answer.outcome == Outcome::rejected)
+                return;
               const bool denied = answer.outcome == Outcome::rejected || answer.outcome == Outcome::not_found;
               if (answer.outcome != Outcome::completed && !denied) return;
               if (paid != denied && !needs_verdict) return;  // the bank agrees

@@ -24,18 +24,19 @@ class CourierCalls {
     caf::anon_send(settings_.intake, std::move(news));
   }
 
-  Text book_returns(std::span<const ReturnedPayment> returns) const {
+  std::vector<Text> tell_facts(std::span<const ToldFacts> told) const {
     constexpr std::size_t portion = 100;  // in one commit, which payments wait for
-    Text why;
-    for (std::size_t at = 0; at < returns.size(); at += portion) {
-      const auto some = returns.subspan(at, std::min(portion, returns.size() - at));
+    std::vector<Text> left_out;
+    for (std::size_t at = 0; at < told.size(); at += portion) {
+      const auto some = told.subspan(at, std::min(portion, told.size() - at));
       for (const auto& part :
-           ask<ActionAnswered>(settings_.intake, BookReturns{{some.begin(), some.end()}}).parts)
-        if (why.empty()) why = part.refusal.detail;
+           ask<ActionAnswered>(settings_.intake, TellFacts{{some.begin(), some.end()}}).parts)
+        if (part.refusal.code != Errc::ok) left_out.push_back(part.refusal.detail);
     }
-    caf::anon_send(settings_.reconciler, Reconcile{});
-    return why;
+    return left_out;
   }
+
+  void compare_again() const { caf::anon_send(settings_.reconciler, Reconcile{}); }
 
   Result<Uuid> import_statement(const FileChannel& from, const std::string& name, const std::string& bytes,
                                 bool is_evidence) const {
@@ -52,7 +53,8 @@ class CourierCalls {
     return done.file.id.uuid;
   }
 
-  void announce(const FileChannel& from, const BankFile& file) const {
+  void announce(const FileChannel& from, const BankFile& file, const std::vector<Text>& faults) const {
+    constexpr std::size_t breaks_max = 200;
     NoteEvent note{.kind = "bank_file." + std::string(to_string(file.state)),
                    .payload = JsonObject{}
                                   .text("file", file.id.text())
@@ -60,10 +62,16 @@ class CourierCalls {
                                   .text("format", file.format)
                                   .text("sha256", file.sha256)
                                   .done()};
-    if (!file.problem.empty())
-      note.faulty_file = {file.id, file.connector, from.bank,
-                          file.name + (file.incoming ? " is in quarantine: " : ", a recall, was given up: ") +
-                              file.problem.in(Lang::en)};
+    const auto start = file.name + (!file.incoming                         ? ", a recall, was given up: "
+                                    : file.state == FileState::quarantined ? " is in quarantine: "
+                                                                           : " was read, but for one line: ");
+    std::vector<std::string> breaks;
+    for (const Text& fault : std::span(faults).first(std::min(faults.size(), breaks_max)))
+      breaks.push_back(start + fault.in(Lang::en));
+    if (faults.size() > breaks_max)
+      breaks.push_back(file.name + " has " + std::to_string(faults.size() - breaks_max) +
+                       " more such lines.");
+    if (!breaks.empty()) note.faulty_file = {file.id, file.connector, from.bank, std::move(breaks)};
     ask<EventNoted>(settings_.ledger, std::move(note));
   }
 
@@ -88,7 +96,8 @@ caf::behavior courier_actor(caf::event_based_actor* self, const CourierSettings&
   const auto calls = std::make_shared<CourierCalls>(self->system(), settings);
   CourierLinks links = settings.links;
   links.wake = std::bind_front(&CourierCalls::wake, calls);
-  links.book_returns = std::bind_front(&CourierCalls::book_returns, calls);
+  links.tell_facts = std::bind_front(&CourierCalls::tell_facts, calls);
+  links.compare_again = std::bind_front(&CourierCalls::compare_again, calls);
   links.import_statement = std::bind_front(&CourierCalls::import_statement, calls);
   links.announce = std::bind_front(&CourierCalls::announce, calls);
   self->send(self, CourierRound{});

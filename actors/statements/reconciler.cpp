@@ -189,25 +189,32 @@ class Reconciliation {
     in_portions(next.paid, [&](std::vector<PaidAtBank> some) {
       ask<ActionAnswered>(settings_.intake, ProveByStatement{account, std::move(some)});
     });
+    std::erase_if(next.to_settle, [this](SettlementId id) { return !settled_.insert(id).second; });
+    in_portions(next.to_settle, [&](const std::vector<SettlementId>& some) {
+      TellFacts nothing_new;
+      for (const SettlementId id : some) nothing_new.payments.push_back({id});
+      ask<ActionAnswered>(settings_.intake, std::move(nothing_new));
+    });
     std::int64_t funded = 0;
     if (!rule.fund_max.empty())
       in_portions(next.incoming, [&](std::vector<IncomingMoney> some) {
         funded += ask<Count>(settings_.ledger, FundByStatement{account, std::move(some)}).value;
       });
-    return funded > 0 || !next.paid.empty();
+    return funded > 0 || !next.paid.empty() || !next.to_settle.empty();
   }
 
   /// Returns how many it has opened. A break that people have closed stays closed.
   std::size_t update_breaks(AccountId account, const std::vector<StatementBreak>& found) {
-    std::map<std::pair<ItemName, std::string_view>, const StatementBreak*> missing;
-    for (const StatementBreak& one : found) missing.emplace(std::pair(one.item, one.kind), &one);
+    std::map<std::tuple<ItemName, std::string_view, SettlementId>, const StatementBreak*> missing;
+    for (const StatementBreak& one : found)
+      missing.emplace(std::tuple(one.item, one.kind, one.payment), &one);
     const auto known = store_->breaks_of(account);
     std::vector<BreakId> gone;
     std::size_t open = 0;
     for (const bool is_open : {true, false})
       for (const KnownBreak& old : known) {
         if (old.open != is_open) continue;
-        const auto same = missing.find({old.item, old.kind});
+        const auto same = missing.find({old.item, old.kind, old.payment});
         const bool stands = same != missing.end() && same->second->posting == old.posting &&
                             (!is_open || same->second->book_to == old.book_to);
         if (stands) missing.erase(same);
@@ -229,7 +236,8 @@ class Reconciliation {
   const ReconcilerSettings& settings_;
   caf::scoped_actor asker_;
   const std::unique_ptr<StatementStore> store_;
-  std::set<SettlementId> asked_;  // the ledger was told that the bank has paid them
+  std::set<SettlementId> asked_;    // the ledger was told that the bank has paid them
+  std::set<SettlementId> settled_;  // it was asked to book what their facts say
   std::string trouble_;
 };
 

@@ -176,6 +176,7 @@ class Installer {
                          "development needs no init: run `settled`. Or write --environment staging.");
     TomlValues values{{"environment", toml_text(environment)},
                       {"strict", "true"},
+                      {"security.controls", "2"},
                       {"storage.data_dir", toml_text(data_dir_)}};
     for (const std::string name : {"api_key", "approver_key", "secret_key"})
       values["security." + name] = secret(name, random_hex(32));

@@ -7,6 +7,9 @@ namespace settled {
 
 void Courier::tell(const std::vector<FiledPayment>& payments) {
   tray().learn(payments);
+  for (const auto& sibling : siblings_)
+    for (const FiledPayment& one : payments)
+      if (one.settlement->connector == sibling->connector) sibling->tray->learn({one});
   if (!payments.empty()) links_.wake(payments);
 }
 
@@ -96,6 +99,10 @@ void Courier::round(const std::shared_ptr<const FileChannel>& channel) {
   }
   const Micros now = links_.steady();
 
+  siblings_ = links_.siblings(*channel);
+  std::vector<std::string> connectors{channel->connector};
+  for (const auto& sibling : siblings_) connectors.push_back(sibling->connector);
+  store_->speak_for(channel->bank, connectors);
   answer(requests);
 
   if (!links_.sends_stopped() && writing_.is_due(now)) {

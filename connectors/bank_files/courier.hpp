@@ -11,6 +11,7 @@
 #include "domain/bank_files/bank_report.hpp"
 
 #include <map>
+#include <mutex>
 
 namespace settled {
 
@@ -29,14 +30,21 @@ struct CourierLinks {
 
   /// Their settlements ask now.
   std::function<void(const std::vector<FiledPayment>&)> wake = {};
-  /// Returns why the first of them was not booked; empty: all are.
-  std::function<Text(const std::vector<ReturnedPayment>&)> book_returns = {};
+  /// Returns when the ledger has them, with a reason for each that it has left out.
+  std::function<std::vector<Text>(const std::vector<ToldFacts>&)> tell_facts = {};
+  /// What the statements show may mean something else now.
+  std::function<void()> compare_again = [] {};
+  /// The other connectors of files that lead to this bank. They may have the same inbox.
+  std::function<std::vector<std::shared_ptr<const FileChannel>>(const FileChannel&)> siblings =
+      [](const FileChannel&) { return std::vector<std::shared_ptr<const FileChannel>>(); };
+  /// Of all couriers. Siblings take a file under it, because each may change the payments of the others.
+  std::shared_ptr<std::mutex> shared_inbox = std::make_shared<std::mutex>();
   /// Returns the id of the import.
   std::function<Result<Uuid>(const FileChannel&, const std::string& name, const std::string& bytes,
                              bool is_evidence)>
       import_statement = {};
-  /// Records the event of a file and, if it has a problem, its break.
-  std::function<void(const FileChannel&, const BankFile&)> announce = {};
+  /// Records the event of a file, and a break for each fault.
+  std::function<void(const FileChannel&, const BankFile&, const std::vector<Text>& faults)> announce = {};
 };
 
 /// For one thread.
@@ -76,7 +84,7 @@ class Courier {
   void deliver_all();
   void deliver(BankFile& file);
   void publish(BankFile& file, const std::string& bytes, bool is_new_copy);
-  /// Two people have ended one of its payments. If it has never left, the others go into a new file.
+  /// One of its payments has ended, or was stopped. If it has never left, the others go into a new file.
   void take_apart(BankFile& file);
   void give_up_old(const std::vector<BankFile>& files, const TransportFailure& failure);
   void give_up_follow_up(BankFile& file, const TransportFailure& failure);
@@ -88,13 +96,14 @@ class Courier {
   struct Seen;
   void take(Seen& seen);
   /// Fills in what the file is, and records what follows from it. True if its bytes are kept by that.
-  bool read(BankFile& file, const std::string& bytes);
-  bool read_report(BankFile& file, const std::string& bytes, const BankReport& report);
-  void book_returns_in(const std::string& statement);
+  bool read(BankFile& file, const std::string& bytes, std::vector<Text>& faults);
+  bool read_report(BankFile& file, const std::string& bytes, const BankReport& report,
+                   std::vector<Text>& faults);
 
   const std::unique_ptr<BankFileStore> store_;
   const CourierLinks links_;
   std::shared_ptr<const FileChannel> channel_;
+  std::vector<std::shared_ptr<const FileChannel>> siblings_;
   Pace writing_, delivery_, polling_;
   Micros follow_ups_at_ = 0, tidied_at_ = 0;
   std::optional<RailAnswer> cannot_write_, cannot_deliver_, cannot_poll_;

@@ -30,62 +30,29 @@ bool is_unfinished(const std::string& name) {
 
 }  // namespace
 
-bool Courier::read_report(BankFile& file, const std::string& bytes, const BankReport& report) {
+bool Courier::read_report(BankFile& file, const std::string& bytes, const BankReport& report,
+                          std::vector<Text>& faults) {
   file.format = report.format;
   file.message_id = excerpt(report.message_id);
-  const auto found = findings_of(report, *store_);
-  file.problem = found ? found->contradiction : found.refusal().detail;
-  if (!found) return false;
+  auto found = findings_of(report, *store_);
+  faults = std::move(found.faults);
+  if (!found.unknown_references.empty()) store_->note_unknown(found.unknown_references);
+  // The ledger comes first: it stops the later tries of a payment before the next file is written.
+  if (!found.told.empty()) std::ranges::move(links_.tell_facts(found.told), std::back_inserter(faults));
+  if (!found.contradiction.empty()) faults.insert(faults.begin(), found.contradiction);
+  if (!faults.empty() && (!found.has_placed || !found.contradiction.empty())) file.problem = faults.front();
   failpoint("before_answer_commit");
-  store_->receive(file, bytes, found->about, found->changed);
+  store_->receive(file, bytes, found.about, found.changed);
   failpoint("after_answer_commit");
-  tell(found->changed);
+  tell(found.changed);
   if (!doubts_.empty()) delivery_.hurry();
-  if (!found->returns.empty()) file.problem = links_.book_returns(found->returns);
+  // A refusal changes the sum that a statement must show for its file.
+  const auto refuses = [](const FiledPayment& one) { return one.status == FiledStatus::rejected; };
+  if (!found.told.empty() || std::ranges::any_of(found.changed, refuses)) links_.compare_again();
   return true;
 }
 
-// What the ledger does not book stays a difference of the statement.
-void Courier::book_returns_in(const std::string& statement) {
-  std::map<std::string, ReturnedPayment> named, of_statement;  // by reference
-  std::map<std::string, std::string> accounts;
-  const auto note = [&](const EntryDetails& details, BankAmount amount, const std::string& currency) {
-    const auto back = money_of({amount.text(), currency});
-    if (back && !details.return_reason.empty())
-      of_statement.try_emplace(details.references.end_to_end,
-                               ReturnedPayment{{}, *back, excerpt(details.return_reason)});
-  };
-  const auto take_entry = [&](const BankEntry& entry) {
-    if (entry.status != EntryStatus::booked || entry.amount.is_negative()) return;
-    if (entry.parts.empty()) note(entry.details, entry.amount, entry.currency);
-    for (const EntryPart& part : entry.parts)
-      if (part.amount) note(part.details, *part.amount, entry.currency);
-  };
-  std::vector<std::string> references;
-  const auto take_statement = [&](const BankStatement& whole) {
-    for (auto& [reference, back] : std::exchange(of_statement, {})) {
-      if (!named.try_emplace(reference, std::move(back)).second) continue;
-      references.push_back(reference);
-      accounts[reference] = compact_number(whole.account);
-    }
-  };
-  read_statements(FileBytes(statement), {}, {take_entry, take_statement});
-
-  std::vector<ReturnedPayment> returns;
-  for (const FiledPayment& one :
-       references.empty() ? std::vector<FiledPayment>() : store_->payments(references)) {
-    const Settlement& s = one.settlement;
-    // It must have come back to the account that has paid it.
-    if (!s.order.payer.id ||
-        accounts[s.reference].find(compact_number(s.order.payer.id.id)) == std::string::npos)
-      continue;
-    returns.push_back(named.at(s.reference));
-    returns.back().settlement = s.id;
-  }
-  if (!returns.empty()) links_.book_returns(returns);
-}
-
-bool Courier::read(BankFile& file, const std::string& bytes) {
+bool Courier::read(BankFile& file, const std::string& bytes, std::vector<Text>& faults) {
   const auto kind = kind_of_file(FileBytes(bytes));
   const bool is_xml = kind && *kind == FileKind::xml, is_signed = is_xml && channel_->verified;
   std::string covered;
@@ -97,7 +64,7 @@ bool Courier::read(BankFile& file, const std::string& bytes) {
   }
   const std::string& content = is_signed ? covered : bytes;
   const auto report = is_xml ? read_bank_report(FileBytes(content)) : std::optional<BankReport>();
-  if (report && *report) return read_report(file, bytes, **report);
+  if (report && *report) return read_report(file, bytes, **report, faults);
 
   // Of a bank that signs, a format without a signature waits for two people.
   const bool is_evidence = is_signed || !channel_->verified;
@@ -109,11 +76,12 @@ bool Courier::read(BankFile& file, const std::string& bytes) {
   }
   file.format = "statement";
   file.statement = *imported;
-  if (is_evidence) book_returns_in(content);
   return !is_signed;
 }
 
 void Courier::take(Seen& seen) {
+  std::unique_lock turn_at_inbox(*links_.shared_inbox, std::defer_lock);
+  if (!siblings_.empty()) turn_at_inbox.lock();
   const RemoteFile& remote = seen.file;
   BankFile file{
       .id = {links_.ids()},
@@ -132,17 +100,22 @@ void Courier::take(Seen& seen) {
       bytes = transport().fetch(remote);
   } catch (const TransportFailure& failure) {
     if (failure.cause != TransportFailure::Cause::file) throw;
+    // A sibling has taken it.
+    if (!siblings_.empty() && std::ranges::count(transport().list(), remote.name, &RemoteFile::name) == 0)
+      return;
     file.problem = verbatim(failure.what());
   }
   const bool fetched = file.problem.empty();
   if (fetched && !remote.whole && bytes.size() != remote.size) return;  // it has grown meanwhile
   if (fetched) file.size = static_cast<std::int64_t>(bytes.size());
   file.sha256 = hex_of(sha256(fetched ? bytes : remote.name + ' ' + std::to_string(remote.size)));
-  if (fetched && read(file, bytes)) bytes.clear();
+  std::vector<Text> faults;
+  if (fetched && read(file, bytes, faults)) bytes.clear();
+  if (faults.empty() && !file.problem.empty()) faults = {file.problem};
 
   if (!file.problem.empty()) file.state = FileState::quarantined;
   file.id = store_->receive(file, bytes, {}, {});
-  links_.announce(*channel_, file);
+  links_.announce(*channel_, file, faults);
   failpoint("before_file_archive");
   try {
     transport().put_away(

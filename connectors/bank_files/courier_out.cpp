@@ -1,5 +1,6 @@
 // Our files: how they are written, and how they reach the bank once.
 #include "connectors/bank_files/courier.hpp"
+#include "domain/settlements/tries.hpp"
 #include "security/digest.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/catalogue/bank_files.hpp"
@@ -67,7 +68,7 @@ std::vector<SettlementPtr> Courier::sort_out(const std::vector<SettlementPtr>& p
   std::vector<FiledPayment> barred;
   for (std::size_t i = 0; i < payments.size(); ++i) {
     const SettlementPtr& one = payments[i];
-    switch (fit[i]) {
+    switch (fit[i].fit) {
       case Fit::ready:
         ready.push_back(one);
         break;
@@ -79,9 +80,8 @@ std::vector<SettlementPtr> Courier::sort_out(const std::vector<SettlementPtr>& p
       case Fit::on_a_statement:
         barred.push_back({.settlement = one, .status = FiledStatus::lost});
         break;
-      case Fit::superfluous:
-        barred.push_back(
-            withdrawn_payment(one, {}, {Errc::cancelled, "", say_payout("earlier_slice_taken")}));
+      case Fit::stopped:
+        barred.push_back(withdrawn_payment(one, {}, refusal_of(fit[i].stopped)));
         break;
     }
   }
@@ -162,7 +162,7 @@ void Courier::publish(BankFile& file, const std::string& bytes, bool is_new_copy
   failpoint("before_file_publish");
   polling_.hurry();
   try {
-    transport().publish(file.name, bytes);
+    is_new_copy ? transport().publish(file.name, bytes) : transport().publish_staged(file.name, bytes);
   } catch (const TransportFailure& failure) {
     if (failure.nothing_left) move(file, before);
     throw;
@@ -219,7 +219,7 @@ void Courier::give_up_follow_up(BankFile& file, const TransportFailure& failure)
   BankFile refused = in_state(file, FileState::withdrawn);
   refused.problem = say_bank_file("follow_up_refused", channel_->connector, failure.what());
   // A question is asked again by itself. For a recall, people must call the bank.
-  if (file.format.starts_with("camt")) links_.announce(*channel_, refused);
+  if (is_recall(file)) links_.announce(*channel_, refused, {refused.problem});
   move(file, std::move(refused));
 }
 

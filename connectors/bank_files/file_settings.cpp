@@ -30,6 +30,12 @@ std::vector<Setting<TransportSettings>> transport_settings() {
           .means("the bank's public key, for SFTP. No other host is spoken to"),
       setting::secret<T>("ssh_key", &T::ssh_key).means("our private key, for SFTP"),
       setting::secret<T>("password", &T::password).means("for SFTP, in place of the key or after it"),
+      setting::on_off<T>("ignores_hidden_names", &T::ignores_hidden_names)
+          .means(
+              "for SFTP: the bank promises to leave .NAME.part alone. Only then an upload that was cut off "
+              "is made again"),
+      setting::on_off<T>("upload_under_final_name", &T::upload_under_final_name)
+          .means("for SFTP: no hidden name and no rename, for a bank that takes a file when it is closed"),
       setting::secret<T>("bearer_token", &T::bearer_token).means("for HTTPS; empty: none"),
   };
 }

@@ -55,12 +55,18 @@ RailAnswer FileTray::answer_of(const FiledPayment& filed, const Settlement& paym
       answer.withdrawn =
           std::make_shared<const Refusal>(Refusal{errc_from(filed.code).value_or(Errc::internal), "",
                                                   Text::from_stored(filed.words).value_or(Text())});
-      answer.try_elsewhere = answer.withdrawn->code != Errc::cancelled;
+      answer.try_elsewhere =
+          answer.withdrawn->code != Errc::cancelled && answer.withdrawn->code != Errc::blocked_party;
       break;
     case FiledStatus::disputed:  // the ledger opens a break for the answer that it does not have
       if (payment.status == Status::ROLLED_BACK) answer.outcome = Outcome::completed;
       if (!final_status(payment.status))
         return tray_answer(Outcome::unknown, "disputed", "the bank has both paid and refused it");
+      break;
+    case FiledStatus::doubted:
+      answer.outcome = Outcome::unknown;
+      answer.detail = doubt_in_words(filed.code).in(Lang::en);
+      answer.needs_people = true;
       break;
     case FiledStatus::lost:
       return tray_answer(payment.accepted_at == 0 ? Outcome::accepted : Outcome::unknown, "restored",

@@ -42,6 +42,9 @@ class FileTransport {
   virtual void stage(const std::string& name, const std::string& bytes) = 0;
   /// The one step after which the bank may pay.
   virtual void publish(const std::string& name, const std::string& bytes) = 0;
+  /// The same for a file whose trace is `staged`: no byte is sent again.
+  virtual void publish_staged(const std::string& name, const std::string& bytes) { publish(name, bytes); }
+
   enum class Trace : std::uint8_t { none, staged, published };
   /// What can still be seen of a file of ours. `none` proves nothing: the bank may have taken it.
   virtual Trace trace_of(const std::string& name, std::uint64_t size) = 0;
@@ -64,6 +67,7 @@ struct TransportSettings {
   std::string user = {}, host_key = {};
   Secret ssh_key = {}, password = {}, bearer_token = {};
   std::chrono::milliseconds patience{15'000};
+  bool ignores_hidden_names = false, upload_under_final_name = false;
 
   bool is_sftp() const { return url.starts_with("sftp://"); }
 };

@@ -1,4 +1,5 @@
-// Files over SFTP. Ours is written under a hidden name, flushed, and renamed.
+// Files over SFTP. Ours is written under a hidden name, flushed, and renamed. Some gateways take each upload
+// when it is closed, so the upload is harmless only at a bank that has promised to ignore that name.
 #include "connectors/transports/ssh_session.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/encoding/utf8.hpp"
@@ -17,25 +18,34 @@ class SftpTransport final : public FileTransport {
 
   void stage(const std::string& name, const std::string& bytes) override {
     with_session([&](SshSession& ssh) {
-      const auto path = staged_path(name);
-      File file(sftp_open(ssh.step(), path.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0640));
-      if (!file) ssh.fail("cannot write " + path);
-      for (std::size_t at = 0; at < bytes.size(); ssh.step()) {
-        const auto written = sftp_write(file.get(), bytes.data() + at, std::min(piece, bytes.size() - at));
-        if (written <= 0) ssh.fail("cannot write " + path);
-        at += static_cast<std::size_t>(written);
-        failpoint("in_file_upload");
-      }
-      const bool can_flush = sftp_extension_supported(ssh.step(), "fsync@openssh.com", "1") != 0;
-      if ((can_flush && sftp_fsync(file.get()) != 0) || sftp_close(file.release()) != 0)
-        ssh.fail("cannot finish " + path);
+      if (upload_is_harmless()) return upload(ssh, staged_path(name), bytes);
+      // A dead connection shows here, and puts no file in doubt.
+      const auto outbox = path_of(settings_.outbox, "");
+      if (!Attributes(sftp_stat(ssh.step(), outbox.c_str())) &&
+          sftp_get_error(ssh.step()) != SSH_FX_PERMISSION_DENIED)
+        ssh.fail("cannot write " + staged_path(name));
     });
   }
 
-  void publish(const std::string& name, const std::string&) override {
+  void publish(const std::string& name, const std::string& bytes) override {
+    if (upload_is_harmless()) return publish_staged(name, bytes);
+    wrote_ = false;
+    try {
+      with_session([&](SshSession& ssh) {
+        if (settings_.upload_under_final_name) return upload(ssh, path_of(settings_.outbox, name), bytes);
+        upload(ssh, staged_path(name), bytes);
+        // If the whole file has gone from a folder that is still there, the bank has taken it.
+        if (!renamed(ssh, name) && !has_vanished(ssh, name)) ssh.fail("cannot rename " + staged_path(name));
+      });
+    } catch (TransportFailure& failure) {
+      failure.nothing_left = !wrote_;
+      throw;
+    }
+  }
+
+  void publish_staged(const std::string& name, const std::string&) override {
     with_session([&](SshSession& ssh) {
-      if (sftp_rename(ssh.step(), staged_path(name).c_str(), path_of(settings_.outbox, name).c_str()) != 0)
-        ssh.fail("cannot rename " + staged_path(name));
+      if (!renamed(ssh, name)) ssh.fail("cannot rename " + staged_path(name));
     });
   }
 
@@ -107,6 +117,36 @@ class SftpTransport final : public FileTransport {
   /// Each server takes so much in one packet.
   static constexpr std::size_t piece = 32U << 10U;
 
+  bool upload_is_harmless() const {
+    return settings_.ignores_hidden_names && !settings_.upload_under_final_name;
+  }
+
+  void upload(SshSession& ssh, const std::string& path, const std::string& bytes) {
+    File file(sftp_open(ssh.step(), path.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0640));
+    if (!file) ssh.fail("cannot write " + path);
+    wrote_ = true;
+    for (std::size_t at = 0; at < bytes.size(); ssh.step()) {
+      const auto written = sftp_write(file.get(), bytes.data() + at, std::min(piece, bytes.size() - at));
+      if (written <= 0) ssh.fail("cannot write " + path);
+      at += static_cast<std::size_t>(written);
+      failpoint("in_file_upload");
+    }
+    const bool can_flush = sftp_extension_supported(ssh.step(), "fsync@openssh.com", "1") != 0;
+    if ((can_flush && sftp_fsync(file.get()) != 0) || sftp_close(file.release()) != 0)
+      ssh.fail("cannot finish " + path);
+  }
+
+  bool renamed(SshSession& ssh, const std::string& name) const {
+    return sftp_rename(ssh.step(), staged_path(name).c_str(), path_of(settings_.outbox, name).c_str()) == 0;
+  }
+
+  /// REQUIRES: the last call has failed.
+  bool has_vanished(SshSession& ssh, const std::string& name) const {
+    return sftp_get_error(ssh.step()) == SSH_FX_NO_SUCH_FILE &&
+           !Attributes(sftp_stat(ssh.step(), staged_path(name).c_str())) &&
+           Attributes(sftp_stat(ssh.step(), path_of(settings_.outbox, "").c_str()));
+  }
+
   std::string path_of(const std::string& folder, const std::string& name) const {
     return (folder.starts_with('/') ? "" : root_) + folder + '/' + name;
   }
@@ -129,6 +169,7 @@ class SftpTransport final : public FileTransport {
   const TransportSettings settings_;
   const std::string root_;
   std::optional<SshSession> session_;
+  bool wrote_ = false;  // a byte of the last upload may have left
 };
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "domain/bank_files/bank_file.hpp"
 
+#include "domain/payouts/bank_reasons.hpp"
+#include "text/catalogue/bank_files.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/words.hpp"
 
@@ -10,8 +12,8 @@ namespace {
 
 constexpr std::array<std::string_view, 6> file_states{"written",   "in_doubt", "delivered",
                                                       "withdrawn", "read",     "quarantined"};
-constexpr std::array<std::string_view, 7> filed_statuses{"filed",    "accepted",  "paid", "rejected",
-                                                         "disputed", "withdrawn", "lost"};
+constexpr std::array<std::string_view, 8> filed_statuses{"filed",    "accepted",  "paid", "rejected",
+                                                         "disputed", "withdrawn", "lost", "doubted"};
 
 }  // namespace
 
@@ -22,6 +24,18 @@ std::optional<FileState> file_state_from(std::string_view text) {
 std::string_view to_string(FiledStatus status) { return filed_statuses.at(static_cast<std::size_t>(status)); }
 std::optional<FiledStatus> filed_status_from(std::string_view text) {
   return named<FiledStatus>(filed_statuses, text);
+}
+
+bool waits_for_people(std::string_view status) {
+  return status == frozen_status || status == "PATC" || status == "RVCM" || status == refused_above;
+}
+
+Text doubt_in_words(std::string_view code) {
+  if (code == frozen_status) return say_bank_file("doubt_frozen");
+  if (code == "PATC") return say_bank_file("doubt_unsigned");
+  if (code == "RVCM") return say_bank_file("doubt_other_payee");
+  if (code == refused_above) return say_bank_file("doubt_not_listed");
+  return say_bank_file("doubt_duplicate", reason_in_words(code));
 }
 
 FiledPayment withdrawn_payment(SettlementPtr settlement, BankFileId file, const Refusal& why) {

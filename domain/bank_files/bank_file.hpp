@@ -44,12 +44,24 @@ enum class FiledStatus : std::uint8_t {
   disputed,   // the bank has said both
   withdrawn,  // we have taken it back before it left
   lost,       // a restored backup may lack its file
+  doubted,    // the bank has answered, and only a person can tell whether it will pay
 };
 std::string_view to_string(FiledStatus status);
 std::optional<FiledStatus> filed_status_from(std::string_view text);
 constexpr bool has_verdict(FiledStatus status) {
-  return status != FiledStatus::filed && status != FiledStatus::accepted && status != FiledStatus::lost;
+  return status != FiledStatus::filed && status != FiledStatus::accepted && status != FiledStatus::lost &&
+         status != FiledStatus::doubted;
 }
+
+inline constexpr const char* frozen_status = "BLCK";
+/// No status of a bank: it has refused the file, and names only other payments.
+inline constexpr const char* refused_above = "RJCT_ABOVE";
+/// With this status, a payment neither goes on nor ends by itself.
+bool waits_for_people(std::string_view status);
+/// Why a payment is `doubted`, by its code.
+Text doubt_in_words(std::string_view code);
+
+inline bool is_recall(const BankFile& ours) { return ours.format.starts_with("camt"); }
 
 struct FiledPayment {
   SettlementPtr settlement;

@@ -3,6 +3,7 @@
 #include "domain/bank_files/bank_file.hpp"
 
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -14,9 +15,19 @@ class BankFileStore {
  public:
   virtual ~BankFileStore() = default;
 
-  /// Those that it has. Their settlements are as the ledger has recorded them now.
+  /// A bank answers for all that we have sent it: over these connectors, and over those that are gone.
+  virtual void speak_for(const std::string& /*bank*/, const std::vector<std::string>& /*connectors*/) {}
+
+  /// Those that it has, by their references or at least 16 characters of them. Their settlements are as the
+  /// ledger has recorded them now.
   virtual std::vector<FiledPayment> payments(const std::vector<std::string>& references) = 0;
   virtual std::vector<FiledPayment> payments_of(BankFileId file) = 0;
+  /// Looks at those of the last 400 days.
+  virtual std::vector<FiledPayment> payments_with_uetr(const std::set<std::string>&) { return {}; }
+  virtual std::vector<FiledPayment> payments_recalled_by(BankFileId) { return {}; }
+  virtual bool is_archived(const std::string& /*reference*/) { return false; }
+  /// A payment that comes with one of these references later is `on_a_statement`.
+  virtual void note_unknown(const std::vector<std::string>& /*references*/) {}
   virtual BankFile file(BankFileId id) = 0;
   virtual std::optional<BankFile> file_with_message(const std::string& message_id) = 0;
   virtual std::string bytes_of(const BankFile& file) = 0;
@@ -26,9 +37,13 @@ class BankFileStore {
     not_yet,
     never,           // it has ended, or the store has it
     on_a_statement,  // it was paid before, and a restored backup has lost that
-    superfluous,     // a slice whose place it takes has turned out to be at its bank
+    stopped,         // Settlement::stopped
   };
-  virtual std::vector<Fit> fit_for_a_file(std::span<const SettlementPtr> payments) = 0;
+  struct Fitness {
+    Fit fit = Fit::ready;
+    Stop stopped = Stop::no;
+  };
+  virtual std::vector<Fitness> fit_for_a_file(std::span<const SettlementPtr> payments) = 0;
 
   struct NewFile {
     BankFile file;
@@ -44,6 +59,7 @@ class BankFileStore {
 
   /// The oldest first: those that are written, and those in doubt with an open payment or without any.
   virtual std::vector<BankFile> undelivered() = 0;
+  /// Or one that was stopped.
   virtual bool has_ended_payment(BankFileId file) = 0;
   /// Throws unless the file is still as `before`, and this process owns the ledger.
   virtual void change(const BankFile& before, const BankFile& after,

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/bank_files/bank_file_store.hpp"
 #include "domain/payouts/payout.hpp"
+#include "domain/settlements/facts.hpp"
 
 #include <string>
 #include <vector>
@@ -25,6 +26,8 @@ struct ReportedPayment {
   ReportedStatus said = {};
   std::string bank_reference = {};
   ReportedAmount amount = {}, returned = {};
+  std::string transaction = {};  // another id that we have given it
+  std::string return_id = {};
 };
 
 /// What holds for a whole file of ours, or for a batch in it.
@@ -32,6 +35,7 @@ struct ReportedGroup {
   std::string message_id = {}, batch_id = {};
   ReportedStatus said = {};
   std::string count = {}, control_sum = {};
+  bool counts_others = false;  // by its numbers for each status, some payments have another one
 };
 
 struct BankReport {
@@ -46,13 +50,17 @@ struct BankReport {
 struct ReportFindings {
   std::vector<BankFileId> about;
   std::vector<FiledPayment> changed;
-  std::vector<ReturnedPayment> returns;
+  std::vector<ToldFacts> told;
+  std::vector<Text> faults;  // one for each line that is not ours, or has a wrong amount
+  bool has_placed = false;   // something in it is about a message or a payment of ours
+  /// What it calls payments that the bank has. A restored backup may have lost them.
+  std::vector<std::string> unknown_references;
   Text contradiction;  // it says the opposite of an earlier report, or of what people have decided
 };
 
 /// Compares the report with what we have sent, and only reads the store. Reports may come twice and in any
-/// order. Refuses the whole report if a message, a payment or an amount in it is not ours.
-Result<ReportFindings> findings_of(const BankReport& report, BankFileStore& store);
+/// order. A word counts for what it names, and a line that cannot be placed holds up no other.
+ReportFindings findings_of(const BankReport& report, BankFileStore& store);
 
 /// Nothing: it is no exact amount of a currency.
 std::optional<Money> money_of(const ReportedAmount& amount);

@@ -97,7 +97,7 @@ BulkItemStatus item_status(const BulkRow& row, const Settlement* payment) {
     if (row.errors.empty()) return BulkItemStatus::VALIDATED;
     return row.refused ? BulkItemStatus::FAILED : BulkItemStatus::REJECTED;
   }
-  if (payment->status == Status::COMPLETED && !payment->compensated_by && payment->returned == 0)
+  if (payment->status == Status::COMPLETED && !payment->compensated_by && !came_back_whole(*payment))
     return BulkItemStatus::COMPLETED;
   if (final_status(payment->status)) return BulkItemStatus::FAILED;
   return payment->unknown_since != 0 ? BulkItemStatus::UNKNOWN : BulkItemStatus::SUBMITTED;

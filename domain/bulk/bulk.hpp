@@ -101,6 +101,8 @@ struct BulkRow {
   BulkId rerun_in;        // the job that sends it again
   PartyId party = {};     // in place of `payee`, if the file names the payee by another id
   std::string bank = {};  // the BIC that the file gives; may be empty
+  /// In a re-run: the settlement that this row had last, in an earlier job. It is not stored with the row.
+  SettlementId earlier_try = {};
 
   /// Tells payees apart; 0: the payee could not be read.
   std::uint64_t payee_number() const { return party ? party.number() : payee.digits(); }
@@ -178,6 +180,9 @@ struct BulkJob {
   /// What the payer needs: amounts and fees.
   Money needed() const;
 };
+
+/// Its file is a pain.001, which has no columns.
+inline bool is_order_file(const BulkJob& job) { return job.layout.titles.empty(); }
 
 /// What became of the rows that were sent.
 struct BulkCounts {

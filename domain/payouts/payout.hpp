@@ -32,18 +32,15 @@ struct SliceCut {
 Result<std::vector<SliceCut>> cut_into_slices(const Money& amount, std::vector<PayoutSource> sources,
                                               std::size_t most);
 
-/// Why this settlement is no dead letter that a client could replay. It does not know what has followed it.
+/// A slice whose beneficiary lacks money that its client has ordered: no bank has paid it, or some of it has
+/// come back unasked. It does not know what has followed the slice.
+bool is_dead_letter(const Settlement& s);
+/// Why this settlement is no dead letter that a client could dismiss, or replay.
+std::optional<Refusal> cannot_dismiss(const Settlement& s);
 std::optional<Refusal> cannot_replay(const Settlement& s);
 
 /// Its replay needs two people.
 bool failed_for_compliance(const Settlement& s);
-
-/// Money that a bank has sent back.
-struct ReturnedPayment {
-  SettlementId settlement;
-  Money amount;
-  std::string reason;  // the bank's code
-};
 
 /// REQUIRES: some of it has come back.
 Text return_in_words(const Settlement& s);

@@ -55,6 +55,8 @@ struct RailAnswer {
   bool overheard = false;
   /// It repeats what was known. It says nothing about the bank's health.
   bool remembered = false;
+  /// With `unknown`: the bank has answered, and only a person can tell what that means for the payment.
+  bool needs_people = false;
   /// With `rejected`: why we have taken the payment back ourselves, before it left.
   std::shared_ptr<const Refusal> withdrawn = {};
 

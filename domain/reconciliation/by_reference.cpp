@@ -17,6 +17,7 @@ class ReferencePass {
       if (m_.lines.alone(line)) match_line(line);
     match_several_lines();
     match_opposites(m_.lines, m_.in.lines.keys, true);
+    match_by_payment(m_);
     find_other_amounts();
     match_opposites(m_.entries, m_.in.entries.keys, false);
   }
@@ -27,7 +28,8 @@ class ReferencePass {
 
   void match_bookings() {
     for (const auto& [booking, item] : m_.in.bookings) {
-      if (item.of == ItemName::Of::opening) continue;
+      if (item.of == ItemName::Of::gap) m_.match(MatchReason::unexplained, {}, only(booking));
+      if (item.of == ItemName::Of::opening || item.of == ItemName::Of::gap) continue;
       const bool of_line = item.of == ItemName::Of::line;
       const Matcher::Side& side = of_line ? m_.lines : m_.entries;
       const auto place = side.place_of(item.id);

@@ -1,7 +1,12 @@
 #include "domain/reconciliation/differences.hpp"
 
+#include "domain/clock.hpp"
+#include "domain/rails/rail.hpp"
+#include "domain/settlements/kinds.hpp"
+
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 
 namespace settled {
 namespace {
@@ -15,20 +20,26 @@ class Explainer {
   }
 
   Consequences run() {
+    explain_payments();
     for (const LeftItem& item : left_.items) {
-      if (item.name.of == ItemName::Of::opening)
+      if (explained_.contains(&item)) continue;
+      if (item.name.of == ItemName::Of::gap)
+        add(difference::unexplained, item,
+            "the bank's balance of " + day_text(item.day) + " is " + money(item.amount) +
+                (item.amount > 0 ? " more" : " less") +
+                " than its lines explain. A statement is missing or wrong: import it before you book this.");
+      else if (item.name.of == ItemName::Of::opening)
         add(difference::opening_differs, item,
             "the first statement opens with " + money(item.amount) + (item.amount > 0 ? " more" : " less") +
                 " than the books had.");
       else if (item.name.of == ItemName::Of::entry)
-        add(difference::not_at_bank, item,
-            money(item.amount) + (item.amount > 0 ? " left" : " reached") + " this account in our books on " +
-                day_text(item.day) + ", and no statement has it.");
+        explain_entry(item);
       else if (item.standing == ItemStanding::differs)
         explain_amount(item, item.amount);
       else if (item.standing == ItemStanding::parted)
         add(difference::unknown_to_us, item, booking(item) + "A person has undone its match.");
-      else if (item.charge && item.amount != item.payment.posting)
+      else if (item.charge && item.amount != item.payment.posting &&
+               (!item.payment.id || item.amount + item.charges != item.payment.posting))
         add(difference::bank_charge, item, booking(item) + "It is a charge.");
       else if (item.payment.id)
         explain_payment(item);
@@ -60,6 +71,126 @@ class Explainer {
                                                    .detail = std::move(detail)});
   }
 
+  /// What is left of one payment, besides its own debit.
+  struct SecondWay {
+    std::vector<const LeftItem*> debits, credits, entries;
+    bool shares_a_line = false;
+  };
+
+  void explain_payments() {
+    std::map<SettlementId, SecondWay> ways;
+    for (const LeftItem& item : left_.items) {
+      if (!left_.payments.contains(item.payment.id) || item.standing == ItemStanding::parted) continue;
+      SecondWay& way = ways[item.payment.id];
+      way.shares_a_line = way.shares_a_line || item.is_part;
+      if (item.name.of == ItemName::Of::entry)
+        way.entries.push_back(&item);
+      else if (item.line_amount > 0)
+        way.credits.push_back(&item);
+      else if (item.standing == ItemStanding::alone && (item.amount <= item.payment.posting || item.reversal))
+        way.debits.push_back(&item);
+    }
+    for (const auto& [id, payment] : left_.payments) {
+      const Position certain = position_of(payment.settlement, payment.facts, Reliance::certain);
+      if (certain.recovered > 0 || certain.to_payer > 0 || payment.awaits_statement)
+        out_.to_settle.push_back(id);
+      if (const auto way = ways.find(id); way != ways.end()) explain_by_facts(payment, way->second);
+    }
+    out_.to_settle.insert(out_.to_settle.end(), left_.returned_in_flight.begin(),
+                          left_.returned_in_flight.end());
+  }
+
+  bool report_has_time(const LeftPayment& payment) const {
+    return only_reported(payment.facts) > 0 &&
+           std::ranges::any_of(payment.facts, [&](const PaymentFact& fact) {
+             return fact.kind == FactKind::returned && fact.channel == FactChannel::report &&
+                    fact.at / micros(std::chrono::days(1)) > left_.last_due;
+           });
+  }
+
+  void explain_by_facts(const LeftPayment& payment, const SecondWay& way) {
+    const Settlement& s = payment.settlement;
+    const bool waits = report_has_time(payment);
+    const Position now = position_of(s, payment.facts, waits ? Reliance::with_lines : Reliance::lines_alone);
+    if (s.status != Status::COMPLETED && now.came_back == 0 && now.surplus <= s.order.amount.minor) return;
+    // What the facts do not account for is explained line by line.
+    const bool silent = now.open() != 0 || waits || way.shares_a_line;
+    if (silent) explained_.insert(way.credits.begin(), way.credits.end());
+    if (now.surplus > 0 && silent) explained_.insert(way.debits.begin(), way.debits.end());
+    for (const LeftItem* entry : way.entries)
+      if (now.open() != 0 || (waits && entry->amount < 0)) explained_.insert(entry);
+
+    const auto first_of =
+        [](std::initializer_list<const std::vector<const LeftItem*>*> lists) -> const LeftItem* {
+      for (const auto* list : lists)
+        if (!list->empty()) return list->back();
+      return nullptr;
+    };
+    const LeftItem* item = now.open() > 0    ? first_of({&way.credits, &way.entries, &way.debits})
+                           : now.surplus > 0 ? first_of({&way.debits, &way.credits, &way.entries})
+                                             : first_of({&way.credits, &way.entries});
+    // The break late_success has the difference of a payment that has ended unpaid.
+    if (!item || now.open() == 0 || (now.open() < 0 && payment.has_late_break)) return;
+    StatementBreak& found = now.open() > 0 ? explain_return(s, now, *item) : explain_loss(s, now, *item);
+    found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);
+  }
+
+  StatementBreak& explain_return(const Settlement& s, const Position& now, const LeftItem& item) {
+    const auto name = s.id.text();
+    const auto with = [&](std::int64_t posting, AccountId book_to,
+                          const std::string& words) -> StatementBreak& {
+      const auto seen = item.name.of == ItemName::Of::line ? booking(item) : "";
+      StatementBreak& found = add(difference::returned, item, seen + words);
+      found.posting = posting;
+      found.book_to = book_to;
+      return found;
+    };
+    if (now.recovered > 0)
+      return with(now.recovered, {}, "It recovers what was written off for " + name + '.');
+    if (now.to_payer == 0)
+      return with(now.excess, {},
+                  money(now.excess) + " more of " + name + " has come back than its payer is owed.");
+    return with(now.to_payer, s.debit_account,
+                now.to_payer == s.order.amount.minor
+                    ? "It takes " + name + " back."
+                    : "The payer of " + name + " is owed " + money(now.to_payer) + " of what has come back.");
+  }
+
+  StatementBreak& explain_loss(const Settlement& s, const Position& now, const LeftItem& item) {
+    const auto name = s.id.text();
+    const auto amount = now.to_payer < 0 ? now.to_payer : -now.lost;
+    auto words = now.surplus > 0 ? "An earlier line has " + name + " already."
+                                 : money(amount) + " of the return of " + name +
+                                       " is in our books, and no statement has it.";
+    if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
+    if (now.to_payer < 0) words += " Its payer has got " + money(amount) + " that it is not owed.";
+    if (now.surplus > 0 && now.lost > 0) words += " Recall it before you write it off.";
+    StatementBreak& found = add(now.surplus > 0 ? difference::paid_twice : difference::not_at_bank, item,
+                                (item.name.of == ItemName::Of::line ? booking(item) : "") + words);
+    found.posting = amount;
+    if (now.to_payer < 0) found.book_to = s.debit_account;
+    return found;
+  }
+
+  void explain_entry(const LeftItem& entry) {
+    StatementBreak& found =
+        add(difference::not_at_bank, entry,
+            money(entry.amount) + (entry.amount > 0 ? " left" : " reached") +
+                " this account in our books on " + day_text(entry.day) +
+                (entry.lacks_line ? ". The bank has advised it, and its final statement does not have it."
+                                  : ", and no statement has it."));
+    if (!entry.lacks_line) return;
+    found.book_to = entry.beneficiary.account;
+    // The advice was the only word that it is paid.
+    if (const auto at = left_.payments.find(entry.payment.id); at != left_.payments.end())
+      if (const Settlement& s = at->second.settlement;
+          s.last_outcome != to_string(Outcome::completed) &&
+          ends_by_compensation(found.kind, found.posting, s.debit_account, s)) {
+        found.book_to = s.debit_account;
+        found.compensates = true;
+      }
+  }
+
   void explain_amount(const LeftItem& line, std::int64_t more) {
     const bool charged = line.charges != 0 && more == -line.charges;
     add(charged ? difference::bank_charge : difference::amount_differs, line,
@@ -77,18 +208,27 @@ class Explainer {
       return;
     }
     const bool same_way = goes_with_payment(line);
+    // Its share is left over only because that of another payment is.
+    if (payment.status == Status::COMPLETED && line.is_part && same_way) {
+      if (line.amount != payment.posting) explain_amount(line, line.amount - payment.posting);
+      return;
+    }
     if (payment.status == Status::COMPLETED) return explain_completed(line, same_way);
+    // The bank may have put its charges into the debit.
+    const bool is_whole = line.amount == payment.posting ||
+                          (line.charges != 0 && line.amount + line.charges == payment.posting);
     if (same_way && line.amount != payment.posting && !final_status(payment.status))
-      return explain_amount(line, line.amount - payment.posting);
-
-    const bool proves = same_way && line.amount == payment.posting && line.evidence && !line.disputed &&
-                        !taken_back_.contains(payment.id);
+      explain_amount(line, line.amount - payment.posting);
     const bool ended = final_status(payment.status);
     using enum PaymentOfLine::LateBreak;
-    if (proves && (payment.status == Status::CONFIRMING || (ended && payment.late_break == never)) &&
-        proved_.insert(payment.id).second)
+    // A late payment only calls people and stops other tries. So it counts even if some of it has come back.
+    const bool proves =
+        same_way && is_whole && line.evidence &&
+        (ended ? payment.late_break == never
+               : payment.status == Status::CONFIRMING && !line.disputed && !taken_back_.contains(payment.id));
+    if (proves && proved_.insert(payment.id).second)
       out_.paid.push_back({payment.id, payment.posting, line.name.id, line.file});
-    if (ended && payment.late_break != open)
+    if (ended && payment.late_break != open && !(proves && payment.status == Status::ROLLED_BACK))
       add(difference::unknown_to_us, line,
           booking(line) + name + " has this reference, and ended here unpaid.");
   }
@@ -96,10 +236,12 @@ class Explainer {
   void explain_completed(const LeftItem& line, bool same_way) {
     const PaymentOfLine& payment = line.payment;
     const auto name = payment.id.text();
-    if (!same_way)
-      add(difference::returned, line, booking(line) + "It takes " + name + " back.").book_to =
-          line.amount > 0 && line.amount == -payment.posting ? payment.payer : AccountId{};
-    else if (payment.ended < left_.first_day)
+    if (!same_way) {
+      StatementBreak& back = add(difference::returned, line, booking(line) + "It takes " + name + " back.");
+      back.compensates = line.amount > 0 && line.amount == -payment.posting && payment.payer &&
+                         !left_.payments.contains(payment.id);
+      if (back.compensates) back.book_to = payment.payer;
+    } else if (payment.ended < left_.first_day)
       add(difference::unknown_to_us, line,
           booking(line) + name + " has this reference, and was paid before the first statement.");
     else if (line.amount == payment.posting)
@@ -141,9 +283,20 @@ class Explainer {
   const Leftovers& left_;
   const Currency currency_;
   std::set<SettlementId> taken_back_, proved_;
+  std::set<const LeftItem*> explained_;  // by the facts of their payments
   Consequences out_;
 };
 }  // namespace
+
+bool ends_by_compensation(std::string_view kind, std::int64_t posting, AccountId book_to,
+                          const Settlement& s) {
+  if (!book_to || book_to != s.debit_account || s.status != Status::COMPLETED || s.compensated_by)
+    return false;
+  if (!can_come_back(s)) return kind == difference::returned;
+  if (posting != s.order.amount.minor || s.returned != 0) return false;
+  return kind == difference::not_at_bank ||
+         (kind == difference::returned && s.fee == 0 && !is_slice(s.order));
+}
 
 Consequences consequences_of(const Leftovers& left, Currency currency) {
   return Explainer(left, currency).run();

@@ -2,7 +2,11 @@
 // its proposed booking. A pure function; the ledger checks each result again.
 #pragma once
 #include "domain/reconciliation/matching.hpp"
+#include "domain/settlements/facts.hpp"
 #include "domain/settlements/settlement.hpp"
+
+#include <array>
+#include <map>
 
 namespace settled {
 
@@ -15,6 +19,9 @@ inline constexpr const char* paid_twice = "paid_twice";
 inline constexpr const char* returned = "returned";
 inline constexpr const char* bank_charge = "bank_charge";
 inline constexpr const char* opening_differs = "opening_differs";
+inline constexpr const char* unexplained = "unexplained";
+/// If such a break names a payment, its booking is a fact of that payment.
+inline constexpr std::array<const char*, 3> of_facts{returned, paid_twice, not_at_bank};
 }  // namespace difference
 
 /// The settlement whose reference a line has.
@@ -53,16 +60,33 @@ struct LeftItem {
   /// People have decided about it before, or a reversal that names no payment may be of it. So it moves no
   /// money.
   bool disputed = false;
-  std::int64_t charges = 0;  // that the bank states
-  std::string payer = {};    // the counterparty's name
-  Beneficiary beneficiary = {};
+  std::int64_t line_amount = 0;  // its own, also if it differs from an entry's
+  std::int64_t charges = 0;      // that the bank states
+  std::string payer = {};        // the counterparty's name
+  Beneficiary beneficiary = {};  // also of an entry that has funded an account
+  bool is_part = false;          // the line is the sum of several payments, and this is one of them
+
+  bool lacks_line = false;  // of an entry, as in OpenItem
+};
+
+/// An ended payment of which something is left over. Its facts say what that means.
+struct LeftPayment {
+  SettlementPtr settlement;
+  std::vector<PaymentFact> facts;
+  bool has_late_break = false;    // a break late_success is open
+  bool awaits_statement = false;  // so is that one, or the break of a report; a statement may end it
 };
 
 struct Leftovers {
   static constexpr std::size_t items_max = 50'000;  // of each side: the oldest
 
   std::vector<LeftItem> items;  // no suggestions, and no entries that still have time
+  /// Those that can come back, and that the items name. Also those whose facts the ledger must look at.
+  std::map<SettlementId, LeftPayment> payments = {};
+  std::vector<SettlementId> returned_in_flight =
+      {};  // a line shows their return, and their doubt has not ended
   DayNumber first_day = 0;
+  DayNumber last_due = 0;   // what was booked or reported until this day should be on a statement
   AccountId clearing = {};  // of the currency
 };
 
@@ -88,7 +112,8 @@ struct StatementBreak {
   AccountId book_to = {};    // takes the other side; none: suspense
   SettlementId payment = {};
   std::string reference = {}, detail = {};
-  bool lost = false;  // the bank has a payment of ours that the books do not have
+  bool lost = false;         // the bank has a payment of ours that the books do not have
+  bool compensates = false;  // its booking is the compensation of its payment
 };
 
 struct Consequences {
@@ -96,7 +121,13 @@ struct Consequences {
   /// Each is among the breaks as well, in case no rule lets it be funded.
   std::vector<IncomingMoney> incoming;
   std::vector<StatementBreak> breaks;
+  std::vector<SettlementId> to_settle;  // the ledger books what follows from their facts
 };
+/// True if booking such a break to this account reverses all entries of its payment, with the fee. That is
+/// right for a payment that no bank has made. It is no way to return a payout, or a payment with a fee.
+bool ends_by_compensation(std::string_view kind, std::int64_t posting, AccountId book_to,
+                          const Settlement& s);
+
 Consequences consequences_of(const Leftovers& left, Currency currency);
 
 }  // namespace settled

@@ -39,6 +39,8 @@ inline Matcher::Places only(const std::uint32_t& place) { return {&place, 1}; }
 
 // The passes, in their order.
 void match_by_reference(Matcher& m);
+/// A part of the first pass: all that is open of one payment, and of those that share a line with it.
+void match_by_payment(Matcher& m);
 void match_by_amount(Matcher& m);
 void match_by_total(Matcher& m);
 

@@ -7,10 +7,10 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 13> match_reasons{
+constexpr std::array<std::string_view, 14> match_reasons{
     "reference", "amount_and_party", "amount", "file_total", "party_total", "day_total", "some_total",
-    "reversed",  "given_back",       "booked", "opening",    "hub",         "by_hand"};
-constexpr std::array<std::string_view, 3> item_kinds{"line", "entry", "opening"};
+    "reversed",  "given_back",       "booked", "opening",    "hub",         "by_hand",   "unexplained"};
+constexpr std::array<std::string_view, 4> item_kinds{"line", "entry", "opening", "gap"};
 
 /// An entry from before the first statement may be on it. If it is not, its opening balance includes it.
 /// Returns the sum of those that were not on it.

@@ -26,13 +26,15 @@ enum class MatchReason : std::uint8_t {
   opening,     // entries that the first statement's opening balance includes
   hub,         // the payments of one settlement of the hub, which are not in our books
   by_hand,
+  unexplained,  // an entry that was posted for what the statements leave unexplained
 };
 std::string_view to_string(MatchReason reason);
 std::optional<MatchReason> match_reason_from(std::string_view text);
 
-/// A line or an entry of one account, or the difference with which its first statement opens.
+/// A line or an entry of one account, the difference with which its first statement opens, or a sum by which
+/// its statements do not follow one another.
 struct ItemName {
-  enum class Of : std::uint8_t { line, entry, opening };
+  enum class Of : std::uint8_t { line, entry, opening, gap };
   Of of = Of::line;
   std::int64_t id = 0;
 
@@ -56,7 +58,7 @@ struct MatchInput {
   std::optional<std::int64_t> opening_gap = {};
 
   /// The bank should have booked it by now.
-  bool overdue(const OpenItem& entry) const { return entry.day + due_days <= last_day; }
+  bool overdue(const OpenItem& entry) const { return entry.lacks_line || entry.day + due_days <= last_day; }
 };
 
 /// Lines and entries that belong together, by their places in the input.

@@ -151,6 +151,18 @@ LineClues clues_of(const BankEntry& entry) {
   return clues;
 }
 
+std::vector<LinePart> our_parts_of(const BankEntry& entry) {
+  std::vector<LinePart> parts;
+  if (entry.parts.size() < 2) return parts;
+  for (const EntryPart& part : entry.parts) {
+    Found found;
+    find_our_references(part.details, {}, found);
+    if (part.amount && !found.empty() && std::ranges::count(found, found.front()) == std::ssize(found))
+      parts.push_back({std::move(found.front()), &part});
+  }
+  return parts;
+}
+
 NamedAccount account_named_in(std::string_view text) {
   std::set<Uuid> ids;
   each_id_in(bare_reference(text), "ACC", [&](std::string_view whole) {

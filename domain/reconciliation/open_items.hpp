@@ -37,6 +37,7 @@ struct OpenItem {
   bool reversal = false, charge = false, evidence = false;
   // Of an entry.
   bool funding = false;
+  bool lacks_line = false;  // its line was of an advice, and the final statement does not have it
 };
 
 struct OpenItems {
@@ -66,6 +67,14 @@ struct LineClues {
   bool ours = false, described = false, reversal = false, charge = false;
 };
 LineClues clues_of(const BankEntry& entry);
+
+/// A payment of ours in a line that the bank has booked as one sum.
+struct LinePart {
+  std::string reference;  // perhaps cut
+  const EntryPart* part = nullptr;
+};
+/// Those with an amount. None if the line is one payment.
+std::vector<LinePart> our_parts_of(const BankEntry& entry);
 
 /// Only its letters and digits, in capitals: banks drop signs, and break a text into lines anywhere.
 std::string bare_reference(std::string_view text);

@@ -30,6 +30,7 @@ Text reason_in_words(const MatchView& match) {
     case MatchReason::given_back:
       return say_reconciliation("why_given_back");
     case MatchReason::booked:
+    case MatchReason::unexplained:
       return say_reconciliation("why_booked");
     case MatchReason::opening:
       return say_reconciliation("why_opening");

@@ -29,6 +29,7 @@ struct KnownBreak {
   std::int64_t posting = 0;
   AccountId book_to;
   bool open = false;
+  SettlementId payment = {};
 };
 
 /// Lines and entries that a person says are the same money: by their ids, or a suggestion.

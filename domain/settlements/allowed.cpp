@@ -4,12 +4,13 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payouts.hpp"
+#include "text/catalogue/tries.hpp"
 
 namespace settled {
 
 bool has_aftermath(const Settlement& s) {
   return final_status(s.status) && (s.status != Status::COMPLETED || s.compensated_by || collects(s.order) ||
-                                    s.order.flow == Flow::repayment);
+                                    s.order.flow == Flow::repayment || s.returned != 0);
 }
 
 std::optional<Refusal> cannot_cancel(const Settlement& s) {
@@ -31,6 +32,9 @@ std::optional<Refusal> cannot_retry(const Settlement& s) {
   if (is_slice(s.order))
     return Refusal{Errc::illegal_transition, "path:id", say_payout("slice_is_replayed", s.id.text()),
                    say_payout("replay_instead", s.id.text())};
+  if (s.stopped == Stop::recalled)
+    return Refusal{Errc::illegal_transition, "path:id", say_try("was_recalled", s.id.text()),
+                   say_try("a_new_order")};
   // Not what failed at an operator: another one may have taken it since.
   if (pays_obligation(s.order) && (s.status == Status::FAILED || s.status == Status::ROLLED_BACK))
     return std::nullopt;
@@ -38,11 +42,11 @@ std::optional<Refusal> cannot_retry(const Settlement& s) {
                  say("ended_unpaid")};
 }
 
-std::optional<Refusal> given_back_before(const Settlement& s) {
+std::optional<Refusal> given_back_before(const Settlement& s, bool rest_will_do) {
   if (s.compensated_by)
     return Refusal{Errc::already_resolved, "path:id",
                    say("compensated_already", s.id.text(), s.compensated_by.text())};
-  if (s.returned == 0) return std::nullopt;
+  if (s.returned == 0 || (rest_will_do && !came_back_whole(s))) return std::nullopt;
   return Refusal{
       Errc::already_resolved, "path:id",
       say_payout("came_back_already", format_for_people(s.returned, s.order.amount.currency), s.id.text())};
@@ -80,7 +84,8 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
                        say_control("close_with_difference")};
       return std::nullopt;
     case ActionKind::recall:
-      if (s.status == Status::COMPLETED || s.status == Status::CONFIRMING) return given_back_before(s);
+      if (after.has_surplus) return std::nullopt;
+      if (s.status == Status::COMPLETED || s.status == Status::CONFIRMING) return given_back_before(s, true);
       return Refusal{Errc::illegal_transition, "path:id", say_payout("nothing_to_recall", id, status),
                      say_payout("a_sent_payment")};
     case ActionKind::decide:

@@ -1,6 +1,7 @@
 #include "domain/settlements/kinds.hpp"
 
 #include "domain/rails/rail.hpp"
+#include "domain/settlements/tries.hpp"
 
 #include <utility>
 
@@ -24,6 +25,7 @@ std::optional<SettlementOrder> successor_of(const Settlement& s, bool booked_lat
   order.parent = s.id;
   order.amount.minor = gross_amount(s);
   order.tried.clear();
+  order.first_try = {};
   if (turns_round(order) && !reverses(s.order)) std::swap(order.payer, order.payee);
   return order;
 }
@@ -33,6 +35,7 @@ SettlementOrder next_try_of(const Settlement& s) {
   order.parent = s.id;
   order.amount.minor = gross_amount(s);
   order.tried.append(s.connector).append(1, ' ');
+  if (has_tries(order)) order.first_try = first_try_of(s);
   if (at_operators(order) && !order.named_operator) outer_party(order).bank.clear();
   return order;
 }
@@ -59,7 +62,7 @@ std::string_view public_state(Status status) {
 std::string_view public_state(const Settlement& s) {
   // A collection is compensated only if its customer never paid.
   if (s.compensated_by) return collects(s.order) || s.order.flow == Flow::repayment ? "FAILED" : "REFUNDED";
-  if (s.refunded != 0 && s.refunded == s.order.amount.minor) return "REFUNDED";
+  if (s.refunded + s.returned != 0 && s.refunded + s.returned == s.order.amount.minor) return "REFUNDED";
   if (s.failure_code == to_string(Errc::expired)) return "EXPIRED";
   if (s.failure_code == to_string(Errc::cancelled)) return "CANCELLED";
   return public_state(s.status);

@@ -10,7 +10,7 @@ enum class PaymentOutcome : std::uint8_t {
   pending,    // it waits, or is on its way
   in_doubt,   // a bank may have paid it
   succeeded,  // the payee has the money
-  partial,    // of a payout or a file: it has ended, and only a part is paid
+  partial,    // it has ended, and only a part is paid, or a part has come back
   failed,     // it was not paid
   reversed,   // the payer has paid, and the money has gone back
 };

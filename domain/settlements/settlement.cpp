@@ -22,6 +22,7 @@ constexpr std::array<std::string_view, 9> declines{"",
                                                    "not_approved_in_time",
                                                    "operator_closed",
                                                    "compliance"};
+constexpr std::array<std::string_view, 5> stops{"", "superfluous", "compliance", "recalled", "dismissed"};
 constexpr std::array<std::string_view, 5> checkpoints{"Validation", "Lock", "Transfer", "Confirm",
                                                       "Finalize"};
 
@@ -39,10 +40,12 @@ std::string_view to_string(Status s) { return status_names.at(static_cast<std::s
 std::string_view to_string(Otherwise w) { return wish_names.at(static_cast<std::size_t>(w)); }
 std::string_view to_string(Waiting w) { return waitings.at(static_cast<std::size_t>(w)); }
 std::string_view to_string(Decline d) { return declines.at(static_cast<std::size_t>(d)); }
+std::string_view to_string(Stop stop) { return stops.at(static_cast<std::size_t>(stop)); }
 std::string_view to_string(Checkpoint c) { return checkpoints.at(static_cast<std::size_t>(c)); }
 std::optional<Priority> priority_from(std::string_view text) { return find<Priority>(priority_names, text); }
 std::optional<Method> method_from(std::string_view text) { return find<Method>(method_names, text); }
 std::optional<Waiting> waiting_from(std::string_view text) { return find<Waiting>(waitings, text); }
+std::optional<Stop> stop_from(std::string_view text) { return find<Stop>(stops, text); }
 std::optional<Decline> decline_from(std::string_view text) { return find<Decline>(declines, text); }
 std::optional<Otherwise> otherwise_from(std::string_view text) {
   if (text.empty()) return std::nullopt;

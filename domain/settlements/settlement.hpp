@@ -53,7 +53,7 @@ struct SettlementOrder {
   Otherwise insufficient_funds = Otherwise::by_policy;  // if an account cannot pay now
   Flow flow = Flow::between_banks;
   SettlementId parent = {};   // the settlement that this one follows or gives back; none: it stands alone
-  bool allow_repeat = false;  // one of several payments for its obligation
+  bool allow_repeat = false;  // one of several payments for its obligation; of a payout: `again`
 
   /// The client has chosen the operator of the wallet. Otherwise the ledger chooses it, and the connector.
   bool named_operator = false;
@@ -69,6 +69,10 @@ struct SettlementOrder {
   std::string payee_owner = {};  // of the wallet that gets a transfer
 
   PayoutTerms payout = {};
+  /// The first try of its obligation (domain/settlements/tries.hpp). None: it is the first one, or a slice of
+  /// the first payout. The ledger sets this and the next.
+  SettlementId first_try = {};
+  PayoutId repeats = {};  // an equal payout that was open or paid when this one came
 
   OrderKind kind() const { return row_of(flow).kind; }
 };
@@ -186,6 +190,18 @@ enum class Decline : std::uint8_t {
 std::string_view to_string(Decline decline);
 std::optional<Decline> decline_from(std::string_view text);
 
+/// Why a settlement is not sent any more, and no other try follows it by itself. If it has left already, it
+/// ends as its bank says.
+enum class Stop : std::uint8_t {
+  no,
+  superfluous,  // a bank has taken another try of its obligation
+  compliance,   // a bank has refused a payment to its beneficiary
+  recalled,
+  dismissed,  // of a dead letter: it is not to be paid
+};
+std::string_view to_string(Stop stop);
+std::optional<Stop> stop_from(std::string_view text);
+
 /// The steps that a receipt lists, each with the time of its commit.
 enum class Checkpoint : std::uint8_t { Validation, Lock, Transfer, Confirm, Finalize };
 std::string_view to_string(Checkpoint checkpoint);
@@ -216,6 +232,7 @@ struct Settlement {
   std::string opened_note;
   Waiting waiting = Waiting::no;
   Decline decline = Decline::none;
+  Stop stopped = Stop::no;
   std::string waiting_detail;
   /// What failure_detail or waiting_detail says, for readers of other languages: Text::stored(). A settlement
   /// that failed does not wait, so one member is enough. Empty: only the English words are known.
@@ -229,12 +246,14 @@ struct Settlement {
          unknown_since = 0;
   /// When its rail first said that it has the payment. From then on "not found" is no proof.
   Micros accepted_at = 0;
-  /// What its bank has sent back after it was paid, in minor units, and the bank's code for the reason.
+  /// What the payer has got back after it was paid, in minor units, and the bank's code for the last reason.
   std::int64_t returned = 0;
   std::string return_reason = {};
   /// Then it has only its id, and what it was looked up by.
   bool archived = false;
 };
+
+inline bool came_back_whole(const Settlement& s) { return s.returned >= s.order.amount.minor; }
 
 /// Sets why it waits, or why it failed. The English words are recorded as they are now: a receipt is repeated
 /// byte for byte, also after the catalogue has changed.

@@ -29,13 +29,14 @@ std::string family_of(const FlowRow& row) {
 
 std::span<const std::string_view> client_event_types() {
   static constexpr auto all = std::to_array<std::string_view>(
-      {"payment.succeeded",      "payment.failed",          "payment.refunded",     "payment.reversed",
-       "refund.succeeded",       "refund.failed",           "refund.reversed",      "transfer.succeeded",
-       "transfer.failed",        "transfer.reversed",       "payout.succeeded",     "payout.partial",
-       "payout.failed",          "payout.reversed",         "settlement.succeeded", "settlement.failed",
-       "settlement.reversed",    "bulk.approved",           "bulk.paused",          "bulk.stopped",
-       "bulk.finished",          "hub_settlement.reminder", "hub_settlement.late",  "hub_settlement.quorum",
-       "hub_settlement.settled", "hub_settlement.aborted"});
+      {"payment.succeeded",       "payment.failed",      "payment.refunded",      "payment.reversed",
+       "payment.partial",         "refund.succeeded",    "refund.failed",         "refund.reversed",
+       "transfer.succeeded",      "transfer.failed",     "transfer.reversed",     "transfer.partial",
+       "payout.succeeded",        "payout.partial",      "payout.failed",         "payout.reversed",
+       "settlement.succeeded",    "settlement.failed",   "settlement.reversed",   "settlement.partial",
+       "bulk.approved",           "bulk.paused",         "bulk.stopped",          "bulk.finished",
+       "hub_settlement.reminder", "hub_settlement.late", "hub_settlement.quorum", "hub_settlement.settled",
+       "hub_settlement.aborted"});
   return all;
 }
 
@@ -61,10 +62,15 @@ std::string client_event_type(const SettlementEnd& end) {
   if (end.flow == Flow::refund_reversal) return {};  // its refund has failed before
   const auto family = family_of(row_of(end.flow));
   const bool paid = end.kind == "settlement.completed";
-  if (end.kind == "settlement.compensated" || end.kind == "settlement.returned") return family + ".reversed";
+  if (end.kind == "settlement.return_undone")
+    return family + (end.all_back || end.some_back || end.some_unpaid ? ".partial" : ".succeeded");
+  if (end.kind == "settlement.compensated" && family != "payout") return family + ".reversed";
+  if (end.kind == "settlement.compensated" || end.kind == "settlement.returned")
+    return family + (end.all_back ? ".reversed" : ".partial");
   if (family == "payment" || family == "refund") return chain_event_type(family, end, paid);
   if (family != "payout") return family + (paid ? ".succeeded" : ".failed");
   if (!end.ends_payout) return {};
-  return !end.some_paid ? "payout.failed" : end.some_unpaid ? "payout.partial" : "payout.succeeded";
+  if (!end.some_paid) return "payout.failed";
+  return end.some_unpaid || end.some_back ? "payout.partial" : "payout.succeeded";
 }
 }  // namespace settled

@@ -6,6 +6,7 @@
 #include "text/encoding/plain_text.hpp"
 #include "text/words.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace settled {
@@ -83,13 +84,17 @@ class ReportReader {
     ReportedPayment payment{
         .message_id = text_at(line, {"OrgnlGrpInf/OrgnlMsgId"}),
         .end_to_end = text_at(line, {"OrgnlEndToEndId"}),
-        .instruction = text_at(line, {"OrgnlTxId", "RslvdCase/Id", "OrgnlInstrId"}),
+        .instruction = text_at(line, {"OrgnlInstrId"}),
         .uetr = text_at(line, {"OrgnlUETR"}),
         .said = status_at(line, {"TxSts", "TxCxlSts"}),
         .bank_reference = text_at(line, {"AcctSvcrRef", "ClrSysRef"}),
         .amount = amount_at(line, {"OrgnlIntrBkSttlmAmt", "OrgnlInstdAmt", "OrgnlTxRef/Amt/InstdAmt",
                                    "OrgnlTxRef/IntrBkSttlmAmt"}),
-        .returned = amount_at(line, {"RtrdIntrBkSttlmAmt"})};
+        .returned = amount_at(line, {"RtrdIntrBkSttlmAmt"}),
+        .transaction = text_at(line, {"OrgnlTxId", "RslvdCase/Id"}),
+        .return_id = text_at(line, {"RtrId"})};
+    std::ranges::transform(payment.uetr, payment.uetr.begin(),
+                           [](unsigned char c) { return std::tolower(c); });
     // A report may have the same batch several times, once for each status.
     if (payment.said.status.empty()) payment.said.status = text_at(line.parent(), {"PmtInfSts"});
     return payment;
@@ -100,6 +105,10 @@ class ReportReader {
       report_.groups.push_back({std::move(message_id), text_at(group, {"OrgnlPmtInfId"}),
                                 status_at(group, {"GrpSts", "PmtInfSts"}), text_at(group, {"OrgnlNbOfTxs"}),
                                 text_at(group, {"OrgnlCtrlSum"})});
+      ReportedGroup& added = report_.groups.back();
+      for (const auto& counted : group.children("NbOfTxsPerSts"))
+        if (text_at(counted, {"DtldSts"}) != added.said.status && text_at(counted, {"DtldNbOfTxs"}) != "0")
+          added.counts_others = true;
     };
     for (const auto& group : message.children("OrgnlGrpInfAndSts"))
       add(group, text_at(group, {"OrgnlMsgId"}));

@@ -10,7 +10,9 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/encoding/plain_text.hpp"
+#include "text/json/json_tree.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -30,12 +32,18 @@ Submission ordered_before_the_archive(const Settlement& first) {
                       say_history("new_key_for_new_payment")}};
 }
 
+/// True if the request has the first digest once the members of its metadata are in the first order.
+bool differs_in_order_alone(const Settlement& first, const Digest& first_digest, const NewSettlement& asked) {
+  return asked.digest_with && is_same_json(first.order.metadata, asked.order.metadata) &&
+         asked.digest_with(first.order.metadata) == first_digest;
+}
+
 /// The key was used before: the same order gets the first answer again, another order is refused.
 Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_digest,
                               const NewSettlement& order) {
   const Settlement& s = first;
   if (s.archived) return ordered_before_the_archive(s);
-  if (first_digest == order.request_digest)
+  if (first_digest == order.request_digest || differs_in_order_alone(s, first_digest, order))
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
   const auto date = rfc3339(s.created_at).substr(0, 10), time = clock_time(s.created_at);
   const bool payout = is_slice(s.order);
@@ -60,31 +68,10 @@ auto with_successors(const LedgerBatch& batch, auto decide) {
   return answer;
 }
 
-ObligationKey obligation_of(const SettlementOrder& order) {
-  return {short_bic(order.payer.bank), without_outer_blanks(order.obligation_id)};
-}
-
 /// Their texts may differ.
 bool same_payment(const SettlementOrder& a, const SettlementOrder& b) {
   return obligation_of(a) == obligation_of(b) && one_bank(a.payee.bank, b.payee.bank) &&
          a.amount == b.amount && a.flow == b.flow;
-}
-
-Submission paid_before(const SettlementPtr& first) {
-  const Settlement& s = first;
-  const auto& order = s.order;
-  if (s.archived)
-    return {
-        .refusal = {Errc::obligation_exists, "/obligation_id",
-                    say_history("obligation_of_archived", order.obligation_id, order.payer.bank, s.id.text()),
-                    say("or_allow_repeat")}};
-  return {.kind = Submission::Kind::refused,
-          .settlement = first,
-          .refusal = {Errc::obligation_exists, "/obligation_id",
-                      say("obligation_exists", order.obligation_id, order.payer.bank, s.id.text(),
-                          rfc3339(s.created_at).substr(0, 10),
-                          format_for_people(order.amount.minor, order.amount.currency), to_string(s.status)),
-                      say("or_allow_repeat")}};
 }
 
 bool has_transfer_id(const SettlementOrder& order) {
@@ -141,6 +128,7 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
   std::vector<ObligationKey> obligations;
   std::vector<RiskPair> pairs;
   std::vector<std::string_view> transfer_ids;
+  std::vector<NewOrder> comparable;
   for (const OpenSettlements* request : requests) {
     auto& of_client = keys[request->caller.client];
     for (const auto& item : request->items) {
@@ -149,6 +137,9 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
       const SettlementOrder& order = item.order.order;
       if (pays_obligation(order) && !order.allow_repeat) obligations.push_back(obligation_of(order));
       if (has_transfer_id(order)) transfer_ids.push_back(order.obligation_id);
+      if (const auto fresh = new_order(order, item.order.of_order_file);
+          may_have_equal(fresh) && !order.parent)
+        comparable.push_back(fresh);
       if (const auto pair = book_.risk_check.perhaps_new_pair(order)) pairs.push_back(*pair);
     }
   }
@@ -164,9 +155,13 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
         if (has_transfer_id(row.settlement->order))
           transfers_.emplace(row.settlement->order.obligation_id, row.settlement);
   }
+  if (!comparable.empty())
+    for (std::size_t i = 0; KnownPayment & found : store_.find_equal(comparable))
+      if (const auto* order = comparable[i++].order; found.settlement->id)
+        equal_.emplace(order, std::move(found));
   if (obligations.empty()) return;
-  for (const SettlementPtr& payment : store_.find_payments(obligations))
-    payments_.emplace(obligation_of(payment->order), payment);
+  for (const KnownPayment& found : store_.find_payments(obligations))
+    payments_.emplace(obligation_of(found.settlement->order), found);
 }
 
 std::optional<Submissions> Decider::open_settlements(const OpenSettlements& request) {
@@ -182,6 +177,11 @@ std::optional<Submissions> Decider::open_settlements(const OpenSettlements& requ
     if (found->id && ((!ours && !may_step(found->id)) || repaid_just_now(found->id))) return std::nullopt;
     transfers.emplace(named, std::move(found));
   }
+  if (!may_open_tries(request)) return std::nullopt;
+  if (book_.restore.known.was_restored &&
+      std::ranges::any_of(request.items, [](const auto& item) { return is_slice(item.order.order); }))
+    store_.bring_up_to_date(book_.restore.known);
+
   Submissions answer;
   answer.results.reserve(request.items.size());
   for (const auto& item : request.items) {
@@ -223,31 +223,30 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
       return replay_or_mismatch(known->settlement, known->request_digest, item.order);
     if (const auto* earlier = opened_under(key))
       return replay_or_mismatch(earlier->settlement, earlier->request_digest, item.order);
-    if (const auto* first = payment_for(item.order.order)) return paid_before(*first);
     if (const auto* first = transfer_with_id_of(item.order.order))
       return same_transfer_or_not(*first, item.order.order);
   }
   if (item.order.order.parent && !original->id)
     return {.refusal = {Errc::not_found, "path:id", say("no_transfer")}};
+  const auto place = batch_.rows.opened.size();
+  auto result =
+      mutant("no_unique_idempotency") ? record(caller, item, original) : open_try(caller, item, original);
+  if (result.kind == Submission::Kind::accepted) batch_.opened.emplace(key, place);
+  return result;
+}
+
+Submission Decider::record(const Caller& caller, const OpenSettlements::Item& item,
+                           const SettlementPtr& original) {
   auto result = book_.orders.open(caller, item, batch_.rows, original);
   if (result.kind != Submission::Kind::accepted) return result;
   const auto place = batch_.rows.opened.size() - 1 - result.other_slices.size();
-  batch_.opened.emplace(key, place);
   const Settlement& s = result.settlement;
   if (has_transfer_id(s.order)) transfers_.emplace(s.order.obligation_id, result.settlement);
   if (pays_obligation(s.order) && s.status != Status::FAILED)
     batch_.paid.emplace(obligation_of(s.order), place);
+  if (may_have_equal(new_order(s.order, item.order.of_order_file)) && s.status != Status::FAILED)
+    batch_.may_be_equal.emplace(s.order.obligation_id, place);
   return result;
-}
-
-const SettlementPtr* Decider::payment_for(const SettlementOrder& order) const {
-  if (!pays_obligation(order) || order.allow_repeat) return nullptr;
-  const auto obligation = obligation_of(order);
-  if (const auto at = payments_.find(obligation); at != payments_.end()) return &at->second;
-  if (const auto* row = batch_.payment_for(obligation)) return &row->settlement;
-  for (const RequestBatch* earlier : not_durable_)
-    if (const auto* row = earlier->payment_for(obligation)) return &row->settlement;
-  return nullptr;
 }
 
 const SettlementPtr* Decider::transfer_with_id_of(const SettlementOrder& order) const {
@@ -303,22 +302,24 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
   }
   auto ended = store_.find(request.id);
   if (!ended) return SettlementFound{};
-  const auto told_before = [&](const std::string& kind, const std::string& detail) {
-    return store_.break_was_told(kind, request.id, detail);
-  };
-  auto goes_back =
-      book_.break_desk.compare_late_answer({new_id_()}, *ended, request.attempt, told_before, batch_.rows);
+  const bool paid_late =
+      request.attempt.answer.outcome == Outcome::completed && (*ended)->status != Status::COMPLETED;
+  auto past = paid_late ? past_of(*ended) : PastPayment{{*ended}};
+  auto goes_back = book_.break_desk.compare_late_answer({new_id_()}, past, request.attempt,
+                                                        was_told(request.id), batch_.rows);
   if (request.ends_watch && !goes_back->id) book_.break_desk.end_watch(*ended, request.attempt, batch_.rows);
   return SettlementFound{.found = true, .settlement = std::move(*ended), .next = std::move(goes_back)};
 }
 
 std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
   if (!may_step(request.id)) return std::nullopt;
+  if (request.dismisses) return dismiss(request);
   return with_successors(batch_.rows, [&] { return book_.queue.cancel(request, batch_.rows); });
 }
 
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {
   if (request.plan) return book_.queue.plan_waiting(request, batch_.rows);
+  if (book_.restore.known.was_restored) store_.bring_up_to_date(book_.restore.known);
   return with_successors(batch_.rows, [&] { return book_.queue.release_waiting(request, batch_.rows); });
 }
 
@@ -329,6 +330,15 @@ std::optional<OrdersTried> Decider::try_orders(const TryOrders& asked) {
   for (SettlementOrder& order : request.orders) {
     unpayable.push_back(is_slice(order) ? book_.slicer.try_row(order) : std::nullopt);
     if (const auto pair = book_.risk_check.perhaps_new_pair(order)) pairs.push_back(*pair);
+  }
+  if (request.of_order_file) {
+    std::vector<NewOrder> rows;
+    for (const SettlementOrder& order : request.orders) rows.push_back(new_order(order, true));
+    for (std::size_t i = 0; const KnownPayment& found : store_.find_equal(rows)) {
+      if (auto refused = found.pays ? refuse_repeat(*rows[i].order, found.settlement) : std::nullopt)
+        unpayable[i] = std::move(refused->refusal);
+      ++i;
+    }
   }
   auto tried = book_.risk_check.try_orders(request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
   for (std::size_t i = 0; i < unpayable.size(); ++i)
@@ -360,7 +370,7 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
   if (!s)
     return ActionAnswered{
         .refusal = {Errc::not_found, "path:id", say("no_settlement", request.settlement.text())}};
-  return book_.people.propose({new_id_()}, request, *s, batch_.rows, breaks_of(*s));
+  return book_.people.propose({new_id_()}, request, past_of(*s), batch_.rows);
 }
 
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
@@ -385,39 +395,55 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
       return ActionAnswered{.refusal = std::move(*refusal)};
   }
   if (repaid_just_now((*s)->id)) return std::nullopt;
-  return with_successors(batch_.rows, [&] {
-    return book_.people.approve({new_id_()}, request, *s, batch_.rows, breaks_of(*s));
-  });
+  return with_successors(
+      batch_.rows, [&] { return book_.people.approve({new_id_()}, request, past_of(*s), batch_.rows); });
 }
 
-BreakHistory Decider::breaks_of(const Settlement& s) {
-  return final_status(s.status) ? store_.break_history(s.id) : BreakHistory{};
-}
-
-std::optional<PastSettlement> Decider::past_of(BreakId id) {
-  const auto open = book_.breaks().find(id);
-  if (!open || !Breaks::about_money(open->kind))
-    return PastSettlement{.funded_before = std::bind_front(&Decider::funded_before, this)};
+std::optional<BreakFacts> Decider::facts_of(BreakId id) {
+  // The database does not show yet what this batch has booked.
+  if (!batch_.rows.fundings.empty() || !batch_.rows.breaks.empty()) return std::nullopt;
+  BreakFacts known{.funded_before = std::bind_front(&Decider::funded_before, this)};
+  auto open = book_.breaks().find(id);
+  if (const auto item = open ? std::nullopt : store_.suspense_item(id)) {
+    open = known.closed = item->closed;
+    known.in_suspense = item->amount;
+  }
+  if (!open) return known;
+  const auto& line = open->subject.difference;
+  known.may_be_booked = !known.closed && line.posting > 0 && !line.payment && line.item.starts_with("line") &&
+                        store_.returned_since_comparison(line.account, line.posting);
   const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
+  if (!payment || (!keeps_facts(*open) && (known.closed || !Breaks::about_money(open->kind)))) return known;
+
   // A settlement that this batch has opened cannot end in it, too.
   const auto is_leg = [&](const OpenedRow& row) { return row.settlement->id == leg; };
   if (std::any_of(batch_.rows.opened.begin(), batch_.rows.opened.end(), is_leg)) return std::nullopt;
   if (!may_step(payment) || (leg && !may_step(leg))) return std::nullopt;
-  auto s = recorded(payment).value();
-  return PastSettlement{s, breaks_of(s)};
+  const auto s = recorded(payment);
+  if (!s) {  // it is archived, and takes no more facts
+    ensure(known.closed.has_value(), "the payment of an open break is not archived");
+    known.closed->subject = {.kind = BreakSubject::Kind::statement, .amount = open->subject.amount};
+    return known;
+  }
+  known.payment = past_of(*s, false);
+  if (is_about_a_report(*open)) known.payment.unnamed_credits = store_.unnamed_credits(*s);
+  return known;
 }
 
 std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
-  // Otherwise the payer could get the money twice: by this booking, and by a compensation.
-  if (const auto open = book_.breaks().find(request.id);
-      open && ends_by_compensation(open->kind, open->subject) &&
-      (request.book_to.empty() || request.book_to == open->subject.difference.book_to.text()))
-    return request.caller.person ? propose({request.caller, ActionKind::compensate,
-                                            open->subject.settlement(), "", request.reason, ""})
-                                 : ActionAnswered{.refusal = not_a_person(request.caller)};
-  const auto past = past_of(request.id);
-  if (!past) return std::nullopt;
-  return book_.break_desk.close_break(request, batch_.rows, *past);
+  auto known = facts_of(request.id);
+  if (!known) return std::nullopt;
+  const SettlementPtr& s = known->payment.settlement;
+  const auto open = book_.breaks().find(request.id);
+  const AccountId proposed = open ? open->subject.difference.book_to : AccountId{};
+  const AccountId to =
+      request.book_to.empty() ? proposed : AccountId::from(request.book_to).value_or(AccountId{});
+  if (!open || !s->id || !ends_by_compensation(open->kind, open->subject.difference.posting, to, s))
+    return book_.break_desk.close_break(request, batch_.rows, std::move(*known));
+  if (!request.caller.person) return ActionAnswered{.refusal = not_a_person(request.caller)};
+  return book_.people.propose({new_id_()},
+                              {request.caller, ActionKind::compensate, s->id, "", request.reason, ""},
+                              known->payment, batch_.rows);
 }
 
 std::optional<ActionAnswered> Decider::prove(const ProveByStatement& request) {
@@ -429,8 +455,7 @@ std::optional<ActionAnswered> Decider::prove(const ProveByStatement& request) {
     ActionAnswered answer;
     for (std::size_t i = 0; i < rows->size(); ++i) {
       const SettlementPtr& s = (*rows)[i];
-      if (auto ended =
-              book_.statements.prove(request.account, request.payments[i], s, breaks_of(s), batch_.rows);
+      if (auto ended = book_.statements.prove(request.account, request.payments[i], past_of(s), batch_.rows);
           ended->id)
         answer.parts.push_back({std::move(ended), {}});
     }
@@ -439,9 +464,11 @@ std::optional<ActionAnswered> Decider::prove(const ProveByStatement& request) {
 }
 
 std::optional<Count> Decider::fund_by_statement(const FundByStatement& request) {
+  if (!batch_.rows.returned.empty()) return std::nullopt;
   Count funded;
   for (const IncomingMoney& credit : request.credits)
     if (!funded_before(credit.beneficiary, credit.reference) &&
+        !store_.returned_since_comparison(request.account, credit.amount) &&
         book_.statements.fund(request.account, credit, batch_.rows))
       ++funded.value;
   return funded;
@@ -497,11 +524,11 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))
       return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
-  const auto past = request.kind == break_closing_type.name
-                        ? past_of(BreakId::from(request.name).value_or(BreakId{}))
-                        : PastSettlement{};
-  if (!past) return std::nullopt;
-  return book_.decide_record(request, batch_.rows, *past);
+  auto known = request.kind == break_closing_type.name
+                   ? facts_of(BreakId::from(request.name).value_or(BreakId{}))
+                   : BreakFacts{};
+  if (!known) return std::nullopt;
+  return book_.decide_record(request, batch_.rows, std::move(*known));
 }
 
 std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {

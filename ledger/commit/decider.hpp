@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace settled {
@@ -43,7 +44,7 @@ class Decider {
   std::optional<ActionAnswered> close_break(const CloseBreak& request);
   std::optional<Count> escalate_unknowns(const EscalateUnknowns& request);
   std::optional<ActionAnswered> prove(const ProveByStatement& request);
-  std::optional<ActionAnswered> book_returns(const BookReturns& request);
+  std::optional<ActionAnswered> tell_facts(const TellFacts& request);
   std::optional<Count> fund_by_statement(const FundByStatement& request);
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
@@ -52,8 +53,36 @@ class Decider {
 
  private:
   Submission open(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
+  /// Records an order that has passed the look-ups, and notes it for the orders after it.
+  Submission record(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
+
+  // The other tries of an order's obligation (decider_tries.cpp).
+
   /// Sends a dead letter again, once.
   Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
+  /// Opens an order whose key is new, as far as the other tries of its obligation allow.
+  Submission open_try(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
+  /// Opens it as a try of the obligation that `first` has begun, unless the clearance refuses it.
+  Submission open_cleared(const Caller& caller, OpenSettlements::Item item, SettlementId first,
+                          const Clearance& clearance, const SettlementPtr& original = {});
+  /// False if the request has to wait, because the database lacks news about the tries of one of its orders.
+  bool may_open_tries(const OpenSettlements& request);
+  /// The payment, or the last try, of the obligation that this order names.
+  KnownPayment earlier_payment(const NewSettlement& order) const;
+  /// Why an order is refused that this payment pays already. Nothing: it may repeat it.
+  std::optional<Submission> refuse_repeat(const SettlementOrder& order, const SettlementPtr& paying) const;
+  /// As they are now: also those that are not durable yet.
+  std::vector<Try> tries_of(SettlementId first);
+  ActionAnswered dismiss(const CancelSettlement& request);
+  /// Of a settlement that is open, there is nothing to look up.
+  PastPayment past_of(const SettlementPtr& s, bool with_rivals = true);
+  WasTold was_told(SettlementId id);
+  /// Calls `visit` with this batch, and with each earlier one that is not durable yet.
+  void each_pending(const auto& visit) const {
+    visit(std::as_const(batch_));
+    for (const RequestBatch* earlier : not_durable_) visit(*earlier);
+  }
+
   /// The transfer that a refund gives back, by its id or by the client's own.
   std::optional<SettlementPtr> transfer(const std::string& client, SettlementId id);
   /// As this batch leaves it: another refund of the same request may have changed it.
@@ -64,13 +93,10 @@ class Decider {
   const OpenedRow* opened_under(const ClientKey& key) const;
   /// Refuses a funding whose reference the account has already: the same money would count twice.
   std::optional<Refusal> funded_before(AccountId account, const std::string& reference);
-  /// The payment that this order would repeat; null: there is none, or the order is one of several.
-  const SettlementPtr* payment_for(const SettlementOrder& order) const;
   /// The transfer for which the order's wallet has used its transfer_id; null: there is none.
   const SettlementPtr* transfer_with_id_of(const SettlementOrder& order) const;
-  BreakHistory breaks_of(const Settlement& s);
   /// What the closing of this break needs from the database. Nothing: not in this batch.
-  std::optional<PastSettlement> past_of(BreakId id);
+  std::optional<BreakFacts> facts_of(BreakId id);
   /// Was one of the obligations settled by an earlier netting, under any key?
   Refusal netted_before(const BookNetting& request);
   /// A settlement takes one step in a batch, because its row is written once. The database must also have its
@@ -90,7 +116,8 @@ class Decider {
   RequestBatch& batch_;
   // By client and key: what the database has, and for fundings and nettings also what this batch records.
   std::unordered_map<std::string, KnownSettlement> known_;
-  boost::unordered_flat_map<ObligationKey, SettlementPtr, ObligationKeyHash> payments_;  // in the database
+  boost::unordered_flat_map<ObligationKey, KnownPayment, ObligationKeyHash> payments_;  // in the database
+  std::unordered_map<const SettlementOrder*, KnownPayment> equal_;  // the same, by the order of a request
   std::unordered_multimap<std::string, SettlementPtr>
       transfers_;  // by transfer_id; also those not durable yet
   std::unordered_map<std::string, KnownFunding> fundings_;

@@ -1,13 +1,18 @@
 // The ledger writer's database: PostgreSQL (storage/write/pg_ledger_store.hpp), or memory in tests and
 // simulation.
 #pragma once
+#include "domain/bank.hpp"
 #include "domain/rules/risk.hpp"
+#include "domain/settlements/facts.hpp"
+#include "domain/settlements/tries.hpp"
 #include "ledger/state/account_table.hpp"
 #include "ledger/state/ledger_batch.hpp"
 #include "ledger/state/transit.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <stdexcept>
 
@@ -24,16 +29,20 @@ struct OpenBreak {
   BreakSubject subject;
 };
 
-/// What the breaks of an ended settlement have said, open or closed.
-struct BreakHistory {
-  bool may_be_paid = false;    // late_success or no_verdict
-  bool may_be_unpaid = false;  // late_refusal
-  /// The difference of its late_success, or of its late_refusal, is in the suspense account.
-  bool paid_to_suspense = false, unpaid_to_suspense = false;
-  bool return_booked = false;  // people have closed a break of the kind `returned`
-  bool at_its_bank = false;    // the bank of its file has accepted it, and has not refused it
-  /// Credits that named no payment, and that people have booked since it left. Each may be its return.
-  std::vector<std::int64_t> credits_booked = {};
+/// A break that people have closed, and what it still has in the suspense account.
+struct SuspenseItem {
+  OpenBreak closed;
+  std::int64_t amount = 0;  // a credit of suspense; below zero: a loss
+};
+
+/// What a restored backup leaves open after its quarantine.
+struct AfterRestore {
+  bool was_restored = false;
+  /// Our accounts at banks of which no statement has come since. A lost payment may be on it.
+  std::set<AccountId> without_statement = {};
+  /// References of ours that banks have shown while the books had no payment with them. Some formats keep
+  /// only their first 16 characters, and so does this. None is ever taken out.
+  std::set<std::string> lost_references = {};
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {
@@ -61,6 +70,9 @@ struct LedgerSnapshot {
   std::vector<RiskPayment> recent_payments = {};
   std::vector<DailySumRow> daily_sums = {};
   TransitLegs in_transit = {};
+  /// Slices that banks have refused for compliance, as long as payouts to their beneficiaries are held.
+  std::vector<std::pair<PartyId, SettlementId>> refused_slices = {};
+  AfterRestore after_restore = {};
 };
 
 // What the database has recorded under an idempotency key.
@@ -69,6 +81,13 @@ struct KnownSettlement {
   Digest request_digest{};
   SettlementPtr settlement;
 };
+/// The settlement that pays what an order asks for. If none does: the last one that has tried.
+struct KnownPayment {
+  SettlementPtr settlement;
+  /// It is open or was made, or its bank has said that it was made. Money that went back does not count.
+  bool pays = false;
+};
+
 struct KnownFunding {
   Digest request_digest{};
   JournalId journal;
@@ -85,6 +104,10 @@ struct ObligationKey {
   std::string_view payer, obligation;
   bool operator==(const ObligationKey&) const = default;
 };
+inline ObligationKey obligation_of(const SettlementOrder& order) {
+  return {short_bic(order.payer.bank), without_outer_blanks(order.obligation_id)};
+}
+
 struct ObligationKeyHash {
   std::size_t operator()(const ObligationKey& x) const noexcept {
     return std::hash<std::string_view>{}(x.payer) * 31 + std::hash<std::string_view>{}(x.obligation);
@@ -105,9 +128,15 @@ class LedgerStore {
   /// Which of these keys of one client are recorded. One statement for any number of keys.
   virtual std::vector<KnownSettlement> find_keys(const std::string& caller,
                                                  std::span<const std::string_view> keys) = 0;
-  /// A payment for each of these obligations that has one: it is open or was made, or its bank says that it
-  /// was made. Money that went back does not count. One statement for any number of obligations.
-  virtual std::vector<SettlementPtr> find_payments(std::span<const ObligationKey> obligations) = 0;
+  /// One for each of these obligations that has any. One statement for any number of obligations.
+  virtual std::vector<KnownPayment> find_payments(std::span<const ObligationKey> obligations) = 0;
+  /// For each order in its place: a payment that `is_equal` to it, or an empty one. One statement for all.
+  virtual std::vector<KnownPayment> find_equal(std::span<const NewOrder> orders) = 0;
+  /// A later payout that pays, and may be meant in place of this dead letter: it has its account, amount and
+  /// reference. Without a reference, it also has its beneficiary or that of the replay.
+  virtual std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) = 0;
+  /// All settlements that have this one as their first try.
+  virtual std::vector<SettlementPtr> tries_of(SettlementId first) = 0;
   /// The transfers that have one of these transfer_ids, of any wallet and in any state. One statement for any
   /// number of ids.
   virtual std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) = 0;
@@ -123,8 +152,17 @@ class LedgerStore {
   /// Was this break ever opened with this text?
   virtual bool break_was_told(const std::string& kind, SettlementId settlement,
                               const std::string& detail) = 0;
-  virtual BreakHistory break_history(SettlementId settlement) = 0;
+  virtual PaymentHistory history_of(SettlementId settlement) = 0;
   virtual std::optional<SettlementPtr> find(SettlementId id) = 0;
+  /// Nothing: it is open, or its difference went elsewhere.
+  virtual std::optional<SuspenseItem> suspense_item(BreakId /*closed*/) { return std::nullopt; }
+
+  // What the statements of banks say. A ledger without statements has none of this.
+
+  virtual std::vector<UnnamedCredit> unnamed_credits(const Settlement&) { return {}; }
+  /// Was a return of this amount booked on our account after its last comparison?
+  virtual bool returned_since_comparison(AccountId, std::int64_t /*amount*/) { return false; }
+  virtual void bring_up_to_date(AfterRestore&) {}
 
   // Two batches can be on their way at once, each in a lane of its own: a connection that writes (decision
   // 0024). Only GroupCommit knows of lanes.

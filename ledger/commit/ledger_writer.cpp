@@ -383,7 +383,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::people, &TwoPeople::reject_action),
       operation(self, &LedgerBook::break_desk, &BreakDesk::note_break),
       operation(self, &Decider::prove),
-      operation(self, &Decider::book_returns),
+      operation(self, &Decider::tell_facts),
       operation(self, &Decider::fund_by_statement),
       operation(self, &LedgerBook::statements, &StatementDesk::report),
       operation(self, &Decider::book_netting),

@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <string_view>
+#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 #include <vector>
@@ -66,6 +67,7 @@ struct RequestBatch {
   // What the decisions on later batches need until this one is durable.
   boost::unordered_flat_map<ClientKey, std::size_t, ClientKeyHash> opened;        // place in `rows.opened`
   boost::unordered_flat_map<ObligationKey, std::size_t, ObligationKeyHash> paid;  // the same, by obligation
+  std::unordered_multimap<std::string_view, std::size_t> may_be_equal;            // the same, by reference
   std::unordered_set<SettlementId> stepped;                                       // settlements that it moves
 
   const std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();

@@ -87,6 +87,9 @@ std::optional<Refusal> AccountDesk::cannot_fund(const FundAccount& request) cons
       !fits(checked_add(clearing_balance, -debit_of(request, *target))))
     return refuse(Errc::amount_overflow, "/amount", say("this_balance_too_large"),
                   say("balances_up_to", format_amount(largest_balance, target->currency)));
+  if (auto refusal = funds_.beyond_receivers_tier(
+          {.order = {.amount = request.amount}, .credit_account = target->id}, "/amount"))
+    return refusal;
   if (request.reference.empty() && (settings_.funding_needs_reference || needs_second_person(request)))
     return refuse(Errc::missing_field, "/reference", say("funding_reference_missing"), say("a_reference"));
   return std::nullopt;

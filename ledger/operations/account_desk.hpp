@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
+#include "ledger/checks/funds_check.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/daily_sums.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -13,8 +14,8 @@ namespace settled {
 class AccountDesk {
  public:
   AccountDesk(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records,
-              const OpenOrders& open, DailySums& sums)
-      : settings_(settings), core_(core), records_(records), open_(open), sums_(sums) {}
+              const OpenOrders& open, const FundsCheck& funds, DailySums& sums)
+      : settings_(settings), core_(core), records_(records), open_(open), funds_(funds), sums_(sums) {}
 
   std::optional<Account> account(AccountId id) const;
   AccountChanged open_account(AccountId id, const OpenAccount& request, LedgerBatch& batch);
@@ -54,6 +55,7 @@ class AccountDesk {
   LedgerCore& core_;
   RecordBook& records_;
   const OpenOrders& open_;
+  const FundsCheck& funds_;
   DailySums& sums_;
 };
 

@@ -4,18 +4,13 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
 
 namespace settled {
-
-std::optional<Posting> BreakDesk::outside_posting(const Settlement& s) const {
-  for (const Posting& posting : postings(s))
-    if (debit_normal(core_.accounts().at(posting.account).kind)) return posting;
-  return std::nullopt;
-}
 
 Result<BreakDesk::Difference> BreakDesk::difference_in_transit(SettlementId first,
                                                                const std::string& book_to) const {
@@ -56,12 +51,16 @@ std::optional<Refusal> BreakDesk::barred(const Posting& posting, AccountId other
 
 Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak& open,
                                                                  const std::string& book_to,
-                                                                 const PastSettlement& past) const {
+                                                                 const BreakFacts& known) const {
   if (book_to == to_nothing) return Difference{};
   const auto& proposed = open.subject.difference;
   const AccountRow& ours = core_.accounts().at(proposed.account);
   if (ours.status != AccountStatus::open)
     return Refusal{Errc::account_closed, "path:id", say("this_account_closed", ours.id.text())};
+  if (known.may_be_booked)
+    return Refusal{Errc::illegal_transition, "path:id",
+                   say_try("may_be_a_booked_return", format_for_people(proposed.posting, ours.currency)),
+                   say_try("compare_again")};
   Difference found{.posting = {ours.id, proposed.posting}};
   if (book_to == to_suspense) return found;
   const AccountRow* to = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
@@ -69,12 +68,14 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak
       to->kind == AccountKind::transit)
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    say_reconciliation("places_for_difference", ours.currency.code())};
-  if (auto refusal = barred(found.posting, to->id)) return std::move(*refusal);
+  // Money that comes back is booked, whatever has become of its payer.
+  if (!keeps_facts(open) || to->id != known.payment.settlement->debit_account)
+    if (auto refusal = barred(found.posting, to->id)) return std::move(*refusal);
   found.other = to->id;
   found.is_funding = open.kind == difference::unknown_to_us && proposed.posting > 0 &&
                      (to->kind == AccountKind::wallet || to->kind == AccountKind::vostro);
-  if (found.is_funding && past.funded_before)
-    if (auto refusal = past.funded_before(to->id, open.subject.reference)) {
+  if (found.is_funding)
+    if (auto refusal = known.funded_before(to->id, open.subject.reference)) {
       refusal->field = "/book_to";
       refusal->allowed = say_reconciliation("book_to_clearing");
       return std::move(*refusal);
@@ -82,25 +83,41 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak
   return found;
 }
 
-Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, const std::string& book_to,
-                                                       const PastSettlement& past) const {
-  const bool of_statement = open.subject.kind == BreakSubject::Kind::statement;
-  auto found = of_statement ? difference_of_statement(open, book_to, past)
-               : open.kind == Breaks::stuck_in_transit
-                   ? difference_in_transit(open.subject.settlement(), book_to)
-                   : Difference{};
-  if (!found) return found;
-  if (!of_statement && open.kind != Breaks::stuck_in_transit && book_to != to_suspense &&
-      book_to != to_nothing)
+Result<BreakDesk::Difference> BreakDesk::difference_of_answer(const OpenBreak& open,
+                                                              const std::string& book_to,
+                                                              const PastPayment& past) const {
+  if (book_to != to_suspense && book_to != to_nothing)
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    verbatim("suspense, nothing")};
   const Settlement& s = past.settlement;
-  const bool paid_there = open.kind == Breaks::late_success && !past.breaks.paid_to_suspense;
-  const bool unpaid_there =
-      open.kind == Breaks::late_refusal && !past.breaks.unpaid_to_suspense && !s.compensated_by;
-  if ((paid_there || unpaid_there) && book_to == to_suspense)
-    if (const auto posting = outside_posting(s))
-      found->posting = {posting->account, paid_there ? posting->amount : -posting->amount};
+  const auto outside = book_to == to_suspense && keeps_facts(open) ? facts_.outside_posting(s) : std::nullopt;
+  if (!outside) return Difference{};
+
+  const auto aside = set_aside(past.history.facts) + set_aside(past.history.facts, false);
+  std::int64_t amount = 0;
+  if (open.kind == Breaks::late_success)
+    amount = can_come_back(s) ? -past.position(Reliance::with_lines).lost : outside->amount - aside;
+  else if (!s.compensated_by && aside == 0)
+    amount = -outside->amount - s.returned;
+  return amount == 0 ? Difference{} : Difference{.posting = {outside->account, amount}};
+}
+
+Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, const std::string& book_to,
+                                                       const BreakFacts& known) const {
+  const auto by_kind = [&] {
+    if (known.closed) return difference_in_suspense(open, book_to, known);
+    if (open.subject.kind == BreakSubject::Kind::statement)
+      return difference_of_statement(open, book_to, known);
+    if (open.kind == Breaks::stuck_in_transit)
+      return difference_in_transit(open.subject.settlement(), book_to);
+    if (is_about_a_report(open)) return difference_of_report(book_to, known.payment);
+    return difference_of_answer(open, book_to, known.payment);
+  };
+  auto found = by_kind();
+  if (!found) return found;
+  if (auto refusal = keeps_facts(open) ? beyond_what_is_owed(*found, known.payment) : std::nullopt)
+    return std::move(*refusal);
+
   Postings both;
   both.add(found->posting);
   if (found->other) both.add({found->other, -found->posting.amount});
@@ -111,24 +128,11 @@ Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, co
   return found;
 }
 
-std::string BreakDesk::in_words(const Posting& posting, AccountId other) const {
-  if (!posting.account) return "nothing is posted";
-  const auto name_of = [&](AccountId id) {
-    if (!id) return std::string(to_suspense);
-    const AccountRow& a = core_.accounts().at(id);
-    const auto holder = a.kind == AccountKind::wallet ? a.phone().masked() : a.bank();
-    return std::string(to_string(a.kind)) + ' ' + (holder.empty() ? "" : holder + ' ') + id.text();
-  };
-  auto debit = name_of(posting.account), credit = name_of(other);
-  if (posting.amount < 0) std::swap(debit, credit);
-  return format_for_people(size_of(posting), core_.accounts().at(posting.account).currency) + ": debit " +
-         debit + ", credit " + credit;
-}
-
 std::string BreakDesk::closing_value(const OpenBreak& open, const std::string& book_to,
                                      const Difference& difference) const {
-  return break_closing_value(open.kind, open.subject.settlement(), book_to,
-                             in_words(difference.posting, difference.other));
+  return break_closing_value(
+      open.kind, open.subject.settlement(), book_to,
+      difference.words.empty() ? facts_.in_words(difference.posting, difference.other) : difference.words);
 }
 
 void BreakDesk::post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
@@ -155,34 +159,9 @@ void BreakDesk::post_funding(const Posting& ours, AccountId beneficiary, const s
                   .done());
 }
 
-void BreakDesk::adjust(const Difference& difference, const std::string& key, LedgerBatch& batch) {
-  const Micros now = settings_.clock();
-  const Money amount{size_of(difference.posting), core_.accounts().at(difference.posting.account).currency};
-  const auto words = in_words(difference.posting, difference.other);
-  const AccountId other =
-      difference.other ? difference.other
-                       : core_.own_account(AccountKind::suspense, amount.currency, settings_.ids, now, batch);
-  const JournalId journal{settings_.ids()};
-  core_.transfer(difference.posting.account, other, journal.uuid, difference.posting.amount, now, batch);
-  batch.fundings.push_back({.journal = journal,
-                            .caller = std::string(runtime_client),
-                            .idempotency_key = key,
-                            .account = difference.posting.account,
-                            .amount = amount,
-                            .at = now,
-                            .kind = "adjustment"});
-  core_.event(batch, now, "account.adjusted", difference.posting.account.uuid,
-              JsonObject{}
-                  .text("journal", journal.text())
-                  .text("amount", format_amount(amount.minor, amount.currency))
-                  .text("currency", amount.currency.code())
-                  .text("booking", words)
-                  .text("for", key)
-                  .done());
-}
-
 void BreakDesk::close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
-                           const std::string& reason, LedgerBatch& batch) {
+                           const std::string& reason, BreakFacts& known, LedgerBatch& batch) {
+  if (known.closed) return give_to_owner(open, difference, known.payment, batch);
   if (difference.leg) {
     steps_.end_waiting(open_.at(difference.leg),
                        {Errc::booked_elsewhere, "", say_control("booked_elsewhere", reason)}, batch);
@@ -190,27 +169,38 @@ void BreakDesk::close_with(const OpenBreak& open, const Difference& difference, 
   }
   // Matching finds the item by the key. Money can be in transit again after a compensation, so that key names
   // the settlement that had it last.
-  const auto key =
-      open.subject.kind == BreakSubject::Kind::statement
-          ? open.subject.difference.item + " of " + open.id.text()
-          : adjustment_key(open.kind, difference.leg ? difference.leg : open.subject.settlement());
-  if (difference.is_funding)
+  const bool of_statement = open.subject.kind == BreakSubject::Kind::statement;
+  const SettlementId payment = difference.leg ? difference.leg : open.subject.settlement();
+  auto key = of_statement ? open.subject.difference.item + " of " + open.id.text()
+                          : adjustment_key(open.kind, payment);
+  if (keeps_facts(open))
+    key = of_statement ? key + " for " + payment.text() : FactBook::next_key(open.kind, known.payment);
+
+  if (keeps_facts(open))
+    book_as_fact(open, difference, key, known.payment, batch);
+  else if (difference.is_funding)
     post_funding(difference.posting, difference.other, key, open.subject.reference, "", batch);
   else if (difference.posting.account)
-    adjust(difference, key, batch);
+    facts_.adjust(difference.posting, difference.other, key, batch);
   steps_.end_break(open.kind.c_str(), open.subject.id, by, reason, batch);
+  if (!difference.other)
+    std::get<ClosedBreakRow>(batch.breaks.back()).in_suspense = difference.posting.amount;
+  if (keeps_facts(open) && difference.posting.account)
+    facts_.end_differences(payment, std::string(runtime_client), "another break of its payment was booked",
+                           batch);
 }
 
-ActionAnswered BreakDesk::close_break(const CloseBreak& request, LedgerBatch& batch,
-                                      const PastSettlement& past) {
-  const auto open = breaks_.find(request.id);
-  if (!open) return {.refusal = Breaks::not_open(request.id)};
+ActionAnswered BreakDesk::close_break(const CloseBreak& request, LedgerBatch& batch, BreakFacts known) {
+  const auto open = known.closed ? known.closed : breaks_.find(request.id);
+  const bool names_account = AccountId::from(request.book_to).has_value();
+  if (!open || (known.closed && !names_account)) return {.refusal = Breaks::not_open(request.id)};
   const AccountId proposed = open->subject.difference.book_to;
   auto book_to = request.book_to;
+  if (book_to.empty() && is_about_a_report(*open)) book_to = to_nothing;
   if (book_to.empty()) book_to = proposed ? proposed.text() : to_suspense;
-  auto difference = difference_of(*open, book_to, past);
+  auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.refusal = std::move(difference.refusal())};
-  if (open->subject.kind == BreakSubject::Kind::statement ||
+  if (known.closed || is_about_a_report(*open) || open->subject.kind == BreakSubject::Kind::statement ||
       (settings_.two_people && Breaks::about_money(open->kind))) {
     auto asked = records_.change({.caller = request.caller,
                                   .kind = std::string(break_closing_type.name),
@@ -223,39 +213,23 @@ ActionAnswered BreakDesk::close_break(const CloseBreak& request, LedgerBatch& ba
   }
 
   // From here on it cannot fail.
-  close_with(*open, *difference, request.caller.client, request.reason, batch);
+  close_with(*open, *difference, request.caller.client, request.reason, known, batch);
   return {};
 }
 
-RecordsFound BreakDesk::approve_closing(const DecideRecord& request, const Record& proposal,
-                                        const PastSettlement& past, LedgerBatch& batch) {
-  const auto open = breaks_.find(BreakId::from(proposal.name).value());
-  ensure(open.has_value(), "the proposal to close a break ends with its break");
+RecordsFound BreakDesk::approve_closing(const DecideRecord& request, const Record& proposal, BreakFacts known,
+                                        LedgerBatch& batch) {
+  const BreakId id = BreakId::from(proposal.name).value();
+  const auto open = known.closed ? known.closed : breaks_.find(id);
+  if (!open) return {.records = {}, .refusals = {Breaks::not_open(id)}};
   const auto book_to = book_to_of(proposal);
-  auto difference = difference_of(*open, book_to, past);
+  auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.records = {}, .refusals = {std::move(difference.refusal())}};
   if (closing_value(*open, book_to, *difference) != proposal.value)
     return {.records = {}, .refusals = {{Errc::digest_mismatch, "/digest", say("changed_since")}}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
-  if (decided.refusals.empty()) close_with(*open, *difference, request.caller.client, proposal.reason, batch);
+  if (decided.refusals.empty())
+    close_with(*open, *difference, request.caller.client, proposal.reason, known, batch);
   return decided;
-}
-
-Postings BreakDesk::without_outside(const Postings& all) const {
-  Postings inside;
-  for (const Posting& posting : all)
-    if (!debit_normal(core_.accounts().at(posting.account).kind)) inside.add(posting);
-  return inside;
-}
-
-void BreakDesk::post_after_suspense(const Postings& all, const Uuid& journal, SettlementId in_suspense,
-                                    LedgerBatch& batch) {
-  const auto outside = std::find_if(all.begin(), all.end(), [&](const Posting& one) {
-    return debit_normal(core_.accounts().at(one.account).kind);
-  });
-  if (in_suspense && outside != all.end())
-    adjust({.posting = {outside->account, -outside->amount}},
-           adjustment_key(journal == in_suspense.uuid ? "booking" : "compensation", in_suspense), batch);
-  core_.post(all, journal, settings_.clock(), batch);
 }
 }  // namespace settled

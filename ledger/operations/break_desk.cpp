@@ -1,7 +1,9 @@
 #include "ledger/operations/break_desk.hpp"
 
+#include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
+#include "telemetry/mutant.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/time.hpp"
 
@@ -10,6 +12,16 @@
 
 namespace settled {
 namespace {
+/// By a report or by people. A line of an advice may still be taken back.
+bool is_told_as_debited(const std::vector<PaymentFact>& facts) {
+  std::int64_t told = 0;
+  for (const PaymentFact& fact : facts)
+    if (fact.kind == FactKind::debited &&
+        (fact.channel == FactChannel::report || fact.channel == FactChannel::people))
+      told += fact.amount;
+  return told > 0;
+}
+
 bool is_verdict(Outcome outcome, const Settlement& s) {
   return outcome == Outcome::completed || outcome == Outcome::rejected ||
          (outcome == Outcome::not_found && s.accepted_at == 0 && !abandoned(s));
@@ -20,9 +32,15 @@ EventNoted BreakDesk::note_event(const NoteEvent& request, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   core_.event(batch, now, request.kind, Uuid{}, request.payload);
   if (const auto& file = request.faulty_file)
-    breaks_.open({settings_.ids()}, Breaks::faulty_file,
-                 {BreakSubject::Kind::bank_file, file->id.uuid, file->bank, file->id.text(), file->connector},
-                 file->why, now, core_, batch);
+    for (std::size_t n = 0; n < file->faults.size(); ++n) {
+      // The same for a fault each time its file is read.
+      Uuid fault = file->id.uuid;
+      fault.bytes[14] ^= static_cast<std::uint8_t>(n >> 8U);
+      fault.bytes[15] ^= static_cast<std::uint8_t>(n);
+      breaks_.open({settings_.ids()}, Breaks::faulty_file,
+                   {BreakSubject::Kind::bank_file, fault, file->bank, file->id.text(), file->connector},
+                   file->faults[n], now, core_, batch);
+    }
   const auto& notice = request.conflict;
   if (!notice || breaks_.has_conflict(notice->participant, notice->reference)) return {};
   const Uuid id = settings_.ids();
@@ -38,10 +56,9 @@ void BreakDesk::warn_of_failure(BreakId id, const SettlementPtr& settlement, con
                core_, batch);
 }
 
-SettlementPtr BreakDesk::compare_late_answer(
-    BreakId id, const SettlementPtr& settlement, const Attempt& attempt,
-    const std::function<bool(const std::string& kind, const std::string& detail)>& told_before,
-    LedgerBatch& batch) {
+SettlementPtr BreakDesk::compare_late_answer(BreakId id, PastPayment& past, const Attempt& attempt,
+                                             const WasTold& was_told, LedgerBatch& batch) {
+  const SettlementPtr settlement = past.settlement;
   const Settlement& s = settlement;
   const auto& answer = attempt.answer;
   const Micros now = settings_.clock();
@@ -50,21 +67,57 @@ SettlementPtr BreakDesk::compare_late_answer(
   const auto words = s.reference + " (bank reference " +
                      (answer.bank_reference.empty() ? "unknown" : answer.bank_reference) + ")";
   const auto open = [&](const char* kind, std::string detail) {
-    if (!told_before(kind, detail))
-      breaks_.open(id, kind, subject_of(s), std::move(detail), now, core_, batch);
+    if (!was_told(kind, detail)) breaks_.open(id, kind, subject_of(s), std::move(detail), now, core_, batch);
   };
   const bool charged = s.status == Status::COMPLETED && !s.compensated_by && s.returned == 0;
-  if (answer.outcome == Outcome::completed && s.status != Status::COMPLETED)
-    open(Breaks::late_success, "the bank says that it executed " + words + ", which ended here as " +
-                                   std::string(to_string(s.status)) + ". No money was moved in the books.");
-  if (is_slice(s.order) && breaks_.find(Breaks::late_success, s.id))
-    for (const SettlementPtr& follower : open_.waiting_after(s.id))
-      steps_.end_waiting(follower, {Errc::cancelled, "", say_payout("earlier_slice_taken")}, batch);
+  if (answer.outcome == Outcome::completed && final_status(s.status) && s.status != Status::COMPLETED) {
+    const auto detail = late_success_in_words(s, words);
+    if (was_told(Breaks::late_success, detail)) return {};
+    const Position known = past.position(Reliance::with_lines);
+    const bool is_settled = past.history.may_be_paid && known.surplus > 0 && known.lost == 0;
+    if (!is_told_as_debited(past.history.facts))
+      facts_.add(
+          past, {.kind = FactKind::debited, .amount = s.order.amount.minor, .bank_id = answer.bank_reference},
+          batch);
+    if (!is_settled) open_late_success(id, past, detail, batch);
+  }
+  if (answer.outcome == Outcome::rejected && s.status == Status::ROLLED_BACK &&
+      (answer.decline == Decline::compliance || class_of_reason(answer.code) == ReasonClass::compliance))
+    bar(past, batch);
   if (answer.outcome == Outcome::rejected && charged)
     open(Breaks::late_refusal, "the bank says that it refused " + words + ", which is COMPLETED here.");
   if (answer.outcome == Outcome::not_found && charged)
     open(Breaks::late_refusal, "the bank does not know " + s.reference + ", which is COMPLETED here.");
   return {};
+}
+
+void BreakDesk::open_late_success(BreakId id, PastPayment& past, std::string detail, LedgerBatch& batch) {
+  const Settlement& s = past.settlement;
+  BreakSubject subject = subject_of(s);
+  if (const Position now = past.position(Reliance::with_lines); can_come_back(s) && now.lost > 0) {
+    const auto money = [&](std::int64_t minor) { return format_for_people(minor, s.order.amount.currency); };
+    if (now.lost != std::exchange(subject.amount.minor, now.lost))
+      detail += " It has debited " + money(now.surplus) + ", and " + money(now.came_back) + " has come back.";
+  }
+  breaks_.open(id, Breaks::late_success, std::move(subject), std::move(detail), settings_.clock(), core_,
+               batch);
+  past.history.may_be_paid = true;
+  if (!mutant("second_try_after_late_success")) steps_.stop_rivals(past.rivals, batch);
+}
+
+std::string BreakDesk::late_success_in_words(const Settlement& s, const std::string& payment) {
+  return "the bank says that it executed " + payment + ", which ended here as " +
+         std::string(to_string(s.status)) + ". No money was moved in the books.";
+}
+
+void BreakDesk::bar(PastPayment& past, LedgerBatch& batch) {
+  const SettlementPtr s = past.settlement;
+  if (s->decline == Decline::compliance ||
+      std::ranges::count(past.history.facts, FactKind::barred, &PaymentFact::kind) > 0)
+    return;
+  facts_.add(past, {.kind = FactKind::barred, .amount = s->order.amount.minor}, batch);
+  steps_.stop_rivals(past.rivals, batch, Stop::compliance);
+  if (is_slice(s->order)) steps_.hold_beneficiary(s, batch);
 }
 
 void BreakDesk::end_watch(const Settlement& s, const Attempt& attempt, LedgerBatch& batch) {

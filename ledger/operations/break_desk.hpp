@@ -5,14 +5,17 @@
 //   late_refusal      paid here, not paid there           compensate it, or close with the difference
 //   stuck_in_transit  collected, and arrives nowhere      close, and say where the money goes
 //   no_verdict        given up here, no answer there      book the payment, or close
+//   returned          a report that is not certain        close, or give it to the payer
 //
 // A break that a statement has opened is closed with its proposed booking, or with one that people choose
 // (ledger/operations/statement_desk.hpp). The others move no money when they are closed: a doubt ends by its
-// decision, and its break comes back.
+// decision, and its break comes back. What a closed break has put into suspense can be given to its owner,
+// once.
 #pragma once
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/ledger_book_settings.hpp"
+#include "ledger/operations/fact_book.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/state/breaks.hpp"
 #include "ledger/state/incidents.hpp"
@@ -24,19 +27,33 @@
 
 namespace settled {
 
-/// The settlement of a break, as the database has it.
-struct PastSettlement {
-  SettlementPtr settlement;
-  BreakHistory breaks;
+/// What the database knows about a break.
+struct BreakFacts {
+  PastPayment payment = {};  // of a break about money that names one
+  /// Of a break that is closed, and what it has in suspense.
+  std::optional<OpenBreak> closed = {};
+  std::int64_t in_suspense = 0;
   /// Refuses a funding whose reference the account has already.
-  std::function<std::optional<Refusal>(AccountId, const std::string& reference)> funded_before = {};
+  std::function<std::optional<Refusal>(AccountId, const std::string& reference)> funded_before =
+      [](AccountId, const std::string&) { return std::nullopt; };
+  /// Its line names no payment, and may be a return that was booked a moment ago.
+  bool may_be_booked = false;
 };
+
+/// Was a break of this kind ever opened with this text? Then a person has read it.
+using WasTold = std::function<bool(const std::string& kind, const std::string& detail)>;
+
+/// Its booking is a fact of its payment.
+bool keeps_facts(const OpenBreak& open);
+inline bool is_about_a_report(const OpenBreak& open) {
+  return open.kind == difference::returned && open.subject.kind == BreakSubject::Kind::settlement;
+}
 
 class BreakDesk {
  public:
   BreakDesk(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, const OpenOrders& open,
             Breaks& breaks, Transit& transit, const Incidents& incidents, const Screener& screener,
-            const FundsCheck& funds, SettlementSteps& steps)
+            const FundsCheck& funds, SettlementSteps& steps, FactBook& facts)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -46,19 +63,23 @@ class BreakDesk {
         incidents_(incidents),
         screener_(screener),
         funds_(funds),
-        steps_(steps) {}
+        steps_(steps),
+        facts_(facts) {}
 
   /// The facts are elsewhere. Here is only their place in the chain of events.
   EventNoted note_event(const NoteEvent& request, LedgerBatch& batch);
   /// Opens a break for an order that waits for its bank and will expire. It closes when the order ends.
   void warn_of_failure(BreakId id, const SettlementPtr& settlement, const Text& warning, LedgerBatch& batch);
-  /// Opens a break if a bank's answer contradicts a settlement that has ended. Not if `told_before`: then a
-  /// person has closed that break, and the bank says nothing new. Money that a customer has paid too late
-  /// goes back at once; then the answer is the settlement that takes it back.
-  SettlementPtr compare_late_answer(
-      BreakId id, const SettlementPtr& settlement, const Attempt& attempt,
-      const std::function<bool(const std::string& kind, const std::string& detail)>& told_before,
-      LedgerBatch& batch);
+  /// Opens a break if a bank's answer contradicts a settlement that has ended, unless it says nothing new. A
+  /// late success stops the other tries. Money that a customer has paid too late goes back at once; then the
+  /// answer is the settlement that takes it back.
+  SettlementPtr compare_late_answer(BreakId id, PastPayment& past, const Attempt& attempt,
+                                    const WasTold& was_told, LedgerBatch& batch);
+  /// The facts show that the bank has paid what has ended unpaid. The break has what has not come back.
+  void open_late_success(BreakId id, PastPayment& past, std::string detail, LedgerBatch& batch);
+  static std::string late_success_in_words(const Settlement& s, const std::string& payment);
+  /// Its bank refuses it for compliance after it has ended unpaid. That stops the other tries.
+  void bar(PastPayment& past, LedgerBatch& batch);
   /// Records the bank's verdict about a settlement that has ended, so that it is not asked again.
   void end_watch(const Settlement& s, const Attempt& attempt, LedgerBatch& batch);
   /// Returns how many breaks it has opened.
@@ -68,18 +89,18 @@ class BreakDesk {
 
   // Bookings (break_bookings.cpp).
 
-  /// REQUIRES: `past` is that of the break, if it is about money.
-  ActionAnswered close_break(const CloseBreak& request, LedgerBatch& batch, const PastSettlement& past = {});
-  RecordsFound approve_closing(const DecideRecord& request, const Record& proposal,
-                               const PastSettlement& past, LedgerBatch& batch);
-  /// Posts what two people have decided. If the difference of this settlement is in the suspense account, it
-  /// is taken out first: our account at the bank must not count it twice.
-  void post_after_suspense(const Postings& all, const Uuid& journal, SettlementId in_suspense,
-                           LedgerBatch& batch);
-  /// The postings that are not on one of our accounts at a bank.
-  Postings without_outside(const Postings& all) const;
-  /// "500 XOF: debit nostro DAKRSNDA acc_…, credit suspense". `other` takes the other side; none: suspense.
-  std::string in_words(const Posting& posting, AccountId other) const;
+  ActionAnswered close_break(const CloseBreak& request, LedgerBatch& batch, BreakFacts known = {});
+  RecordsFound approve_closing(const DecideRecord& request, const Record& proposal, BreakFacts known,
+                               LedgerBatch& batch);
+
+  // The break of a report (break_facts.cpp).
+
+  /// What reports have announced, and is neither booked nor a difference of a statement.
+  static std::int64_t unbooked_report(const PastPayment& past);
+  /// The credit that such a report may mean. Null: there is none.
+  static const UnnamedCredit* credit_like_report(const PastPayment& past);
+  std::string proposal_for_report(const PastPayment& past) const;
+
   /// Why screening or the tier of its wallet keeps this account from getting or giving the posting's other
   /// side.
   std::optional<Refusal> barred(const Posting& posting, AccountId other, const std::string& payer = {}) const;
@@ -93,19 +114,32 @@ class BreakDesk {
     AccountId other = {};   // takes the other side; none: the suspense account
     SettlementId leg = {};  // the open settlement of money in transit, which ends
     bool is_funding = false;
+    std::string words = {};  // if the posting does not say what happens
   };
+
   Result<Difference> difference_of(const OpenBreak& open, const std::string& book_to,
-                                   const PastSettlement& past) const;
+                                   const BreakFacts& known) const;
   Result<Difference> difference_in_transit(SettlementId first, const std::string& book_to) const;
   Result<Difference> difference_of_statement(const OpenBreak& open, const std::string& book_to,
-                                             const PastSettlement& past) const;
-  /// What the settlement posts on our account at its bank.
-  std::optional<Posting> outside_posting(const Settlement& s) const;
+                                             const BreakFacts& known) const;
+  Result<Difference> difference_of_answer(const OpenBreak& open, const std::string& book_to,
+                                          const PastPayment& past) const;
   std::string closing_value(const OpenBreak& open, const std::string& book_to,
                             const Difference& difference) const;
   void close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
-                  const std::string& reason, LedgerBatch& batch);
-  void adjust(const Difference& difference, const std::string& key, LedgerBatch& batch);
+                  const std::string& reason, BreakFacts& known, LedgerBatch& batch);
+
+  // break_facts.cpp
+  Result<Difference> difference_of_report(const std::string& book_to, const PastPayment& past) const;
+  Result<Difference> difference_in_suspense(const OpenBreak& closed, const std::string& book_to,
+                                            const BreakFacts& known) const;
+  std::optional<Refusal> beyond_what_is_owed(const Difference& difference, const PastPayment& past) const;
+  void book_as_fact(const OpenBreak& open, const Difference& difference, const std::string& key,
+                    PastPayment& past, LedgerBatch& batch);
+  void decide_reports(const Difference& difference, PastPayment& past, LedgerBatch& batch);
+  void join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch);
+  void give_to_owner(const OpenBreak& closed, const Difference& difference, PastPayment& past,
+                     LedgerBatch& batch);
 
   const LedgerBookSettings& settings_;
   LedgerCore& core_;
@@ -117,6 +151,7 @@ class BreakDesk {
   const Screener& screener_;
   const FundsCheck& funds_;
   SettlementSteps& steps_;
+  FactBook& facts_;
 };
 
 }  // namespace settled

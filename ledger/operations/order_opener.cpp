@@ -8,6 +8,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
@@ -54,6 +55,23 @@ std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& 
       return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
                      say("account_closed", id.text(), a->holder_name())};
   return std::nullopt;
+}
+
+void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
+  const Settlement& s = draft.s;
+  const auto wait = [&](Waiting reason, Text why) {
+    admission.waiting = reason;
+    admission.waiting_detail = std::move(why);
+  };
+  // The queue holds it for two people. Until then it counts like any order, because it may go without them.
+  if (admission.waiting == Waiting::no && restore_.awaits_statements(s))
+    wait(Waiting::window, say_try("awaits_statements"));
+  if (!is_slice(s.order) || admission.waiting == Waiting::compliance) return;
+
+  if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty())
+    wait(Waiting::compliance, say_try("beneficiary_refused", refused.front().text()));
+  else if (restore_.may_have_left(s, draft.slices.size() == 1 ? draft.slices.front().connector : ""))
+    wait(Waiting::compliance, say_payout("may_have_left_before_restore"));
 }
 
 std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Settlement& s, Checked& found) {
@@ -148,11 +166,8 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
   Settlement s = new_settlement(caller.client, item, settings_.clock());
   Draft draft{s, original, item.on_us, item.full_rails};
   Checked found{item.admission};
-  if (is_slice(s.order) && original->id && failed_for_compliance(original)) {
-    found.admission.waiting = Waiting::compliance;
-    found.admission.waiting_detail = say_payout("replay_after_compliance", original->id.text());
-  }
   auto refusal = check_accounts(item, draft);
+  if (!refusal) check_past(draft, found.admission);
   if (!refusal) screen_further_banks(draft, found);
   if (!refusal) refusal = check_controls(caller, s, found);
   if (!refusal) refusal = check_funds(s, item.on_us, found);

@@ -2,6 +2,7 @@
 #pragma once
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/on_behalf.hpp"
+#include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/risk_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/kinds/kinds.hpp"
@@ -18,7 +19,7 @@ class OrderOpener {
  public:
   OrderOpener(const LedgerBookSettings& settings, LedgerCore& core, OpenOrders& open, RiskBook& risk,
               const Screener& screener, FundsCheck& funds, OnBehalf& on_behalf, RiskCheck& risk_check,
-              const PlanFacts& facts, SettlementSteps& steps)
+              const RestoreCheck& restore, const PlanFacts& facts, SettlementSteps& steps)
       : settings_(settings),
         core_(core),
         open_(open),
@@ -27,6 +28,7 @@ class OrderOpener {
         funds_(funds),
         on_behalf_(on_behalf),
         risk_check_(risk_check),
+        restore_(restore),
         facts_(facts),
         steps_(steps) {}
 
@@ -51,6 +53,8 @@ class OrderOpener {
   /// Screening, daily sums and the rules against fraud: each may hold the order for two people.
   std::optional<Refusal> check_controls(const Caller& caller, Settlement& s, Checked& found);
   std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
+  /// Holds what may have been paid before a restore, and a payout to an account that a bank has refused.
+  void check_past(const Draft& draft, Admission& admission) const;
   /// `check_controls` sees the bank of a payout's first slice. A blocked one among the others holds all
   /// slices, too.
   void screen_further_banks(const Draft& whole, Checked& found) const;
@@ -73,6 +77,7 @@ class OrderOpener {
   FundsCheck& funds_;
   OnBehalf& on_behalf_;
   RiskCheck& risk_check_;
+  const RestoreCheck& restore_;
   const PlanFacts& facts_;
   SettlementSteps& steps_;
 };

@@ -1,5 +1,6 @@
 #include "ledger/operations/order_queue.hpp"
 
+#include "domain/payouts/payout.hpp"
 #include "domain/settlements/allowed.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
@@ -7,6 +8,8 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/risk.hpp"
+#include "text/catalogue/tries.hpp"
+#include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -52,6 +55,7 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   Released out;
   const Micros now = settings_.clock();
   const bool quarantined = settings_.quarantined();
+  if (restore_.known.was_restored) end_reviews_after_restore(batch);
   AwaitedAccounts awaited;  // by orders that have had their turn in this call
   Rooms rooms(request);
   const auto is_full = [&](const Settlement& s) {
@@ -119,7 +123,15 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
 OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                                      const AwaitedAccounts& awaited) {
   using Next = Turn::Next;
+  if (s.stopped != Stop::no) return {.next = Next::fail, .refusal = refusal_of(s.stopped)};
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
+  if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && is_slice(s.order))
+    return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
+  if (!open_.is_released(s.id) && restore_.awaits_statements(s))
+    return {.next = Next::review, .why = say_try("awaits_statements")};
+  if (!open_.is_released(s.id) && is_slice(s.order) &&
+      restore_.may_have_left(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : ""))
+    return {.next = Next::review, .why = say_payout("may_have_left_before_restore")};
   if (auto refusal = closed_while_waiting(core_, s))
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   // Only money that goes back waits without a connector. The next reversal looks for one again.
@@ -215,6 +227,35 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     open_.keep(row);
   }
   return {.started = {}, .ended = {}, .still_waiting = static_cast<std::int64_t>(waiting.size())};
+}
+
+void OrderQueue::end_reviews_after_restore(LedgerBatch& batch) {
+  std::vector<Settlement> free;
+  for (const SettlementId id : open_.waiting().under_review())
+    if (const Settlement& s = open_.at(id);
+        s.phrase.starts_with(R"({"phrase":"awaits_statements")") && !restore_.awaits_statements(s))
+      free.push_back(s);
+  std::ranges::sort(free, {}, &Settlement::id);
+  for (Settlement& s : free) {
+    s.status = *next(s.status, Event::postpone);
+    s.waiting = Waiting::window;
+    set_waiting_detail(s, say_try("statements_have_come"));
+    core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, waiting_payload(s));
+    const SettlementPtr row(std::move(s));
+    batch.change_again(row, Status::VALIDATING);
+    open_.keep(row);
+  }
+}
+
+ActionAnswered OrderQueue::dismiss(const CancelSettlement& request, const SettlementPtr& dead,
+                                   LedgerBatch& batch) {
+  if (dead->stopped == Stop::dismissed) return {.settlement = dead};
+  if (auto refusal = cannot_dismiss(dead)) return {.settlement = dead, .refusal = std::move(*refusal)};
+
+  // From here on it cannot fail.
+  core_.event(batch, settings_.clock(), "settlement.dismissed", dead->id.uuid,
+              JsonObject{}.text("reason", request.reason).done());
+  return {.settlement = steps_.stop(dead, Stop::dismissed, batch)};
 }
 
 void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {

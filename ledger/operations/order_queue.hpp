@@ -2,6 +2,7 @@
 // decision of two people.
 #pragma once
 #include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/operations/settlement_steps.hpp"
@@ -16,7 +17,7 @@ class OrderQueue {
  public:
   OrderQueue(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
              OpenOrders& open, RiskBook& risk, const Screener& screener, FundsCheck& funds,
-             SettlementSteps& steps)
+             const RestoreCheck& restore, SettlementSteps& steps)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -24,6 +25,7 @@ class OrderQueue {
         risk_(risk),
         screener_(screener),
         funds_(funds),
+        restore_(restore),
         steps_(steps) {}
 
   /// Gives each order that waits its turn: the most urgent first, then the oldest. If an account cannot pay
@@ -32,6 +34,8 @@ class OrderQueue {
   /// The windows have changed: gives the orders that wait for one a new time. Releases none.
   Released plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
   ActionAnswered cancel(const CancelSettlement& request, LedgerBatch& batch);
+  /// `dead` is the recorded settlement, and nothing has followed it.
+  ActionAnswered dismiss(const CancelSettlement& request, const SettlementPtr& dead, LedgerBatch& batch);
 
  private:
   /// What the checks say about an order whose turn it is.
@@ -50,6 +54,8 @@ class OrderQueue {
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
   void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
   void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch);
+  /// Those that waited for the statements after a restore need no people when these have come.
+  void end_reviews_after_restore(LedgerBatch& batch);
   /// Payments that a rule holds, and about which nobody has decided in time, fail.
   void end_undecided(Released& released, LedgerBatch& batch);
 
@@ -60,6 +66,7 @@ class OrderQueue {
   RiskBook& risk_;
   const Screener& screener_;
   FundsCheck& funds_;
+  const RestoreCheck& restore_;
   SettlementSteps& steps_;
 };
 

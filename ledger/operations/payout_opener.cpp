@@ -33,7 +33,7 @@ Submission OrderOpener::open_slices(const Draft& whole, const OpenSettlements::I
     if (dead.id) slice.caller = dead.caller;
     if (before > 0) {
       slice.id = {settings_.ids()};
-      key = "slice " + std::to_string(opened.other_slices.size() + 2) + " of " + opened.settlement->reference;
+      key = slice_key(opened.other_slices.size() + 2, opened.settlement->reference);
     }
     if (before > 0 || dead.id) slice.reference = bank_reference_of(slice.caller, key);
     facts_.slicer.apply(cut, slice);

@@ -43,6 +43,15 @@ void take_answer(Settlement& s, const Attempt& attempt) {
   if (!attempt.answer.bank_reference.empty()) s.bank_reference = attempt.answer.bank_reference;
 }
 
+/// Before each send, the money is held and nothing is on its way. So it can be cancelled there.
+AdvanceSettlement in_place_of_send(AdvanceSettlement step, Stop why) {
+  const Refusal refusal = refusal_of(why);
+  step.path.back() = Event::cancel;
+  step.failure_code = to_string(refusal.code);
+  step.failure_detail = refusal.detail;
+  return step;
+}
+
 bool possible(Status from, const std::vector<Event>& path) {
   for (const Event event : path) {
     const auto to = next(from, event);
@@ -77,6 +86,8 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
   const Status from = (*found)->status;
   // These steps were recorded before. The settlement's actor continues from the recorded state.
   if (!possible(from, step.path)) return SettlementFound{true, *found, false};
+  if ((*found)->stopped != Stop::no && step.path.back() == Event::send)
+    return advance(in_place_of_send(step, (*found)->stopped), batch);
   ensure((*found)->accepted_at == 0 || step.proof.empty(), "what a rail has accepted is never proved absent");
   ensure(step.path.back() != Event::abandon || needs_approval((*found)->order),
          "only what holds no money of ours is abandoned");
@@ -111,13 +122,12 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
   else
     *found = row;
   if (from == Status::CONFIRMING && row->status != from) end_lists_without_doubt(batch);
-  if (step.contradicts && !breaks_.find(Breaks::contradiction, row->id))
-    breaks_.open({settings_.ids()}, Breaks::contradiction, subject_of(row),
-                 row->connector + " accepted " + row->reference + " at " + clock_time(row->accepted_at) +
-                     ", and now says that it does not know it. The funds stay held; nothing is sent again.",
-                 now, core_, batch);
+  if (step.contradicts) open_contradiction(row, step.attempt.answer, batch);
   if (!final_status(row->status)) return SettlementFound{true, row, true};
   end_doubt(row, batch);
+  if (is_slice(row->order) && row->decline == Decline::compliance)
+    return SettlementFound{true, hold_beneficiary(row, batch), true};
+  if (row->status == Status::ROLLED_BACK && row->stopped != Stop::no) return SettlementFound{true, row, true};
   if (row->status == Status::ROLLED_BACK && is_slice(row->order) &&
       (step.attempt.answer.try_elsewhere ||
        (step.path.back() == Event::expire && row->last_outcome != to_string(Outcome::rejected))))
@@ -127,6 +137,15 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
     if (auto other = try_elsewhere(row, batch); other->id)
       return SettlementFound{true, row, true, std::move(other)};
   return SettlementFound{true, row, true, open_successor(row, batch)};
+}
+
+void SettlementSteps::open_contradiction(const Settlement& s, const RailAnswer& answer, LedgerBatch& batch) {
+  const auto what = answer.needs_people
+                        ? s.connector + " has answered about " + s.reference + ": " + answer.detail
+                        : s.connector + " accepted " + s.reference + " at " + clock_time(s.accepted_at) +
+                              ", and now says that it does not know it";
+  breaks_.open({settings_.ids()}, Breaks::contradiction, subject_of(s),
+               what + ". The funds stay held; nothing is sent again.", settings_.clock(), core_, batch);
 }
 
 void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micros now, LedgerBatch& batch) {
@@ -235,7 +254,7 @@ void SettlementSteps::end_doubt(const Settlement& s, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   // What was paid can still be recalled.
   if (const OperatorAction* pending = actions_.of(s.id);
-      pending && (pending->kind != ActionKind::recall || s.status != Status::COMPLETED || s.returned != 0))
+      pending && (pending->kind != ActionKind::recall || s.status != Status::COMPLETED || came_back_whole(s)))
     actions_.supersede(*pending, now, core_, batch);
   for (const char* kind : {Breaks::unknown_outcome, Breaks::contradiction, Breaks::failure_ahead})
     if (breaks_.find(kind, s.id))

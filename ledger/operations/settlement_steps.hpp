@@ -1,6 +1,7 @@
 // The steps of a recorded settlement up to its end, and the settlement that its end opens. All other
 // operations move money through these.
 #pragma once
+#include "domain/settlements/tries.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/kinds/kinds.hpp"
@@ -58,6 +59,15 @@ class SettlementSteps {
   SettlementPtr end_waiting(const Settlement& waiting, const Refusal& refusal, LedgerBatch& batch);
   /// Closes what waited for the settlement's end: its break for the doubt, a pending action.
   void end_doubt(const Settlement& s, LedgerBatch& batch);
+  /// It is not sent any more. If it holds nothing, it ends. Returns it as it is now.
+  SettlementPtr stop(const SettlementPtr& known, Stop why, LedgerBatch& batch);
+  /// A bank has taken another try of their obligation.
+  void stop_rivals(const std::vector<Try>& rivals, LedgerBatch& batch, Stop why = Stop::superfluous);
+  /// A bank has refused this slice for compliance. No other one leaves for its beneficiary without two
+  /// people.
+  SettlementPtr hold_beneficiary(const SettlementPtr& refused, LedgerBatch& batch);
+  /// Stops the open settlements of which this is true.
+  void stop_where(const std::function<bool(const Settlement&)>& wanted, Stop why, LedgerBatch& batch);
   /// Closes the subject's break of this kind, if it has one, and ends a proposal to close it.
   void end_break(const char* kind, const Uuid& subject, const std::string& by, const std::string& reason,
                  LedgerBatch& batch);
@@ -77,6 +87,7 @@ class SettlementSteps {
 
   /// Ends the hold, and posts the entries if the bank has paid.
   void finish(Settlement& s, const AdvanceSettlement& step, Micros at, LedgerBatch& batch);
+  void open_contradiction(const Settlement& s, const RailAnswer& answer, LedgerBatch& batch);
   /// Ends each request about a list that has nothing left to decide.
   void end_lists_without_doubt(LedgerBatch& batch);
   /// An operator has provably not paid it, and another one may. Empty: there is no other.

@@ -9,31 +9,39 @@
 namespace settled {
 namespace {
 /// The same for an item each time: the random half of its account, and its name.
-Uuid id_of_item(AccountId account, const ItemName& item) {
+/// A line may have a difference for each of its payments.
+Uuid id_of_item(AccountId account, const ItemName& item, SettlementId payment = {}) {
   constexpr std::size_t half = 8;
   Uuid id = account.uuid;
   id.bytes[half] = static_cast<std::uint8_t>(item.of);
   for (std::size_t i = 0; i < half; ++i)
     id.bytes.at(half - 1 - i) = static_cast<std::uint8_t>(item.id >> (8 * i));
+  for (std::size_t i = half + 1; i < id.bytes.size(); ++i) id.bytes.at(i) ^= payment.uuid.bytes.at(i);
   return id;
 }
 }  // namespace
 
-SettlementPtr StatementDesk::prove(AccountId account, const PaidAtBank& paid, const SettlementPtr& s,
-                                   const BreakHistory& past, LedgerBatch& batch) {
+SettlementPtr StatementDesk::prove(AccountId account, const PaidAtBank& paid, PastPayment past,
+                                   LedgerBatch& batch) {
+  const SettlementPtr s = past.settlement;
   const bool in_doubt = s->status == Status::CONFIRMING;
   if (!in_doubt && s->status != Status::ROLLED_BACK) return {};
   const Postings all = postings(s);
   if (std::find(all.begin(), all.end(), Posting{account, paid.posting}) == all.end()) return {};
-  if (!in_doubt && past.paid_to_suspense) return {};
+  if (!in_doubt && set_aside(past.history.facts) != 0) return {};
   // From here on it cannot fail.
   core_.event(
       batch, settings_.clock(), "statement.shows_payment", s->id.uuid,
       JsonObject{}.text("statement", StatementFileId{paid.file}.text()).number("line", paid.line).done());
   if (in_doubt) return steps_.advance({.id = s->id, .path = {Event::confirm}}, batch).value().settlement;
-  break_desk_.compare_late_answer(
-      {settings_.ids()}, s, {.answer = {.outcome = Outcome::completed}},
-      [](const std::string&, const std::string&) { return false; }, batch);
+  // The line is the fact. So nothing is left of an advice that the final statement lacks.
+  if (can_come_back(s) && past.position(Reliance::with_lines).surplus > 0)
+    break_desk_.open_late_success({settings_.ids()}, past, BreakDesk::late_success_in_words(s, s->reference),
+                                  batch);
+  else
+    break_desk_.compare_late_answer(
+        {settings_.ids()}, past, {.answer = {.outcome = Outcome::completed}},
+        [](const std::string&, const std::string&) { return false; }, batch);
   return {};
 }
 
@@ -65,7 +73,7 @@ BreakSubject StatementDesk::subject_of(AccountId account, const StatementBreak& 
   const AccountRow& ours = core_.accounts().at(account);
   const Posting posting{account, found.posting};
   BreakSubject subject{.kind = BreakSubject::Kind::statement,
-                       .id = id_of_item(account, found.item),
+                       .id = id_of_item(account, found.item, found.payment),
                        .bank = ours.bank(),
                        .reference = found.reference,
                        .amount = {size_of(posting), ours.currency},
@@ -73,9 +81,9 @@ BreakSubject StatementDesk::subject_of(AccountId account, const StatementBreak& 
                                       .item = found.item.text(),
                                       .posting = found.posting,
                                       .book_to = found.book_to,
-                                      .booking = break_desk_.in_words(posting, found.book_to),
+                                      .booking = facts_.in_words(posting, found.book_to),
                                       .payment = found.payment}};
-  if (ends_by_compensation(found.kind, subject))
+  if (found.compensates)
     subject.difference.booking = "compensate " + found.payment.text() + ": its entries are reversed";
   return subject;
 }

@@ -10,18 +10,19 @@ namespace settled {
 class StatementDesk {
  public:
   StatementDesk(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
-                Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, BreakDesk& break_desk)
+                Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, const FactBook& facts,
+                BreakDesk& break_desk)
       : settings_(settings),
         core_(core),
         records_(records),
         breaks_(breaks),
         funds_(funds),
         steps_(steps),
+        facts_(facts),
         break_desk_(break_desk) {}
 
-  /// `s` is the recorded settlement. Returns it as completed if it was in doubt, otherwise an empty one.
-  SettlementPtr prove(AccountId account, const PaidAtBank& paid, const SettlementPtr& s,
-                      const BreakHistory& past, LedgerBatch& batch);
+  /// Returns the settlement as completed if it was in doubt, otherwise an empty one.
+  SettlementPtr prove(AccountId account, const PaidAtBank& paid, PastPayment past, LedgerBatch& batch);
   /// False if it needs two people. REQUIRES: its beneficiary has no funding with its reference.
   bool fund(AccountId account, const IncomingMoney& credit, LedgerBatch& batch);
   Count report(const ReportDifferences& request, LedgerBatch& batch);
@@ -35,12 +36,8 @@ class StatementDesk {
   Breaks& breaks_;
   const FundsCheck& funds_;
   SettlementSteps& steps_;
+  const FactBook& facts_;
   BreakDesk& break_desk_;
 };
-
-/// The proposed booking of this break is the compensation of its settlement.
-inline bool ends_by_compensation(std::string_view kind, const BreakSubject& subject) {
-  return kind == difference::returned && subject.difference.book_to;
-}
 
 }  // namespace settled

@@ -36,6 +36,7 @@ Settlement SettlementSteps::follower_of(const Settlement& ended, SettlementOrder
 }
 
 SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, LedgerBatch& batch) {
+  if (!open_.refused_to(ended->order.payee.id).empty()) return {};
   Settlement s = follower_of(ended, next_try_of(ended));
   s.order.payout.amount = s.order.amount.minor;
   s.debit_account = ended->debit_account;

@@ -8,6 +8,7 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payouts.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -45,25 +46,72 @@ std::string shown_text(const OperatorAction& a, const Settlement& s) {
   return text;
 }
 
+/// The payer is charged at most once for an obligation, and gets back no more than it has paid.
+std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPayment& past) {
+  const Settlement& s = past.settlement;
+  const bool books_late = a.kind == ActionKind::resolve && final_status(s.status);
+  if (!books_late && a.kind != ActionKind::compensate) return std::nullopt;
+  const auto elsewhere = set_aside(past.history.facts, false);
+  if (books_late ? elsewhere != 0 : elsewhere > 0)
+    return Refusal{Errc::already_resolved, "path:id", say_try("given_to_another", s.id.text())};
+  if (books_late) {
+    for (const Try& rival : past.rivals)
+      if (const Settlement& other = rival.settlement;
+          may_have_paid(rival) && other.status != Status::ROLLED_BACK && other.status != Status::FAILED)
+        return Refusal{Errc::illegal_transition, "path:id", say_try("charged_for_other_try", other.id.text()),
+                       say_try("recall_or_write_off")};
+    return std::nullopt;
+  }
+  const Position now = past.position(Reliance::with_lines);
+  // The money of a report that waits for people may have reached the payer another way.
+  const auto waiting = undecided(past.history.facts);
+  const auto back = waiting > 0 ? waiting : now.came_back - now.surplus;
+  if (!can_come_back(s) || back <= 0 || (waiting <= 0 && back == s.order.amount.minor && s.fee == 0))
+    return std::nullopt;
+  return Refusal{
+      Errc::illegal_transition, "path:id",
+      say_try("return_is_no_compensation", format_for_people(back, s.order.amount.currency), s.id.text()),
+      say_try("close_its_break")};
+}
+
+bool was_held_for_its_beneficiary(const Settlement& s) {
+  return s.phrase.starts_with(R"({"phrase":"beneficiary_refused")") ||
+         s.phrase.starts_with(R"({"phrase":"replay_after_compliance")");
+}
+
 ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Refusal refusal) {
   return {.action = action, .settlement = s, .refusal = std::move(refusal)};
 }
 }  // namespace
 
-std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const Settlement& s,
-                                               const BreakHistory& past) const {
-  if (a.kind == ActionKind::recall && !settings_.terms_of(s.connector)->recalls)
-    return Refusal{Errc::illegal_transition, "path:id", say_payout("cannot_recall", s.connector),
-                   say_payout("ask_the_bank_yourself")};
-  return cannot_decide(
-      a.kind, a.verdict, s,
-      {.may_be_paid = past.may_be_paid || breaks_.find(Breaks::late_success, s.id),
-       .may_be_unpaid = past.may_be_unpaid || breaks_.find(Breaks::late_refusal, s.id),
-       .goes_on = (collects(s.order) || out_of_transit(s.order)) && open_.opened_after(s.id)->id});
+bool TwoPeople::can_be_recalled(const Settlement& s) const {
+  const auto rails = settings_.rails();
+  const auto own = std::ranges::find(*rails, s.connector, &RailRule::connector);
+  if (own != rails->end()) return own->terms.recalls;
+  const auto bank = core_.accounts().at(s.credit_account).bank();
+  return is_slice(s.order) && std::ranges::any_of(*rails, [&](const RailRule& rail) {
+           return rail.terms.recalls && one_bank(rail.terms.payouts.bank, bank);
+         });
 }
 
-ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,
-                                  LedgerBatch& batch, const BreakHistory& past) {
+std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const PastPayment& past) const {
+  const Settlement& s = past.settlement;
+  if (a.kind == ActionKind::recall && !can_be_recalled(s))
+    return Refusal{Errc::illegal_transition, "path:id", say_payout("cannot_recall", s.connector),
+                   say_payout("ask_the_bank_yourself")};
+  const Position now = final_status(s.status) ? past.position(Reliance::with_lines) : Position{};
+  const Aftermath after{
+      .may_be_paid = past.history.may_be_paid || breaks_.find(Breaks::late_success, s.id),
+      .may_be_unpaid = past.history.may_be_unpaid || breaks_.find(Breaks::late_refusal, s.id),
+      .goes_on = (collects(s.order) || out_of_transit(s.order)) && open_.opened_after(s.id)->id,
+      .has_surplus = now.surplus > 0 && now.came_back < now.surplus + s.returned};
+  if (auto refusal = cannot_decide(a.kind, a.verdict, s, after)) return refusal;
+  return against_the_facts(a, past);
+}
+
+ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, const PastPayment& past,
+                                  LedgerBatch& batch) {
+  const SettlementPtr& settlement = past.settlement;
   const Settlement& s = settlement;
   if (!verdict_allowed(request.kind, request.verdict))
     return {.refusal = {Errc::invalid_value, "/verdict", say("not_allowed", request.verdict),
@@ -76,8 +124,7 @@ ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, con
                    .bank_reference = request.bank_reference,
                    .requested_by = request.caller.client,
                    .requested_at = settings_.clock()};
-  if (auto refusal = does_not_fit(a, s, past))
-    return {.settlement = settlement, .refusal = std::move(*refusal)};
+  if (auto refusal = does_not_fit(a, past)) return {.settlement = settlement, .refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
   a.shown = shown_text(a, s);
@@ -95,29 +142,28 @@ std::optional<Refusal> TwoPeople::cannot_approve(const ApproveAction& request, c
   return std::nullopt;
 }
 
-ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& request,
-                                  const SettlementPtr& settlement, LedgerBatch& batch,
-                                  const BreakHistory& past) {
+ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& request, PastPayment past,
+                                  LedgerBatch& batch) {
+  const SettlementPtr settlement = past.settlement;
   const Settlement& s = settlement;
   const OperatorAction a = *pending_action(request);
   auto cannot = cannot_approve(request, a);
   if (cannot && cannot->code == Errc::same_person) return refused(a, settlement, std::move(*cannot));
-  if (auto refusal = does_not_fit(a, s, past)) return refused(a, settlement, std::move(*refusal));
+  if (auto refusal = does_not_fit(a, past)) return refused(a, settlement, std::move(*refusal));
   if (cannot) return refused(a, settlement, std::move(*cannot));
   if (shown_text(a, s) != a.shown)
     return refused(a, settlement, {Errc::digest_mismatch, "/digest", say("changed_since")});
   switch (a.kind) {
     case ActionKind::compensate:
-      return compensate(journal, a, request.caller.client, settlement, past.unpaid_to_suspense, batch);
+      return compensate(journal, a, request.caller.client, past, batch);
     case ActionKind::recall:
       return recall(a, request.caller.client, settlement, batch);
     case ActionKind::decide:
       return a.verdict == "reject" ? reject_reviewed(a, request.caller.client, settlement, batch)
                                    : release_reviewed(a, request.caller.client, settlement, batch);
     case ActionKind::resolve:
-      return next(s.status, Event::book)
-                 ? book_late(a, request.caller.client, settlement, past.paid_to_suspense, batch)
-                 : resolve_doubt(a, request.caller.client, settlement, batch);
+      return next(s.status, Event::book) ? book_late(a, request.caller.client, past, batch)
+                                         : resolve_doubt(a, request.caller.client, settlement, batch);
   }
   ensure(false, "each kind of action has its function");
   return {};
@@ -138,14 +184,33 @@ void TwoPeople::record_approval(OperatorAction& a, const std::string& approver, 
   actions_.end(a, a.approved_at, core_, batch);
 }
 
+std::optional<Refusal> TwoPeople::cannot_post(const Postings& all, const PastPayment& past) const {
+  const AccountId outside = facts_.outside_posting(past.settlement).value_or(Posting{}).account;
+  Postings rest;
+  for (const Posting& one : all)
+    rest.add({one.account, one.amount - (one.account == outside ? FactBook::in_suspense(past, one) : 0)});
+  return funds_.cannot_post(rest);
+}
+
+void TwoPeople::post_after_suspense(const Postings& all, const Uuid& journal, std::string_view what,
+                                    PastPayment& past, LedgerBatch& batch) {
+  const AccountId outside = facts_.outside_posting(past.settlement).value_or(Posting{}).account;
+  for (const Posting& one : all)
+    if (const auto there = one.account == outside ? FactBook::in_suspense(past, one) : 0; there != 0)
+      facts_.set_aside(past, {.channel = FactChannel::people, .amount = -there},
+                       adjustment_key(what, past.settlement->id), batch);
+  core_.post(all, journal, settings_.clock(), batch);
+}
+
 // Gives the money of a completed payment back in our ledger.
 ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const std::string& approver,
-                                     const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
+                                     PastPayment& past, LedgerBatch& batch) {
+  const SettlementPtr settlement = past.settlement;
   const Settlement& s = settlement;
   if (auto refusal = closed_account_of(s)) return refused(a, settlement, std::move(*refusal));
   // If the payee's bank has its account here, the money must still be there.
   const Postings back = reversed(postings(s));
-  if (auto refusal = funds_.cannot_post(in_suspense ? break_desk_.without_outside(back) : back)) {
+  if (auto refusal = cannot_post(back, past)) {
     refusal->field.clear();  // the approval has no field with the amount
     return refused(a, settlement, std::move(*refusal));
   }
@@ -155,7 +220,7 @@ ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const 
   Settlement compensated = s;
   compensated.compensated_by = journal;
   const SettlementPtr row(std::move(compensated));
-  break_desk_.post_after_suspense(back, journal.uuid, in_suspense ? s.id : SettlementId{}, batch);
+  post_after_suspense(back, journal.uuid, "compensation", past, batch);
   if (s.order.flow == Flow::repayment) batch.repaid.push_back({s.order.parent, -s.order.amount.minor});
   batch.compensations.push_back({journal, row, a.id, a.reason, a.approved_at});
   core_.event(batch, a.approved_at, "settlement.compensated", row->id.uuid,
@@ -165,10 +230,12 @@ ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const 
                   .text("currency", row->order.amount.currency.code())
                   .text("reason", a.reason)
                   .done());
-  steps_.end_break(Breaks::late_refusal, row->id.uuid, approver, "the money was given back to the payer",
-                   batch);
-  for (const Uuid& line : breaks_.subjects_with(difference::returned, row->id))
-    steps_.end_break(difference::returned, line, approver, "the money was given back to the payer", batch);
+  constexpr auto given_back = "the money was given back to the payer";
+  for (const char* kind : {Breaks::late_refusal, difference::returned})
+    steps_.end_break(kind, row->id.uuid, approver, given_back, batch);
+  for (const char* kind : {difference::returned, difference::not_at_bank})
+    for (const Uuid& item : breaks_.subjects_with(kind, row->id))
+      steps_.end_break(kind, item, approver, given_back, batch);
   steps_.open_successor(row, batch);
   return {.action = std::move(a), .settlement = row};
 }
@@ -195,6 +262,10 @@ ActionAnswered TwoPeople::release_reviewed(OperatorAction a, const std::string& 
   // There is nothing to check but what `approve` has checked. From here on it cannot fail.
   record_approval(a, approver, batch);
   auto all = open_.reviewed_with(s);
+  if (was_held_for_its_beneficiary(s) && !open_.refused_to(s->order.payee.id).empty()) {
+    batch.refused_slices.push_back({{}, s->order.payee.id});
+    open_.forget_refused(s->order.payee.id);
+  }
   for (SettlementPtr& one : all) one = release(a, one, batch);
   return {.action = std::move(a), .settlement = all.front()};
 }
@@ -216,14 +287,19 @@ SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s
   return row;
 }
 
-/// The connector's courier finds the approved action, and asks the bank. No money moves until it comes back.
+/// The connector's courier finds the approved action. If the payment has left, it asks the bank, and no money
+/// moves until it comes back. Otherwise it keeps the payment out of its files.
 ActionAnswered TwoPeople::recall(OperatorAction a, const std::string& approver, const SettlementPtr& s,
                                  LedgerBatch& batch) {
   // There is nothing to check but what `approve` has checked. From here on it cannot fail.
   record_approval(a, approver, batch);
   core_.event(batch, a.approved_at, "settlement.recalled", s->id.uuid,
               JsonObject{}.text("code", a.verdict).text("reason", a.reason).done());
-  return {.action = std::move(a), .settlement = s};
+  auto recalled = steps_.stop(s, Stop::recalled, batch);
+  if (const PayoutId payout = s->order.payout.id; payout && a.verdict == "FRAD")
+    steps_.stop_where([&](const Settlement& other) { return other.order.payout.id == payout; },
+                      Stop::recalled, batch);
+  return {.action = std::move(a), .settlement = std::move(recalled)};
 }
 
 // Two people know whether the bank has paid a payment in doubt.
@@ -251,8 +327,9 @@ SettlementPtr TwoPeople::end_as_decided(const OperatorAction& a, const Settlemen
 
 // The bank has paid although the settlement was ROLLED_BACK: posts the entries after all, and closes the
 // break that reported it.
-ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approver,
-                                    const SettlementPtr& settlement, bool in_suspense, LedgerBatch& batch) {
+ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approver, PastPayment& past,
+                                    LedgerBatch& batch) {
+  const SettlementPtr settlement = past.settlement;
   const Settlement& s = settlement;
   if (needs_approval(s.order)) {  // its client knows it as failed, so the money goes back to the customer
     record_approval(a, approver, batch);
@@ -268,8 +345,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
                      {Errc::illegal_transition, "path:id", say("money_went_back", s.id.text()),
                       say_control("close_with_difference")});
   }
-  if (auto refusal = funds_.cannot_post(in_suspense ? break_desk_.without_outside(postings(s)) : postings(s)))
-    return refused(a, settlement, std::move(*refusal));
+  if (auto refusal = cannot_post(postings(s), past)) return refused(a, settlement, std::move(*refusal));
 
   // From here on it cannot fail.
   record_approval(a, approver, batch);
@@ -285,7 +361,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
     steps_.end_waiting(next_try, {Errc::cancelled, "", say("paid_after_all", s.id.text())}, batch);
     steps_.end_transit(next_try->id, batch);
   }
-  break_desk_.post_after_suspense(postings(s), s.id.uuid, in_suspense ? s.id : SettlementId{}, batch);
+  post_after_suspense(postings(s), s.id.uuid, "booking", past, batch);
   SettlementSteps::count_repayment(s, batch);
   if (!core_.lowering(s).empty()) batch.booked_late.push_back({s.id, now});
   core_.event(batch, now, event_kind(paid.status), s.id.uuid,
@@ -300,7 +376,9 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
   steps_.end_break(Breaks::late_success, s.id.uuid, a.approved_by,
                    "booked by " + a.id.text() + ": " + a.reason, batch);
   steps_.open_successor(row, batch, true);
-  return {.action = std::move(a), .settlement = std::move(row)};
+  past.settlement = row;
+  fact_desk_.settle(past, batch);
+  return {.action = std::move(a), .settlement = past.settlement};
 }
 
 ActionAnswered TwoPeople::reject_action(const RejectAction& request, LedgerBatch& batch) {

@@ -2,7 +2,7 @@
 #pragma once
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/ledger_book_settings.hpp"
-#include "ledger/operations/break_desk.hpp"
+#include "ledger/operations/fact_desk.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/state/breaks.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -14,7 +14,8 @@ namespace settled {
 class TwoPeople {
  public:
   TwoPeople(const LedgerBookSettings& settings, LedgerCore& core, OpenOrders& open, PendingActions& actions,
-            const Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, BreakDesk& break_desk)
+            const Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, FactBook& facts,
+            FactDesk& fact_desk)
       : settings_(settings),
         core_(core),
         open_(open),
@@ -22,17 +23,18 @@ class TwoPeople {
         breaks_(breaks),
         funds_(funds),
         steps_(steps),
-        break_desk_(break_desk) {}
+        facts_(facts),
+        fact_desk_(fact_desk) {}
 
-  /// `settlement` is the recorded one; it need not be in flight.
-  ActionAnswered propose(ActionId id, const ProposeAction& request, const SettlementPtr& settlement,
-                         LedgerBatch& batch, const BreakHistory& past = {});
+  /// `past` is of the recorded settlement; it need not be in flight.
+  ActionAnswered propose(ActionId id, const ProposeAction& request, const PastPayment& past,
+                         LedgerBatch& batch);
   /// The pending action that the request names; null: there is none.
   const OperatorAction* pending_action(const ApproveAction& request) const { return actions_.find(request); }
   ActionAnswered reject_action(const RejectAction& request, LedgerBatch& batch);
-  /// REQUIRES: the request names a pending action, and `settlement` is the recorded one of that action.
-  ActionAnswered approve(JournalId journal, const ApproveAction& request, const SettlementPtr& settlement,
-                         LedgerBatch& batch, const BreakHistory& past = {});
+  /// REQUIRES: the request names a pending action, and `past` is of its settlement.
+  ActionAnswered approve(JournalId journal, const ApproveAction& request, PastPayment past,
+                         LedgerBatch& batch);
   /// The same for a list of payments in doubt (two_people_lists.cpp). `rows` are the recorded settlements,
   /// in the order of the list.
   ActionAnswered propose_list(ActionId id, const ProposeAction& request,
@@ -42,15 +44,20 @@ class TwoPeople {
 
  private:
   /// Why this kind of action is not possible in the settlement's state.
-  std::optional<Refusal> does_not_fit(const OperatorAction& action, const Settlement& s,
-                                      const BreakHistory& past = {}) const;
+  std::optional<Refusal> does_not_fit(const OperatorAction& action, const PastPayment& past) const;
+  /// Its own connector, or another one to its bank if that is gone.
+  bool can_be_recalled(const Settlement& s) const;
+  /// What these postings need of the accounts, without what suspense has already moved on ours at the bank.
+  std::optional<Refusal> cannot_post(const Postings& all, const PastPayment& past) const;
+  void post_after_suspense(const Postings& all, const Uuid& journal, std::string_view what, PastPayment& past,
+                           LedgerBatch& batch);
   /// Not by this person, or not with this digest.
   static std::optional<Refusal> cannot_approve(const ApproveAction& request, const OperatorAction& action);
   std::optional<Refusal> closed_account_of(const Settlement& s) const;
 
   // One function for each kind of action. Each has its own checks and writes.
   ActionAnswered compensate(JournalId journal, OperatorAction action, const std::string& approver,
-                            const SettlementPtr& s, bool in_suspense, LedgerBatch& batch);
+                            PastPayment& past, LedgerBatch& batch);
   ActionAnswered reject_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
                                  LedgerBatch& batch);
   ActionAnswered release_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
@@ -62,8 +69,8 @@ class TwoPeople {
                                LedgerBatch& batch);
   /// Ends a payment in doubt as two people have decided.
   SettlementPtr end_as_decided(const OperatorAction& action, const SettlementPtr& s, LedgerBatch& batch);
-  ActionAnswered book_late(OperatorAction action, const std::string& approver, const SettlementPtr& s,
-                           bool in_suspense, LedgerBatch& batch);
+  ActionAnswered book_late(OperatorAction action, const std::string& approver, PastPayment& past,
+                           LedgerBatch& batch);
   void record_approval(OperatorAction& action, const std::string& approver, LedgerBatch& batch);
 
   const LedgerBookSettings& settings_;
@@ -73,7 +80,8 @@ class TwoPeople {
   const Breaks& breaks_;
   const FundsCheck& funds_;
   SettlementSteps& steps_;
-  BreakDesk& break_desk_;
+  FactBook& facts_;
+  FactDesk& fact_desk_;
 };
 
 }  // namespace settled

@@ -27,8 +27,9 @@ class Breaks {
   /// Two amounts under one reference at the hub. A notice has no id: that of the break stands for it.
   static constexpr const char* notice_conflict = "notice_conflict";
 
-  static constexpr const char* faulty_file = "faulty_file";  // a file of a bank is in quarantine
-  static constexpr std::array<std::string_view, 16> kinds{unknown_outcome,
+  static constexpr const char* faulty_file = "faulty_file";  // a bank's file, or a line of it, cannot be used
+  static constexpr const char* bank_notice = "bank_notice";  // it has frozen a payment, or refused our recall
+  static constexpr std::array<std::string_view, 18> kinds{unknown_outcome,
                                                           late_success,
                                                           late_refusal,
                                                           failure_ahead,
@@ -43,10 +44,13 @@ class Breaks {
                                                           difference::paid_twice,
                                                           difference::returned,
                                                           difference::bank_charge,
-                                                          difference::opening_differs};
+                                                          difference::opening_differs,
+                                                          difference::unexplained,
+                                                          bank_notice};
   /// True if closing it decides who has the money, or who bears a loss.
   static bool about_money(std::string_view kind) {
-    return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict;
+    return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict ||
+           kind == difference::returned;
   }
 
   /// For a request about a break that is closed, or never was.

@@ -2,6 +2,7 @@
 // table.
 #pragma once
 #include "domain/rails/incident.hpp"
+#include "domain/settlements/facts.hpp"
 #include "ledger/state/break_subject.hpp"
 #include "messages/operating.hpp"
 #include "messages/records.hpp"
@@ -96,6 +97,23 @@ struct ClosedBreakRow {
   BreakId id;
   std::string by, reason;
   Micros at = 0;
+  std::int64_t in_suspense = 0;  // what its booking has credited there
+};
+
+struct FactRow {
+  SettlementId settlement;
+  PaymentFact fact;
+};
+
+/// Payouts to this beneficiary are held from now on. Without a slice: they are held no more.
+struct RefusedSliceRow {
+  SettlementId slice;
+  PartyId beneficiary;
+};
+
+struct StoppedRow {
+  SettlementId settlement;
+  Stop why = Stop::no;
 };
 
 struct NettingRow {
@@ -185,7 +203,11 @@ struct LedgerBatch {
   std::vector<BookedLateRow> booked_late;     // among `changed` as well
   std::vector<PaidTooLateRow> paid_too_late;  // among `changed` as well
   std::vector<RepaidRow> repaid;
-  std::vector<SettlementPtr> returned;       // with what has come back; their journals are among `fundings`
+  std::vector<SettlementPtr> returned;  // with what has come back; their journals are among `fundings`
+  std::vector<FactRow> facts;
+  std::vector<StoppedRow> stopped;
+  std::vector<RefusedSliceRow> refused_slices;
+  std::vector<BreakId> out_of_suspense;      // closed breaks whose money has gone to its owner
   std::vector<Record> records;               // new versions
   std::map<IncidentId, Incident> incidents;  // new, or changed
   DailySumRows daily_sums;

@@ -34,14 +34,6 @@ SettlementPtr OpenOrders::opened_after(SettlementId id) const {
   return at == open_.end() ? SettlementPtr() : at->second;
 }
 
-std::vector<SettlementPtr> OpenOrders::waiting_after(SettlementId id) const {
-  std::vector<SettlementPtr> found;
-  for (const auto& [own_id, s] : open_)
-    if (s->order.parent == id && holds_nothing(s->status)) found.push_back(s);
-  std::sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
-  return found;
-}
-
 __extension__ __int128 OpenOrders::incoming_to(AccountId wallet) const {
   const auto at = incoming_.find(wallet);
   return at == incoming_.end() ? 0 : at->second;
@@ -56,6 +48,11 @@ std::vector<SettlementPtr> OpenOrders::reviewed_with(const SettlementPtr& s) con
       all.push_back(other);
   std::sort(all.begin() + 1, all.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   return all;
+}
+
+std::span<const SettlementId> OpenOrders::refused_to(const PartyId& beneficiary) const {
+  const auto at = refused_.empty() ? refused_.end() : refused_.find(beneficiary.text());
+  return at == refused_.end() ? std::span<const SettlementId>() : at->second;
 }
 
 void OpenOrders::keep(const SettlementPtr& s) {

@@ -4,6 +4,7 @@
 #include "ledger/state/slice_load.hpp"
 #include "ledger/state/waiting_orders.hpp"
 
+#include <span>
 #include <unordered_map>
 #include <unordered_set>
 #include <vector>
@@ -25,8 +26,6 @@ class OpenOrders {
   const SettlementPtr& at(SettlementId id) const { return open_.at(id); }
   /// The open settlement that follows this one or gives it back. Empty: there is none.
   SettlementPtr opened_after(SettlementId id) const;
-  /// Those that follow this one and hold nothing yet, oldest first.
-  std::vector<SettlementPtr> waiting_after(SettlementId id) const;
   /// What open collections will bring to a wallet. It counts for the largest balance of its tier.
   __extension__ __int128 incoming_to(AccountId wallet) const;
 
@@ -44,6 +43,13 @@ class OpenOrders {
   const WaitingOrders& waiting() const { return waiting_; }
   /// The accounts for whose funds PENDING orders wait.
   AwaitedAccounts& awaited() { return awaited_; }
+  /// The slices to this account that banks have refused for compliance, since two people last released one.
+  std::span<const SettlementId> refused_to(const PartyId& beneficiary) const;
+  void note_refused(const PartyId& beneficiary, SettlementId slice) {
+    refused_[beneficiary.text()].push_back(slice);
+  }
+  void forget_refused(const PartyId& beneficiary) { refused_.erase(beneficiary.text()); }
+
   bool is_released(SettlementId id) const { return released_.contains(id); }
   void note_released(SettlementId id) { released_.insert(id); }
 
@@ -54,6 +60,7 @@ class OpenOrders {
   SliceLoad slices_;
   AwaitedAccounts awaited_;
   std::unordered_set<SettlementId> released_;
+  std::unordered_map<std::string, std::vector<SettlementId>> refused_;
 };
 
 }  // namespace settled

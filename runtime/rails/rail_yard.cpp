@@ -160,10 +160,10 @@ void RailYard::install(Rail rail) {
   const auto place = directory->now()->place_of(name);
   const auto before = directory->at(place);
   RegisteredConnector& known = known_[name];
-  // A change in the file comes with a restart, and there the operator vouches that it is the same bank.
-  const bool moves =
-      !known.address.empty() && known.address != rail.address &&
-      (rail.setup.source == ConnectorSource::record || known.source == to_string(ConnectorSource::record));
+  // A sandbox gets another port at each start.
+  const bool stays_sandbox =
+      rail.setup.source == ConnectorSource::sandbox && known.source == to_string(ConnectorSource::sandbox);
+  const bool moves = !known.address.empty() && known.address != rail.address && !stays_sandbox;
   rail.moved_at = known.moved_at;
   rail.breaker_settings = settings_.maker.breaker_settings(rail);
   settings_.complete_breaker(rail.breaker_settings);

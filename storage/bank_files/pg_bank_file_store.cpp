@@ -1,10 +1,13 @@
 #include "storage/bank_files/pg_bank_file_store.hpp"
 
+#include "domain/reconciliation/open_items.hpp"
 #include "storage/bank_files/pg_bank_file_rows.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_keyed_session.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "telemetry/failpoint.hpp"
+
+#include <fmt/format.h>
 
 namespace settled {
 namespace {
@@ -30,12 +33,16 @@ std::string has_payment(const std::string& which) {
          " from settlement_transactions s where s.id = p.settlement_id) offset 0)";
 }
 
+/// Of the settlement `s`: a treasury account at the bank $3 pays it.
+constexpr const char* paid_at_the_bank =
+    "s.payout is not null and (select bank = any(spellings($3)) from accounts where id = s.credit_account)";
+
 BankFileStore::Fit fit_from(const pqxx::row& row) {
   using enum BankFileStore::Fit;
   if (row["never"].as<bool>()) return never;
   if (row["not_yet"].as<bool>()) return not_yet;
   if (row["on_a_statement"].as<bool>()) return on_a_statement;
-  return row["superfluous"].as<bool>() ? superfluous : ready;
+  return row["stopped"].size() > 0 ? stopped : ready;
 }
 
 class PgBankFileStore final : public BankFileStore {
@@ -43,10 +50,60 @@ class PgBankFileStore final : public BankFileStore {
   PgBankFileStore(DatabaseUrl database, std::string connector, std::shared_ptr<FileCipher> cipher)
       : db_(std::move(database)), connector_(std::move(connector)), cipher_(std::move(cipher)) {}
 
+  void speak_for(const std::string& bank, const std::vector<std::string>& connectors) override {
+    bank_ = bank;
+    connectors_ = connectors;
+  }
+
   std::vector<FiledPayment> payments(const std::vector<std::string>& references) override {
+    std::vector<std::string> whole;
+    for (const std::string& one : references)
+      if (one.size() >= reference_size || one.size() < short_reference_size)
+        whole.push_back(one);
+      else
+        for (const auto& row : db_.run(
+                 "select reference from bank_file_payments where reference > $1 and reference < $1 || '~'",
+                 one))
+          whole.emplace_back(row[0].c_str());
     return filed_payments_from(
-        db_.run(select_filed_payments() + "where p.reference = any($1::text[]) and s.connector = $2",
-                texts_of(references, std::identity()), connector_));
+        db_.run(select_filed_payments() +
+                    "where p.reference = any($1::text[]) and (s.connector = any($2::text[]) or " +
+                    paid_at_the_bank + ')',
+                texts_of(whole, std::identity()), names(), bank_));
+  }
+
+  // A UETR is a hash of the reference, and hardly any bank names nothing else.
+  std::vector<FiledPayment> payments_with_uetr(const std::set<std::string>& uetrs) override {
+    std::vector<std::string> references;
+    for (const auto& row : db_.run(R"(
+           select p.reference from bank_files f join bank_file_payments p on p.file_id = f.id
+           where f.id > first_id_at(now() - interval '400 days') and not f.incoming and (f.payments = 1 or f.format like 'MT%'))"))
+      if (uetrs.contains(uetr_of(row[0].c_str()))) references.emplace_back(row[0].c_str());
+    return payments(references);
+  }
+
+  std::vector<FiledPayment> payments_recalled_by(BankFileId id) override {
+    return filed_payments_from(db_.run(select_filed_payments() +
+                                           "where p.file_id = (select about from bank_file_links where "
+                                           "file_id = $1 limit 1) and p.recall_file = $1",
+                                       to_string(id.uuid)));
+  }
+
+  bool is_archived(const std::string& reference) override {
+    return !db_.run(
+                   "select from bank_file_payments p where reference = $1 and not exists "
+                   "(select from settlement_transactions where id = p.settlement_id)",
+                   reference)
+                .empty();
+  }
+
+  void note_unknown(const std::vector<std::string>& references) override {
+    db_.transact([&](pqxx::work& tx) {
+      tx.exec_params0(
+          "insert into unknown_references select left(one, 16) from unnest($1::text[]) one where one ~ "
+          "'^ST[0-9A-Z]{14,26}$' on conflict do nothing",
+          texts_of(references, std::identity()));
+    });
   }
   std::vector<FiledPayment> payments_of(BankFileId id) override {
     return filed_payments_from(db_.run(select_filed_payments() + "where p.file_id = $1", to_string(id.uuid)));
@@ -56,9 +113,10 @@ class PgBankFileStore final : public BankFileStore {
   }
 
   std::optional<BankFile> file_with_message(const std::string& message_id) override {
-    const auto found = bank_files_from(
-        db_.run(select_bank_files + "where not incoming and message_id = $1 and connector = $2", message_id,
-                connector_));
+    const auto found = bank_files_from(db_.run(
+        select_bank_files + "where not incoming and message_id = $1 and (connector = any($2::text[]) or " +
+            has_payment(paid_at_the_bank) + ')',
+        message_id, names(), bank_));
     return found.empty() ? std::nullopt : std::optional(found.front());
   }
 
@@ -68,24 +126,18 @@ class PgBankFileStore final : public BankFileStore {
     return bytes;
   }
 
-  std::vector<Fit> fit_for_a_file(std::span<const SettlementPtr> wanted) override {
+  std::vector<Fitness> fit_for_a_file(std::span<const SettlementPtr> wanted) override {
     constexpr const char* facts = R"(
       select s.finalized_at is not null
                or exists (select from bank_file_payments p where p.reference = s.reference offset 0) as never,
              s.status <> 'CONFIRMING' or s.accepted_at is null as not_yet,
              exists (select from unknown_references u where u.reference = left(s.reference, 16) offset 0) as on_a_statement,
-             s.parent is not null and s.payout is not null and exists (
-               with recursive earlier(id, reviewed) as (
-                 select s.parent, s.opened_as = 'VALIDATING' union all
-                 select e.parent, reviewed or e.opened_as = 'VALIDATING' from earlier join settlement_transactions e using (id))
-               select from earlier join settlement_transactions e using (id)
-               where exists (select from breaks b where b.settlement_id = e.id and b.kind = 'late_success' offset 0)
-                  or not reviewed and exists (select from bank_file_payments p where p.reference = e.reference
-                                              and p.status in ('accepted','paid','disputed') offset 0)) as superfluous
+             s.stopped
       from unnest($1::uuid[]) with ordinality t(id, place),
            lateral (select * from settlement_transactions where id = t.id offset 0) s order by place)";
-    std::vector<Fit> fit;
-    for (const auto& row : db_.run(facts, uuids_of(wanted, &Settlement::id))) fit.push_back(fit_from(row));
+    std::vector<Fitness> fit;
+    for (const auto& row : db_.run(facts, uuids_of(wanted, &Settlement::id)))
+      fit.push_back({fit_from(row), stop_from(row["stopped"].c_str()).value()});
     ensure(fit.size() == wanted.size(), "a payment that was sent is recorded");
     return fit;
   }
@@ -97,9 +149,9 @@ class PgBankFileStore final : public BankFileStore {
         tx.exec_params0("insert into bank_file_links values ($1, $2)", to_string(written.about.uuid), id);
       if (written.recall)
         tx.exec_params0(
-            "update bank_file_payments set recall_action = $2, recall_answer = '', recall_code = '' where "
-            "reference = $1",
-            written.recall->reference, to_string(written.recall->action.uuid));
+            "update bank_file_payments set recall_action = $2, recall_file = $3, recall_answer = '', "
+            "recall_code = '' where reference = $1",
+            written.recall->reference, to_string(written.recall->action.uuid), id);
       else if (written.about)
         tx.exec_params0("update bank_files set asked_at = " + time_param(2) + " where id = $1",
                         to_string(written.about.uuid), written.file.created_at);
@@ -135,7 +187,8 @@ class PgBankFileStore final : public BankFileStore {
   }
 
   bool has_ended_payment(BankFileId id) override {
-    return !db_.run("select from bank_files f where id = $1 and " + has_payment("s.finalized_at is not null"),
+    return !db_.run("select from bank_files f where id = $1 and " +
+                        has_payment("s.finalized_at is not null or s.stopped <> ''"),
                     to_string(id.uuid))
                 .empty();
   }
@@ -166,7 +219,7 @@ class PgBankFileStore final : public BankFileStore {
       tx.exec_params0(
           "update bank_files f set asked_at = null where id in (select id from bank_files where " + due +
               "order by asked_at limit 100) and not " +
-              has_payment("s.finalized_at is null and p.status in ('filed','accepted')"),
+              has_payment("s.finalized_at is null and p.status in ('filed','accepted','doubted')"),
           connector_, before);
       rows = tx.exec_params(select_bank_files + "where " + due + "order by asked_at limit 100", connector_,
                             before);
@@ -176,17 +229,18 @@ class PgBankFileStore final : public BankFileStore {
 
   std::vector<Recall> recalls() override {
     std::vector<Recall> due;
-    for (const auto& row : db_.run(R"(
+    for (const auto& row : db_.run(fmt::format(R"(
            select a.id, p.reference, a.verdict
            from (select distinct on (settlement_id) * from operator_actions
                  where kind = 'recall' and state = 'approved' and approved_at > now() - interval '30 days'
                  order by settlement_id, approved_at desc) a,
-                lateral (select reference from settlement_transactions
-                         where id = a.settlement_id and connector = $1 and returned = 0 offset 0) s,
+                lateral (select reference from settlement_transactions s
+                         where id = a.settlement_id and (connector = $1 or connector <> all($2::text[]) and {}) offset 0) s,
                 lateral (select * from bank_file_payments where reference = s.reference offset 0) p
            where p.recall_action is distinct from a.id
              and (select state in ('in_doubt','delivered') from bank_files where id = p.file_id))",
-                                   connector_))
+                                               paid_at_the_bank),
+                                   connector_, names(), bank_))
       due.push_back({{uuid_in(row[0])}, row[1].c_str(), row[2].c_str()});
     return due;
   }
@@ -210,6 +264,10 @@ class PgBankFileStore final : public BankFileStore {
   }
 
  private:
+  static constexpr std::size_t reference_size = 28;
+
+  pqxx::binarystring names() const { return texts_of(connectors_, std::identity()); }
+
   BankFileId insert(pqxx::work& tx, const BankFile& f, const std::string& bytes) const {
     const FileBytes stored =
         bytes.empty() ? FileBytes(bytes) : cipher_->stored_form(FileBytes(bytes), hash_of(f));
@@ -255,6 +313,8 @@ class PgBankFileStore final : public BankFileStore {
 
   PgKeyedSession db_;
   const std::string connector_;
+  std::string bank_;
+  std::vector<std::string> connectors_{connector_};  // of that bank
   const std::shared_ptr<FileCipher> cipher_;
 };
 

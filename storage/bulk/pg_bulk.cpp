@@ -6,6 +6,7 @@
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
@@ -52,35 +53,26 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
   return page;
 }
 
-/// Rows that have not been sent in this job, and that an operator has paid in an earlier one after all.
-std::vector<BulkRow> paid_meanwhile(pqxx::work& tx, const BulkJob& job) {
-  const auto start = bulk_key_start(job.id);
-  std::vector<BulkRow> rows;
-  for (const auto& row : tx.exec_params(R"(
-         with recursive earlier(id) as (
-           select $1::uuid union all select j.rerun_of from earlier join bulk_jobs j using (id)),
-         tries as (
-           select s.parent, s.idem_key from breaks b join settlement_transactions s on s.id = b.settlement_id
-           where b.kind = 'late_success' and s.job in (select id from earlier)
-           union all
-           select s.parent, s.idem_key from tries join settlement_transactions s on s.id = tries.parent)
-         select distinct n from tries, substr(idem_key, length($2::text) + 1) as n
-         where parent is null
-           and not exists (select from settlement_keys s where s.caller = $3 and s.idem_key = $2::text || n))",
-                                        to_string(job.rerun_of.uuid), start, job.approved_by))
-    rows.push_back({.number = row[0].as<std::int64_t>(),
-                    .errors = {{.code = Errc::already_resolved, .reason = say_bulk("bulk_paid_after_all")}}});
-  return rows;
-}
-
+/// A row keeps its number in each re-run.
 BulkRows answer(pqxx::work& tx, const ReadUnsentRows& q) {
-  if (auto job = read_bulk_job(tx, q.job); job && job->rerun_of) {
-    const auto refused = refuse_bulk_rows(tx, job->id, paid_meanwhile(tx, *job));
-    if (refused > 0)
-      tx.exec_params0("update bulk_jobs set refused = refused + $2 where id = $1::uuid",
-                      to_string(job->id.uuid), refused);
-  }
-  return read_bulk_rows(tx, q);
+  BulkRows read = read_bulk_rows(tx, q);
+  if (read.rows.empty()) return read;
+  std::map<std::int64_t, SettlementId> last_tries;
+  for (const auto& row :
+       tx.exec_params(R"(
+      with recursive earlier(id, approved_by, rerun_of, age) as (
+        select id, approved_by, rerun_of, 0 from bulk_jobs where id = $1::uuid union all
+        select j.id, j.approved_by, j.rerun_of, age + 1 from earlier join bulk_jobs j on j.id = earlier.rerun_of)
+      select r.n, k.id from earlier e join bulk_rows r on r.job = $1::uuid and r.n between $2 and $3,
+        lateral (select id from settlement_keys where caller = e.approved_by
+                   and idem_key = ('bulk ' || type_id('blk', e.id) || ' ' || r.n) collate "C" offset 0) k
+      where e.age > 0 order by e.age)",
+                      to_string(q.job.uuid), read.rows.front().number, read.rows.back().number))
+    last_tries.emplace(row[0].as<std::int64_t>(), SettlementId{uuid_in(row[1])});
+  for (BulkRow& row : read.rows)
+    if (const auto last = last_tries.find(row.number); last != last_tries.end())
+      row.earlier_try = last->second;
+  return read;
 }
 
 BulkRows answer(pqxx::work& tx, const ReadFailedRows& q) { return read_bulk_rows(tx, q); }
@@ -126,7 +118,7 @@ BulkCounts rough_counts(pqxx::work& tx, const BulkJob& job) {
       with open as materialized (
         select job, unknown_since from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING'))
       select exists (select from open where job = $1)::int, exists (select from open where job = $1 and unknown_since is not null)::int,
-        exists (select from settlement_transactions where job = $1 and status = 'COMPLETED' and compensated_by is null and returned = 0)::int,
+        exists (select from settlement_transactions where job = $1 and status = 'COMPLETED' and compensated_by is null and returned < amount)::int,
         exists (select from settlement_transactions s
                 where job = $1 and (status in ('FAILED','ROLLED_BACK') or compensated_by is not null or returned <> 0)
                   and not exists (select from settlement_transactions next where next.parent = s.id and next.job = s.job offset 0))::int)",

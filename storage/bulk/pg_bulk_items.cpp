@@ -40,9 +40,9 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   const auto row = tx.exec_params1(R"(
       select count(*) filter (where status not in ('COMPLETED','FAILED','ROLLED_BACK')),
              count(*) filter (where unknown_since is not null),
-             count(*) filter (where status = 'COMPLETED' and compensated_by is null and returned = 0),
-             count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent) + count(compensated_by) + count(nullif(returned, 0)),
-             coalesce(sum(amount) filter (where status = 'COMPLETED' and compensated_by is null and returned = 0), 0)::bigint,
+             count(*) filter (where status = 'COMPLETED' and compensated_by is null and returned < amount),
+             count(*) filter (where status in ('FAILED','ROLLED_BACK')) - count(parent) + count(compensated_by) + count(*) filter (where returned = amount),
+             coalesce(sum(amount - returned) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
              coalesce(sum(fee) filter (where status = 'COMPLETED' and compensated_by is null), 0)::bigint,
              count(*) filter (where failure_code = 'cancelled'),
              count(*) filter (where parent is null and failure_code <> 'cancelled'

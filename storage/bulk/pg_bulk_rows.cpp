@@ -298,7 +298,8 @@ pqxx::result select_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const
             select ended.id union all
             select s.id from tries join settlement_transactions s on s.parent = tries.id)
           select from tries join settlement_transactions s using (id)
-          where s.status not in ('FAILED','ROLLED_BACK') or s.decline::text = 'compliance' or exists (select from breaks b where b.settlement_id = s.id
+          where s.status not in ('FAILED','ROLLED_BACK') or s.decline::text = 'compliance' or s.stopped = 'recalled'
+             or exists (select from breaks b where b.settlement_id = s.id
                                                   and (b.state = 'open' or b.kind = 'late_success'))))
       select )" +
           columns + R"( from bulk_rows r

@@ -217,7 +217,8 @@ constexpr SqlCheck checks[] = {
                         (array_agg(kind order by stream desc, seq desc))[1] as last
                  from their_events where kind like 'settlement.%' and kind not in
                    ('settlement.inquired', 'settlement.waiting', 'settlement.compensated', 'settlement.routed',
-                    'settlement.assessed', 'settlement.recalled', 'settlement.returned')
+                    'settlement.assessed', 'settlement.recalled', 'settlement.returned', 'settlement.return_undone',
+                    'settlement.noted', 'settlement.stopped', 'settlement.dismissed')
                  group by subject) e on e.subject = s.id
       where e.first is null or e.first not in ('settlement.executing', 'settlement.failed', 'settlement.pending',
                                                     'settlement.validating', 'settlement.completed')

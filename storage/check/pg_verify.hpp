@@ -1,5 +1,9 @@
 // The checks of storage/check/verify.hpp that are written in SQL.
 #pragma once
+#include "domain/settlements/settlement.hpp"
+
+#include <pqxx/pqxx>
+
 #include <span>
 #include <string>
 
@@ -25,8 +29,19 @@ inline constexpr const char* for_whole_tables = "set enable_nestloop = off";
 /// Replaces each "acc:0192f0c1-…" by "acc_01j9…".
 std::string with_type_ids(std::string text);
 
-/// The audits of payouts, returns and files. A database from before schema 44 lacks their columns.
+/// The audits of payouts and files. A database from before schema 44 lacks their columns.
 std::span<const SqlCheck> sql_payout_audits();
+/// From schema 44 to 53, a payment had one return at most.
+SqlCheck sql_single_return_audit();
+
+/// Tries, facts, and the tables of the hub, since schema 54.
+std::span<const SqlCheck> sql_fact_audits();
+/// A payer has got back more than the facts of its payment allow, and no open break says so.
+struct OverCredit {
+  SettlementId payment;
+  std::int64_t given = 0, owed = 0;
+};
+std::vector<OverCredit> over_credited(pqxx::transaction_base& tx);
 
 /// Seals and kept sums against the rows, since schema 50.
 std::span<const SqlCheck> sql_seal_audits();

@@ -59,6 +59,15 @@ void run(Transaction& tx, const SqlCheck& check, Verdict& verdict) {
   verdict.wrong_by_check[check.name] += more;
 }
 
+void check_payouts(Transaction& tx, Verdict& verdict) {
+  for (const auto& audit : sql_payout_audits()) run(tx, audit, verdict);
+  if (!has_column(tx, "payment_facts", "kind")) return run(tx, sql_single_return_audit(), verdict);
+  for (const auto& audit : sql_fact_audits()) run(tx, audit, verdict);
+  for (const OverCredit& one : over_credited(tx))
+    report(verdict, {"credited twice", one.payment.text(), std::to_string(one.owed) + " back to its payer",
+                     std::to_string(one.given)});
+}
+
 void check_seals(Transaction& tx, const PgConnection& db, Verdict& verdict) {
   verdict.archived = count(tx, "select coalesce(sum(settlements), 0) from archives");
   for (const auto& audit : sql_seal_audits()) run(tx, audit, verdict);
@@ -317,10 +326,10 @@ Verdict verify(const VerifyInput& input) {
     count_rows(tx, verdict);  // the first query takes the snapshot
     check_connectors(tx, banks);
     for (const auto& check : sql_checks()) run(tx, check, verdict);
-    if (has_column(tx, "settlement_transactions", "allow_repeat"))
+    if (has_column(tx, "settlement_transactions", "allow_repeat")) {
       for (const auto& audit : sql_audits()) run(tx, audit, verdict);
-    if (has_column(tx, "settlement_transactions", "payout"))
-      for (const auto& audit : sql_payout_audits()) run(tx, audit, verdict);
+      if (has_column(tx, "settlement_transactions", "payout")) check_payouts(tx, verdict);
+    }
     if (has_column(tx, "archives", "seal")) check_seals(tx, *db, verdict);
     if (has_column(tx, "installation", "quarantine"))
       verdict.quarantine = tx.exec1("select quarantine from installation")[0].c_str();

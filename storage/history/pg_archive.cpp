@@ -51,6 +51,7 @@ constexpr const char* choose_settlements = R"(
     union select unnest(array[settlement_id, subject_id]) from breaks where state = 'open'
     union select unnest(settlements || settlement_id) from operator_actions where state = 'pending'
     union select settlement_id from reconciliation_open_items
+    union select settlement_id from refused_slices
     union select settlement_id from bank_file_payments where file_id in (select id from bank_files where state in ('written','in_doubt'))
     union select unnest(array[id, rerun_of, replaces]) from bulk_jobs
           where id > {last_id} or state in ('CHECKING','CHECKED','APPROVED','RUNNING','PAUSED');
@@ -58,8 +59,8 @@ constexpr const char* choose_settlements = R"(
   with recursive needed(id) as (
     table open_work
     union select subject from events where subject <= {last_id} and seq > {last_seq}
-    union select unnest(array[parent, payout, job]) from settlement_transactions
-          where id > {last_id} and (parent <= {last_id} or payout <= {last_id} or job <= {last_id})
+    union select unnest(array[parent, payout, job, first_try]) from settlement_transactions
+          where id > {last_id} and (parent <= {last_id} or payout <= {last_id} or job <= {last_id} or first_try <= {last_id})
     union select coalesce(c.settlement_id, e.journal_id) from unmatched_entries join ledger_entries e using (account_id, version)
           left join compensation_transactions c on c.id = e.journal_id
     -- People have resolved these, and their bank is still asked.
@@ -71,8 +72,8 @@ constexpr const char* choose_settlements = R"(
   ), family(id) as (
     select id from needed where id <= {last_id} and id > first_id_at('epoch')
     union select kin.id from family f, lateral (
-      select unnest(array[parent, payout, job]) from settlement_transactions where id = f.id
-      union all select id from settlement_transactions where parent = f.id or payout = f.id or job = f.id
+      select unnest(array[parent, payout, job, first_try]) from settlement_transactions where id = f.id
+      union all select id from settlement_transactions where parent = f.id or payout = f.id or job = f.id or first_try = f.id
       union all select unnest(array[rerun_of, replaces, replaced_by]) from bulk_jobs where id = f.id offset 0) kin(id)
     where kin.id <= {last_id})
   table family;
@@ -89,6 +90,7 @@ constexpr LeavingTable leaving_tables[] = {{"settlement_transactions", "id", tru
                                            {"settlement_attempts", "settlement_id", true},
                                            {"fund_locks", "settlement_id"},
                                            {"fund_locks_archive", "settlement_id"},
+                                           {"payment_facts", "settlement_id"},
                                            {"bulk_jobs", "id"},
                                            {"bulk_rows", "job"},
                                            {"bulk_files", "job"}};

@@ -26,8 +26,7 @@ constexpr const char* their_rows = R"(
   told as not materialized (select * from events where {events}),
   journals(id) as (
     select unnest(array[id, compensated_by]) from payments
-    union select j.id from payments p join journal_entries j on j.caller = 'settled' and j.idem_key = 'return of ' || type_id('set', p.id)
-    where p.returned <> 0),
+    union select journal_id from payment_facts where settlement_id in (select id from payments)),
   unsealed(seal, seq) as (select coalesce(max(number), 0), coalesce(max(last_seq), 0) from seals where sealed_at is not null),
   entries as not materialized ({entries}),
   matches as (
@@ -54,6 +53,9 @@ struct Attachment {
 // A file of a bank has other people's payments, so only its hash is given.
 constexpr Attachment attachments[] = {
     {"settlement_transactions", "table payments"},
+    {"payment_facts",
+     "select * from payment_facts where settlement_id in (select id from payments) order by settlement_id, "
+     "n"},
     {"events",
      "select * from told where seq > (select seq from unsealed) or seq <= (select last_seq from archive_end) "
      "order by seq"},

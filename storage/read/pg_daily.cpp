@@ -19,15 +19,33 @@ constexpr int days_max = 31;
 /// stands under the bank or operator where our money moved, with the amount that moved there. So the sums can
 /// be compared with the entries.
 constexpr const char* report_as_json = R"(
-with payments as (
-  select bank as at, kind::text, currency, case outcome when 'completed' then 'CONFIRMED' else upper(outcome) end as state,
+with sums as (
+  select bank, connector, flow, kind::text, currency, case outcome when 'completed' then 'CONFIRMED' else upper(outcome) end as state,
          sum(count) as count, sum(moved) as amount, sum(fees) as fees
-  from ({sums}) sums group by 1, 2, 3, 4),
+  from ({sums}) sums group by 1, 2, 3, 4, 5, 6),
+-- Kept sums name only the banks of nostros.
+ended as (
+  select coalesce(case when flow::text = 'payout_slice' and connector <> '' then (
+           select (select bank from accounts where id = s.credit_account) from settlement_transactions s
+           where s.payout < {last_id} and s.connector = sums.connector order by s.payout desc limit 1) end, bank) as at,
+         kind, currency, state, count, amount, fees
+  from sums),
+came_back as (
+  select coalesce((select bank from accounts where id in (s.debit_account, s.credit_account) and kind in ('nostro','treasury') limit 1), ''),
+         s.kind::text, s.currency, back.state, 1, back.amount, case back.state when 'COMPENSATED' then -s.fee else 0 end
+  from (select settlement_id, 'RETURNED' as state, sum(amount) as amount from payment_facts
+        where kind = 'credited' and at >= {from} and at < {to} group by 1 having sum(amount) <> 0
+        union all
+        select settlement_id, 'COMPENSATED', amount from compensation_transactions where at >= {from} and at < {to}) back,
+       lateral (select * from settlement_transactions where id = back.settlement_id offset 0) s),
+payments as (
+  select at, kind, currency, state, sum(count) as count, sum(amount) as amount, sum(fees) as fees
+  from (table ended union all table came_back) parts group by 1, 2, 3, 4),
 days as (
   select *, coalesce((select balance_after from ledger_entries where account_id = a.id and version = before), 0) as opening,
             coalesce((select balance_after from ledger_entries where account_id = a.id and version = last), 0) as closing
   from (select id, bank, currency, version_before(id, version, {from}) as before, version_before(id, version, {to}) as last
-        from accounts where kind = 'nostro' offset 0) a),
+        from accounts where kind = 'nostro' or kind = 'treasury' offset 0) a),
 kept as (
   select account_id as id, max(last_version) as last, sum(came_in) as came_in, sum(went_out) as went_out, sum(other) as other
   from seal_movements where minute >= {from} and minute < {to} group by 1),
@@ -66,6 +84,7 @@ std::string make_report(pqxx::transaction_base& tx, Micros from, Micros to) {
   put(sql, "{sums}",
       sums_between(tx, SumsBy::end, from, to) + " union all " + sums_by_minute(open_on_the_day));
   put(sql, "{movements}", movements_by_minute("not_kept"));
+  put(sql, "{last_id}", id_at(to + 1'000));
   put(sql, "{to}", moment(to));
   put(sql, "{from}", moment(from));
 

@@ -92,7 +92,7 @@ std::string record_of(const pqxx::row& row, const RecordList& list) {
     const auto type = field.type();
     if (field.is_null())
       record.raw(name, "null");
-    else if (name == "amount")
+    else if (name == "amount" || name == "in_suspense")
       record.text(name, amount_text(field, row));
     else if (type == int8 || type == int4 || name == "positions" || name == "obligations" ||
              name == "settlements")  // JSON as it is

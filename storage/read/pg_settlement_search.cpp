@@ -1,6 +1,7 @@
 #include "storage/read/pg_settlement_search.hpp"
 
 #include "domain/bank.hpp"
+#include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_kept_sums.hpp"
@@ -259,9 +260,9 @@ std::optional<GroupSums> from_kept_sums(pqxx::transaction_base& tx, const ListSe
 
 std::map<SettlementId, Aftermath> read_aftermaths(pqxx::transaction_base& tx,
                                                   std::span<const Settlement> settlements) {
-  std::string ids;
+  std::vector<SettlementId> ids;
   for (const Settlement& s : settlements)
-    if (has_aftermath(s)) ids += (ids.empty() ? "" : ",") + to_string(s.id.uuid);
+    if (has_aftermath(s)) ids.push_back(s.id);
   std::map<SettlementId, Aftermath> found;
   if (ids.empty()) return found;
   static const std::string sql = R"(
@@ -278,9 +279,15 @@ std::map<SettlementId, Aftermath> read_aftermaths(pqxx::transaction_base& tx,
   const auto id_in = [](const pqxx::field& field) {
     return SettlementId{uuid_from(field.c_str()).value_or(Uuid{})};
   };
-  for (const auto& row : tx.exec_params(sql, '{' + ids + '}'))
+  for (const auto& row : tx.exec_params(sql, ids_text(ids)))
     found.emplace(id_in(row[0]), Aftermath{row[1].as<bool>(), row[2].as<bool>(), row[3].as<bool>(),
                                            row[4].as<bool>(), id_in(row[5])});
+  const auto facts = read_facts(tx, ids);
+  for (const Settlement& s : settlements)
+    if (const auto of_it = facts.find(s.id); of_it != facts.end()) {
+      const Position now = position_of(s, of_it->second, Reliance::with_lines);
+      found[s.id].has_surplus = now.surplus > now.came_back;
+    }
   return found;
 }
 

@@ -73,7 +73,8 @@ StatementFound read_statement(pqxx::transaction_base& tx, const ReadStatement& q
            R"(
              select e.version, e.journal_id, e.amount, e.balance_after, e.at, s.id is not distinct from e.journal_id,
                     case when c.id is not null then 'compensation' else coalesce(s.kind::text, j.kind, 'netting') end,
-                    s.from_bank, s.to_bank, s.obligation_id, coalesce(s.reference, j.reference), s.bank_reference,
+                    s.from_bank, case when s.payout is null then s.to_bank else s.payee_name end,
+                    s.obligation_id, coalesce(s.reference, j.reference), s.bank_reference,
                     s.purpose, case when c.id is null then coalesce(s.value_date, j.value_date) end
              from ledger_entries e
              left join journal_entries j on j.id = e.journal_id

@@ -8,14 +8,14 @@ namespace settled {
 std::string has_outcome(PaymentOutcome outcome) {
   const std::string open = "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
   const std::string denied = "(compensated_by is not null and kind in ('collection','repayment'))";
-  const std::string went_back = "(compensated_by is not null or refunded = amount or returned <> 0)";
+  const std::string went_back = "(compensated_by is not null or refunded = amount or returned = amount)";
   switch (outcome) {
     case PaymentOutcome::pending:
       return open + " and unknown_since is null";
     case PaymentOutcome::in_doubt:
       return open + " and unknown_since is not null";
     case PaymentOutcome::succeeded:
-      return "status = 'COMPLETED' and not " + went_back;
+      return "status = 'COMPLETED' and returned = 0 and not " + went_back;
     case PaymentOutcome::failed:
       return "(status in ('FAILED','ROLLED_BACK') or " + denied + ')';
     case PaymentOutcome::reversed:
@@ -23,7 +23,7 @@ std::string has_outcome(PaymentOutcome outcome) {
     case PaymentOutcome::partial:
       break;
   }
-  return "false";
+  return "status = 'COMPLETED' and returned <> 0 and not " + went_back;
 }
 
 std::string has_obligation(const std::string& value) {

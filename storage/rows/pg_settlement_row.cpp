@@ -40,6 +40,10 @@ struct Words<Decline> {
   static constexpr auto from = decline_from;
 };
 template <>
+struct Words<Stop> {
+  static constexpr auto from = stop_from;
+};
+template <>
 struct Words<AccountKind> {
   static constexpr auto from = account_kind_from;
 };
@@ -171,6 +175,9 @@ const std::array settlements{
     column::of<S, &S::order, &O::payout, &PayoutTerms::clearing_number>("clearing_number"),
     column::of<S, &S::returned>("returned", never),
     column::of<S, &S::return_reason>("return_reason", never),
+    column::optional_id<S, &S::order, &O::first_try>("first_try"),
+    column::optional_id<S, &S::order, &O::repeats>("repeats"),
+    column::of<S, &S::stopped>("stopped", never),
 };
 
 using A = Account;

@@ -1,6 +1,7 @@
 // One comparison of an account: reads what is open or new, has it matched, and records the result.
 #include "storage/pg/pg_copy.hpp"
 #include "storage/statements/pg_matches.hpp"
+#include "storage/statements/pg_parts.hpp"
 #include "telemetry/failpoint.hpp"
 
 #include <fmt/format.h>
@@ -21,6 +22,7 @@ class Comparison {
 
   std::optional<Leftovers> run() {
     if (!find_range()) return forget_account();
+    references_of_files_ = find_parts(work_, id_);
     read_lines();
     read_entries();
     for (const auto& row : work_.run("select lines[1], entries[1] from reconciliation_matches where "
@@ -30,7 +32,10 @@ class Comparison {
 
     const Matching matching = match_items(in_);
     in_.lines.keys = in_.entries.keys = {};
+    const auto last_match = number_in(work_.one("select max(id) from reconciliation_matches")[0]);
     write_matches(matching);
+    if (!adjustments_.empty())
+      note_matched_returns(work_, id_, "m.amount > 0 and m.id > " + std::to_string(last_match));
     write_open(true, in_.lines.items, matching.lines, open_lines_);
     write_open(false, in_.entries.items, matching.entries, open_entries_);
     work_.run("update bank_statements set stage = 'compared' where account_id = $1 and stage = 'new'", id_);
@@ -38,6 +43,8 @@ class Comparison {
 
     Leftovers left = leftovers(matching, match_hub_lines(work_, account_.id));
     describe_leftovers(work_, account_, rule_, left);
+    add_gap(left);
+    end_wait_after_restore();
     return left;
   }
 
@@ -119,6 +126,42 @@ class Comparison {
                                id_, first_version_)[0]);
   }
 
+  /// What the proof of the last final statement leaves unexplained, and no booking has ended.
+  void add_gap(Leftovers& left) {
+    if (in_.last_day == 0) return;
+    const auto day = day_text(in_.last_day);
+    const auto gap = read_proof(work_, account_, day, false).value_or(Proof{}).unexplained().value_or(0);
+    const auto known = work_.one(R"(
+        select count(*), coalesce(sum(amount) filter (where last_day > $2::date), 0),
+               -- The statement was made during its day. Its balance lacks what was advised or uploaded since.
+               (with known as (
+                  select s.*, f.standing = 'evidence' as evidence from bank_statements s join bank_statements_raw f on f.id = s.file_id
+                  where s.account_id = $1 and s.stage <> 'apart' and s.last_day = $2::date)
+                select coalesce(sum(l.minor), 0) from known s join bank_statement_lines l on l.id between s.first_line and s.last_line
+                where not (s.final and s.evidence) and greatest(coalesce(l.booking_date, l.value_date, s.last_day), s.first_day) >= $2::date
+                  and s.id > (select id from known where final order by evidence desc, id desc limit 1)
+                  and (not s.final or exists (select from known where final and evidence))
+                  and not exists (select from bank_statement_repeats r where r.line = l.id))
+        from reconciliation_matches where account_id = $1 and reason = 'unexplained' and state = 'matched')",
+                                 id_, day);
+    if (const auto rest = gap - number_in(known[1]) + number_in(known[2]); rest != 0)
+      left.items.push_back(
+          {.name = {ItemName::Of::gap, number_in(known[0])}, .amount = rest, .day = in_.last_day});
+  }
+
+  /// The sum of a file that the restored backup has lost does not say which payments the bank has made.
+  void end_wait_after_restore() {
+    work_.run(R"(
+        update restored_accounts a set shown = true where account_id = $1 and not shown
+          and exists (select from bank_statements s join bank_statements_raw f on f.id = s.file_id
+                      where s.account_id = $1 and s.stage = 'compared' and s.last_day >= a.since::date and s.format <> 'camt.054'
+                        and f.standing = 'evidence' and f.imported_at > a.since)
+          and not exists (select from reconciliation_open_items o join bank_statement_lines l on l.id = o.id
+                          where o.account_id = $1 and o.is_line and l.minor < 0 and l.keys ~ '(^| )SF[0-7][0-9A-Z]{13}'
+                            and not exists (select from bank_statement_parts p where p.line = l.id)))",
+              id_);
+  }
+
   /// After all its statements were withdrawn.
   std::optional<Leftovers> forget_account() {
     if (work_.run("delete from reconciled_accounts where account_id = $1", id_).affected_rows() == 0)
@@ -173,16 +216,19 @@ class Comparison {
 
   void add_lines(const std::string& query) {
     copy_out(work_.handle(), query, [this](std::span<const PgText> row) {
-      in_.lines.add_line({.id = integer_from<std::int64_t>(row[0]),
+      const auto id = integer_from<std::int64_t>(row[0]);
+      const auto file = references_of_files_.find(id);
+      const bool is_file = file != references_of_files_.end();
+      in_.lines.add_line({.id = id,
                           .amount = integer_from<std::int64_t>(row[1]),
                           .party = static_cast<PartyKey>(integer_from<std::int64_t>(row[2])),
                           .day = integer_from<DayNumber>(row[3]),
-                          .ours = row[4] == "t",
+                          .ours = is_file || row[4] == "t",
                           .described = row[5] == "t",
                           .reversal = row[6] == "t",
                           .charge = row[7] == "t",
                           .evidence = row[9] == "t"},
-                         row[8].value_or(""));
+                         is_file ? file->second : row[8].value_or(""));
     });
   }
 
@@ -201,6 +247,8 @@ class Comparison {
     add_range(first_version_, known_first_);
     if (!open_entries_.empty()) add_entries("version in (" + open_ids(false) + ')');
     add_range(known_last_, last_version_);
+    for (const auto& row : work_.run(open_ids(false) + " and lacks_line"))
+      std::ranges::lower_bound(in_.entries.items, number_in(row[0]), {}, &OpenItem::id)->lacks_line = true;
     for (const auto& [entry, settlement] : adjustments_)
       for (const auto& row : work_.run("select reference from settlement_transactions where id = $1",
                                        to_string(settlement.uuid)))
@@ -225,15 +273,15 @@ class Comparison {
     });
   }
 
-  /// The key of a journal that the ledger has made names an item, or ends with a settlement.
+  /// The key of a journal that the ledger has made may begin with an item, and may end with a settlement.
   void note_booking(std::string_view key, OpenItem& entry) {
     const auto place = static_cast<std::uint32_t>(in_.entries.items.size());
     if (const auto item = ItemName::from(key)) {
       in_.bookings.emplace_back(place, *item);
       entry.funding = item->of == ItemName::Of::opening;
-    } else if (const auto settlement = SettlementId::from(key.substr(key.rfind(' ') + 1))) {
-      adjustments_.emplace_back(place, *settlement);
     }
+    if (const auto settlement = SettlementId::from(key.substr(key.rfind(' ') + 1)))
+      adjustments_.emplace_back(place, *settlement);
   }
 
   static std::string ids_text(const std::vector<OpenItem>& items, ItemGroups::Places places) {
@@ -312,7 +360,7 @@ class Comparison {
       differences.emplace(group.lines.front(),
                           sum_of(in_.lines, group.lines) - sum_of(in_.entries, group.entries));
     }
-    Leftovers left{.items = {}, .first_day = in_.first_day};
+    Leftovers left{.items = {}, .first_day = in_.first_day, .last_due = in_.last_day - in_.due_days};
     for (std::uint32_t place = 0; place < matching.lines.size() && left.items.size() < Leftovers::items_max;
          ++place) {
       const OpenItem& line = in_.lines.items[place];
@@ -330,8 +378,10 @@ class Comparison {
     for (std::size_t place = 0; place < matching.entries.size() && left.items.size() < most; ++place)
       if (const OpenItem& entry = in_.entries.items[place];
           matching.entries[place] == ItemStanding::alone && entry.day >= in_.first_day && in_.overdue(entry))
-        left.items.push_back(
-            {.name = {ItemName::Of::entry, entry.id}, .amount = -entry.amount, .day = entry.day});
+        left.items.push_back({.name = {ItemName::Of::entry, entry.id},
+                              .amount = -entry.amount,
+                              .day = entry.day,
+                              .lacks_line = entry.lacks_line});
     if (matching.opening_difference != 0)
       left.items.push_back(
           {.name = {ItemName::Of::opening, 0}, .amount = matching.opening_difference, .day = in_.first_day});
@@ -348,6 +398,7 @@ class Comparison {
   Ids open_lines_, open_entries_;                         // before this comparison
   std::unordered_map<std::string, std::uint32_t> files_;  // by job
   std::vector<std::pair<std::uint32_t, SettlementId>> adjustments_;
+  std::unordered_map<std::int64_t, std::string> references_of_files_;  // by the line that is their sum
 };
 }  // namespace
 

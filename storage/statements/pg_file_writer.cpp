@@ -2,6 +2,7 @@
 #include "storage/pg/pg_copy.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/statements/pg_files.hpp"
+#include "storage/statements/pg_parts.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/json/json_text.hpp"
 
@@ -13,10 +14,10 @@
 namespace settled {
 namespace {
 /// Nothing: it cannot be money in this currency. No real line has 10^15 minor units.
-std::optional<std::int64_t> minor_units_of(const BankEntry& entry, Currency currency) {
+std::optional<std::int64_t> minor_units_of(const BankAmount& amount, Currency currency) {
   constexpr std::int64_t minor_max = 1'000'000'000'000'000;
-  if (entry.status != EntryStatus::booked || !entry.amount.fits(currency.exponent())) return std::nullopt;
-  const auto minor = parse_signed_amount(entry.amount.text(), currency);
+  if (!amount.fits(currency.exponent())) return std::nullopt;
+  const auto minor = parse_signed_amount(amount.text(), currency);
   return minor && *minor != 0 && std::abs(*minor) < minor_max ? std::optional(*minor) : std::nullopt;
 }
 
@@ -136,7 +137,7 @@ class PgFileWriter final : public StatementWriter {
 
   void commit(const ImportedFile& file, const FileBytes& content) override {
     end_statement();
-    lines_.flush();
+    write_parts();
     const pqxx::binarystring hash(file.hash.data(), file.hash.size());
     // An earlier import may have stored the same file, perhaps under another key.
     const bool kept =
@@ -161,14 +162,18 @@ class PgFileWriter final : public StatementWriter {
   }
 
  private:
-  static constexpr std::size_t page_entries_max = 2'000;
+  static constexpr std::size_t page_entries_max = 2'000, parts_at_once = 10'000;
 
   void write(const BankEntry& entry, std::int64_t statement) {
     const auto currency = currency_from(entry.currency);
     const LineClues clues = clues_of(entry);
     const auto& [references, other, text, return_reason] = entry.details;
+    const bool counts = currency && entry.status == EntryStatus::booked;
+    for (auto& [reference, part] : counts&& clues.ours ? our_parts_of(entry) : std::vector<LinePart>())
+      if (const auto minor = minor_units_of(*part->amount, *currency))
+        parts_.push_back({next_line_, *minor, std::move(reference), part->details.return_reason});
     lines_.number(next_line_++).number(statement);
-    lines_.number(currency ? minor_units_of(entry, *currency) : std::nullopt);
+    lines_.number(counts ? minor_units_of(entry.amount, *currency) : std::nullopt);
     lines_.number(static_cast<std::int64_t>(clues.party)).number(static_cast<std::int64_t>(entry.line));
     lines_.text_or_null(entry.booking_date).text_or_null(entry.value_date);
     for (const bool flag : {entry.reversal, clues.ours, clues.described, clues.reversal, clues.charge})
@@ -182,6 +187,12 @@ class PgFileWriter final : public StatementWriter {
           &other.name, &other.account, &other.bank, &text, &return_reason, &entry.information})
       lines_.text(*words);
     lines_.text_or_null(entry.charges ? entry.charges->text() : "").end_row();
+    if (parts_.size() >= parts_at_once) write_parts();
+  }
+
+  void write_parts() {
+    lines_.flush();
+    if (!parts_.empty()) insert_parts(*work_, std::exchange(parts_, {}));
   }
 
   void write_page(std::int64_t statement) {
@@ -255,6 +266,7 @@ class PgFileWriter final : public StatementWriter {
   std::int64_t first_line_ = 0, page_line_ = 0, next_line_ = 0, last_statement_ = 0;  // ids
   std::optional<WholeStatement> whole_;  // not written yet: another page may follow
   std::vector<BankEntry> page_;
+  std::vector<WrittenPart> parts_;
   LineDays days_;
   std::set<AccountId> accounts_;
 };

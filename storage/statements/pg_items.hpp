@@ -29,6 +29,7 @@ class StatementWork {
     tx_.commit();
     db_.expect_replicated();
   }
+  pqxx::transaction_base& transaction() { return tx_; }
   pg_conn* handle() const { return db_.handle(); }
 
  private:

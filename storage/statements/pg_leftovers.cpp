@@ -1,7 +1,9 @@
 // What the database knows about the items that matching has left: the settlement whose reference a line has,
 // and the account that a credit names.
 #include "domain/rules/funding.hpp"
+#include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_search_index.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_matches.hpp"
 
 #include <fmt/format.h>
@@ -61,6 +63,15 @@ void look_up_payments(StatementWork& work, const std::string& account, const std
       where o.account_id = $1 and o.is_line and o.id = seen.id and o.looked_up is distinct from seen.version)",
                        lines),
            account, ids);
+}
+
+/// Of the settlement `s`, for `payment_from`. $1 is the account.
+std::string payment_columns() {
+  return fmt::format(R"(
+      s.id as settlement, s.status as settlement_status, posting_of(s, $1) as posting, {} as ended,
+      case when s.compensated_by is null and s.kind not in ('collection','repayment') then s.debit_account end as payer,
+      (select max(state) from breaks where settlement_id = s.id and kind = 'late_success') as late_break)",
+                     day_number("s.finalized_at::date"));
 }
 
 PaymentOfLine payment_from(const pqxx::row& row) {
@@ -163,6 +174,89 @@ void dispute_returned_payments(StatementWork& work, const std::string& account, 
     line->disputed = line->disputed || named.contains({cut(*line), line->amount > 0});
 }
 
+/// Gives each payment of a sum an item of its own. The line keeps what they do not explain.
+void split_sums(StatementWork& work, const std::string& account, const std::string& ids, Leftovers& left) {
+  struct Sum {
+    std::vector<LeftItem> parts;
+    std::int64_t expected = 0;
+    bool has_open_payment = false;
+  };
+  std::map<std::int64_t, Sum> sums;
+  for (const auto& row : work.run(fmt::format(R"(
+         select i.id, p.minor, p.reference, {} {} join bank_statement_parts p on p.line = v.id and p.entry is null,
+           lateral (select * from settlement_transactions where id = p.settlement_id offset 0) s
+         where s.credit_account = $1 order by i.id, p.n)",
+                                              payment_columns(), best_lines_of(asked_lines)),
+                                  account, ids)) {
+    Sum& sum = sums[number_in(row["id"])];
+    LeftItem part = item_named(left, {ItemName::Of::line, number_in(row["id"])});
+    part.payment = payment_from(row);
+    sum.has_open_payment = sum.has_open_payment || !final_status(part.payment.status);
+    sum.expected += row["minor"].is_null() ? part.payment.posting : number_in(row["minor"]);
+    if (row["minor"].is_null() || part.standing == ItemStanding::parted) continue;
+    part.amount = part.line_amount = number_in(row["minor"]);
+    part.reference = row["reference"].c_str();
+    part.standing = ItemStanding::alone;
+    part.is_part = part.ours = true;
+    part.charge = false;
+    part.charges = 0;
+    sum.parts.push_back(std::move(part));
+  }
+  if (sums.empty()) return;
+
+  std::vector<LeftItem> items;
+  for (LeftItem& item : left.items) {
+    const auto sum = item.name.of == ItemName::Of::line ? sums.find(item.name.id) : sums.end();
+    if (sum != sums.end() && item.standing != ItemStanding::parted &&
+        (!sum->second.parts.empty() || sum->second.has_open_payment)) {
+      std::ranges::move(sum->second.parts, std::back_inserter(items));
+      item.amount = item.line_amount - sum->second.expected;
+      item.standing = ItemStanding::differs;
+      item.payment = {};
+      if (item.amount == 0) continue;
+    }
+    items.push_back(std::move(item));
+  }
+  left.items = std::move(items);
+}
+
+/// The payments whose facts explain their items, and those that wait for a statement.
+void read_left_payments(StatementWork& work, const Account& account, Leftovers& left) {
+  const auto id = to_string(account.id.uuid);
+  std::vector<SettlementId> ids;
+  for (const LeftItem& item : left.items)
+    if (item.payment.id) ids.push_back(item.payment.id);
+  const auto rows = work.run(fmt::format(R"(
+      select {}, exists (select from breaks where settlement_id = s.id and kind = 'late_success' and state = 'open') as has_late_break,
+             bool_or as awaits_statement
+      from (select id as wanted, bool_or(waits) from (
+              select unnest($2::uuid[]), false union all
+              select subject_id, true from breaks where state = 'open' and subject_kind = 'settlement' and kind in ('late_success','returned')
+            ) named(id, waits) group by id) wanted,
+           lateral (select * from settlement_transactions where id = wanted offset 0) s
+      where s.credit_account = $1 and s.finalized_at is not null
+        and (s.status = 'COMPLETED' or exists (select from breaks where settlement_id = s.id and kind = 'late_success')))",
+                                         settlement_columns),
+                             id, ids_text(ids));
+  ids.clear();
+  for (const auto& row : rows)
+    if (const SettlementPtr s = settlement_from_row(row); can_come_back(s))
+      left.payments[ids.emplace_back(s->id)] = {
+          s, {}, row["has_late_break"].as<bool>(), row["awaits_statement"].as<bool>()};
+  for (auto& [payment, facts] : read_facts(work.transaction(), ids))
+    left.payments.at(payment).facts = std::move(facts);
+
+  // Its debit and its return may have cancelled one another, so no line of it is left.
+  for (const auto& row : work.run(fmt::format(R"(
+         select id from settlement_transactions s
+         where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING') and status = 'CONFIRMING' and credit_account = $1
+           and (exists (select from bank_statement_lines l where {} and l.minor > 0 and l.return_reason <> '' offset 0)
+                or exists (select from bank_statement_parts p where p.settlement_id = s.id and p.minor > 0 offset 0)))",
+                                              line_names_payment),
+                                  id))
+    left.returned_in_flight.push_back({uuid_in(row[0])});
+}
+
 void describe_lines(StatementWork& work, const Account& account, const ReconciliationRule& rule,
                     Leftovers& left, const std::string& ids) {
   const auto id = to_string(account.id.uuid);
@@ -175,12 +269,10 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
                   else left(coalesce(nullif(v.bank_reference, ''), nullif(v.end_to_end_id, ''), v.reference), {}) end as shown,
              exists (select from hub_evidence h where h.line = i.id) as of_hub_notice,
              v.evidence and (i.id in ({}) or {}) as disputed,
-             s.id as settlement, s.status as settlement_status, posting_of(s, $1) as posting, {} as ended,
-             case when s.compensated_by is null and s.kind not in ('collection','repayment') then s.debit_account end as payer,
-             (select max(state) from breaks where settlement_id = s.id and kind = 'late_success') as late_break
+             {}
       {} left join settlement_transactions s on s.id = i.settlement_id and {})",
                   bounded("v.charges * v.scale"), funding_reference_max, decided_lines, may_be_taken_back(),
-                  day_number("s.finalized_at::date"), best_lines_of(asked_lines), has_its_reference);
+                  payment_columns(), best_lines_of(asked_lines), has_its_reference);
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});
     line.reference = row["shown"].c_str();
@@ -192,12 +284,14 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
     line.charge = row["charge"].as<bool>();
     line.of_hub_notice = row["of_hub_notice"].as<bool>();
     line.disputed = row["disputed"].as<bool>();
+    line.line_amount = number_in(row["minor"]);
     line.charges = number_in(row["charges"]);
     line.payer = row["counterparty_name"].c_str();
     if (number_in(row["minor"]) < 0 || line.ours) continue;
     if (const auto named = account_named_in(row["words"].c_str()))
       line.beneficiary = beneficiary_of(work, account, rule, line, named);
   }
+  split_sums(work, id, ids, left);
   dispute_returned_payments(work, id, left);
 }
 }  // namespace
@@ -212,13 +306,26 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
   };
   if (const auto lines = ids_of(ItemName::Of::line); !lines.empty())
     describe_lines(work, account, rule, left, array_text(lines));
-  for (const auto& row : work.run("select version, reference, settlement_id from " + entries_sql +
-                                      " v where account_id = $1 and version = any($2::bigint[])",
+  std::vector<LeftItem*> named_by_key;
+  for (const auto& row : work.run(fmt::format(R"(
+         select version, reference, settlement_id, booked_for,
+                (select account_id from journal_entries where id = v.journal_id and kind = 'funding' and account_id <> $1)
+         from {} v where account_id = $1 and version = any($2::bigint[]))",
+                                              entries_sql),
                                   to_string(account.id.uuid), array_text(ids_of(ItemName::Of::entry)))) {
     LeftItem& entry = item_named(left, {ItemName::Of::entry, number_in(row[0])});
     entry.reference = row[1].c_str();
     entry.payment.id = {uuid_in(row[2])};
+    entry.beneficiary.account = {uuid_in(row[4])};
+    const std::string_view key = row[3].c_str();
+    if (const auto payment = SettlementId::from(key.substr(key.rfind(' ') + 1))) {
+      entry.payment.id = *payment;
+      named_by_key.push_back(&entry);
+    }
   }
+  read_left_payments(work, account, left);
+  for (LeftItem* entry : named_by_key)
+    if (!left.payments.contains(entry->payment.id)) entry->payment.id = {};
   for (const auto& row :
        work.run("select id from accounts where kind = 'clearing' and bank = '' and currency = $1",
                 std::string(account.currency.code())))

@@ -1,5 +1,6 @@
 #include "storage/statements/pg_matches.hpp"
 
+#include "storage/statements/pg_parts.hpp"
 #include "text/catalogue/reconciliation.hpp"
 
 #include <fmt/format.h>
@@ -121,6 +122,7 @@ Result<MatchView> make_match(StatementWork& work, HandMatch wish, const std::str
       returning id)",
                              id, in_books, std::string(sums[2].c_str()), std::string(sums[3].c_str()), reason,
                              lines, entries, by, wish.suggestion);
+  note_matched_returns(work, id, "m.id = " + std::to_string(number_in(made[0])));
   return match_with_id(work, number_in(made[0]));
 }
 

@@ -134,6 +134,48 @@ void choose_speakers_of(StatementWork& work, StatementFileId file) {
                   to_string(file.uuid));
 }
 
+/// The lines of advices and of reports during the day, in the days of the statement $1, that the bank's final
+/// statement lacks. One that was made during its day says nothing about a later advice.
+constexpr const char* lacking_lines = R"(
+    select array_agg(v.id) from bank_statements mine
+    join bank_statements a on a.account_id = mine.account_id and not a.final and a.stage <> 'apart'
+                          and a.last_day >= mine.first_day and a.first_day <= mine.last_day and (mine.final or a.id = mine.id)
+    join {} v on v.id between a.first_line and a.last_line and v.minor is not null
+    where mine.id = $1 and not exists (select from bank_statement_repeats r where r.line = v.id)
+      and not exists (select from bank_statement_repeats r join bank_statements t on t.id = r.statement_id where r.first = v.id and t.final)
+      and exists (select from bank_statements t join bank_statements_raw f on f.id = t.file_id
+                  where t.account_id = a.account_id and t.last_day >= v.day and t.first_day <= v.day and t.final and t.stage <> 'apart'
+                    and t.opening is not null and t.closing is not null and f.standing = 'evidence'
+                    and (t.id > a.id or f.imported_at::date > t.last_day)))";
+
+/// Such a line counts no more. What was booked for it is open again, and overdue.
+void take_back_lacking_lines(StatementWork& work, std::int64_t statement) {
+  const std::string lines = work.one(fmt::format(lacking_lines, lines_sql), statement)[0].c_str();
+  if (lines.empty()) return;
+  const std::string account =
+      work.one("select account_id from bank_statements where id = $1", statement)[0].c_str();
+  constexpr const char* their_matches =
+      "id in (select id from reconciliation_matches where lines[1] = any($1::bigint[]) union all "
+      "select id from reconciliation_matches where cardinality(lines) > 1 and lines && $1::bigint[])";
+  const std::string entries = work.one(fmt::format("select array(select unnest(entries) from "
+                                                   "reconciliation_matches where state = 'matched' and {})",
+                                                   their_matches),
+                                       lines)[0]
+                                  .c_str();
+  work.run(reopening("delete from reconciliation_matches", their_matches), lines);
+  work.run(
+      "update reconciliation_open_items set lacks_line = true where account_id = $1 and not is_line and id = "
+      "any($2::bigint[])",
+      account, entries);
+  work.run(
+      "delete from reconciliation_open_items where account_id = $1 and is_line and id = any($2::bigint[])",
+      account, lines);
+  work.run(
+      "update bank_statement_lines set minor = null where id = any(array(select line from "
+      "bank_statement_repeats where first = any($1::bigint[])) || $1::bigint[])",
+      lines);
+}
+
 /// Returns the lines that have lost a repeat, or have taken the place of a first one.
 std::string take_out_lines(StatementWork& work, const std::string& account, std::int64_t first,
                            std::int64_t last) {
@@ -178,6 +220,9 @@ void count_statements_of(StatementWork& work, StatementFileId file) {
     work.run("update bank_statements set stage = 'new', repeated = $2 where id = $1", id, repeated);
   }
   choose_speakers_of(work, file);
+  for (const auto& row : work.run("select id from bank_statements where file_id = $1 and stage <> 'apart'",
+                                  to_string(file.uuid)))
+    take_back_lacking_lines(work, number_in(row[0]));
 }
 
 void take_accepted_files(StatementWork& work) {

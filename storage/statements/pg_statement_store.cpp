@@ -87,8 +87,8 @@ class PgStatementStore final : public StatementStore {
     std::vector<KnownBreak> breaks;
     // What people have closed matters as long as its item is open.
     for (const auto& row : begin()->run(R"(
-           select id, kind, item, posting, book_to, state = 'open' from breaks b
-           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and (item like 'opening %' or exists (
+           select id, kind, item, posting, book_to, state = 'open', settlement_id from breaks b
+           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and (item like 'opening %' or item like 'gap %' or exists (
              select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
                and o.id = split_part(item, ' ', 2)::bigint))))",
                                         to_string(account.uuid)))
@@ -97,7 +97,8 @@ class PgStatementStore final : public StatementStore {
                         .item = ItemName::from(row[2].c_str()).value(),
                         .posting = number_in(row[3]),
                         .book_to = {uuid_in(row[4])},
-                        .open = row[5].as<bool>()});
+                        .open = row[5].as<bool>(),
+                        .payment = {uuid_in(row[6])}});
     return breaks;
   }
 

@@ -5,7 +5,7 @@ select id, kind, state, subject_kind as subject, settlement_id as settlement,
        case when subject_kind <> 'bank_file' then currency end as currency, detail,
        account_id as our_account, nullif(item, '') as item, nullif(booking, '') as booking, book_to as book_to_account,
        extract(epoch from coalesce(closed_at, now()) - opened_at)::bigint as age_s,
-       opened_at, closed_at, closed_by, close_reason,
+       opened_at, closed_at, closed_by, close_reason, case when subject_kind <> 'bank_file' then in_suspense end as in_suspense,
        last_note.said ->> 'by' as owner,
        last_note.said ->> 'text' as note
 from breaks b

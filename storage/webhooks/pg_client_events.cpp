@@ -32,14 +32,23 @@ constexpr const char* events_with_facts = R"(
              select from events later where later.subject = o.id and later.seq > e.seq
                and later.kind in ('settlement.completed','settlement.failed','settlement.rolled_back') offset 0)),
            bool_or(paid),
-           bool_or(not paid and not exists (select from settlement_transactions next where next.parent = o.id offset 0))
-    from settlement_transactions o,
-         lateral (select o.status = 'COMPLETED' and not exists (
-                    select from events back where back.subject = o.id and back.seq < e.seq
-                      and back.kind in ('settlement.returned','settlement.compensated') offset 0)) as by_then(paid)
-    where o.payout = s.payout) slices
+           bool_or(not paid and not exists (select from settlement_transactions next where next.parent = o.id offset 0)),
+           not bool_or(paid), bool_or(paid and rest < o.amount)
+    from (select * from settlement_transactions where payout = s.payout
+          union all select * from settlement_transactions
+          where id = s.id and s.payout is null and e.kind not in ('settlement.completed','settlement.failed','settlement.rolled_back')) o,
+         -- What the payee had after this event. The event of a release's return does not say it.
+         lateral (select coalesce((
+                    select case told.kind when 'settlement.completed' then o.amount
+                                          else (told.payload::json ->> 'rest_minor')::bigint end
+                    from (select * from events where subject = o.id offset 0) told
+                    where told.seq <= e.seq and told.kind in ('settlement.completed','settlement.returned',
+                                                              'settlement.return_undone','settlement.compensated')
+                    order by told.seq desc limit 1), 0)) as by_then(rest),
+         lateral (select rest > 0) as still(paid)) slices
   where e.stream = 0 and e.seq > $1 and e.seq <= $2
-    and (e.kind in ('settlement.completed','settlement.failed','settlement.rolled_back','settlement.compensated','settlement.returned')
+    and (e.kind in ('settlement.completed','settlement.failed','settlement.rolled_back','settlement.compensated','settlement.returned',
+                    'settlement.return_undone')
          or e.kind like 'bulk.%' or e.kind like 'hub.%')
   order by e.seq)";
 namespace fact {
@@ -59,7 +68,9 @@ enum : int {
   booked_elsewhere,
   ends_payout,
   some_paid,
-  some_unpaid
+  some_unpaid,
+  all_back,
+  some_back
 };
 }
 
@@ -69,7 +80,8 @@ void describe_settlement_event(const pqxx::row& row, LoggedEvent& one) {
   const SettlementEnd end{text(fact::kind),          flow_from(text(fact::flow)).value(),
                           is(fact::tried_elsewhere), is(fact::booked_elsewhere),
                           is(fact::ends_payout),     is(fact::some_paid),
-                          is(fact::some_unpaid)};
+                          is(fact::some_unpaid),     is(fact::all_back),
+                          is(fact::some_back)};
   const Uuid id = uuid_in(row[int{fact::subject}]);
   one.event.type = client_event_type(end);
   one.event.subject = end.flow == Flow::payout_slice ? PayoutId{id}.text() : SettlementId{id}.text();

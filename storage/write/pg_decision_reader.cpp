@@ -6,6 +6,7 @@
 #include "ledger/state/breaks.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_results.hpp"
+#include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_incidents.hpp"
 #include "storage/write/pg_decision_writer.hpp"
@@ -41,6 +42,28 @@ OperatorAction action_from(const pqxx::row& row) {
   return a;
 }
 
+}  // namespace
+
+namespace {
+constexpr const char* select_breaks =
+    "select id, kind, subject_kind, subject_id, bank, reference, account_id, item, posting, book_to, "
+    "settlement_id, currency, in_suspense from breaks ";
+
+OpenBreak break_from(const pqxx::row& row) {
+  const auto currency = currency_from(row[11].c_str());
+  return {{uuid_in(row[0])},
+          row[1].c_str(),
+          {.kind = known(subject_kind_from(row[2].c_str()), "a recorded subject is one that we know"),
+           .id = uuid_in(row[3]),
+           .bank = row[4].c_str(),
+           .reference = row[5].c_str(),
+           .amount = {0, currency ? *currency : Currency{}},
+           .difference = {.account = {uuid_in(row[6])},
+                          .item = row[7].c_str(),
+                          .posting = row[8].as<std::int64_t>(),
+                          .book_to = {uuid_in(row[9])},
+                          .payment = {uuid_in(row[10])}}}};
+}
 }  // namespace
 
 Records read_all_records(pqxx::transaction_base& tx) {
@@ -89,31 +112,75 @@ TransitLegs read_transit(pqxx::transaction_base& tx) {
   return legs;
 }
 
-BreakHistory read_break_history(pqxx::transaction_base& tx, SettlementId settlement) {
+PaymentHistory read_history(pqxx::transaction_base& tx, SettlementId settlement) {
   const auto row = tx.exec_params1(R"(
       select exists (select from breaks where settlement_id = $1 and kind in ('late_success','no_verdict')),
              exists (select from breaks where settlement_id = $1 and kind = 'late_refusal'),
-             exists (select from journal_entries where caller = $2 and idem_key = $3),
-             exists (select from journal_entries where caller = $2 and idem_key = $4),
-           exists (select from breaks where settlement_id = $1 and kind = 'returned' and closed_by not in ('', $2)),
-           exists (select from settlement_transactions s join bank_file_payments p on p.reference = s.reference collate "C"
-                   where s.id = $1 and p.status in ('accepted','paid','disputed')))",
-                                   to_string(settlement.uuid), std::string(runtime_client),
-                                   adjustment_key(Breaks::late_success, settlement),
-                                   adjustment_key(Breaks::late_refusal, settlement));
-  BreakHistory past{row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(),
-                    row[3].as<bool>(), row[4].as<bool>(), row[5].as<bool>()};
-  constexpr const char* booked_credits = R"(
-    select b.posting
-    from settlement_transactions s
-    join bank_file_payments p on p.reference = s.reference collate "C"
-    join breaks b on b.account_id = s.credit_account and b.opened_at >= s.created_at and b.settlement_id is null
-    join journal_entries j on j.caller = $2 and j.idem_key = b.item || ' of ' || type_id('brk', b.id)
-    where s.id = $1 and b.posting between 1 and s.amount and (j.kind = 'adjustment' or j.account_id = s.debit_account))";
-  for (const auto& credit :
-       tx.exec_params(booked_credits, to_string(settlement.uuid), std::string(runtime_client)))
-    past.credits_booked.push_back(credit[0].as<std::int64_t>());
-  return past;
+             exists (select from settlement_transactions s join bank_file_payments p on p.reference = s.reference collate "C"
+                     where s.id = $1 and p.status in ('accepted','paid','disputed','doubted')))",
+                                   to_string(settlement.uuid));
+  return {row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(),
+          std::move(read_facts(tx, {&settlement, 1})[settlement])};
+}
+
+std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, const Settlement& s) {
+  // A rule has funded the payer, or people have closed a break: to the payer, or to suspense and perhaps on.
+  constexpr const char* credits = R"(
+    select * from (
+      select substring(j.idem_key from '^line [0-9]+'), j.amount, j.id as journal, null::uuid
+      from journal_entries j
+      where j.id > $1 and j.caller = 'settled' and j.idem_key like 'line %' and j.kind = 'funding' and j.account_id = $2
+        and (select b.account_id from bank_statement_lines l join bank_statements b on b.id = l.statement_id
+             where l.id = split_part(j.idem_key, ' ', 2)::bigint and l.minor is not null) = $3
+    union all
+      select b.item, b.posting, given.id, b.id
+      from breaks b left join journal_entries given
+        on given.caller = 'settled' and given.idem_key = 'owner of ' || type_id('brk', b.id) and given.account_id = $2
+      where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.item like 'line %' and b.posting > 0
+        and (b.in_suspense <> 0 or given.id is not null)
+    union all
+      select b.item, b.posting, j.id, b.id
+      from breaks b join journal_entries j
+        on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id) and j.kind = 'adjustment'
+      where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.kind = 'returned' and b.posting > 0
+        and exists (select from records where kind = 'break_closing' and name = type_id('brk', b.id) and state = 'in_force'
+                      and value::json ->> 'book_to' = type_id('acc', $2))) credit
+    where not exists (select from payment_facts where journal_id = credit.journal offset 0))";
+  std::vector<UnnamedCredit> found;
+  for (const auto& row : tx.exec_params(credits, to_string(s.id.uuid), to_string(s.debit_account.uuid),
+                                        to_string(s.credit_account.uuid)))
+    found.push_back({row[0].c_str(), row[1].as<std::int64_t>(), {uuid_in(row[2])}, {uuid_in(row[3])}});
+  return found;
+}
+
+std::optional<SuspenseItem> read_suspense_item(pqxx::transaction_base& tx, BreakId closed) {
+  const auto rows = tx.exec_params(std::string(select_breaks) + "where id = $1 and in_suspense <> 0",
+                                   to_string(closed.uuid));
+  if (rows.empty()) return std::nullopt;
+  return SuspenseItem{break_from(rows[0]), rows[0]["in_suspense"].as<std::int64_t>()};
+}
+
+bool has_return_since_comparison(pqxx::transaction_base& tx, AccountId ours, std::int64_t amount) {
+  constexpr const char* returns = R"(
+    select from ledger_entries e where account_id = $1 and amount = $2
+      and version > (select last_version from reconciled_accounts where account_id = $1)
+      and exists (select from journal_entries where id = e.journal_id and kind = 'return' offset 0) limit 1)";
+  return !tx.exec_params(returns, to_string(ours.uuid), amount).empty();
+}
+
+void read_after_restore(pqxx::transaction_base& tx, AfterRestore& known) {
+  std::set<AccountId> waiting;
+  for (const auto& row : tx.exec("select account_id, shown from restored_accounts")) {
+    known.was_restored = true;
+    if (!row[1].as<bool>()) waiting.insert({uuid_in(row[0])});
+  }
+  if (!known.was_restored) return;
+  // After the accounts, so that the references of each statement that they count are here.
+  for (const auto& row : tx.exec_params(
+           "select reference from unknown_references where (select count(*) from unknown_references) <> $1",
+           known.lost_references.size()))
+    known.lost_references.emplace(row[0].c_str());
+  known.without_statement = std::move(waiting);
 }
 
 std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
@@ -180,21 +247,12 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
                 (extract(epoch from requested_at) * 1000000)::bigint, settlements
          from operator_actions where state = 'pending')"))
     snapshot.pending_actions.push_back(action_from(row));
-  for (const auto& row : tx.exec(
-           "select id, kind, subject_kind, subject_id, bank, reference, account_id, item, posting, book_to, "
-           "settlement_id from breaks where state = 'open'"))
-    snapshot.open_breaks.push_back(
-        {{known(uuid_from(row[0].c_str()), "a recorded id is a uuid")},
-         row[1].c_str(),
-         {.kind = known(subject_kind_from(row[2].c_str()), "a recorded subject is one that we know"),
-          .id = known(uuid_from(row[3].c_str()), "a recorded id is a uuid"),
-          .bank = row[4].c_str(),
-          .reference = row[5].c_str(),
-          .difference = {.account = {uuid_in(row[6])},
-                         .item = row[7].c_str(),
-                         .posting = row[8].as<std::int64_t>(),
-                         .book_to = {uuid_in(row[9])},
-                         .payment = {uuid_in(row[10])}}}});
+  for (const auto& row : tx.exec(std::string(select_breaks) + "where state = 'open'"))
+    snapshot.open_breaks.push_back(break_from(row));
+  for (const auto& row :
+       tx.exec("select beneficiary, settlement_id from refused_slices order by settlement_id"))
+    snapshot.refused_slices.emplace_back(recorded_party_id(row[0].c_str()), SettlementId{uuid_in(row[1])});
+  read_after_restore(tx, snapshot.after_restore);
   for (const auto& row : tx.exec(R"(
          select s.id
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id

@@ -14,7 +14,11 @@ std::optional<NettedBefore> read_netted(pqxx::transaction_base& tx,
                                         const std::vector<Obligation>& obligations);
 /// Finds the netting that was booked under this key.
 TransitLegs read_transit(pqxx::transaction_base& tx);
-BreakHistory read_break_history(pqxx::transaction_base& tx, SettlementId settlement);
+PaymentHistory read_history(pqxx::transaction_base& tx, SettlementId settlement);
+std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, const Settlement& s);
+std::optional<SuspenseItem> read_suspense_item(pqxx::transaction_base& tx, BreakId closed);
+bool has_return_since_comparison(pqxx::transaction_base& tx, AccountId ours, std::int64_t amount);
+void read_after_restore(pqxx::transaction_base& tx, AfterRestore& known);
 std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
                                          const std::string& reference);
 std::optional<KnownNetting> read_netting(pqxx::transaction_base& tx, const std::string& caller,

@@ -4,6 +4,7 @@
 #include "ledger/state/event_chain.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_parameters.hpp"
+#include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_incidents.hpp"
 #include "text/json/json_text.hpp"
 
@@ -11,13 +12,6 @@ namespace settled {
 namespace {
 
 pqxx::binarystring bytes(const Digest& digest) { return {digest.data(), digest.size()}; }
-
-/// "{0192f0c1-…,0192f0c2-…}"
-std::string ids_text(const std::vector<SettlementId>& ids) {
-  std::string text = "{";
-  for (const SettlementId id : ids) text += (text.size() > 1 ? "," : "") + to_string(id.uuid);
-  return text + '}';
-}
 
 void insert_action(pqxx::transaction_base& tx, const OperatorAction& a) {
   tx.exec_params(
@@ -72,8 +66,8 @@ void write_break(pqxx::transaction_base& tx, const OpenBreakRow& b) {
 void write_break(pqxx::transaction_base& tx, const ClosedBreakRow& b) {
   const auto closed = tx.exec_params(
       "update breaks set state = 'closed', closed_by = $2, close_reason = $3, closed_at = " + time_param(4) +
-          " where id = $1 and state = 'open'",
-      to_string(b.id.uuid), b.by, b.reason, b.at);
+          ", in_suspense = $5 where id = $1 and state = 'open'",
+      to_string(b.id.uuid), b.by, b.reason, b.at, b.in_suspense);
   ensure(closed.affected_rows() == 1, "a break is closed once");
 }
 
@@ -108,9 +102,28 @@ void count_repayment(pqxx::transaction_base& tx, const RepaidRow& row) {
 void note_return(pqxx::transaction_base& tx, const Settlement& s) {
   const auto changed = tx.exec_params(
       "update settlement_transactions set returned = $2, return_reason = $3 where id = $1 and status = "
-      "'COMPLETED' and returned = 0 and compensated_by is null",
+      "'COMPLETED' and compensated_by is null",
       to_string(s.id.uuid), s.returned, s.return_reason);
-  ensure(changed.affected_rows() == 1, "a payment comes back once");
+  ensure(changed.affected_rows() == 1, "what comes back was paid");
+}
+
+void take_out_of_suspense(pqxx::transaction_base& tx, BreakId closed) {
+  const auto taken = tx.exec_params("update breaks set in_suspense = 0 where id = $1 and in_suspense <> 0",
+                                    to_string(closed.uuid));
+  ensure(taken.affected_rows() == 1, "an item leaves suspense once");
+}
+
+void note_stop(pqxx::transaction_base& tx, const StoppedRow& row) {
+  tx.exec_params0("update settlement_transactions set stopped = $2 where id = $1",
+                  to_string(row.settlement.uuid), std::string(to_string(row.why)));
+}
+
+void note_refusal(pqxx::transaction_base& tx, const RefusedSliceRow& row) {
+  if (row.slice)
+    tx.exec_params0("insert into refused_slices values ($1, $2)", to_string(row.slice.uuid),
+                    row.beneficiary.text());
+  else
+    tx.exec_params0("delete from refused_slices where beneficiary = $1", row.beneficiary.text());
 }
 
 std::string obligations_json(const std::vector<Obligation>& obligations) {
@@ -187,7 +200,8 @@ bool has_decisions(const LedgerBatch& b) {
   return !(b.ended_actions.empty() && b.new_actions.empty() && b.compensations.empty() && b.breaks.empty() &&
            b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.returned.empty() &&
            b.nettings.empty() && b.netted.empty() && b.records.empty() && b.incidents.empty() &&
-           b.daily_sums.empty());
+           b.daily_sums.empty() && b.facts.empty() && b.stopped.empty() && b.refused_slices.empty() &&
+           b.out_of_suspense.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
@@ -199,6 +213,10 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   for (const PaidTooLateRow& row : batch.paid_too_late) send_back(tx, row);
   for (const RepaidRow& row : batch.repaid) count_repayment(tx, row);
   for (const SettlementPtr& s : batch.returned) note_return(tx, s);
+  for (const FactRow& row : batch.facts) insert_fact(tx, row.settlement, row.fact);
+  for (const StoppedRow& row : batch.stopped) note_stop(tx, row);
+  for (const RefusedSliceRow& row : batch.refused_slices) note_refusal(tx, row);
+  for (const BreakId closed : batch.out_of_suspense) take_out_of_suspense(tx, closed);
   for (const NettingRow& n : batch.nettings) insert_netting(tx, n);
   change_netted(tx, batch.netted);
   for (const Record& record : batch.records) insert_record(tx, record);

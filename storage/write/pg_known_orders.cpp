@@ -1,5 +1,6 @@
 #include "storage/write/pg_known_orders.hpp"
 
+#include "domain/reconciliation/open_items.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
@@ -15,16 +16,38 @@ namespace settled {
 namespace {
 /// Of the settlement `t`. One that was rolled back counts if its bank says that it paid; one whose money went
 /// back does not.
-std::string has_paid_its_obligation() {
-  return flow_where([](const FlowRow& row) { return row.pays_obligation; }) + R"(
-    and compensated_by is null and returned < amount
+constexpr const char* still_pays = R"((
+    compensated_by is null and returned < amount
     and (status not in ('FAILED', 'ROLLED_BACK')
          or exists (select from breaks b where b.settlement_id = t.id and b.state = 'open' and b.kind = 'late_success')
-         or exists (select from journal_entries j where j.caller = 'settled' and j.idem_key = 'late_success of ' || type_id('set', t.id)))
+         or (select sum(amount) from payment_facts f where f.settlement_id = t.id and f.kind = 'set_aside') <> 0 is true)
     and not (kind = 'collection' and exists (
-      select from settlement_transactions back where back.kind = 'reversal' and back.status = 'COMPLETED' and back.id > t.id and )" +
-         has_obligation("t.obligation_id") + "))";
+      with recursive legs as (
+        select id, kind, status from settlement_transactions where parent = t.id union all
+        select next.* from legs, lateral (select id, kind, status from settlement_transactions where parent = legs.id offset 0) next)
+      select from legs where kind = 'reversal' and status = 'COMPLETED'))))";
+
+std::string has_an_obligation() {
+  return flow_where([](const FlowRow& row) { return row.pays_obligation; });
 }
+
+// As is_equal in domain/settlements/tries.cpp.
+constexpr const char* equal_payments = R"(
+    select place, its, pays
+    from unnest($1::text[], $2::text[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[])
+         wanted(obligation, party, total, money, payer, order_file, place),
+      lateral (select id, {1} as pays from (
+                 select * from settlement_transactions
+                 where payout is not null and obligation_id <> '' and payout_amount = total and own_account = payer
+                   and hashtextextended(obligation_id || payee_party, 0) = hashtextextended(obligation || party, 0)
+                   and obligation_id = obligation and payee_party = party
+               union all
+                 select * from settlement_transactions
+                 where order_file <> '' and {0} and amount = total and currency = money
+                   and case when party = '' then job is not null and payee_party <> ''
+                                                 and strpos(order_file, upper(letters_of(split_part(payee_party, '/', 2)))) > 0
+                            else flow = 'between_banks' and strpos(upper(letters_of(metadata)), order_file) > 0 end) t
+               order by pays desc, id desc limit 1) found(its, pays))";
 constexpr const char* takes_transfer_id = "job is null and flow in ('transfer', 'to_another_house')";
 
 /// `found` selects `its`, the id of a settlement, and what is known of it if it is archived.
@@ -70,11 +93,15 @@ void prepare_known_orders(pqxx::connection_base& db) {
        or exists (select from archived_obligations where hashtextextended(obligation_id, 0) = hashtextextended(obligation, 0) offset 0)
        or exists (select from untrimmed_obligations where id = obligation offset 0))");
   db.prepare("find_payments", with_its_row(fmt::format(R"(
-    select its, asked.bank, wanted.obligation from (select unnest($1::text[]) as bank, unnest($2::text[]) as id) asked,
-      lateral (select asked.id as obligation union all select stored from untrimmed_obligations where id = asked.id) wanted,
-      lateral (select id from settlement_transactions t where {0} and from_bank = any(spellings(asked.bank)) and {1}
-               union all select id from archived_obligations where {0} and payer = any(spellings(asked.bank)) limit 1) paid(its))",
-                                                       same, has_paid_its_obligation())));
+    select its, pays, asked.bank, obligation from (select unnest($1::text[]) as bank, unnest($2::text[]) as id) asked,
+      lateral (select found.*, wanted.obligation
+               from (select asked.id as obligation union all select stored from untrimmed_obligations where id = asked.id) wanted,
+                 lateral (select id, {2} from settlement_transactions t where {0} and from_bank = any(spellings(asked.bank)) and {1}
+                          union all select id, true from archived_obligations where {0} and payer = any(spellings(asked.bank))) found(its, pays)
+               order by pays desc, its desc limit 1) last)",
+                                                       same, has_an_obligation(), still_pays)));
+  db.prepare("find_equal",
+             with_its_row(fmt::format(equal_payments, has_obligation("obligation"), still_pays)));
   db.prepare("find_transfers", with_its_row(fmt::format(R"(
     select its, obligation, a.msisdn as wallet_phone, a.currency as wallet_currency, a.owner as wallet_owner
     from (select unnest($1::text[]) as obligation) wanted,
@@ -114,8 +141,61 @@ std::set<std::string, std::less<>> known_obligations(pqxx::transaction_base& tx,
 }
 }  // namespace
 
-std::vector<SettlementPtr> read_known_payments(pqxx::transaction_base& tx, const NameFilter* filter,
-                                               std::span<const ObligationKey> obligations) {
+std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const NameFilter* filter,
+                                              std::span<const NewOrder> orders) {
+  using enum PgArray::Of;
+  PgArray obligations(text), parties(text), totals(int8), currencies(text), payers(uuid), files(text),
+      places(int8);
+  for (std::size_t place = 0; place < orders.size(); ++place) {
+    const SettlementOrder& order = *orders[place].order;
+    if (!may_have_equal(orders[place]) || (filter && !filter->may_have(order.obligation_id))) continue;
+    obligations.text(order.obligation_id);
+    parties.text(order.payee.id.text());
+    totals.int8(order.amount.minor);
+    currencies.text(order.amount.currency.code());
+    payers.uuid_or_null(is_slice(order) ? order.payer.account.uuid : Uuid{});
+    files.text(orders[place].of_order_file ? bare_reference(order.job ? order.payee.id.id : order.metadata)
+                                           : "");
+    places.int8(static_cast<std::int64_t>(place));
+  }
+  std::vector<KnownPayment> found(orders.size());
+  if (places.size() == 0) return found;
+  const auto bytes = [](PgArray& values) { return pqxx::binarystring(values.bytes()); };
+  for (const auto& row : tx.exec_prepared("find_equal", bytes(obligations), bytes(parties), bytes(totals),
+                                          bytes(currencies), bytes(payers), bytes(files), bytes(places)))
+    found.at(row["place"].as<std::size_t>()) = {settlement_from_row(row), row["pays"].as<bool>()};
+  return found;
+}
+
+std::optional<SettlementPtr> read_payout_since(pqxx::transaction_base& tx, const Settlement& dead,
+                                               const PartyId& corrected) {
+  const SettlementOrder& order = dead.order;
+  const auto rows = tx.exec_params(
+      fmt::format(R"(
+        select {} from settlement_transactions t
+        where {} and payout > $2 and own_account = $3 and ($1 <> '' or payee_party in ($4, $5))
+          and payout_amount in ($6, (select payout_amount from settlement_transactions where id = $2)) and {} limit 1)",
+                  settlement_columns,
+                  order.obligation_id.empty() ? "obligation_id = $1" : has_obligation("$1"), still_pays),
+      order.obligation_id, to_string(order.payout.id.uuid), to_string(dead.debit_account.uuid),
+      order.payee.id.text(), corrected.text(), order.amount.minor);
+  return rows.empty() ? std::nullopt : std::optional<SettlementPtr>(settlement_from_row(rows[0]));
+}
+
+std::vector<SettlementPtr> read_tries(pqxx::transaction_base& tx, SettlementId first) {
+  std::vector<SettlementPtr> tries;
+  for (const auto& row : tx.exec_params(fmt::format(R"(
+         select {} from settlement_transactions where id = any(array(
+           select $1::uuid union select id from settlement_transactions where payout = $1
+           union select id from settlement_transactions where first_try = $1)))",
+                                                    settlement_columns),
+                                        to_string(first.uuid)))
+    tries.emplace_back(settlement_from_row(row));
+  return tries;
+}
+
+std::vector<KnownPayment> read_known_payments(pqxx::transaction_base& tx, const NameFilter* filter,
+                                              std::span<const ObligationKey> obligations) {
   std::vector<std::string_view> all(obligations.size());
   std::ranges::transform(obligations, all.begin(), &ObligationKey::obligation);
   const auto known = known_obligations(tx, filter, all);
@@ -126,7 +206,7 @@ std::vector<SettlementPtr> read_known_payments(pqxx::transaction_base& tx, const
     payers.text(one.payer);
     ids.text(one.obligation);
   }
-  std::vector<SettlementPtr> payments;
+  std::vector<KnownPayment> payments;
   for (const auto& row : tx.exec_prepared("find_payments", pqxx::binarystring(payers.bytes()),
                                           pqxx::binarystring(ids.bytes()))) {
     Settlement s = live_or_archived(row);
@@ -134,7 +214,7 @@ std::vector<SettlementPtr> read_known_payments(pqxx::transaction_base& tx, const
       s.order.obligation_id = row["obligation"].c_str();
       s.order.payer.bank = row["bank"].c_str();
     }
-    payments.emplace_back(std::move(s));
+    payments.push_back({std::move(s), row["pays"].as<bool>()});
   }
   return payments;
 }
@@ -162,6 +242,6 @@ void keep_obligations(pqxx::transaction_base& tx, const std::string& leaving) {
   tx.exec0(fmt::format(R"(
     insert into archived_obligations (id, obligation_id, payer) select id, obligation_id, from_bank {0} and {1};
     insert into archived_obligations (id, obligation_id, wallet) select id, obligation_id, debit_account {0} and obligation_id <> '' and {2})",
-                       leaving, has_paid_its_obligation(), takes_transfer_id));
+                       leaving, has_an_obligation() + " and " + still_pays, takes_transfer_id));
 }
 }  // namespace settled

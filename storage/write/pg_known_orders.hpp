@@ -14,8 +14,13 @@ void prepare_known_orders(pqxx::connection_base& db);
 std::vector<KnownSettlement> read_known_keys(pqxx::transaction_base& tx, const NameFilter* filter,
                                              const std::string& caller,
                                              std::span<const std::string_view> keys);
-std::vector<SettlementPtr> read_known_payments(pqxx::transaction_base& tx, const NameFilter* filter,
-                                               std::span<const ObligationKey> obligations);
+std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const NameFilter* filter,
+                                              std::span<const NewOrder> orders);
+std::optional<SettlementPtr> read_payout_since(pqxx::transaction_base& tx, const Settlement& dead,
+                                               const PartyId& corrected);
+std::vector<SettlementPtr> read_tries(pqxx::transaction_base& tx, SettlementId first);
+std::vector<KnownPayment> read_known_payments(pqxx::transaction_base& tx, const NameFilter* filter,
+                                              std::span<const ObligationKey> obligations);
 std::vector<SettlementPtr> read_known_transfers(pqxx::transaction_base& tx, const NameFilter* filter,
                                                 std::span<const std::string_view> ids);
 

@@ -123,7 +123,37 @@ class PgLedgerStore final : public LedgerStore {
     });
   }
 
-  std::vector<SettlementPtr> find_payments(std::span<const ObligationKey> obligations) override {
+  std::vector<KnownPayment> find_equal(std::span<const NewOrder> orders) override {
+    return look_up([&](pqxx::transaction_base& tx) {
+      return read_equal_payments(tx, names_.for_look_ups(orders.size()).get(), orders);
+    });
+  }
+
+  std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_payout_since(tx, dead, corrected); });
+  }
+
+  std::vector<SettlementPtr> tries_of(SettlementId first) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_tries(tx, first); });
+  }
+
+  std::optional<SuspenseItem> suspense_item(BreakId closed) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_suspense_item(tx, closed); });
+  }
+
+  std::vector<UnnamedCredit> unnamed_credits(const Settlement& s) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_unnamed_credits(tx, s); });
+  }
+
+  bool returned_since_comparison(AccountId ours, std::int64_t amount) override {
+    return look_up([&](pqxx::transaction_base& tx) { return has_return_since_comparison(tx, ours, amount); });
+  }
+
+  void bring_up_to_date(AfterRestore& known) override {
+    look_up([&](pqxx::transaction_base& tx) { return read_after_restore(tx, known), true; });
+  }
+
+  std::vector<KnownPayment> find_payments(std::span<const ObligationKey> obligations) override {
     return look_up([&](pqxx::transaction_base& tx) {
       return read_known_payments(tx, names_.for_look_ups(obligations.size()).get(), obligations);
     });
@@ -157,8 +187,8 @@ class PgLedgerStore final : public LedgerStore {
     });
   }
 
-  BreakHistory break_history(SettlementId settlement) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_break_history(tx, settlement); });
+  PaymentHistory history_of(SettlementId settlement) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_history(tx, settlement); });
   }
 
   std::optional<KnownNetting> find_netting(const std::string& caller, const std::string& key) override {

@@ -124,7 +124,7 @@ IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, const BooksPtr
       [](const WatchEnded&) { return Count{}; },
       [](const LookAfterLocks&) { return Count{}; },
       [](const ProveByStatement&) { return ActionAnswered{}; },
-      [](const BookReturns&) { return ActionAnswered{}; },
+      [](const TellFacts&) { return ActionAnswered{}; },
       [](const ReadRecovery&) { return RecoveryReport{}; },
       [](const BookNetting&) { return NettingBooked{}; },
       [](const ReadHealth&) { return HealthReport{}; },

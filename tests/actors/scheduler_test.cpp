@@ -64,7 +64,7 @@ IntakeActor::behavior_type silent_intake(IntakeActor::stateful_pointer<Promises>
       [](const RetryParked&) { return Count{}; },
       [](const WatchEnded&) { return Count{}; },
       [](const ProveByStatement&) { return ActionAnswered{}; },
-      [](const BookReturns&) { return ActionAnswered{}; },
+      [](const TellFacts&) { return ActionAnswered{}; },
       [=](const LookAfterLocks&) -> caf::result<Count> {
         ++*asked;
         self->state.kept.push_back(self->make_response_promise<Count>());

@@ -186,6 +186,7 @@ BOOST_AUTO_TEST_CASE(a_row_has_failed_only_if_its_payment_has_ended_unpaid) {
   BulkRow row;
   BOOST_TEST((item_status(row, nullptr) == BulkItemStatus::VALIDATED));
   Settlement payment;
+  payment.order.amount.minor = 100;
   payment.status = Status::CONFIRMING;
   BOOST_TEST((item_status(row, &payment) == BulkItemStatus::SUBMITTED));
   payment.unknown_since = 1;
@@ -194,6 +195,10 @@ BOOST_AUTO_TEST_CASE(a_row_has_failed_only_if_its_payment_has_ended_unpaid) {
   BOOST_TEST((item_status(row, &payment) == BulkItemStatus::FAILED));
   payment.status = Status::COMPLETED;
   BOOST_TEST((item_status(row, &payment) == BulkItemStatus::COMPLETED));
+  payment.returned = 99;
+  BOOST_TEST((item_status(row, &payment) == BulkItemStatus::COMPLETED));
+  payment.returned = 100;
+  BOOST_TEST((item_status(row, &payment) == BulkItemStatus::FAILED));
   row.errors.push_back({.column = "amount"});
   BOOST_TEST((item_status(row, nullptr) == BulkItemStatus::REJECTED));
   row.refused = true;

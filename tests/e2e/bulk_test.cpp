@@ -404,6 +404,9 @@ BOOST_AUTO_TEST_CASE(a_re_run_leaves_out_a_row_that_the_operator_has_paid_after_
   pqxx::connection db(Running::it->database_url());
   pqxx::nontransaction(db).exec(
       "insert into breaks(id, kind, subject_id, settlement_id) select id, 'late_success', id, id "
+      "from settlement_transactions where payee_msisdn = 2250501020304; "
+      "insert into payment_facts(settlement_id, kind, channel, amount, at) select id, 'debited', 'report', "
+      "amount, now() "
       "from settlement_transactions where payee_msisdn = 2250501020304");
   approve(again, "", second_key());
   BOOST_REQUIRE(has_state(again, "DONE"));

@@ -289,7 +289,7 @@ inline IntakeActor::behavior_type fake_intake(IntakeActor::stateful_pointer<Fake
           [](const RetryParked&) { return Count{}; },
           [](const LookAfterLocks&) { return Count{}; },
           [](const ProveByStatement&) { return ActionAnswered{}; },
-          [](const BookReturns&) { return ActionAnswered{}; },
+          [](const TellFacts&) { return ActionAnswered{}; },
           [=](const WatchEnded& q) -> Count {
             const std::lock_guard lock(books->mutex);
             for (const Settlement& one : q.settlements) books->watched.push_back(one.id);
@@ -368,7 +368,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       },
       [](const EscalateUnknowns&) { return Count{}; },
       [](const ProveByStatement&) { return ActionAnswered{}; },
-      [](const BookReturns&) { return ActionAnswered{}; },
+      [](const TellFacts&) { return ActionAnswered{}; },
       [](const FundByStatement&) { return Count{}; },
       [](const ReportDifferences&) { return Count{}; },
       [=](const BookNetting& q) -> NettingBooked {

@@ -57,9 +57,12 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   eventually end_the_month third
   ends_with 0 settlectl jobs run archive
   books_say "count(*) = 0 from settlement_transactions where idem_key in ('second', 'new-key')"
-  settlectl backup books.dump >said
   books_are_right
-  restore_the_backup
+  stop_settled
+  settlectl backup books.dump >said
+  mv settled-dev/postgres lost
+  ends_with 0 settlectl restore books.dump --nothing-lost
+  start_development
   order 410 new-key NEW-1
 }
 

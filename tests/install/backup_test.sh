@@ -30,6 +30,77 @@ test_a_backup_comes_back_whole_and_a_new_data_folder_starts_in_quarantine() {
   stop_settled
 }
 
+starts_in_quarantine() {
+  start_development
+  ends_with 1 settlectl ready
+  said --lift-quarantine
+}
+
+# The folder `copy` and books.dump have the same age, and lack the order LOST.
+lose_the_machine() {
+  start_development
+  open_accounts
+  stop_settled
+  ends_with 0 settlectl backup books.dump
+  cp -a settled-dev copy
+  start_development
+  pay LOST
+  stop_settled
+  rm -r settled-dev
+  mv copy settled-dev
+}
+
+test_a_restore_starts_in_quarantine_although_the_data_folder_is_as_old_as_the_backup() {
+  lose_the_machine
+  rm -r settled-dev/postgres
+  ends_with 0 settlectl restore books.dump
+  mv said restored
+  starts_in_quarantine
+  grep -q 'will start in quarantine' restored
+}
+
+test_one_command_sets_the_quarantine_for_a_snapshot_of_the_whole_machine() {
+  ends_with 69 settlectl quarantine
+  lose_the_machine
+  ends_with 0 settlectl quarantine
+  said 'will start in quarantine'
+  starts_in_quarantine
+  lift_the_quarantine
+  eventually settlectl ready
+}
+
+test_a_move_that_loses_nothing_needs_no_quarantine() {
+  start_development
+  open_accounts
+  stop_settled
+  ends_with 0 settlectl backup books.dump
+  rm -r settled-dev
+  ends_with 0 settlectl restore books.dump --nothing-lost
+  said 'will send payments at once'
+  start_development
+  eventually settlectl ready
+  pay LATER
+
+  # The data folder knows better than the operator.
+  stop_settled
+  rm -r settled-dev/postgres
+  ends_with 0 settlectl restore books.dump --nothing-lost
+  starts_in_quarantine
+}
+
+test_a_database_that_cannot_be_marked_is_named() {
+  start_postgres
+  local books
+  books=$(new_database books)
+  ends_with 65 settlectl quarantine --database-url "$books"
+  said 'has no ledger'
+  start_development --database-url "$books"
+  stop_settled
+  sql 'revoke update on installation from settled' "$books"
+  ends_with 73 settlectl quarantine --database-url "$books"
+  said 'NOT marked' 'permission denied'
+}
+
 test_a_backup_that_is_cut_or_finds_no_room_harms_nothing() {
   start_development
   open_accounts
@@ -93,6 +164,9 @@ test_the_runbook_restores_the_ledger_to_a_point_in_time() {
 
   run_runbook point-in-time "$moment"
   eventually is_promoted
+  blocks_of runbook.md '```sh mark' >steps
+  ends_with 0 bash -e steps
+  said 'is marked'
   start_development
   [[ $(obligations) == KEPT ]]
   ends_with 1 settlectl verify

@@ -77,6 +77,11 @@ restore_the_backup() { # of a development installation, from books.dump
   ends_with 0 settlectl restore books.dump
   start_settled settled-dev --http-port 0
 }
+lift_the_quarantine() {
+  ends_with 1 settlectl ready
+  stop_settled
+  start_development --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
+}
 
 # Sets bank_url. Its certificate is bank/certificate.pem.
 start_bank() { # the name of our key, the file with the secret

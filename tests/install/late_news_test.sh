@@ -4,9 +4,7 @@
 import_the_statement_and_go_on() {
   bank_sends_statement
   eventually counts 1 unknown_references
-  ends_with 1 settlectl ready
-  stop_settled
-  start_development --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
+  lift_the_quarantine
   api POST connectors/FILASNDA/release '{"reason":"the statement is imported"}' >said
 }
 
@@ -62,6 +60,66 @@ test_a_lost_payout_that_a_statement_shows_is_not_paid_again() {
   reconciling_ends_the_doubt
   payer_has 999900
   paid_once_each 1 FILASNDA
+}
+
+lose_a_payout() { # the backup is made already
+  ends_with 0 payout 100 --key lost --wait
+  restore_the_backup
+}
+
+# The lost payout comes again with its key, and a new one comes, before any statement.
+only_the_new_payout_is_paid() {
+  lift_the_quarantine
+  api POST connectors/FILASNDA/release '{"reason":"the bank is up"}' >said
+  ends_with 0 payout 100 --key lost
+  ends_with 0 payout 7 --key new
+  eventually shows held "['waits for a statement' in one['why'] for one in it['data']] == [True, True]"
+  paid_once_each 1 FILASNDA
+
+  bank_sends_statement
+  eventually slices_are settled
+  eventually counts 1 "settlement_transactions where amount = 100 and (unknown_since is not null or status = 'COMPLETED')"
+  api POST reconciliations '{}' >report.json
+  eventually payer_has 999893
+  paid_once_each 2 FILASNDA
+}
+
+test_a_lost_payout_waits_for_the_statement_and_is_not_paid_again() {
+  begin_payouts
+  run_bank FILASNDA --pay-duplicates
+  open_treasury FILASNDA
+  add_file_bank FILASNDA
+  ends_with 0 settlectl backup books.dump
+  lose_a_payout
+  only_the_new_payout_is_paid
+}
+
+test_a_lost_payout_that_the_next_bank_has_paid_needs_two_people() {
+  begin_payouts
+  file_bank FILBSNDA priority=1
+  file_bank FILASNDA priority=2
+  ends_with 0 settlectl backup books.dump
+  refuses_next FILBSNDA TM01
+  lose_a_payout
+  lift_the_quarantine
+  api POST connectors/FILASNDA/release '{"reason":"the bank is up"}' >said
+  api POST connectors/FILBSNDA/release '{"reason":"the bank is up"}' >said
+  ends_with 0 payout 100 --key lost
+  bank_sends_statement
+  curl -sf "$(url_of FILBSNDA)/sandbox/files/statements?account=SBX-FILBSNDA-XOF" -d ''
+  eventually shows held "['may have left' in one['why'] for one in it['data']] == [True]"
+  paid_once_each 1 FILASNDA FILBSNDA
+}
+
+test_a_lost_payout_waits_also_if_its_treasury_account_was_lost() {
+  begin_payouts
+  run_bank FILASNDA --pay-duplicates
+  add_file_bank FILASNDA
+  ends_with 0 settlectl backup books.dump
+  open_treasury FILASNDA
+  lose_a_payout
+  open_treasury FILASNDA
+  only_the_new_payout_is_paid
 }
 
 # The bank has the file and says nothing. The file `paid` is its late report.
@@ -131,7 +189,9 @@ test_a_credit_that_people_have_booked_is_not_booked_again_as_a_return() {
   api POST "breaks/$credit/close" '{"reason":"a return","book_to":"'"$(<payer)"'"}' >report.json
   ends_with 0 approve break_closing "$credit"
   echo "<Document><PmtRtr><GrpHdr><MsgId>R</MsgId></GrpHdr><TxInf><OrgnlEndToEndId>$(last_slice end_to_end_id)</OrgnlEndToEndId>
-    <RtrdIntrBkSttlmAmt Ccy=\"XOF\">85</RtrdIntrBkSttlmAmt></TxInf></PmtRtr></Document>" | is_quarantined return.xml 'booked a credit of 85'
+    <RtrdIntrBkSttlmAmt Ccy=\"XOF\">85</RtrdIntrBkSttlmAmt></TxInf></PmtRtr></Document>" >return.xml
+  mv return.xml FILASNDA/files/inbox
+  eventually shows breaks "[b['kind'] for b in it['data'] if 'booked a credit of 85' in b['detail']] == ['returned']"
   payer_has 999985
 }
 

@@ -28,9 +28,8 @@ struct SentFile {
                     const char* sum = "") {
     const auto found = findings_of(
         {.groups = {{.message_id = "M", .said = of_file, .control_sum = sum}}, .payments = lines}, store);
-    if (!found) return "refused";
-    store.receive({}, "", found->about, found->changed);
-    std::string states;
+    store.receive({}, "", found.about, found.changed);
+    std::string states = found.faults.empty() ? "" : "fault:";
     for (const auto& [reference, one] : kept.payments)
       states.append(states.empty() ? "" : " ").append(to_string(one.status));
     return states;
@@ -57,6 +56,12 @@ BOOST_FIXTURE_TEST_CASE(only_a_settled_status_pays_and_a_late_receipt_changes_no
 BOOST_FIXTURE_TEST_CASE(a_duplicate_or_an_unknown_payment_is_no_failure, SentFile) {
   BOOST_TEST(after({}, {about("A", {"RJCT", {"NOOR"}})}) == "filed filed filed");
   for (const char* code : {"AM05", "DU01", "DU02", "DU03", "DU04", "DU05"})
+    BOOST_TEST(after({"RJCT", {"FF01", code}}) == "doubted doubted doubted");
+}
+
+BOOST_FIXTURE_TEST_CASE(the_refusal_of_a_second_copy_as_a_duplicate_shows_that_the_first_arrived, SentFile) {
+  kept.files.at(id).uploads = 2;
+  for (const char* code : {"AM05", "DU01", "DU02", "DU03", "DU04", "DU05"})
     BOOST_TEST(after({"RJCT", {"FF01", code}}) == "accepted accepted accepted");
 }
 
@@ -79,9 +84,9 @@ BOOST_FIXTURE_TEST_CASE(paid_and_refused_is_a_dispute, SentFile) {
   BOOST_TEST(after({}, {about("A", {"RJCT"}), about("B", {"ACSC"})}) == "disputed disputed filed");
 }
 
-BOOST_FIXTURE_TEST_CASE(a_report_with_another_sum_or_payment_is_refused_whole, SentFile) {
-  BOOST_TEST(after({"ACSC"}, {}, "301") == "refused");
-  BOOST_TEST(after({}, {about("A", {"ACSC"}), about("D", {"ACSC"})}) == "refused");
+BOOST_FIXTURE_TEST_CASE(another_sum_proves_nothing_and_a_strange_line_holds_up_no_other, SentFile) {
+  BOOST_TEST(after({"ACSC"}, {}, "301") == "fault: filed filed filed");
+  BOOST_TEST(after({}, {about("A", {"ACSC"}), about("D", {"ACSC"})}) == "fault: paid filed filed");
   BOOST_TEST(after({"ACSC"}, {}, "300.00") == "paid paid paid");
 }
 
@@ -91,8 +96,9 @@ BOOST_FIXTURE_TEST_CASE(a_return_may_be_less_than_the_payment_and_never_more, Se
         {.kind = BankReport::Kind::returns, .payments = {{.end_to_end = "A", .returned = {amount, "XOF"}}}},
         store);
   };
-  BOOST_TEST(back("85")->returns.at(0).amount.minor == 85);
-  BOOST_TEST(!back("101"));
+  BOOST_TEST(back("85").told.at(0).facts.at(0).amount == 85);
+  BOOST_TEST(back("101").told.empty());
+  BOOST_TEST(back("101").faults.size() == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -33,22 +33,14 @@ struct Disputed : tests::Payments {
     ends(paid, true);
     return taken(refund(paid, 100));
   }
-  void says(const SettlementPtr& s, Outcome outcome) {
-    book.break_desk.compare_late_answer(
-        {id()}, recorded(s), {.kind = Attempt::Kind::inquiry, .answer = {.outcome = outcome}},
-        [](auto&&...) { return false; }, batch);
-    commit();
-  }
-  PastSettlement past(SettlementId of) const {
-    return {disk.settlements.at(of).settlement, disk.history_of(of)};
-  }
+  void says(const SettlementPtr& s, Outcome outcome) { hears_late(s, outcome); }
   /// One person asks, and another one approves. Returns the first refusal.
   Errc closed(const char* kind, SettlementId of, const std::string& book_to = "") {
     const BreakId* found = book.breaks().find(kind, of);
     BOOST_REQUIRE_MESSAGE(found, "no break " << kind);
     const BreakId open = *found;
     const auto asked = book.break_desk.close_break(
-        {Caller::a_person("ada"), open, "agreed with the bank", book_to}, batch, past(of));
+        {Caller::a_person("ada"), open, "agreed with the bank", book_to}, batch, {past(of)});
     if (asked.refusal.code != Errc::ok) return asked.refusal.code;
     commit();
     BOOST_REQUIRE(book.breaks().contains(open));
@@ -59,9 +51,9 @@ struct Disputed : tests::Payments {
                      .name = open.text(),
                      .digest = sha256(shown),
                      .reason = {}};
-    BOOST_TEST(to_string(book.decide_record(yes, batch, past(of)).refusals.at(0).code) == "same_person");
+    BOOST_TEST(to_string(book.decide_record(yes, batch, {past(of)}).refusals.at(0).code) == "same_person");
     yes.caller = Caller::a_person("ben");
-    const auto decided = book.decide_record(yes, batch, past(of));
+    const auto decided = book.decide_record(yes, batch, {past(of)});
     commit();
     BOOST_TEST(book.breaks().contains(open) != decided.refusals.empty());
     return decided.refusals.empty() ? Errc::ok : decided.refusals.front().code;
@@ -71,12 +63,11 @@ struct Disputed : tests::Payments {
     const auto asked = book.people.propose(
         {id()},
         {.caller = "ada", .kind = kind, .settlement = s->id, .verdict = verdict, .reason = "statement"},
-        before.settlement, batch, before.breaks);
+        before, batch);
     if (asked.refusal.code != Errc::ok) return asked.refusal.code;
     commit();
-    const auto answer =
-        book.people.approve({id()}, {.caller = "ben", .settlement = s->id, .digest = asked.action.digest},
-                            before.settlement, batch, before.breaks);
+    const auto answer = book.people.approve(
+        {id()}, {.caller = "ben", .settlement = s->id, .digest = asked.action.digest}, before, batch);
     commit();
     return answer.refusal.code;
   }
@@ -163,7 +154,8 @@ BOOST_AUTO_TEST_CASE(a_system_cannot_close_a_break_about_money) {
   ends(s, false);
   says(s, Outcome::completed);
   const CloseBreak request{"erp", *book.breaks().find(Breaks::late_success, s->id), "fine"};
-  BOOST_TEST(to_string(book.break_desk.close_break(request, batch, past(s->id)).refusal.code) == "forbidden");
+  BOOST_TEST(to_string(book.break_desk.close_break(request, batch, {past(s->id)}).refusal.code) ==
+             "forbidden");
 }
 
 BOOST_AUTO_TEST_CASE(money_that_stays_in_transit_opens_one_break_and_two_people_send_it_elsewhere) {

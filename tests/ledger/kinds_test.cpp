@@ -72,11 +72,7 @@ struct Kinds : tests::LedgerByHand {
   }
   /// Its bank has paid although the settlement has ended without.
   ActionAnswered booked_late(const SettlementPtr& s) {
-    Attempt late{.kind = Attempt::Kind::inquiry};
-    late.answer.outcome = Outcome::completed;
-    book.break_desk.compare_late_answer(
-        {id()}, recorded(s), late, [](auto&&...) { return false; }, batch);
-    commit();
+    hears_late(s, Outcome::completed);
     return decided(ActionKind::resolve, s, "executed");
   }
   /// The bank has answered the first send. Returns what the same commit has opened.
@@ -180,7 +176,7 @@ BOOST_AUTO_TEST_CASE(only_a_refund_gives_a_transfer_back_and_a_compensation_does
   const auto asked = book.people.propose(
       {id()},
       {.caller = "ada", .kind = ActionKind::compensate, .settlement = paid->id, .reason = "a second time"},
-      recorded(paid), batch);
+      past(paid->id), batch);
   BOOST_CHECK(asked.refusal.code == Errc::illegal_transition);
 }
 

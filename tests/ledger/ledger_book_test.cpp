@@ -177,7 +177,7 @@ BOOST_FIXTURE_TEST_CASE(a_corrected_request_cannot_be_approved_any_more_even_in_
     if (as_list) request.settlements = {doubt->id};
     ApproveAction yes;
     yes.action = (as_list ? book.people.propose_list({id()}, request, {doubt}, batch)
-                          : book.people.propose({id()}, request, doubt, batch))
+                          : book.people.propose({id()}, request, {{doubt}}, batch))
                      .action.id;
     commit();
     return yes;

@@ -101,10 +101,22 @@ struct LedgerByHand {
   }
   /// As the disk has it.
   const Settlement& recorded(const SettlementPtr& s) const { return disk.settlements.at(s->id).settlement; }
+  PastPayment past(SettlementId of) const {
+    return {{disk.settlements.at(of).settlement, disk.history_of(of)}};
+  }
+  /// Its bank answers after it has ended here. Returns what takes the money back.
+  SettlementPtr hears_late(const SettlementPtr& s, Outcome outcome) {
+    auto known = past(s->id);
+    auto next = book.break_desk.compare_late_answer(
+        {id()}, known, {.kind = Attempt::Kind::inquiry, .answer = {.outcome = outcome}},
+        [](auto&&...) { return false; }, batch);
+    commit();
+    return next;
+  }
   /// One person asks, another approves what was shown.
   ActionAnswered decided(ActionKind kind, const SettlementPtr& s, const std::string& verdict,
                          const std::string& bank_reference = "") {
-    const SettlementPtr row = recorded(s);
+    const PastPayment row = past(s->id);
     const auto asked = book.people.propose({id()},
                                            {.caller = "ada",
                                             .kind = kind,

@@ -30,6 +30,7 @@ void change_breaks(Breaks& breaks, const std::variant<OpenBreakRow, ClosedBreakR
     const auto at = breaks.find(std::get<ClosedBreakRow>(change).id);
     rule(at != breaks.end() && at->second.open, "a break is closed once");
     at->second.open = false;
+    at->second.in_suspense = std::get<ClosedBreakRow>(change).in_suspense;
   }
 }
 
@@ -218,11 +219,7 @@ void MemoryBooks::write_decisions(const LedgerBatch& b) {
     rule(changed.refunded <= changed.order.amount.minor, "refunded_once");
     collection = std::move(changed);
   }
-  for (const SettlementPtr& back : b.returned) {
-    auto& paid = settlements.at(back->id).settlement;
-    rule(paid->status == Status::COMPLETED && paid->returned == 0, "returned_once");
-    paid = back;
-  }
+  write_facts(b);
   for (const NettingRow& n : b.nettings) {
     nettings.emplace(Key{n.caller, n.idempotency_key}, n);
     for (const auto& o : n.owed) netted_obligations.emplace(Owed{o.id, o.from, o.to}, n.id);
@@ -231,32 +228,58 @@ void MemoryBooks::write_decisions(const LedgerBatch& b) {
   for (const auto& [id, incident] : b.incidents) incidents.insert_or_assign(id, incident);
 }
 
-bool MemoryBooks::pays(SettlementId id, const std::vector<SettlementId>& of_obligation) const {
+void MemoryBooks::write_facts(const LedgerBatch& b) {
+  for (const SettlementPtr& back : b.returned) {
+    auto& paid = settlements.at(back->id).settlement;
+    rule(paid->status == Status::COMPLETED && !paid->compensated_by, "what comes back was paid");
+    paid = back;
+  }
+  for (const FactRow& row : b.facts) facts[row.settlement].push_back(row.fact);
+  for (const StoppedRow& row : b.stopped) {
+    auto& stored = settlements.at(row.settlement).settlement;
+    Settlement changed = stored;
+    changed.stopped = row.why;
+    stored = std::move(changed);
+  }
+  for (const RefusedSliceRow& row : b.refused_slices)
+    if (row.slice)
+      rule(refused_slices.emplace(row.slice, row.beneficiary).second, "refused_slices_pkey");
+    else
+      std::erase_if(refused_slices, [&](const auto& one) { return one.second == row.beneficiary; });
+  for (const BreakId closed : b.out_of_suspense)
+    rule(std::exchange(breaks.at(closed).in_suspense, 0) != 0, "an item leaves suspense once");
+}
+
+bool MemoryBooks::was_reversed(SettlementId id) const {
+  return std::ranges::any_of(settlements, [&](const auto& one) {
+    const Settlement& next = one.second.settlement;
+    return next.order.parent == id &&
+           ((reverses(next.order) && next.status == Status::COMPLETED) || was_reversed(next.id));
+  });
+}
+
+bool MemoryBooks::pays(SettlementId id) const {
   const Settlement& s = settlements.at(id).settlement;
-  if (!pays_obligation(s.order) || s.compensated_by) return false;
-  if (s.status == Status::FAILED || s.status == Status::ROLLED_BACK)
-    return history_of(id).paid_to_suspense || std::any_of(breaks.begin(), breaks.end(), [&](const auto& one) {
-             return one.second.open && one.second.row.kind == "late_success" &&
-                    one.second.row.subject.settlement() == id;
-           });
-  return !collects(s.order) ||
-         std::none_of(of_obligation.begin(), of_obligation.end(), [&](SettlementId other) {
-           const Settlement& back = settlements.at(other).settlement;
-           return reverses(back.order) && back.status == Status::COMPLETED && back.id > id;
+  if (s.compensated_by || came_back_whole(s)) return false;
+  if (s.status != Status::FAILED && s.status != Status::ROLLED_BACK)
+    return !collects(s.order) || !was_reversed(id);
+  const auto known = history_of(id).facts;
+  return set_aside(known) + set_aside(known, false) != 0 || std::ranges::any_of(breaks, [&](const auto& one) {
+           return one.second.open && one.second.row.kind == "late_success" &&
+                  one.second.row.subject.settlement() == id;
          });
 }
 
-BreakHistory MemoryBooks::history_of(SettlementId id) const {
+PaymentHistory MemoryBooks::history_of(SettlementId id) const {
   const auto had = [&](const char* kind) {
     return std::any_of(breaks.begin(), breaks.end(), [&](const auto& one) {
       return one.second.row.kind == kind && one.second.row.subject.settlement() == id;
     });
   };
-  const auto adjusted = [&](const char* kind) {
-    return fundings.contains({std::string(runtime_client), adjustment_key(kind, id)});
-  };
-  return {had("late_success") || had("no_verdict"), had("late_refusal"), adjusted("late_success"),
-          adjusted("late_refusal")};
+  const auto known = facts.find(id);
+  return {.may_be_paid = had("late_success") || had("no_verdict"),
+          .may_be_unpaid = had("late_refusal"),
+          .facts = known == facts.end() ? std::vector<PaymentFact>() : known->second};
 }
 
 TransitLegs MemoryBooks::in_transit() const {
@@ -348,6 +371,8 @@ class MemoryLedgerStore final : public LedgerStore {
         snapshot.released.push_back(action.settlement);
     for (const auto& [id, one] : books_.breaks)
       if (one.open) snapshot.open_breaks.push_back({id, one.row.kind, one.row.subject});
+    for (const auto& [id, beneficiary] : books_.refused_slices)
+      snapshot.refused_slices.emplace_back(beneficiary, id);
     snapshot.in_transit = books_.in_transit();
     for (const auto& [key, sum] : books_.daily_sums) snapshot.daily_sums.push_back(sum);
     for (const Record& record : books_.records) snapshot.records.add(record);
@@ -374,18 +399,61 @@ class MemoryLedgerStore final : public LedgerStore {
     return known;
   }
 
-  std::vector<SettlementPtr> find_payments(std::span<const ObligationKey> obligations) override {
+  std::vector<KnownPayment> find_payments(std::span<const ObligationKey> obligations) override {
     settings_.on_read();
-    std::vector<SettlementPtr> payments;
+    std::vector<KnownPayment> payments;
     for (const auto& [payer, obligation] : obligations) {
       const auto at = books_.by_obligation.find({std::string(payer), std::string(obligation)});
       if (at == books_.by_obligation.end()) continue;
-      const auto& ids = at->second;
-      const auto pays =
-          std::find_if(ids.begin(), ids.end(), [&](SettlementId id) { return books_.pays(id, ids); });
-      if (pays != ids.end()) payments.push_back(books_.settlements.at(*pays).settlement);
+      KnownPayment found;
+      for (const SettlementId id : at->second)
+        if (const auto& s = books_.settlements.at(id).settlement; pays_obligation(s->order)) prefer(found, s);
+      if (found.settlement->id) payments.push_back(found);
     }
     return payments;
+  }
+
+  std::vector<KnownPayment> find_equal(std::span<const NewOrder> orders) override {
+    settings_.on_read();
+    std::vector<KnownPayment> found(orders.size());
+    for (std::size_t i = 0; i < orders.size(); ++i)
+      if (may_have_equal(orders[i]))
+        for (const auto& [id, row] : books_.settlements)
+          if (is_equal(orders[i], row.settlement->order)) prefer(found[i], row.settlement);
+    return found;
+  }
+
+  std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
+    settings_.on_read();
+    const SettlementOrder& first = books_.settlements.at({dead.order.payout.id.uuid}).settlement->order;
+    for (const auto& [id, row] : books_.settlements) {
+      const SettlementOrder& order = row.settlement->order;
+      const bool same_payee = order.payee.id == dead.order.payee.id || order.payee.id == corrected;
+      if (order.payout.id > dead.order.payout.id && order.obligation_id == dead.order.obligation_id &&
+          row.settlement->debit_account == dead.debit_account &&
+          (same_payee || !order.obligation_id.empty()) &&
+          (order.payout.amount == dead.order.amount.minor || order.payout.amount == first.payout.amount) &&
+          books_.pays(id))
+        return row.settlement;
+    }
+    return std::nullopt;
+  }
+
+  std::vector<SettlementPtr> tries_of(SettlementId first) override {
+    settings_.on_read();
+    std::vector<SettlementPtr> tries;
+    for (const auto& [id, row] : books_.settlements)
+      if (const SettlementOrder& order = row.settlement->order;
+          id == first || order.payout.id.uuid == first.uuid || order.first_try == first)
+        tries.push_back(row.settlement);
+    return tries;
+  }
+
+  std::optional<SuspenseItem> suspense_item(BreakId closed) override {
+    settings_.on_read();
+    const auto at = books_.breaks.find(closed);
+    if (at == books_.breaks.end() || at->second.in_suspense == 0) return std::nullopt;
+    return SuspenseItem{{closed, at->second.row.kind, at->second.row.subject}, at->second.in_suspense};
   }
 
   std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> pairs) override {
@@ -451,7 +519,7 @@ class MemoryLedgerStore final : public LedgerStore {
     return found;
   }
 
-  BreakHistory break_history(SettlementId settlement) override {
+  PaymentHistory history_of(SettlementId settlement) override {
     settings_.on_read();
     return books_.history_of(settlement);
   }
@@ -496,6 +564,11 @@ class MemoryLedgerStore final : public LedgerStore {
   }
 
  private:
+  /// One that pays comes first, then the later one.
+  void prefer(KnownPayment& found, const SettlementPtr& later) const {
+    if (const bool pays = books_.pays(later->id); pays || !found.pays) found = {later, pays};
+  }
+
   bool prove_epoch(std::int64_t batch) {
     if (epoch_ == books_.epoch) return true;
     const auto why =

@@ -61,8 +61,11 @@ struct MemoryBooks {
   struct StoredBreak {
     OpenBreakRow row;
     bool open = true;
+    std::int64_t in_suspense = 0;
   };
   std::map<BreakId, StoredBreak> breaks;
+  std::map<SettlementId, std::vector<PaymentFact>> facts;
+  std::map<SettlementId, PartyId> refused_slices;
   std::map<Key, NettingRow> nettings;
   using Owed = std::array<std::string, 3>;  // obligation, payer, payee
   std::map<Owed, JournalId> netted_obligations;
@@ -75,10 +78,10 @@ struct MemoryBooks {
   void check(const LedgerBatch& batch) const;
   void write(const LedgerBatch& by, std::int64_t writer_epoch);
   /// Is this settlement the payment of its obligation? See LedgerStore::find_payments.
-  bool pays(SettlementId id, const std::vector<SettlementId>& of_obligation) const;
+  bool pays(SettlementId id) const;
   /// As rules against fraud count it.
   RiskPayment risk_payment_of(const Settlement& s) const;
-  BreakHistory history_of(SettlementId id) const;
+  PaymentHistory history_of(SettlementId id) const;
   TransitLegs in_transit() const;
   DailySumRows daily_sums;
 
@@ -89,6 +92,8 @@ struct MemoryBooks {
   void check_rows(const LedgerBatch& batch) const;
   void check_decisions(const LedgerBatch& batch) const;
   void write_decisions(const LedgerBatch& batch);
+  void write_facts(const LedgerBatch& batch);
+  bool was_reversed(SettlementId id) const;
 };
 
 /// The faults that can happen to a commit.

@@ -92,14 +92,7 @@ struct Payments : LedgerByHand {
             ->advanced);
     commit();
   }
-  SettlementPtr comes_late(const SettlementPtr& s) {
-    Attempt late{.kind = Attempt::Kind::inquiry};
-    late.answer.outcome = Outcome::completed;
-    auto next = book.break_desk.compare_late_answer(
-        {id()}, recorded(s), late, [](auto&&...) { return false; }, batch);
-    commit();
-    return next;
-  }
+  SettlementPtr comes_late(const SettlementPtr& s) { return hears_late(s, Outcome::completed); }
   std::int64_t balance(AccountId account) const { return disk.accounts.at(account).balance; }
   std::int64_t house_balance(AccountKind kind) const {
     std::int64_t sum = 0;

@@ -36,13 +36,15 @@ class MemoryFileStore final : public BankFileStore {
   }
   std::string bytes_of(const BankFile& ours) override { return kept_.bytes.at(ours.id); }
 
-  std::vector<Fit> fit_for_a_file(std::span<const SettlementPtr> wanted) override {
-    std::vector<Fit> fit;
+  std::vector<Fitness> fit_for_a_file(std::span<const SettlementPtr> wanted) override {
+    std::vector<Fitness> fit;
     for (const SettlementPtr& one : wanted) {
       const Settlement& s = books_.settlements.at(one->id).settlement;
-      fit.push_back(final_status(s.status) || kept_.payments.contains(s.reference) ? Fit::never
-                    : s.status == Status::CONFIRMING && s.accepted_at != 0         ? Fit::ready
-                                                                                   : Fit::not_yet);
+      fit.push_back({final_status(s.status) || kept_.payments.contains(s.reference) ? Fit::never
+                     : s.status != Status::CONFIRMING || s.accepted_at == 0         ? Fit::not_yet
+                     : s.stopped != Stop::no                                        ? Fit::stopped
+                                                                                    : Fit::ready,
+                     s.stopped});
     }
     return fit;
   }
@@ -71,7 +73,11 @@ class MemoryFileStore final : public BankFileStore {
         found.push_back(one);
     return found;
   }
-  bool has_ended_payment(BankFileId id) override { return std::ranges::any_of(payments_of(id), has_ended); }
+  bool has_ended_payment(BankFileId id) override {
+    return std::ranges::any_of(payments_of(id), [](const FiledPayment& one) {
+      return has_ended(one) || one.settlement->stopped != Stop::no;
+    });
+  }
   void change(const BankFile& before, const BankFile& after,
               const std::vector<FiledPayment>& changed) override {
     commit([&] {

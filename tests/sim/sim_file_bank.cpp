@@ -52,21 +52,25 @@ CourierLinks SimFileBank::links() {
     for (const FiledPayment& one : payments) caf::anon_send(process_.intake(), WatchEnded{{one.settlement}});
   };
   // Nothing may block here. So the courier gets its answer when it reads the file again.
-  const auto book = [this](const std::vector<ReturnedPayment>& returns) {
-    caf::anon_send(process_.intake(), BookReturns{returns});
-    if (books_.settlements.at(returns.front().settlement).settlement->returned == 0)
-      throw std::runtime_error("no answer yet");
-    return Text();
+  const auto book = [this](const std::vector<ToldFacts>& told) {
+    caf::anon_send(process_.intake(), TellFacts{told});
+    for (const ToldFacts& one : told)
+      for (const PaymentFact& fact : one.facts)
+        if (std::ranges::count(books_.history_of(one.settlement).facts, fact.kind, &PaymentFact::kind) == 0)
+          throw std::runtime_error("no answer yet");
+    return std::vector<Text>();
   };
-  const auto announce = [this](const FileChannel&, const BankFile& file) {
+  const auto announce = [this](const FileChannel&, const BankFile& file, const std::vector<Text>& faults) {
     if (file.state == FileState::quarantined)
       verdict_.fail("a true answer is in quarantine: " + file.problem.in(Lang::en));
+    if (file.incoming && !faults.empty())
+      verdict_.fail("a true answer has a fault: " + faults.front().in(Lang::en));
   };
   return {.clock = world_.wall(),
           .steady = world_.steady(),
           .ids = world_.ids(),
           .wake = wake,
-          .book_returns = book,
+          .tell_facts = book,
           .announce = announce};
 }
 
@@ -81,7 +85,9 @@ void SimFileBank::round() {
   } catch (const CourierDies&) {
     courier_.reset();
   }
-  if (world_.chance().per_mille(100)) end_doubts();
+  if (!world_.chance().per_mille(100)) return;
+  end_doubts();
+  end_reviews();
 }
 
 void SimFileBank::end_doubts() {
@@ -92,22 +98,30 @@ void SimFileBank::end_doubts() {
     const bool never_arrives = !rules_.refuses_duplicates && !rules_.atomic_rename &&
                                file.state == FileState::in_doubt && !received_.contains(file.message_id);
     const bool refused = file.uploads > 1 && refused_.contains(reference) && at_rest();
-    if (!never_arrives && !refused) continue;
-    world_.system().spawn(
-        [id, ledger = process_.ledger(), intake = process_.intake()](caf::event_based_actor* self) {
-          self->request(ledger, 5s,
-                        ProposeAction{Caller::a_person("awa"), ActionKind::resolve, id, "not_executed",
-                                      "the bank has not paid it"})
-              .then(
-                  [intake](const ActionAnswered& asked) {
-                    if (asked.action.id)
-                      caf::anon_send(intake, ApproveAction{.caller = Caller::a_person("kofi"),
-                                                           .action = asked.action.id,
-                                                           .digest = asked.action.digest});
-                  },
-                  [](const caf::error&) {});
-        });
+    if (never_arrives || refused) two_people(ActionKind::resolve, id, "not_executed");
   }
+}
+
+void SimFileBank::end_reviews() {
+  for (const auto& [id, row] : books_.settlements)
+    if (row.settlement->status == Status::VALIDATING && row.settlement->order.payout.id)
+      two_people(ActionKind::decide, id, world_.chance().one_of("release", "reject"));
+}
+
+void SimFileBank::two_people(ActionKind kind, SettlementId id, const char* verdict) {
+  world_.system().spawn(
+      [=, ledger = process_.ledger(), intake = process_.intake()](caf::event_based_actor* self) {
+        self->request(ledger, 5s,
+                      ProposeAction{Caller::a_person("awa"), kind, id, verdict, "we have asked the bank"})
+            .then(
+                [intake](const ActionAnswered& asked) {
+                  if (asked.action.id)
+                    caf::anon_send(intake, ApproveAction{.caller = Caller::a_person("kofi"),
+                                                         .action = asked.action.id,
+                                                         .digest = asked.action.digest});
+                },
+                [](const caf::error&) {});
+      });
 }
 
 void SimFileBank::may_fail(bool in_store) {

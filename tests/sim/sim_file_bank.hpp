@@ -36,6 +36,9 @@ class SimFileBank final : public FileTransport {
   /// Two people hear from the bank that a file has never arrived, or that its refusal was about the first
   /// copy.
   void end_doubts();
+  /// Of payouts to an account for which the bank has refused one for compliance.
+  void end_reviews();
+  void two_people(ActionKind kind, SettlementId id, const char* verdict);
 
   VirtualActors& world_;
   Verdict& verdict_;

@@ -133,7 +133,9 @@ BOOST_FIXTURE_TEST_CASE(the_ledger_writer_reads_few_rows_of_a_large_table, ManyS
     const std::string_view keys[] = {"key-77", "new"};
     BOOST_TEST(store->find_keys("client", keys).size() == 1U);
     const ObligationKey obligations[] = {{"ABIDCIAB", "OB-77"}, {"ABIDCIAB", "OB-15"}, {"ABIDCIAB", "new"}};
-    BOOST_TEST(store->find_payments(obligations).size() == 1U);
+    const auto known = store->find_payments(obligations);
+    BOOST_TEST(known.size() == 2U);
+    BOOST_TEST(std::ranges::count(known, true, &KnownPayment::pays) == 1);
   }
   const auto read = read_so_far() - before;
   BOOST_TEST(read >= 12);

@@ -24,21 +24,38 @@
 #include "text/catalogue/secrets.hpp"
 #include "text/catalogue/statements.hpp"
 #include "text/catalogue/titles.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/catalogue/webhooks.hpp"
 
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 25> all{
-      catalogue,           cluster_catalogue,        payment_catalogue,
-      risk_catalogue,      bulk_catalogue,           hub_catalogue,
-      ctl_catalogue,       title_catalogue,          control_catalogue,
-      rail_catalogue,      file_catalogue,           install_catalogue,
-      statement_catalogue, reconciliation_catalogue, proof_catalogue,
-      secret_catalogue,    beneficiary_catalogue,    connector_catalogue,
-      payout_catalogue,    bank_file_catalogue,      reason_catalogue,
-      access_catalogue,    webhook_catalogue,        history_catalogue,
-      office_catalogue};
+  static constexpr std::array<std::span<const Phrase>, 26> all{catalogue,
+                                                               cluster_catalogue,
+                                                               payment_catalogue,
+                                                               risk_catalogue,
+                                                               bulk_catalogue,
+                                                               hub_catalogue,
+                                                               ctl_catalogue,
+                                                               title_catalogue,
+                                                               control_catalogue,
+                                                               rail_catalogue,
+                                                               file_catalogue,
+                                                               install_catalogue,
+                                                               statement_catalogue,
+                                                               reconciliation_catalogue,
+                                                               proof_catalogue,
+                                                               secret_catalogue,
+                                                               beneficiary_catalogue,
+                                                               connector_catalogue,
+                                                               payout_catalogue,
+                                                               bank_file_catalogue,
+                                                               reason_catalogue,
+                                                               access_catalogue,
+                                                               webhook_catalogue,
+                                                               history_catalogue,
+                                                               office_catalogue,
+                                                               try_catalogue};
   return all;
 }
 

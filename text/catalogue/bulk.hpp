@@ -13,8 +13,6 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "Le fichier demande un paiement le {day}, mais un fichier est payé dès son approbation."},
     {"bulk_on_that_day", "upload it on that day, or change ReqdExctnDt",
      "déposez-le ce jour-là, ou modifiez ReqdExctnDt"},
-    {"bulk_paid_after_all", "The operator says that it has paid an earlier try of this row.",
-     "L'opérateur dit avoir payé un essai précédent de cette ligne."},
     {"bulk_one_of_two",
      "{person} has approved this file. A system uploaded it, so a second person must approve it, too.",
      "{person} a approuvé ce fichier. Un système l'a déposé : une seconde personne doit aussi l'approuver."},

@@ -68,7 +68,7 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "Étape omise : elle demande le bac à sable d'un serveur sur cette machine."},
     {"demo_console", "The console: {url}", "La console : {url}"},
 
-    // settlectl backup and restore.
+    // settlectl backup, restore and quarantine.
     {"backup_exists", "{file} exists already, and was not touched. Name a new file, or a folder.",
      "{file} existe déjà et n'a pas été touché. Indiquez un nouveau fichier, ou un dossier."},
     {"backup_folder", "{folder} cannot be written: {why}. Name a file in a folder that this user may write.",
@@ -111,11 +111,26 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "La restauration a échoué, et la base est toujours vide. Supprimez la cause et relancez-la : {why}"},
     {"restored", "Restored up to {time}. Accounts: {accounts}. Settlements: {settlements}.",
      "Restauré jusqu'au {time}. Comptes : {accounts}. Règlements : {settlements}."},
-    {"restored_next",
-     "The books of this copy balance. Later payments are not in it, so settled may start in quarantine: "
-     "follow the runbook, A backup was restored.",
-     "Les comptes de cette copie sont équilibrés. Les paiements ultérieurs n'y sont pas, settled peut donc "
-     "démarrer en quarantaine : suivez le guide d'exploitation."},
+    {"restored_right", "The books of this copy balance.", "Les comptes de cette copie sont équilibrés."},
+    {"quarantine_follows",
+     "settled will start in quarantine, because the banks may have made payments that this database lacks. "
+     "Follow the runbook, A backup was restored.",
+     "settled démarrera en quarantaine, car les banques ont pu exécuter des paiements qui manquent à cette "
+     "base. Suivez le guide d'exploitation, Une sauvegarde a été restaurée."},
+    {"no_quarantine_follows",
+     "You have stated that nothing is lost. settled will send payments at once, unless its data folder has "
+     "seen later events. If you are not sure, run settlectl quarantine first.",
+     "Vous avez déclaré que rien n'est perdu. settled enverra aussitôt des paiements, sauf si son dossier de "
+     "données a vu des événements ultérieurs. Dans le doute, exécutez d'abord settlectl quarantine."},
+    {"marked", "The database is marked. A settled that runs on it now still sends payments: restart it.",
+     "La base est marquée. Un settled qui tourne déjà sur elle envoie encore des paiements : redémarrez-le."},
+    {"no_ledger_to_mark",
+     "This database has no ledger, and was not marked. Check --config or --database-url.",
+     "Cette base n'a pas de grand livre, et n'a pas été marquée. Vérifiez --config ou --database-url."},
+    {"not_marked",
+     "The database was NOT marked, so do not start settled yet. Remove the cause and run this again: {why}",
+     "La base n'a PAS été marquée : ne démarrez pas encore settled. Supprimez la cause et recommencez : "
+     "{why}"},
     {"restored_wrong",
      "THE BOOKS OF THIS COPY ARE WRONG. Findings: {count}. settlectl verify names them. Try an earlier "
      "backup.",

@@ -135,6 +135,8 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"state_expired", "expired", "expiré"},
     {"state_refunded", "given back", "remboursé"},
     {"state_cancelled", "cancelled", "annulé"},
+    {"state_returned", "returned", "retourné"},
+    {"state_compensated", "compensated", "compensé"},
     {"state_in_doubt", "in doubt", "en doute"},
     {"kind_settlement", "payment between banks", "paiement entre banques"},
     {"kind_transfer", "transfer between wallets", "transfert entre portefeuilles"},

@@ -7,6 +7,7 @@
 
 #include <simdjson.h>
 
+#include <algorithm>
 #include <array>
 #include <optional>
 #include <unordered_set>
@@ -237,6 +238,35 @@ JsonRead read_json(std::string& text, JsonOrigin origin) {
   if (document.current_location().get(rest) == simdjson::SUCCESS)
     return {nullptr, JsonFault{JsonFault::Kind::malformed, say("body_goes_on"), say("one_document")}};
   return {&tree};
+}
+
+namespace {
+std::string with_sorted_members(const JsonTree& tree, std::uint32_t index) {
+  const JsonNode& node = tree[index];
+  std::string out;
+  if (node.kind != JsonKind::object && node.kind != JsonKind::array) {
+    append_json(out, tree, index);
+    return out;
+  }
+  std::vector<std::string> parts;
+  for (auto i = index + 1; i < node.end; i = tree[i].end) {
+    append_json_string(parts.emplace_back(), tree[i].key);
+    parts.back() += with_sorted_members(tree, i);
+  }
+  if (node.kind == JsonKind::object) std::ranges::sort(parts);
+  out += node.kind == JsonKind::object ? '{' : '[';
+  for (const auto& part : parts) out.append(part).append(",");
+  return out + ']';
+}
+}  // namespace
+
+bool is_same_json(std::string one, std::string other) {
+  const auto sorted = [](std::string& text) {
+    const JsonTree* tree = read_json(text, JsonOrigin::other).tree;
+    return tree ? with_sorted_members(*tree, 0) : std::string();
+  };
+  const auto first = sorted(one);
+  return !first.empty() && first == sorted(other);
 }
 
 void append_json(std::string& out, const JsonTree& tree, std::uint32_t index) {

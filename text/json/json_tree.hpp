@@ -49,6 +49,9 @@ JsonRead read_json(std::string& text, JsonOrigin origin);
 /// The node again as JSON: no blanks, one spelling per string, numbers as written.
 void append_json(std::string& out, const JsonTree& tree, std::uint32_t node);
 
+/// True if both are JSON, and differ at most in the order of members.
+bool is_same_json(std::string one, std::string other);
+
 /// "/orders/3" + "a/b" is "/orders/3/a~1b"; long names are cut.
 std::string pointer_below(std::string_view pointer, std::string_view name);
 

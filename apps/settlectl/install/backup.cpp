@@ -1,4 +1,5 @@
 // settlectl backup, restore: pg_dump and pg_restore, with checks before and after them.
+// settlectl quarantine: marks a database that has gone back in time in another way.
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
@@ -29,7 +30,10 @@ namespace fs = std::filesystem;
 
 struct BackupFlags {
   std::string file, database_url;
+  bool nothing_lost = false;
 };
+
+constexpr int first_schema_with_mark = 38;  // of note_restore
 
 /// The database to work on. If it is a private one whose settled is stopped, it runs as long as this object
 /// lives.
@@ -213,12 +217,16 @@ int restore(const Context& context, const BackupFlags& o) {
   const auto restored = database.run("pg_restore", {"--single-transaction", "--no-owner", "--no-privileges",
                                                     "--no-password", database.dbname(), file});
   if (restored.code != 0) throw Stop(exit_cannot_write, say_install("restore_failed", restored.said));
+  // A migration can take long, and a restore that is ended during it must leave the mark.
+  if (schema < first_schema_with_mark) migrate(database.url());
+  if (!o.nothing_lost) note_restore(database.url());
   migrate(database.url());
-  note_restore(database.url());
   const Verdict books = verify({.database_url = database.url()});
   const auto last = read_installation(database.url());
+  const bool quarantine = last.restored || last.quarantine;
   if (context.json) {
     print_json({json{{"ok", books.ok()},
+                     {"quarantine", quarantine},
                      {"wrong", books.wrong},
                      {"accounts", books.accounts},
                      {"recorded", books.recorded},
@@ -228,18 +236,37 @@ int restore(const Context& context, const BackupFlags& o) {
     print(say_install("restored", rfc3339(last.last_event_at), grouped(books.accounts),
                       grouped(books.recorded)));
     print_line(
-        books.ok() ? say_install("restored_next") : say_install("restored_wrong", grouped(books.wrong)), 0);
+        books.ok() ? say_install("restored_right") : say_install("restored_wrong", grouped(books.wrong)), 0);
+    print_line(quarantine ? say_install("quarantine_follows") : say_install("no_quarantine_follows"), 0);
   }
   return books.ok() ? exit_ok : exit_failed;
+}
+
+int set_quarantine(const Context& context, const BackupFlags& o) {
+  const LedgerDatabase database(context, o.database_url, LedgerDatabase::IfNone::refuse);
+  if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_to_mark"));
+  try {
+    note_restore(database.url());
+  } catch (const std::exception& refused) {
+    throw Stop(exit_cannot_write, say_install("not_marked", refused.what()));
+  }
+  if (context.json) {
+    print_json({json{{"quarantine", true}}});
+  } else {
+    print_line(say_install("marked"), 0);
+    print_line(say_install("quarantine_follows"), 0);
+  }
+  return exit_ok;
 }
 }  // namespace
 
 void add_backup(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BackupFlags>();
   const auto add = [&](CLI::App* c, const char* file, int (*run)(const Context&, const BackupFlags&)) {
-    c->add_option("FILE", o->file, file)->required();
+    if (file) c->add_option("FILE", o->file, file)->required();
     c->add_option("--database-url", o->database_url, "Default: that of the server, or of its configuration");
     c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
+    return c;
   };
   add(command(app, "backup", "Write the whole ledger to a file, and read it back",
               "  settlectl backup books.dump\n"
@@ -248,8 +275,18 @@ void add_backup(CLI::App& app, Line& line) {
       "The new file, or a folder for one that is named after the time", back_up);
   add(command(app, "restore", "Fill an empty database from a backup, and check its books",
               "  settlectl restore books.dump\n"
-              "  settlectl restore books.dump --database-url postgresql:///trial\n\n"
-              "All of it is restored, or nothing. A database that has tables is refused.\n"),
-      "Of settlectl backup, or of pg_dump -Fc", restore);
+              "  settlectl restore books.dump --database-url postgresql:///trial\n"
+              "  settlectl restore books.dump --nothing-lost\n\n"
+              "All of it is restored, or nothing. A database that has tables is refused.\n"
+              "settled then starts in quarantine, because the banks may have made later payments.\n"),
+      "Of settlectl backup, or of pg_dump -Fc", restore)
+      ->add_flag("--nothing-lost", o->nothing_lost,
+                 "No quarantine: settled was stopped before this backup, and has not run since");
+  add(command(app, "quarantine", "Mark a database that has gone back in time, so that settled sends nothing",
+              "  settlectl quarantine\n"
+              "  settlectl quarantine --database-url postgresql:///copy\n\n"
+              "Run it before settled starts on a snapshot, a point in time or a replica that was behind.\n"
+              "Only settled --lift-quarantine ends the quarantine.\n"),
+      nullptr, set_quarantine);
 }
 }  // namespace settled::ctl

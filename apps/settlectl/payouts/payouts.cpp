@@ -6,6 +6,7 @@
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/proof.hpp"
 #include "text/catalogue/titles.hpp"
+#include "text/catalogue/tries.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
@@ -20,13 +21,14 @@ struct PayoutFlags {
   std::string id, key;
   std::map<std::string, std::string> fields, beneficiary;  // by their names in the API
   std::size_t limit = 50;
-  bool wait = false;
+  bool wait = false, again = false;
 
   std::string path() const { return "/api/v1/payouts/" + percent_encoded(id); }
   std::string body() const {
     json all = json::object();
     for (const auto& [name, value] : fields) all[name] = value;
     if (!beneficiary.empty()) all["beneficiary"] = beneficiary;
+    if (again) all["again"] = true;
     return dumped(all);
   }
 };
@@ -48,6 +50,7 @@ void print_payout(const Context& context, const json& payout) {
   print_line(text(payout, "id") + "  " + money(payout) + " → " + beneficiary_of(payout) + ", " +
              text(who, "iban") + text(who, "account_number") + ", " + text(who, "bank") + "  " +
              shown_status(text(payout, "status")));
+  if (const auto equal = text(payout, "repeats"); !equal.empty()) print_err(say_try("equal_payout", equal));
   if (payout.contains("slices")) print_slices(payout.at("slices"));
 }
 
@@ -79,6 +82,13 @@ int replay_payout(const Context& context, ApiClient& client, const PayoutFlags& 
     return client.post("/api/v1/dead-letters/" + percent_encoded(o.id) + "/replay", o.body());
   });
   return follow_payout(context, client, o, parsed(answer, client.url()));
+}
+
+int dismiss_payout(const Context& context, ApiClient& client, const PayoutFlags& o) {
+  print_payout(context,
+               parsed(client.post("/api/v1/dead-letters/" + percent_encoded(o.id) + "/dismiss", o.body()),
+                      client.url()));
+  return exit_ok;
 }
 
 int show_payout(const Context& context, ApiClient& client, const PayoutFlags& o) {
@@ -181,6 +191,7 @@ void add_payouts(CLI::App& app, Line& line) {
   add_field(send, "--priority", o->fields, "priority", "NORMAL, HIGH or URGENT");
   add_field(send, "--date", o->fields, "settlement_date", "Not before this day");
   send->add_option("--key", o->key, "Idempotency key: the same key never pays twice");
+  send->add_flag("--again", o->again, "Pay it although an equal payout is open or paid");
 
   auto* list =
       add("list", "The newest payouts", "  settlectl payout list --reference INV-17\n", list_payouts);
@@ -196,13 +207,16 @@ void add_payouts(CLI::App& app, Line& line) {
           "  settlectl payout cancel out_01j9…\n\nExit codes: 0 all are cancelled, 1 some, 65 none.\n",
           cancel_payout);
   add_field(cancel, "--reason", o->fields, "reason", "For the record");
-  auto* dead = add("dead-letters", "Slices that no bank has paid, and why",
+  auto* dead = add("dead-letters", "Slices that no bank has paid or that have come back, and why",
                    "  settlectl payout dead-letters\n", list_dead_letters);
   auto* replay = add("replay", "Send a dead letter again; a corrected beneficiary replaces the whole one",
                      "  settlectl payout replay set_01j9… --name 'Awa Diop' --iban SN08… --bank DAKRSNDA\n",
                      replay_payout);
   add_beneficiary(replay, *o);
-  for (CLI::App* one : {show, events, cancel, replay}) one->add_option("ID", o->id)->required();
+  auto* dismiss = add("dismiss", "Take a dead letter off the list: it is not to be paid",
+                      "  settlectl payout dismiss set_01j9… --reason 'paid in cash'\n", dismiss_payout);
+  add_field(dismiss, "--reason", o->fields, "reason", "For the record");
+  for (CLI::App* one : {show, events, cancel, replay, dismiss}) one->add_option("ID", o->id)->required();
   for (CLI::App* many : {list, dead})
     many->add_option("--limit", o->limit, "So many at most")->capture_default_str();
 }

@@ -27,13 +27,18 @@ class CoreStore final : public LedgerStore {
       rule(!books_->keys.contains(key_of(caller, key)), "every key of this case is new");
     return {};
   }
-  std::vector<SettlementPtr> find_payments(std::span<const ObligationKey>) override { return {}; }
+  std::vector<KnownPayment> find_payments(std::span<const ObligationKey>) override { return {}; }
+  std::vector<KnownPayment> find_equal(std::span<const NewOrder> orders) override {
+    return std::vector<KnownPayment>(orders.size());
+  }
+  std::optional<SettlementPtr> paid_since(const Settlement&, const PartyId&) override { return {}; }
+  std::vector<SettlementPtr> tries_of(SettlementId) override { return {}; }
   std::optional<KnownFunding> find_funding(const std::string&, const std::string&) override { return {}; }
   std::optional<KnownFunding> find_funding(AccountId, const std::string&) override { return {}; }
   std::optional<KnownNetting> find_netting(const std::string&, const std::string&) override { return {}; }
   std::optional<NettedBefore> find_netted(const std::vector<Obligation>&) override { return {}; }
   std::vector<SettlementPtr> find_transfers(std::span<const std::string_view>) override { return {}; }
-  BreakHistory break_history(SettlementId) override { return {}; }
+  PaymentHistory history_of(SettlementId) override { return {}; }
   bool break_was_told(const std::string&, SettlementId, const std::string&) override { return false; }
   std::optional<SettlementPtr> find(SettlementId) override { return {}; }
   void commit(const LedgerBatch& batch) override { books_->write(batch); }

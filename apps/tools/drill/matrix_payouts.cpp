@@ -135,6 +135,7 @@ holder_town = "Dakar"
 holder_country = "SN"
 file_payments_max = 50
 gather_ms = 200
+ignores_hidden_names = true
 stable_for_ms = 0
 poll_every_s = 1
 send_timeout_ms = 3000

@@ -18,10 +18,10 @@
 
 namespace settled {
 namespace {
-/// The other bank of the payment.
+/// The other bank of the payment, or the beneficiary of a payout.
 const std::string& counterparty(const StatementLine& line, const Account& account) {
   const auto own = account.phone ? account.phone.text() : account.bank;
-  return one_bank(line.from_bank, own) ? line.to_bank : line.from_bank;
+  return line.kind == "payout" || one_bank(line.from_bank, own) ? line.to_bank : line.from_bank;
 }
 
 // This and the next write one page. The first has the beginning of the text, and the last its end.
@@ -180,7 +180,7 @@ Resource statement_resource() {
   "account": {"$ref": "#/components/schemas/Account"}, "from": {"$ref": "#/components/schemas/Time"}, "to": {"$ref": "#/components/schemas/Time"},
   "opening_balance": {"$ref": "#/components/schemas/AmountText"}, "closing_balance": {"$ref": "#/components/schemas/AmountText"},
   "entries": {"type": "array", "items": {"allOf": [{"$ref": "#/components/schemas/Entry"}, {"type": "object", "required": ["kind", "counterparty"], "properties": {
-    "kind": {"type": "string", "examples": ["settlement", "funding", "compensation", "netting"]}, "counterparty": {"type": ["string", "null"], "description": "The other bank, or the other phone number."},
+    "kind": {"type": "string", "examples": ["settlement", "funding", "compensation", "netting"]}, "counterparty": {"type": ["string", "null"], "description": "The other bank, the other phone number, or the beneficiary of a payout."},
     "obligation_id": {"type": ["string", "null"]}, "reference": {"type": ["string", "null"]}, "bank_reference": {"type": ["string", "null"]},
     "purpose": {"type": ["string", "null"]}, "value_date": {"type": ["string", "null"], "format": "date"}}}]}}}}
 })json",

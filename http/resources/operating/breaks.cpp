@@ -63,7 +63,7 @@ Task note_break(Call& call) {
 Resource break_resource() {
   return {.schemas = R"json({
 "Break": {"type": "object", "required": ["id", "kind", "state", "settlement", "detail", "opened_at"], "properties": {
-  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "contradiction", "stuck_in_transit", "no_verdict", "notice_conflict", "unknown_to_us", "not_at_bank", "amount_differs", "paid_twice", "returned", "bank_charge", "opening_differs"]}, "state": {"enum": ["open", "closed"]},
+  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "contradiction", "stuck_in_transit", "no_verdict", "notice_conflict", "unknown_to_us", "not_at_bank", "amount_differs", "paid_twice", "returned", "bank_charge", "opening_differs", "unexplained", "bank_notice"]}, "state": {"enum": ["open", "closed"]},
   "subject": {"enum": ["settlement", "hub_notice", "statement", "bank_file"], "description": "What the break is about."},
   "settlement": {"type": ["string", "null"]}, "detail": {"type": "string"}, "opened_at": {"$ref": "#/components/schemas/Time"},
   "reference": {"type": "string", "description": "Ours towards the bank."}, "connector": {"type": "string"}, "bank": {"type": "string"},
@@ -72,10 +72,11 @@ Resource break_resource() {
   "booking": {"type": ["string", "null"], "description": "What closing it would post."}, "book_to_account": {"type": ["string", "null"], "description": "The account that this booking proposes; null: suspense."},
   "age_s": {"type": "integer", "description": "Seconds from its opening until now, or until it was closed."},
   "owner": {"type": ["string", "null"], "description": "Who looks after it: the author of the last note."}, "note": {"type": ["string", "null"]},
-  "closed_at": {"$ref": "#/components/schemas/Time"}, "closed_by": {"type": ["string", "null"]}, "close_reason": {"type": ["string", "null"]}}},
+  "closed_at": {"$ref": "#/components/schemas/Time"}, "closed_by": {"type": ["string", "null"]}, "close_reason": {"type": ["string", "null"]},
+  "in_suspense": {"type": ["string", "null"], "description": "What its booking has put into suspense, until that is given to its owner. Below zero: a loss."}}},
 "BreakClosing": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {
   "reason": {"$ref": "#/components/schemas/ReasonText"},
-  "book_to": {"type": "string", "examples": ["suspense"], "description": "Where the difference goes: suspense; nothing, if the bank has corrected its answer; or, for money in transit and for the break of a statement, the id of an account. Left out: the proposed booking, or else suspense."}}},
+  "book_to": {"type": "string", "examples": ["suspense"], "description": "Where the difference goes: suspense; nothing, if the bank has corrected its answer; or, for money in transit and for the break of a statement, the id of an account. Left out: the proposed booking, or else suspense. For a break that is closed: the account that gets its item in suspense, once."}}},
 "ClosedBreak": {"type": "object", "required": ["id", "state"], "properties": {"id": {"type": "string"}, "state": {"const": "closed"}}},
 "Note": {"type": "object", "additionalProperties": false, "required": ["text"], "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 500}}},
 "BreakNote": {"type": "object", "required": ["break", "by", "text"], "properties": {"break": {"type": "string"}, "by": {"type": "string"}, "text": {"type": "string"}}}

@@ -97,7 +97,7 @@ Resource daily_report_resource() {
   "payments": {"type": "array", "items": {"type": "object", "required": ["operator", "kind", "state", "currency", "count", "amount", "fees"], "properties": {
     "operator": {"type": ["string", "null"], "description": "The operator or bank that has our money; null: the money stayed in our ledger."},
     "kind": {"enum": ["settlement", "transfer", "refund", "collection", "payout", "reversal", "repayment"]},
-    "state": {"enum": ["CONFIRMED", "FAILED", "EXPIRED", "CANCELLED", "IN_DOUBT", "PROCESSING", "PENDING"], "description": "The last three were open when the report was made."},
+    "state": {"enum": ["CONFIRMED", "FAILED", "EXPIRED", "CANCELLED", "RETURNED", "COMPENSATED", "IN_DOUBT", "PROCESSING", "PENDING"], "description": "RETURNED and COMPENSATED: what payers got back on this day; a compensation has negative fees. The last three were open when the report was made."},
     "currency": {"$ref": "#/components/schemas/Currency"}, "count": {"type": "integer"},
     "amount": {"$ref": "#/components/schemas/AmountText"}, "fees": {"$ref": "#/components/schemas/AmountText"}}}},
   "accounts": {"type": "array", "items": {"type": "object", "required": ["operator", "currency", "opening_balance", "came_in", "went_out", "other", "closing_balance", "agrees"], "properties": {

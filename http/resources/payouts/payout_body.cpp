@@ -80,7 +80,7 @@ void read_own_data(JsonFields& fields, const JsonTree& tree, SettlementOrder& or
 Parsed<SettlementOrder> parse_payout(std::string& body) {
   static const std::vector<std::string_view> known{"account",         "beneficiary", "amount", "currency",
                                                    "purpose",         "reference",   "method", "priority",
-                                                   "settlement_date", "metadata"};
+                                                   "settlement_date", "metadata",    "again"};
   const auto read = [](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
     SettlementOrder order{.flow = Flow::payout_slice};
     order.payer.account = read_account_id(fields, "account", true);
@@ -91,6 +91,7 @@ Parsed<SettlementOrder> parse_payout(std::string& body) {
       read_as_in_orders(fields, name, order);
     if (!read_as_in_orders(fields, "method", order) && errors.empty()) order.method = usual_method(order);
     read_own_data(fields, tree, order);
+    order.allow_repeat = fields.boolean("again").value_or(false);
     return order;
   };
   return parse_object<SettlementOrder>(body, known, read);

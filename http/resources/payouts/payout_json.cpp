@@ -15,8 +15,7 @@
 namespace settled {
 namespace {
 
-void append_terms(std::string& out, const Settlement& s, std::int64_t amount) {
-  const SettlementOrder& order = s.order;
+void append_terms(std::string& out, const SettlementOrder& order, std::int64_t amount, Micros created_at) {
   const auto address = PostalAddress::from(order.payout.address);
   append_json_member(out, "amount", format_amount(amount, order.amount.currency));
   append_json_member(out, "currency", order.amount.currency.code());
@@ -35,16 +34,26 @@ void append_terms(std::string& out, const Settlement& s, std::int64_t amount) {
   out += '}';
   append_json_nullable(out, "purpose", order.purpose);
   append_json_member(out, "method", to_string(order.method));
-  append_json_time(out, "created_at", s.created_at);
+  append_json_time(out, "created_at", created_at);
 }
 
-void append_payout_head(std::string& out, const Settlement& first, std::string_view state) {
+/// A replay may have another beneficiary. The newest slice that has paid names it; without one, the newest.
+const SettlementOrder& terms_in_force(const PayoutView& payout) {
+  const auto paid = std::find_if(payout.rbegin(), payout.rend(), [](const SliceView& slice) {
+    return slice.status == "settled" || slice.status == "partly_returned";
+  });
+  return (paid == payout.rend() ? payout.back() : *paid).settlement().order;
+}
+
+void append_payout_head(std::string& out, const Settlement& first, const SettlementOrder& terms,
+                        std::string_view state) {
   const SettlementOrder& order = first.order;
   out += '{';
   append_json_member(out, "id", order.payout.id.text());
   append_json_member(out, "status", state);
   append_json_member(out, "account", first.debit_account.text());
-  append_terms(out, first, order.payout.amount);
+  append_terms(out, terms, order.payout.amount, first.created_at);
+  append_json_nullable(out, "repeats", order.repeats ? order.repeats.text() : "");
   append_json_nullable(out, "reference", order.obligation_id);
   append_json_name(out, "metadata");
   out += order.metadata.empty() ? "{}" : order.metadata;
@@ -81,17 +90,21 @@ void append_slice(std::string& out, const SliceView& slice, const Viewer& viewer
   append_json_nullable(out, "payout", is_slice(s.order) ? s.order.payout.id.text() : "");
   append_json_nullable(out, "status", slice.status);
   append_outcome(out, outcome_of(s));
-  append_terms(out, s, s.order.amount.minor);
+  append_terms(out, s.order, s.order.amount.minor, s.created_at);
   append_json_member(out, "end_to_end_id", s.reference);
   append_json_nullable(out, "bank_reference", s.bank_reference);
   append_json_nullable(out, "follows", s.order.parent ? s.order.parent.text() : "");
   append_json_bool(out, "followed", slice.followed);
-  append_json_bool(out, "dead_letter", !slice.followed && !cannot_replay(s));
+  append_json_bool(out, "dead_letter", !slice.followed && is_dead_letter(s));
+  append_json_bool(out, "replayable", !slice.followed && !cannot_replay(s));
+  append_json_nullable(out, "stopped", to_string(s.stopped));
   append_json_nullable(out, "waiting", to_string(s.waiting));
   append_json_nullable(out, "detail", slice_detail(s, viewer.lang));
   append_json_nullable(out, "failure_code", s.failure_code);
+  const bool was_refused =
+      slice.filed.status == FiledStatus::rejected || slice.filed.status == FiledStatus::doubted;
   append_json_nullable(out, "reason_code",
-                       slice.filed.status == FiledStatus::rejected ? slice.filed.code : s.return_reason);
+                       was_refused && s.returned == 0 ? slice.filed.code : s.return_reason);
   append_json_member(out, "returned", format_amount(s.returned, s.order.amount.currency));
   append_json_time(out, "finalized_at", s.finalized_at);
   if (viewer.of_the_house()) append_way(out, slice.filed, viewer.lang);
@@ -101,14 +114,14 @@ void append_slice(std::string& out, const SliceView& slice, const Viewer& viewer
 }  // namespace
 
 void append_payout_receipt(std::string& out, const Settlement& first) {
-  append_payout_head(out, first, holds_nothing(first.opened_as) ? "PENDING" : "PROCESSING");
+  append_payout_head(out, first, first.order, holds_nothing(first.opened_as) ? "PENDING" : "PROCESSING");
   out += '}';
 }
 
 void append_payout(std::string& out, const PayoutView& payout, const Viewer& viewer) {
   const Settlement& first = payout.at(0).settlement();
   std::int64_t paid = 0, returned = 0, fee = 0;
-  append_payout_head(out, first, payout_state(payout));
+  append_payout_head(out, first, terms_in_force(payout), payout_state(payout));
   append_outcome(out, outcome_of(payout));
   append_json_bool(out, "final", open_slice_of(payout) == nullptr);
   append_json_name(out, "slices");
@@ -142,7 +155,8 @@ const char* const payout_schemas = R"json({
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "purpose": {"type": "string", "maxLength": 140}, "reference": {"type": "string", "maxLength": 64, "description": "Your own name for it."},
   "method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"], "description": "Left out: by the currency and the account's country."},
-  "priority": {"$ref": "#/components/schemas/Priority"}, "settlement_date": {"type": "string", "format": "date"}, "metadata": {"type": "object"}}},
+  "priority": {"$ref": "#/components/schemas/Priority"}, "settlement_date": {"type": "string", "format": "date"}, "metadata": {"type": "object"},
+  "again": {"type": "boolean", "description": "Pay it although an open or paid payout has the same account, reference, amount and beneficiary. Needed with security.controls = 2."}}},
 "PayoutCorrection": {"type": "object", "additionalProperties": false, "description": "What is left out stays.", "properties": {
   "beneficiary": {"$ref": "#/components/schemas/Beneficiary"}, "purpose": {"type": "string", "maxLength": 140}, "method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"]}}},
 "Payout": {"type": "object", "required": ["id", "status", "account", "amount", "currency", "beneficiary", "method", "created_at"], "description": "The receipt of a new one lacks outcome, final, slices and the sums.", "properties": {
@@ -150,19 +164,21 @@ const char* const payout_schemas = R"json({
   "account": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "beneficiary": {"$ref": "#/components/schemas/Beneficiary"}, "purpose": {"type": ["string", "null"]}, "method": {"$ref": "#/components/schemas/Method"},
   "created_at": {"$ref": "#/components/schemas/Time"}, "reference": {"type": ["string", "null"]}, "metadata": {"type": "object"},
+  "repeats": {"type": ["string", "null"], "description": "A payout with the same account, reference, amount and beneficiary that was open or paid when this one came."},
   "final": {"type": "boolean", "description": "Only a return or a replay can change it."}, "slices": {"type": "array", "items": {"$ref": "#/components/schemas/Slice"}},
   "paid": {"$ref": "#/components/schemas/AmountText"}, "returned": {"$ref": "#/components/schemas/AmountText"}, "fee": {"$ref": "#/components/schemas/AmountText"}}},
 "Slice": {"type": "object", "required": ["id", "payout", "status", "amount", "currency", "beneficiary", "end_to_end_id", "dead_letter"], "description": "A settlement. Only the house sees connector and what follows it.", "properties": {
   "id": {"type": "string"}, "payout": {"type": ["string", "null"], "description": "Null, as status is, for an order between banks in a file."},
-  "status": {"enum": ["pending", "queued", "sent", "unknown", "settled", "failed", "cancelled", "returned", null]},
+  "status": {"enum": ["pending", "queued", "sent", "unknown", "settled", "failed", "cancelled", "returned", "partly_returned", null]},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"}, "beneficiary": {"$ref": "#/components/schemas/Beneficiary"},
   "purpose": {"type": ["string", "null"]}, "method": {"$ref": "#/components/schemas/Method"}, "created_at": {"$ref": "#/components/schemas/Time"},
   "end_to_end_id": {"type": "string"}, "bank_reference": {"type": ["string", "null"]}, "follows": {"type": ["string", "null"], "description": "The slice whose place it has taken."},
-  "followed": {"type": "boolean"}, "dead_letter": {"type": "boolean"}, "waiting": {"enum": ["window", "liquidity", "compliance", "bank", null]},
+  "followed": {"type": "boolean"}, "dead_letter": {"type": "boolean", "description": "It can be dismissed."}, "replayable": {"type": "boolean"},
+  "stopped": {"enum": ["superfluous", "compliance", "recalled", "dismissed", null], "description": "Why it is not sent any more."}, "waiting": {"enum": ["window", "liquidity", "compliance", "bank", null]},
   "detail": {"type": ["string", "null"], "description": "Why it waits, has failed or has come back."}, "failure_code": {"type": ["string", "null"]},
   "reason_code": {"type": ["string", "null"], "examples": ["AC04"]}, "returned": {"$ref": "#/components/schemas/AmountText"}, "finalized_at": {"$ref": "#/components/schemas/Time"},
   "connector": {"type": "string"}, "treasury_account": {"type": "string"}, "file": {"type": ["string", "null"]},
-  "at_bank": {"enum": ["filed", "accepted", "paid", "rejected", "disputed", "withdrawn", null]}, "bank_words": {"type": ["string", "null"]},
+  "at_bank": {"enum": ["filed", "accepted", "paid", "rejected", "disputed", "withdrawn", "lost", "doubted", null]}, "bank_words": {"type": ["string", "null"]},
   "recall": {"enum": ["asked", "granted", "refused", null]}, "recall_reason": {"type": ["string", "null"]}}}
 })json";
 }  // namespace settled

@@ -119,6 +119,15 @@ Task replay(Call& call) {
   };
 }
 
+Task dismiss(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  const auto reason = body_of(call, parse_cancellation(call.request.body));
+  if (!id || !reason) return {};
+  return [wish = CancelSettlement{call.acting(), *id, *reason}](Desk desk, const TicketPtr& ticket) {
+    dismiss_dead_letter(desk, ticket, wish, shown_to(ticket));
+  };
+}
+
 std::vector<Errc> with_payout(std::vector<Errc> own) {
   own.insert(own.end(),
              {Errc::unknown_account, Errc::account_closed, Errc::currency_mismatch, Errc::unknown_bank,
@@ -142,7 +151,8 @@ Resource payout_resource() {
                .status = 202,
                .answer = "Payout",
                .parameters = {"Prefer", "traceparent"},
-               .refusals = with_amount(with_key(with_payout({Errc::illegal_transition}))),
+               .refusals =
+                   with_amount(with_key(with_payout({Errc::illegal_transition, Errc::obligation_exists}))),
                .other_answers = {{200, "With Prefer: wait, the final state", "Payout"}},
                .read_orders = order_payout},
               {.method = "GET",
@@ -179,7 +189,7 @@ Resource payout_resource() {
                .read = stop_payout},
               {.method = "GET",
                .pattern = "/api/v1/dead-letters",
-               .summary = "Slices that no bank has paid, newest first",
+               .summary = "Slices that no bank has paid, or that have come back, newest first",
                .needs = Scope::transfers_read,
                .answer = "[Slice]",
                .read = list_dead_letters,
@@ -194,6 +204,15 @@ Resource payout_resource() {
                .answer = "Payout",
                .refusals = with_payout({Errc::not_found, Errc::already_resolved, Errc::illegal_transition}),
                .read = replay},
+              {.method = "POST",
+               .pattern = "/api/v1/dead-letters/{id}/dismiss",
+               .summary = "Take a dead letter off the list: it is not to be paid",
+               .needs = Scope::transfers_write,
+               .control = Control::free,
+               .body = Route::cancellation,
+               .answer = "Payout",
+               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
+               .read = dismiss},
           }};
 }
 }  // namespace settled

@@ -1,0 +1,130 @@
+#include "domain/settlements/facts.hpp"
+
+#include "domain/payouts/bank_reasons.hpp"
+#include "domain/reconciliation/differences.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "text/words.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+constexpr std::array<std::string_view, 8> fact_kinds{"debited",  "returned", "cancelled", "frozen",
+                                                     "accepted", "barred",   "credited",  "set_aside"};
+constexpr std::array<std::string_view, 4> fact_channels{"report", "advice", "statement", "people"};
+
+bool is_line(const PaymentFact& fact) {
+  return fact.channel == FactChannel::advice || fact.channel == FactChannel::statement;
+}
+
+/// Only the final statement shows whether the bank has debited the payment twice.
+bool returns_a_copy(const PaymentFact& fact) {
+  return fact.channel != FactChannel::statement && class_of_reason(fact.code) == ReasonClass::duplicate;
+}
+
+/// The returns of one side: the lines of our account, or what reports and people have told.
+struct Returns {
+  std::int64_t certain = 0, uncertain = 0, of_copies = 0;  // the last is a part of `uncertain`
+
+  void add(const PaymentFact& fact) {
+    const bool of_copy = returns_a_copy(fact);
+    (fact.certain && !of_copy ? certain : uncertain) += fact.amount;
+    if (of_copy) of_copies += fact.amount;
+  }
+  std::int64_t all() const { return certain + uncertain; }
+  /// A copy that is known may come back. So may what two people have booked.
+  std::int64_t believed(std::int64_t surplus, std::int64_t by_people = 0) const {
+    return certain + std::min(uncertain, std::min(of_copies, surplus) + by_people);
+  }
+};
+
+struct Tally {
+  explicit Tally(std::span<const PaymentFact> facts) {
+    for (const PaymentFact& fact : facts) {
+      if (fact.kind == FactKind::debited) (is_line(fact) ? debits_shown : debits_told) += fact.amount;
+      if (fact.kind == FactKind::returned) (is_line(fact) ? shown : told).add(fact);
+      if (fact.kind == FactKind::set_aside) aside += fact.amount;
+      if (fact.kind == FactKind::set_aside && fact.code == difference::paid_twice) written_off -= fact.amount;
+      if (fact.kind >= FactKind::credited && fact.channel == FactChannel::people && fact.amount > 0)
+        by_people += fact.amount;
+    }
+  }
+
+  Returns shown, told;
+  std::int64_t debits_shown = 0, debits_told = 0, aside = 0, written_off = 0, by_people = 0;
+};
+
+std::int64_t came_back(const Tally& tally, std::int64_t surplus, Reliance reliance) {
+  switch (reliance) {
+    case Reliance::certain:
+      return std::max(tally.shown.believed(surplus, tally.by_people), tally.told.believed(surplus));
+    case Reliance::with_lines:
+      return std::max(tally.shown.all(), tally.told.believed(surplus));
+    case Reliance::lines_alone:
+      return tally.shown.all();
+    case Reliance::all:
+      break;
+  }
+  return std::max(tally.shown.all(), tally.told.all());
+}
+}  // namespace
+
+std::string_view to_string(FactKind kind) { return fact_kinds.at(static_cast<std::size_t>(kind)); }
+std::string_view to_string(FactChannel channel) {
+  return fact_channels.at(static_cast<std::size_t>(channel));
+}
+std::optional<FactKind> fact_kind_from(std::string_view text) { return named<FactKind>(fact_kinds, text); }
+std::optional<FactChannel> fact_channel_from(std::string_view text) {
+  return named<FactChannel>(fact_channels, text);
+}
+
+bool can_come_back(const Settlement& s) {
+  return !stays_inside(s.order) && !collects(s.order) && !out_of_transit(s.order) && !gives_back(s.order) &&
+         !s.payee_pays_fee;
+}
+
+Position position_of(const Settlement& s, std::span<const PaymentFact> facts, Reliance reliance) {
+  const Tally tally(facts);
+  const std::int64_t amount = s.order.amount.minor, charged = s.status == Status::COMPLETED ? amount : 0;
+  // What a debit has beyond whole copies of the payment is a difference of its line, such as a charge.
+  const auto debited = std::max(tally.debits_shown / amount * amount, std::min(tally.debits_told, amount));
+  Position now{.surplus = std::max({debited - charged, tally.written_off, std::int64_t{0}})};
+  now.came_back = std::max<std::int64_t>(0, came_back(tally, now.surplus, reliance));
+
+  const auto net = now.came_back - now.surplus;
+  const auto owed = std::clamp<std::int64_t>(net, 0, charged);
+  const auto given = s.compensated_by ? charged : s.returned;
+  auto open = net - given - tally.aside;
+  const auto take = [&open](std::int64_t wanted) {
+    const auto part = std::clamp<std::int64_t>(wanted, 0, open);
+    open -= part;
+    return part;
+  };
+  if (open >= 0) {
+    now.recovered = take(std::min<std::int64_t>(net, 0) - tally.aside);
+    now.to_payer = take(owed - given);
+    now.excess = open;
+  } else {
+    // People have set money aside that they knew to be there.
+    open = std::max<std::int64_t>(0, -open - std::max<std::int64_t>(0, tally.aside));
+    now.to_payer = -take(s.returned - owed);
+    now.lost = open;
+  }
+  return now;
+}
+
+std::int64_t only_reported(std::span<const PaymentFact> facts) {
+  const Tally tally(facts);
+  return std::max<std::int64_t>(0, tally.told.all() - tally.shown.all());
+}
+
+std::int64_t undecided(std::span<const PaymentFact> facts) { return Tally(facts).told.uncertain; }
+
+std::int64_t set_aside(std::span<const PaymentFact> facts, bool in_suspense) {
+  std::int64_t sum = 0;
+  for (const PaymentFact& fact : facts)
+    if (fact.kind == FactKind::set_aside && !fact.account == in_suspense) sum += fact.amount;
+  return sum;
+}
+
+}  // namespace settled

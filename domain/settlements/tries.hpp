@@ -1,0 +1,57 @@
+// One obligation, many tries. The next bank, a replay, a retry, a re-run, and the same order under another
+// key are settlements of their own. Each names the first try, so the ledger can read all of them.
+//
+// A new try is judged by what is known of the others. What becomes known later stops the tries that have not
+// left: Settlement::stopped. docs/decisions/0054-one-obligation-many-tries.md has the reasons.
+#pragma once
+#include "domain/settlements/facts.hpp"
+
+namespace settled {
+
+struct Try {
+  SettlementPtr settlement;
+  PaymentHistory history = {};
+};
+
+/// What all tries of its obligation name as the first one. For a payout, that is the payout.
+SettlementId first_try_of(const Settlement& s);
+/// False for money that a customer or the transit account has: a late success of that finds its own way back.
+bool has_tries(const SettlementOrder& order);
+
+/// Those of `all` that pay the same money as `s`. Slices that were cut beside one another do not.
+std::vector<Try> rivals_of(const Settlement& s, std::vector<Try> all);
+
+/// True if the payee has some of its money, or may get it.
+bool may_have_paid(const Try& one);
+
+/// What the earlier tries say about a new one.
+struct Clearance {
+  enum class Next : std::uint8_t { go, review, refuse };
+  Next next = Next::go;
+  Refusal why = {};          // `detail` alone if two people review it
+  SettlementPtr payer = {};  // the try that has paid, or may pay
+};
+/// For a replay, a retry or a re-run of `earlier`.
+Clearance clearance_to_repeat(const Try& earlier, std::span<const Try> rivals);
+/// For an order that names no earlier try, and is equal to these.
+Clearance clearance_of_new_order(std::span<const Try> tries);
+
+/// An order that the ledger has not recorded yet.
+struct NewOrder {
+  const SettlementOrder* order = nullptr;
+  /// It is a transfer of a pain.001. Such a file comes as orders between banks, or as a payroll.
+  bool of_order_file = false;
+};
+NewOrder new_order(const SettlementOrder& order, bool in_payroll_of_orders);
+/// False if no payment can be equal to it.
+bool may_have_equal(const NewOrder& fresh);
+/// Two payouts with one account, reference, amount and beneficiary; or the order and the row of a payroll
+/// that one transfer of a pain.001 has become.
+bool is_equal(const NewOrder& fresh, const SettlementOrder& known);
+/// Of a slice: that of all that were cut together with it.
+std::int64_t whole_amount(const SettlementOrder& order);
+
+/// Why a settlement that was stopped ends unpaid.
+Refusal refusal_of(Stop why);
+
+}  // namespace settled

@@ -1,0 +1,28 @@
+// A bank of files cannot be asked about a payment that a restored backup has lost. Only its statement shows
+// it. Until then any new order may be such a payment, sent again under its old key.
+#pragma once
+#include "ledger/commit/ledger_store.hpp"
+#include "ledger/ledger_book_settings.hpp"
+#include "ledger/state/ledger_core.hpp"
+
+namespace settled {
+
+class RestoreCheck {
+ public:
+  RestoreCheck(const LedgerBookSettings& settings, const LedgerCore& core)
+      : settings_(settings), core_(core) {}
+
+  /// A payout may have left by any treasury account, and an order between banks by its own nostro.
+  bool awaits_statements(const Settlement& s) const;
+  /// True if a bank has shown the slice, another one of its payout, or a later try of these. `connector` is
+  /// empty if the payout is cut. A courier keeps a whole payout out of its files, so that needs no people.
+  bool may_have_left(const Settlement& slice, const std::string& connector) const;
+
+  AfterRestore known;
+
+ private:
+  const LedgerBookSettings& settings_;
+  const LedgerCore& core_;
+};
+
+}  // namespace settled

@@ -1,0 +1,240 @@
+// What the decider looks up about the other tries of an obligation, and about the facts of a payment.
+#include "domain/payouts/payout.hpp"
+#include "ledger/bank_reference.hpp"
+#include "ledger/commit/decider.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/history.hpp"
+#include "text/catalogue/payouts.hpp"
+#include "text/catalogue/tries.hpp"
+#include "text/time.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+Submission paid_before(const SettlementPtr& first) {
+  const Settlement& s = first;
+  const auto& order = s.order;
+  if (s.archived)
+    return {
+        .refusal = {Errc::obligation_exists, "/obligation_id",
+                    say_history("obligation_of_archived", order.obligation_id, order.payer.bank, s.id.text()),
+                    say("or_allow_repeat")}};
+  return {.kind = Submission::Kind::refused,
+          .settlement = first,
+          .refusal = {Errc::obligation_exists, "/obligation_id",
+                      say("obligation_exists", order.obligation_id, order.payer.bank, s.id.text(),
+                          rfc3339(s.created_at).substr(0, 10),
+                          format_for_people(order.amount.minor, order.amount.currency), to_string(s.status)),
+                      say("or_allow_repeat")}};
+}
+
+bool ended_unpaid(const Settlement& s) {
+  return s.status == Status::FAILED || s.status == Status::ROLLED_BACK;
+}
+
+/// False if nothing that becomes known about it can matter to a later try.
+bool matters_later(const Settlement& s) {
+  if (s.archived || (collects(s.order) && s.status == Status::COMPLETED)) return false;
+  return s.sent_at != 0 || s.order.first_try || is_slice(s.order) || failed_for_compliance(s);
+}
+}  // namespace
+
+std::vector<Try> Decider::tries_of(SettlementId first) {
+  std::map<SettlementId, SettlementPtr> rows;
+  for (SettlementPtr& s : store_.tries_of(first)) rows.emplace(s->id, std::move(s));
+  each_pending([&](const RequestBatch& pending) {
+    for (const OpenedRow& row : pending.rows.opened)
+      if (first_try_of(row.settlement) == first) rows.emplace(row.settlement->id, row.settlement);
+  });
+  each_pending([&](const RequestBatch& pending) {
+    for (const ChangedRow& row : pending.rows.changed)
+      if (final_status(row.settlement->status) && rows.contains(row.settlement->id))
+        rows[row.settlement->id] = row.settlement;
+  });
+  std::vector<Try> all;
+  for (const auto& [id, s] : rows) {
+    const SettlementPtr* open = book_.open_orders().find(id);
+    all.push_back(open ? Try{*open} : Try{s, store_.history_of(id)});
+  }
+  return all;
+}
+
+PastPayment Decider::past_of(const SettlementPtr& s, bool with_rivals) {
+  if (!final_status(s->status)) return {{s}};
+  PastPayment past{{s, store_.history_of(s->id)}};
+  each_pending([&](const RequestBatch& pending) {
+    for (const FactRow& row : pending.rows.facts)
+      if (row.settlement == s->id && std::ranges::count(past.history.facts, row.fact) == 0)
+        past.history.facts.push_back(row.fact);
+  });
+  if (with_rivals && ended_unpaid(s) && has_tries(s->order))
+    past.rivals = rivals_of(s, tries_of(first_try_of(s)));
+  return past;
+}
+
+WasTold Decider::was_told(SettlementId id) {
+  return [this, id](const std::string& kind, const std::string& detail) {
+    return store_.break_was_told(kind, id, detail);
+  };
+}
+
+KnownPayment Decider::earlier_payment(const NewSettlement& fresh) const {
+  const SettlementOrder& order = fresh.order;
+  KnownPayment found;
+  const auto take = [&found](const KnownPayment& one) {
+    if (!found.pays && (one.pays || !found.settlement->id)) found = one;
+  };
+  if (pays_obligation(order) && !order.allow_repeat) {
+    const auto obligation = obligation_of(order);
+    each_pending([&](const RequestBatch& pending) {
+      if (const auto* row = pending.payment_for(obligation)) take({row->settlement, true});
+    });
+    if (const auto at = payments_.find(obligation); at != payments_.end()) take(at->second);
+  }
+  if (const auto asked = new_order(order, fresh.of_order_file); may_have_equal(asked)) {
+    each_pending([&](const RequestBatch& pending) {
+      for (auto [at, end] = pending.may_be_equal.equal_range(order.obligation_id); at != end; ++at)
+        if (const auto& s = pending.rows.opened[at->second].settlement; is_equal(asked, s->order))
+          take({s, true});
+    });
+    if (const auto at = equal_.find(&order); at != equal_.end()) take(at->second);
+  }
+  return found;
+}
+
+bool Decider::may_open_tries(const OpenSettlements& request) {
+  bool has_news = false;
+  each_pending([&](const RequestBatch& pending) {
+    has_news = has_news || !pending.rows.facts.empty() || !pending.rows.stopped.empty();
+  });
+  return !has_news || std::ranges::none_of(request.items, [&](const OpenSettlements::Item& item) {
+    const NewSettlement& one = item.order;
+    return one.earlier_try || (is_slice(one.order) && one.order.parent) ||
+           earlier_payment(one).settlement->id;
+  });
+}
+
+std::optional<Submission> Decider::refuse_repeat(const SettlementOrder& order,
+                                                 const SettlementPtr& paying) const {
+  if (order.job && is_slice(paying->order)) return std::nullopt;  // the approval of its file has decided that
+  if (pays_obligation(order) && (paying->archived || pays_obligation(paying->order)))
+    return paid_before(paying);
+  if (!is_slice(order) || !is_slice(paying->order))
+    return Submission{.refusal = {Errc::obligation_exists, order.job ? "/reference" : "/obligation_id",
+                                  say_try("paid_by_other_door", paying->id.text(), order.obligation_id),
+                                  say_try("other_end_to_end_id")}};
+  if (order.allow_repeat || book_.settings().controls < 2) return std::nullopt;
+  return Submission{.refusal = {Errc::obligation_exists, "/reference",
+                                say_try("equal_payout", paying->order.payout.id.text()),
+                                say_try("say_again")}};
+}
+
+Submission Decider::open_cleared(const Caller& caller, OpenSettlements::Item item, SettlementId first,
+                                 const Clearance& clearance, const SettlementPtr& original) {
+  if (clearance.next == Clearance::Next::refuse) return {.refusal = clearance.why};
+  item.order.order.first_try = first;
+  if (clearance.next == Clearance::Next::review && item.admission.waiting != Waiting::compliance) {
+    item.admission.waiting = Waiting::compliance;
+    item.admission.waiting_detail = clearance.why.detail;
+  }
+  return record(caller, item, original);
+}
+
+Submission Decider::open_try(const Caller& caller, const OpenSettlements::Item& asked,
+                             const SettlementPtr& original) {
+  const SettlementOrder& order = asked.order.order;
+  const KnownPayment known = earlier_payment(asked.order);
+  if (!known.settlement->id && !asked.order.earlier_try) return record(caller, asked, original);
+
+  OpenSettlements::Item item = asked;
+  // The facts say whether one that has ended unpaid is still paid at its bank.
+  SettlementPtr paying = known.pays && !ended_unpaid(known.settlement) ? known.settlement : SettlementPtr();
+  SettlementId first;
+  Clearance clearance;
+  if (const auto earlier = asked.order.earlier_try ? recorded(asked.order.earlier_try) : std::nullopt) {
+    first = first_try_of(*earlier);
+    auto tries = tries_of(first);
+    const auto own =
+        std::ranges::find(tries, (*earlier)->id, [](const Try& one) { return one.settlement->id; });
+    clearance = clearance_to_repeat(*own, rivals_of(*earlier, tries));
+  }
+  if (known.settlement->id && !paying->id && (known.pays || matters_later(known.settlement)) &&
+      first_try_of(known.settlement) != first) {
+    const auto of_equal = clearance_of_new_order(tries_of(first_try_of(known.settlement)));
+    paying = of_equal.payer;
+    if (!paying->id && !first) first = first_try_of(known.settlement);
+    if (!paying->id && clearance.next == Clearance::Next::go) clearance = of_equal;
+  }
+  if (!paying->id && pays_obligation(order) && !order.allow_repeat) paying = clearance.payer;
+  if (paying->id) {
+    if (auto refused = refuse_repeat(order, paying)) return std::move(*refused);
+    item.order.order.repeats = paying->order.payout.id;
+  }
+  return open_cleared(caller, std::move(item), first, clearance, original);
+}
+
+Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& item,
+                           const SettlementPtr& dead) {
+  const auto key = successor_key(dead);
+  const std::string_view keys[] = {key};
+  if (const auto known = store_.find_keys(dead->caller, keys); !known.empty()) {
+    const KnownSettlement& next = known.front();
+    if (next.request_digest == item.order.request_digest)
+      return {.kind = Submission::Kind::replayed, .settlement = next.settlement};
+    return {.refusal = {Errc::already_resolved, "path:id",
+                        say_payout("slice_followed", dead->id.text(), next.settlement->id.text())}};
+  }
+  if (auto refusal = cannot_replay(dead)) return {.refusal = std::move(*refusal)};
+
+  const SettlementId first = first_try_of(dead);
+  auto clearance = clearance_to_repeat(past_of(dead, false), rivals_of(dead, tries_of(first)));
+  if (clearance.next != Clearance::Next::refuse) {
+    const KnownPayment just_now = earlier_payment(item.order);
+    const SettlementPtr since =
+        just_now.pays ? just_now.settlement
+                      : store_.paid_since(dead, item.order.order.payee.id).value_or(SettlementPtr());
+    if (since->id && since->order.payout.id != dead->order.payout.id)
+      clearance = {Clearance::Next::review,
+                   {Errc::ok, "", say_try("equal_payout_since", since->order.payout.id.text())}};
+  }
+  return open_cleared(caller, item, first, clearance, dead);
+}
+
+ActionAnswered Decider::dismiss(const CancelSettlement& request) {
+  const auto dead = recorded(request.id);
+  if (!dead) return {.refusal = {Errc::not_found, "path:id", say("no_settlement", request.id.text())}};
+  const auto key = successor_key(*dead);
+  const std::string_view keys[] = {key};
+  if (const auto next = store_.find_keys((*dead)->caller, keys); !next.empty())
+    return {.refusal = {Errc::already_resolved, "path:id",
+                        say_payout("slice_followed", request.id.text(), next.front().settlement->id.text())}};
+  return book_.queue.dismiss(request, *dead, batch_.rows);
+}
+
+std::optional<ActionAnswered> Decider::tell_facts(const TellFacts& request) {
+  // This batch may have booked the same money by a break or a rule, and the database does not show that yet.
+  if (!batch_.rows.breaks.empty() || !batch_.rows.fundings.empty()) return std::nullopt;
+  std::vector<SettlementId> ids(request.payments.size());
+  std::ranges::transform(request.payments, ids.begin(), &ToldFacts::settlement);
+  const auto rows = recorded(ids);
+  if (!rows) return std::nullopt;
+
+  ActionAnswered answer;
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const SettlementPtr& s = (*rows)[i];
+    if (!s->id) {
+      answer.parts.push_back({s, {Errc::archived, "", say_history("in_archive")}});
+      continue;
+    }
+    PastPayment past = final_status(s->status) ? past_of(s) : PastPayment{{s, store_.history_of(s->id)}};
+    const auto is_return = [](const PaymentFact& fact) { return fact.kind == FactKind::returned; };
+    if (std::ranges::any_of(request.payments[i].facts, is_return) || undecided(past.history.facts) > 0)
+      past.unnamed_credits = store_.unnamed_credits(s);
+    answer.parts.push_back(
+        book_.fact_desk.take(request.payments[i], std::move(past), was_told(s->id), batch_.rows));
+  }
+  return answer;
+}
+
+}  // namespace settled

@@ -1,0 +1,206 @@
+// The bookings of breaks that are facts of a payment, and the way out of suspense.
+#include "domain/records/decisions.hpp"
+#include "ledger/operations/break_desk.hpp"
+#include "telemetry/mutant.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/tries.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// The reason that a line or a report has given for the return.
+std::string reason_of_return(const PastPayment& past) {
+  std::string code;
+  for (const PaymentFact& fact : past.history.facts)
+    if (fact.kind == FactKind::returned && !fact.code.empty()) code = fact.code;
+  return code;
+}
+
+PaymentFact by_people(FactKind kind, std::int64_t amount) {
+  return {.kind = kind, .channel = FactChannel::people, .amount = amount};
+}
+
+std::string key_of_owner(BreakId closed) { return "owner of " + closed.text(); }
+}  // namespace
+
+bool keeps_facts(const OpenBreak& open) {
+  return open.subject.settlement() &&
+         (open.kind == Breaks::late_success || open.kind == Breaks::late_refusal ||
+          std::count(difference::of_facts.begin(), difference::of_facts.end(), open.kind) > 0);
+}
+
+std::int64_t BreakDesk::unbooked_report(const PastPayment& past) {
+  const auto open = past.position(Reliance::all).open(), shown = past.position(Reliance::lines_alone).open();
+  return std::max<std::int64_t>(0, open - std::max<std::int64_t>(0, shown));
+}
+
+const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
+  const auto owed = past.position(Reliance::all).to_payer;
+  for (const PaymentFact& fact : past.history.facts)
+    if (fact.kind == FactKind::returned && fact.channel == FactChannel::report && !fact.certain &&
+        fact.amount <= owed && fact.amount <= undecided(past.history.facts))
+      if (const auto at = std::ranges::find(past.unnamed_credits, fact.amount, &UnnamedCredit::amount);
+          at != past.unnamed_credits.end())
+        return &*at;
+  return nullptr;
+}
+
+std::string BreakDesk::proposal_for_report(const PastPayment& past) const {
+  const auto* credit = credit_like_report(past);
+  if (!credit) return facts_.in_words({}, {});
+  return credit->line + " is this return: " +
+         (credit->journal ? "the payer has it already, and nothing is posted"
+                          : facts_.in_words({past.settlement->debit_account, -credit->amount}, {}));
+}
+
+Result<BreakDesk::Difference> BreakDesk::difference_of_report(const std::string& book_to,
+                                                              const PastPayment& past) const {
+  const Settlement& s = past.settlement;
+  if (book_to == to_nothing) {
+    const auto* credit = credit_like_report(past);
+    if (auto refusal = credit && !credit->journal ? facts_.cannot_give_back(s, credit->amount) : std::nullopt)
+      return std::move(*refusal);
+    return Difference{.words = proposal_for_report(past)};
+  }
+  if (book_to != to_suspense && book_to != s.debit_account.text())
+    return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
+                   say_try("payer_or_suspense", s.debit_account.text())};
+  const auto unbooked = unbooked_report(past);
+  if (unbooked == 0)
+    return Refusal{Errc::already_resolved, "path:id", say_try("difference_has_changed", s.id.text()),
+                   say_try("compare_again")};
+  return Difference{.posting = {s.credit_account, unbooked},
+                    .other = book_to == to_suspense ? AccountId{} : s.debit_account};
+}
+
+std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& difference,
+                                                      const PastPayment& past) const {
+  const Settlement& s = past.settlement;
+  const auto amount = difference.posting.amount;
+  if (!difference.other || difference.other != s.debit_account || !can_come_back(s)) return std::nullopt;
+  const auto owed =
+      amount > 0 ? std::max<std::int64_t>(0, past.position(Reliance::all).to_payer) : -s.returned;
+  if (amount > 0 ? amount <= owed : amount >= owed) return facts_.cannot_give_back(s, amount);
+  const Currency currency = s.order.amount.currency;
+  return Refusal{Errc::illegal_transition, "/book_to",
+                 say_try("payer_is_owed", s.id.text(), format_for_people(owed, currency),
+                         format_for_people(amount, currency)),
+                 verbatim("suspense, nothing")};
+}
+
+void BreakDesk::join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch) {
+  PaymentFact booking{.channel = FactChannel::people,
+                      .amount = credit.amount,
+                      .code = reason_of_return(past),
+                      .journal = credit.journal};
+  if (!credit.journal) {
+    booking.journal = facts_.adjust({past.settlement->debit_account, -credit.amount}, {},
+                                    key_of_owner(credit.closed), batch);
+    batch.out_of_suspense.push_back(credit.closed);
+  }
+  facts_.add(past, {.channel = FactChannel::statement, .amount = credit.amount, .bank_id = credit.line},
+             batch);
+  facts_.give_back(past, std::move(booking), "", batch);
+}
+
+void BreakDesk::decide_reports(const Difference& difference, PastPayment& past, LedgerBatch& batch) {
+  if (const auto* credit = difference.posting.account ? nullptr : credit_like_report(past))
+    join_credit(*credit, past, batch);
+  // From now on they count only as far as people have booked them, or as statements show them.
+  if (const auto waiting = undecided(past.history.facts); waiting > 0) {
+    PaymentFact decided = by_people(FactKind::returned, -waiting);
+    decided.certain = false;
+    facts_.add(past, decided, batch);
+  }
+  const auto believed = past.position(Reliance::all).open();
+  const auto wanted = difference.posting.amount;
+  if (const auto change = wanted != 0 ? wanted - believed : -unbooked_report(past); change != 0)
+    facts_.add(past, by_people(FactKind::returned, change), batch);
+}
+
+void BreakDesk::book_as_fact(const OpenBreak& open, const Difference& difference, const std::string& key,
+                             PastPayment& past, LedgerBatch& batch) {
+  const SettlementPtr s = past.settlement;
+  const auto amount = difference.posting.amount;
+  if (is_about_a_report(open)) decide_reports(difference, past, batch);
+  if (open.kind == Breaks::late_success && !difference.posting.account &&
+      past.position(Reliance::with_lines).lost > 0)
+    facts_.add(past, by_people(FactKind::debited, -s->order.amount.minor), batch);
+  if (!difference.posting.account) return;
+
+  // The statements lack a return that was reported. So that report counts no more.
+  if (const auto lapsed =
+          std::min(only_reported(past.history.facts),
+                   -amount + std::min<std::int64_t>(0, past.position(Reliance::with_lines).open()));
+      lapsed > 0)
+    facts_.add(past, by_people(FactKind::returned, -lapsed), batch);
+
+  PaymentFact booking = by_people(FactKind::set_aside, amount);
+  if (difference.other != s->debit_account || !can_come_back(s)) {
+    booking.code = open.kind;
+    booking.account = difference.other;
+    facts_.set_aside(past, std::move(booking), key, batch);
+  } else if (mutant("return_credited_twice")) {
+    facts_.adjust(difference.posting, difference.other, key, batch);
+  } else {
+    booking.code = reason_of_return(past);
+    facts_.give_back(past, std::move(booking), key, batch);
+  }
+}
+
+Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak& closed,
+                                                                const std::string& book_to,
+                                                                const BreakFacts& known) const {
+  const Currency currency = closed.subject.amount.currency;
+  auto amount = known.in_suspense;
+  // A return or a compensation may have taken it out.
+  if (keeps_facts(closed)) amount = FactBook::in_suspense(known.payment, {{}, amount});
+  if (amount == 0)
+    return Refusal{Errc::already_resolved, "path:id", say_try("nothing_in_suspense", closed.id.text())};
+  const AccountRow* owner = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
+  if (!owner || owner->currency != currency || owner->status != AccountStatus::open ||
+      owner->kind == AccountKind::transit || owner->kind == AccountKind::nostro ||
+      owner->kind == AccountKind::treasury ||
+      owner->id == core_.house_account(AccountKind::suspense, currency))
+    return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
+                   say_try("owner_of_item", currency.code())};
+  if (const Settlement& s = known.payment.settlement;
+      amount < 0 && keeps_facts(closed) && owner->id == s.debit_account)
+    return Refusal{Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
+                   say_try("resolve_as_executed")};
+  const Posting from{core_.house_account(AccountKind::suspense, currency).value(), amount};
+  if (auto refusal = barred(from, owner->id)) return std::move(*refusal);
+  const bool funds = closed.kind == difference::unknown_to_us && amount > 0;
+  if (auto refusal = funds ? known.funded_before(owner->id, closed.subject.reference) : std::nullopt)
+    return about_field("/book_to", std::move(*refusal));
+  return Difference{.posting = {owner->id, -amount}, .is_funding = funds};
+}
+
+void BreakDesk::give_to_owner(const OpenBreak& closed, const Difference& difference, PastPayment& past,
+                              LedgerBatch& batch) {
+  const auto [owner, posted] = difference.posting;
+  const auto amount = -posted;
+  const JournalId journal = facts_.adjust(difference.posting, {}, key_of_owner(closed.id), batch);
+  if (difference.is_funding) batch.fundings.back().reference = closed.subject.reference;
+  batch.out_of_suspense.push_back(closed.id);
+  if (!keeps_facts(closed)) return;
+
+  const SettlementPtr s = past.settlement;
+  PaymentFact booking = by_people(FactKind::set_aside, -amount);
+  booking.journal = journal;
+  facts_.add(past, booking, batch);
+  booking.amount = amount;
+  if (owner != s->debit_account || !can_come_back(s) || s->status != Status::COMPLETED || s->compensated_by ||
+      s->returned + amount > s->order.amount.minor) {
+    booking.account = owner;
+    return facts_.add(past, std::move(booking), batch);
+  }
+  booking.code = reason_of_return(past);
+  facts_.give_back(past, std::move(booking), "", batch);
+  // The bank has never debited it. For the payer that is a return.
+  if (const auto untold = -past.position(Reliance::with_lines).to_payer; untold > 0)
+    facts_.add(past, by_people(FactKind::returned, untold), batch);
+}
+
+}  // namespace settled

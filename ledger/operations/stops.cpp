@@ -1,0 +1,51 @@
+// Settlements that are not sent any more (domain/settlements/tries.hpp).
+#include "ledger/operations/settlement_steps.hpp"
+#include "text/json/json_text.hpp"
+
+#include <algorithm>
+
+namespace settled {
+
+SettlementPtr SettlementSteps::stop(const SettlementPtr& known, Stop why, LedgerBatch& batch) {
+  SettlementPtr* const open = open_.find(known->id);
+  Settlement s = open ? *open : known;
+  if (s.stopped >= why) return s;
+  s.stopped = why;
+  batch.stopped.push_back({s.id, why});
+  if (!open) return s;
+
+  core_.event(batch, settings_.clock(), "settlement.stopped", s.id.uuid,
+              JsonObject{}.text("because", to_string(why)).done());
+  const SettlementPtr row = *open = std::move(s);
+  return holds_nothing(row->status) && !ends_blindly() ? end_waiting(row, refusal_of(why), batch) : row;
+}
+
+void SettlementSteps::stop_rivals(const std::vector<Try>& rivals, LedgerBatch& batch, Stop why) {
+  for (const Try& rival : rivals)
+    if (open_.find(rival.settlement->id)) stop(rival.settlement, why, batch);
+}
+
+void SettlementSteps::stop_where(const std::function<bool(const Settlement&)>& wanted, Stop why,
+                                 LedgerBatch& batch) {
+  std::vector<SettlementPtr> found;
+  for (const auto& [id, s] : open_.all())
+    if (wanted(s)) found.push_back(s);
+  std::ranges::sort(found, {}, &Settlement::id);
+  for (const SettlementPtr& s : found) stop(s, why, batch);
+}
+
+// Those that hold nothing yet are held for review when their turn comes.
+SettlementPtr SettlementSteps::hold_beneficiary(const SettlementPtr& refused, LedgerBatch& batch) {
+  const PartyId& beneficiary = refused->order.payee.id;
+  if (open_.refused_to(beneficiary).empty())
+    stop_where(
+        [&](const Settlement& s) {
+          return is_slice(s.order) && !holds_nothing(s.status) && s.order.payee.id == beneficiary;
+        },
+        Stop::compliance, batch);
+  open_.note_refused(beneficiary, refused->id);
+  batch.refused_slices.push_back({refused->id, beneficiary});
+  return refused;
+}
+
+}  // namespace settled

@@ -1,0 +1,99 @@
+// Texts about second tries, and about money that comes back. text/catalogue/general.hpp says how one is
+// written.
+#pragma once
+#include "text/say.hpp"
+
+#include <array>
+
+namespace settled {
+
+inline constexpr auto try_catalogue = std::to_array<Phrase>({
+    // Why a try is refused.
+    {"other_try_pays", "{id} pays the same obligation: it is open, or was paid",
+     "{id} règle la même obligation : il est en cours, ou a été payé"},
+    {"bank_paid_after_all", "its bank says that it has paid {id} after all",
+     "sa banque dit avoir finalement payé {id}"},
+    {"see_its_break", "two people book the payment by its break",
+     "deux personnes comptabilisent le paiement à partir de son écart"},
+    {"was_recalled", "two people have recalled {id}", "deux personnes ont rappelé {id}"},
+    {"was_dismissed", "{id} was dismissed", "{id} a été classé sans suite"},
+    {"a_new_order", "a new order, if the money is still owed", "un nouvel ordre, si l'argent est encore dû"},
+    {"equal_payout", "{id} has the same account, reference, amount and beneficiary, and is open or was paid",
+     "{id} a les mêmes compte, référence, montant et bénéficiaire, et il est en cours ou a été payé"},
+    {"say_again", "another reference; or \"again\": true, if it is to be paid once more",
+     "une autre référence ; ou « again » avec la valeur true, s'il doit être payé une fois de plus"},
+    {"paid_by_other_door", "the order {id} pays {reference} with the same amount, and is open or was paid",
+     "l'ordre {id} paie {reference} du même montant, et il est en cours ou a été payé"},
+    {"other_end_to_end_id", "another end-to-end id, if it is to be paid once more",
+     "un autre identifiant de bout en bout, s'il doit être payé une fois de plus"},
+    {"part_stays_paid", "only {returned} of {id} has come back, so a replay would pay the rest twice",
+     "seuls {returned} de {id} sont revenus : un renvoi paierait le reste deux fois"},
+    {"pay_what_is_owed", "a new payout of what is still owed; then dismiss this one",
+     "un nouveau virement de ce qui reste dû ; classez ensuite celui-ci"},
+
+    // Why it waits for two people.
+    {"after_recall", "it repeats {id}, which two people have recalled",
+     "il reprend {id}, que deux personnes ont rappelé"},
+    {"replay_after_compliance", "it repeats {id}, which was refused for compliance",
+     "il reprend {id}, refusé pour des raisons de conformité"},
+    {"replay_of_accepted", "it repeats {id}, which its bank has accepted and never refused",
+     "il reprend {id}, que sa banque a accepté et jamais refusé"},
+    {"equal_payout_since", "the equal payout {id} is open, or was paid",
+     "le virement identique {id} est en cours, ou a été payé"},
+    {"beneficiary_refused", "a bank has refused {id} to the same account for compliance",
+     "une banque a refusé {id} vers le même compte pour des raisons de conformité"},
+    {"awaits_statements",
+     "the books were restored from a backup, and it may have been paid before: it waits for a statement of "
+     "each account at a bank of files",
+     "les livres ont été restaurés d'une sauvegarde, et il a pu être payé avant : il attend un relevé de "
+     "chaque compte dans une banque à fichiers"},
+
+    {"statements_have_come", "the statements since the restore have come",
+     "les relevés postérieurs à la restauration sont arrivés"},
+
+    // Why it has not left.
+    {"earlier_slice_taken", "a bank says that it has taken an earlier try of this payment",
+     "une banque dit avoir pris une tentative précédente de ce paiement"},
+    {"stopped_by_recall", "it was recalled before it left", "il a été rappelé avant son départ"},
+    {"stopped_for_compliance", "a bank has refused another payment to this account for compliance",
+     "une banque a refusé un autre paiement vers ce compte pour des raisons de conformité"},
+
+    // Bookings.
+    {"charged_for_other_try", "the payer is charged for {other}, another try of the same obligation",
+     "le payeur est débité pour {other}, une autre tentative de la même obligation"},
+    {"recall_or_write_off",
+     "when that try has ended unpaid. Otherwise recall one of them, or close the break",
+     "quand cette tentative aura échoué. Sinon rappelez l'une des deux, ou clôturez l'écart"},
+    {"return_is_no_compensation", "{amount} of {id} has come back. That is a return, which keeps the fee",
+     "{amount} de {id} sont revenus. C'est un retour, qui conserve les frais"},
+    {"close_its_break", "close its break, which gives the payer what has come back",
+     "clôturez son écart, ce qui rend au payeur ce qui est revenu"},
+    {"given_to_another", "two people have booked what came back of {id} to another account",
+     "deux personnes ont comptabilisé sur un autre compte ce qui est revenu de {id}"},
+    {"payer_is_owed", "the payer of {id} is owed {owed}, and not {amount}",
+     "le payeur de {id} a droit à {owed}, et non à {amount}"},
+    {"difference_has_changed", "the facts of {id} have changed since this break was opened",
+     "les faits de {id} ont changé depuis l'ouverture de cet écart"},
+    {"compare_again", "settlectl reconcile, and then the break that is left",
+     "settlectl reconcile, puis l'écart qui reste"},
+    {"may_be_a_booked_return", "a return of {amount} was booked after this account was last compared",
+     "un retour de {amount} a été comptabilisé depuis le dernier rapprochement de ce compte"},
+    {"nothing_in_suspense", "the break {id} is closed, and has nothing in suspense",
+     "l'écart {id} est clôturé, et n'a rien en compte d'attente"},
+    {"payer_is_charged_once", "the payer of {id} is charged by the payment itself, and only once",
+     "le payeur de {id} n'est débité que par le paiement lui-même, et une seule fois"},
+    {"resolve_as_executed", "another account; or resolve a payment that has ended unpaid as executed",
+     "un autre compte ; ou déclarez exécuté un paiement terminé sans être payé"},
+    {"owner_of_item", "an open account in {currency} that is not at a bank",
+     "un compte ouvert en {currency} qui n'est pas tenu par une banque"},
+    {"payer_or_suspense", "nothing, suspense, or the payer's account {account}",
+     "nothing, suspense, ou le compte du payeur {account}"},
+    {"return_id_reused", "the return {return} of {id} was reported before with {amount}",
+     "le retour {return} de {id} a déjà été annoncé pour {amount}"},
+    {"cannot_come_back", "{id} is no payment whose return we can book",
+     "{id} n'est pas un paiement dont nous pouvons comptabiliser le retour"},
+});
+
+/// say_try("id", values…)
+inline constexpr Says<try_catalogue> say_try{};
+}  // namespace settled
