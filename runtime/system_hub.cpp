@@ -1,5 +1,6 @@
 // The hub of a payment scheme: its client, the actors of its settlements, and what they report.
 #include "actors/hub/hub_desk.hpp"
+#include "actors/hub/hub_recorder.hpp"
 #include "config/load.hpp"
 #include "connectors/mojaloop_hub/mojaloop_hub.hpp"
 #include "runtime/system_impl.hpp"
@@ -23,11 +24,33 @@ std::string declared(const HubNotice& notice) {
 
 HubDeskActor System::Impl::start_hub() {
   if (config.hub.base_url.empty()) return {};
-  const auto hub_books = caf::actor_cast<HubBooksActor>(
-      supervised(ActorKind::hub_books, [url = database_url](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(
-            self->spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url}));
-      }));
+  const auto hub_books = caf::actor_cast<HubBooksWithEvents>(
+      supervised(ActorKind::hub_books,
+                 [settings = PgHubSettings{database_url, config.hub.policy}](caf::event_based_actor* self) {
+                   return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_hub, settings));
+                 }));
+  const HubRecorderSettings recording{
+      .books = hub_books,
+      .ledger = ledger,
+      .on_event = [this, statements = reconciler_actor](std::string_view kind, std::int64_t settlement,
+                                                        const std::string& payload) {
+        metrics.hub_event(kind);
+        // Its line may be there already.
+        if (kind == "hub.notice_accepted" && config.hub.policy.quorum == HubQuorum::notice_and_evidence)
+          caf::anon_send(statements, Reconcile{});
+        const bool needs_people =
+            kind == "hub.reminder" || kind == "hub.late" || kind == "hub.notice_refused";
+        if (needs_people)
+          log_warning("hub", {{"event", kind}, {"settlement", settlement}, {"what", payload}});
+        else
+          log_info("hub", {{"event", kind}, {"settlement", settlement}, {"what", payload}});
+      }};
+  const auto recorder = caf::actor_cast<HubRecorderActor>(supervised(
+      ActorKind::bulk_recorder,
+      [recording](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(hub_recorder, recording));
+      },
+      "hub_recorder"));
   const auto client = std::make_shared<MojaloopHub>(
       MojaloopHubSettings{.base_url = config.hub.base_url,
                           .ledger_url = config.hub.ledger_url,
@@ -38,28 +61,13 @@ HubDeskActor System::Impl::start_hub() {
       .context = std::make_shared<HubContext>(HubContext{
           .hub = client,
           .books = hub_books,
-          .ledger = ledger,
+          .recorder = recorder,
           .policy = config.hub.policy,
           .clock = clock,
           .ids = ids,
           .chance = system_chance(),
           .receipt = [key = process.secret_key](
-                         const HubNotice& notice) { return hmac_sha256_hex(key, declared(notice)); },
-          .on_event =
-              [this, statements = reconciler_actor](std::string_view kind, std::int64_t settlement,
-                                                    const std::string& payload) {
-                metrics.hub_event(kind);
-                // Its line may be there already.
-                if (kind == "hub.notice_accepted" &&
-                    config.hub.policy.quorum == HubQuorum::notice_and_evidence)
-                  caf::anon_send(statements, Reconcile{});
-                const bool needs_people =
-                    kind == "hub.reminder" || kind == "hub.late" || kind == "hub.notice_refused";
-                if (needs_people)
-                  log_warning("hub", {{"event", kind}, {"settlement", settlement}, {"what", payload}});
-                else
-                  log_info("hub", {{"event", kind}, {"settlement", settlement}, {"what", payload}});
-              }}),
+                         const HubNotice& notice) { return hmac_sha256_hex(key, declared(notice)); }}),
       .restarts = config.supervision.of(ActorKind::hub_settlement),
       .on_failure =
           [this](std::int64_t settlement, const std::string& why, bool given_up) {

@@ -48,6 +48,8 @@ void ended(HubDeskSelf self, const caf::down_msg& down) {
 }
 
 void look(HubDeskSelf self) {
+  // The actor of a settlement may have ended between its write and its message to the recorder.
+  self->send(self->state.settings.context->recorder, RecordHubEvents{});
   self->state.settings.context->hub->list_new(
       [me = HubDeskWithTimers{self}](HubList list) { caf::anon_send(me, HubListed{std::move(list)}); });
 }

@@ -1,7 +1,6 @@
 #include "actors/hub/hub_settlement.hpp"
 
 #include "text/catalogue/hub.hpp"
-#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -23,57 +22,16 @@ void leave_alone(HubSettlementState& s, int failures) {
 
 void go_on(HubSelf self);
 
-// Events.
-
-/// REQUIRES: what it tells is durable.
-void tell(HubSelf self, std::string kind, std::string payload, std::optional<HubNotice> conflict = {}) {
-  const HubSettlementState& s = self->state;
-  s.context->on_event(kind, s.one.id, payload);
-  // Without an answer, the event may be missing in the log. What it tells is in the books.
-  self->request(s.context->ledger, caf::infinite,
-                NoteEvent{std::move(kind), std::move(payload), std::move(conflict)})
-      .then([](const EventNoted&) {}, [](const caf::error&) {});
-}
-
-std::string payload_of(const HubNotice& notice) {
-  JsonObject payload;
-  payload.number("hub_settlement", notice.settlement)
-      .text("participant", notice.participant)
-      .text("amount", format_amount(notice.amount.minor, notice.amount.currency))
-      .text("currency", notice.amount.currency.code())
-      .text("reference", notice.reference)
-      .text("by", notice.caller);
-  if (!notice.why.empty()) payload.text("detail", notice.why.in(Lang::en));
-  return payload.done();
-}
-void tell(HubSelf self, const HubNotice& notice) {
-  tell(self, "hub.notice_" + std::string(to_string(notice.verdict)), payload_of(notice));
-}
-
-std::string names_of_missing(const HubSettlementState& s) {
-  std::string names;
-  const auto add = [&](const std::string& name) { names.append(names.empty() ? "" : ", ").append(name); };
-  const auto progress = progress_of(s.one.hub, s.one.notices, s.context->policy);
-  for (const HubDue& due : progress.dues)
-    if (due.missing) add(due.participant);
-  for (const HubAccount& account : progress.need_a_person) add(account.name);
-  return names;
-}
-
-/// Notes a fact, and the event that follows when it is written down.
-void note(HubSettlementState& s, std::string kind, JsonObject more = {}) {
-  s.changed = true;
-  s.news.emplace_back(std::move(kind), more.number("hub_settlement", s.one.id).done());
-}
-
 // Writing.
+
+/// After each write, also one that has failed: it may have been committed.
+void wake_recorder(HubSelf self) { self->send(self->state.context->recorder, RecordHubEvents{}); }
 
 void write_facts(HubSelf self) {
   auto& s = self->state;
   s.changed = false;
   s.writing = true;
   const auto judged = std::exchange(s.judged, {});
-  const auto news = std::exchange(s.news, {});
   KeepHubCase facts{.facts = s.one, .judged = judged};
   facts.facts.notices.clear();
   facts.facts.steps.clear();
@@ -81,8 +39,7 @@ void write_facts(HubSelf self) {
       .then(
           [=](const HubCaseKept&) {
             self->state.writing = false;
-            for (const HubNotice& notice : judged) tell(self, notice);
-            for (const auto& [kind, payload] : news) tell(self, kind, payload);
+            wake_recorder(self);
             go_on(self);
           },
           [=](const caf::error&) {
@@ -91,7 +48,7 @@ void write_facts(HubSelf self) {
             state.writing = false;
             state.changed = true;
             state.judged.insert(state.judged.begin(), judged.begin(), judged.end());
-            state.news.insert(state.news.begin(), news.begin(), news.end());
+            wake_recorder(self);
           });
 }
 
@@ -115,6 +72,7 @@ void judge(const HubSettlementState& s, const std::vector<HubNotice>& earlier, A
 void kept(HubSelf self, std::vector<Asked>& asked, HubNoticesKept& answers) {
   auto& s = self->state;
   s.writing = false;
+  wake_recorder(self);
   for (std::size_t i = 0; i < asked.size(); ++i) {
     HubNoticeAnswered& one = answers.answers.at(i);
     one.refusal = std::move(asked[i].refusal);
@@ -127,14 +85,8 @@ void kept(HubSelf self, std::vector<Asked>& asked, HubNoticesKept& answers) {
       // The hub may have answered while this was written down.
       s.must_read = s.must_read || one.notice.verdict == HubVerdict::unverified;
       s.one.notices.push_back(one.notice);
-      if (one.refusal.code == Errc::idempotency_mismatch)
-        tell(self, "hub.notice_refused", payload_of(one.notice), one.notice);
-      else
-        tell(self, one.notice);
     } else if (!repeats(one.notice, asked[i].notice)) {  // of another settlement
       one.refusal = reference_taken(one.notice);
-      asked[i].notice.why = one.refusal.detail;
-      tell(self, "hub.notice_refused", payload_of(asked[i].notice));
     }
     answer(s, asked[i], std::move(one));
   }
@@ -175,6 +127,7 @@ void judge_waiting(HubSelf self) {
       .then([=](HubNoticesKept& answers) { kept(self, *shared, answers); },
             [=](const caf::error& why) {
               self->state.writing = false;
+              wake_recorder(self);
               for (Asked& one : *shared) one.promise.deliver(why);
             });
 }
@@ -228,7 +181,6 @@ bool same_states(const HubSettlement& a, const HubSettlement& b) {
 
 void read(HubSettlementState& s, const HubSettlement& said) {
   const bool moved = !known(s) || !same_states(s.one.hub, said);
-  const bool was_open = known(s) && !over(s);
   s.silences = 0;
   s.looked = true;
   s.one.hub = said;
@@ -245,7 +197,6 @@ void read(HubSettlementState& s, const HubSettlement& said) {
   }
   s.changed = s.changed || moved;
   judge_unverified(s);
-  if (was_open && over(s)) note(s, said.state == HubState::SETTLED ? "hub.settled" : "hub.aborted");
 }
 
 void heard(HubSelf self, const HubReading& reading) {
@@ -312,7 +263,6 @@ void close(HubSelf self) {
   auto& s = self->state;
   if (s.one.quorum_at == 0) {
     s.one.quorum_at = now(s);
-    note(s, "hub.quorum");
     return write_facts(self);
   }
   if (!s.looked || !newer_than(s, s.context->just_read)) return read_hub(self);
@@ -354,17 +304,13 @@ void go_on(HubSelf self) {
 void remind(HubSettlementState& s) {
   const Micros cut_off = cut_off_of(s.one, s.context->policy);
   if (cut_off == 0 || over(s) || s.one.quorum_at != 0) return;
-  const auto news = [&](std::string kind) {
-    note(s, std::move(kind),
-         JsonObject{}.text("missing", names_of_missing(s)).text("cut_off", rfc3339(cut_off)));
-  };
   const Micros before = std::chrono::microseconds(s.context->policy.remind_before).count();
   if (now(s) >= cut_off && s.one.late_at == 0) {
     s.one.late_at = now(s);
-    news("hub.late");
+    s.changed = true;
   } else if (now(s) >= cut_off - before && s.one.reminded_at == 0 && s.one.late_at == 0) {
     s.one.reminded_at = now(s);
-    news("hub.reminder");
+    s.changed = true;
   }
 }
 

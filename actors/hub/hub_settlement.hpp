@@ -9,13 +9,14 @@
 //              call. What comes next depends only on what the hub says then. So a step whose answer was lost
 //              is not taken twice, whatever has crashed.
 // Reminds      before the cut-off for notices, and at the cut-off: an event names the missing participants.
-// Ends         if the hub has no such settlement.
-// On failure   the desk starts it again.
+// Events       are kept by the books with each change (domain/hub/hub_events.hpp). It only wakes the
+// recorder. Ends         if the hub has no such settlement. On failure   the desk starts it again.
 #pragma once
 #include "connectors/hub.hpp"
 #include "domain/backoff.hpp"
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/hub_events.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>
@@ -24,7 +25,6 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace settled {
@@ -33,7 +33,7 @@ namespace settled {
 struct HubContext {
   std::shared_ptr<Hub> hub;
   HubBooksActor books;
-  LedgerActor ledger;  // for events
+  HubRecorderActor recorder;
   HubPolicy policy;
   Clock clock;
   Ids ids;
@@ -46,9 +46,6 @@ struct HubContext {
   BackoffSettings retry{.initial = std::chrono::milliseconds(500), .max = std::chrono::milliseconds(60'000)};
   /// Signs what a participant has declared. Empty: there is no key.
   std::function<std::string(const HubNotice&)> receipt = [](const HubNotice&) { return std::string(); };
-  /// For the log and the metrics. `kind` is that of the event.
-  std::function<void(std::string_view kind, std::int64_t settlement, const std::string& payload)> on_event =
-      [](std::string_view, std::int64_t, const std::string&) {};
 };
 
 // Messages to itself.
@@ -85,7 +82,6 @@ struct HubSettlementState {
 
   bool changed = false;                                             // facts that are not written down yet
   std::vector<HubNotice> judged;                                    // the same for verdicts
-  std::vector<std::pair<std::string, std::string>> news;            // events that follow when they are
   std::vector<Asked> waiting;                                       // notices that are not judged yet
   std::vector<caf::typed_response_promise<HubCasesFound>> readers;  // wait until something is known
   static inline const char* name = "hub_settlement";

@@ -1,5 +1,6 @@
 #include "storage/hub/pg_hub.hpp"
 
+#include "domain/hub/hub_events.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
@@ -13,8 +14,9 @@
 
 namespace settled {
 namespace {
-using PgHubSelf = HubBooksActor::stateful_pointer<PgHubState>;
+using PgHubSelf = HubBooksWithEvents::stateful_pointer<PgHubState>;
 constexpr auto pause = std::chrono::milliseconds(100);
+constexpr int hub_events_at_once = 100;
 
 Micros time_of(const pqxx::field& field) { return field.is_null() ? 0 : micros_from(field.c_str()); }
 
@@ -126,10 +128,44 @@ HubCasesFound answer(pqxx::work& tx, const ListHubCases& q) {
   return found;
 }
 
+// Events.
+
+/// The event of a notice is kept once, also if the write is repeated.
+void keep_hub_event(pqxx::work& tx, std::int64_t settlement, HubEvent event) {
+  const auto number = tx.exec1("select nextval('hub_events_id_seq')")[0].as<std::int64_t>();
+  tx.exec_params0(R"(
+      insert into hub_events(id, settlement, kind, payload, notice, conflict, after_seq) overriding system value
+      select $1, $2, $3, $4, $5, $6, coalesce(min(last_seq), 0) from ledger_writers on conflict do nothing)",
+                  number, settlement, event.kind, event.payload.number("change", number).done(),
+                  or_null(event.notice ? event.notice->id : Uuid{}), event.conflict);
+}
+
+/// Deletes the events that the chain has, and returns the oldest of the others.
+HubEventsFound answer(pqxx::work& tx, const ReadHubEvents&) {
+  tx.exec_params0(R"(
+      delete from hub_events o where exists (
+        select from events e
+        where e.subject = $1::uuid and e.seq > o.after_seq and e.kind = o.kind
+          and e.payload::json ->> 'change' = o.id::text
+        offset 0))",
+                  to_string(Uuid{}));
+  HubEventsFound found;
+  for (const auto& row :
+       tx.exec_params("select * from hub_events order by id limit $1", hub_events_at_once)) {
+    NoteEvent note{.kind = row["kind"].c_str(), .payload = row["payload"].c_str()};
+    if (row["conflict"].as<bool>())
+      note.conflict =
+          notice_from(tx.exec_params1("select * from hub_notices where id = $1", row["notice"].c_str()));
+    found.events.push_back({row["settlement"].as<std::int64_t>(), std::move(note)});
+  }
+  return found;
+}
+
 // Writing.
 
-HubCaseKept answer(pqxx::work& tx, const KeepHubCase& q) {
+HubCaseKept answer(pqxx::work& tx, const KeepHubCase& q, const HubPolicy& policy) {
   const HubCase& one = q.facts;
+  const auto before = read_hub_case(tx, one.id).value_or(HubCase{});
   tx.exec_params0(
       "insert into hub_settlements(id, state, created_at, read_at, quorum_at, reminded_at, late_at, trouble) "
       "values ($1, $2, " +
@@ -157,6 +193,8 @@ HubCaseKept answer(pqxx::work& tx, const KeepHubCase& q) {
   for (const HubNotice& notice : q.judged)
     tx.exec_params0("update hub_notices set verdict = $2, why = $3 where id = $1 and verdict = 'unverified'",
                     to_string(notice.id), std::string(to_string(notice.verdict)), notice.why.stored());
+  for (HubEvent& event : events_between(before, read_hub_case(tx, one.id).value(), policy))
+    keep_hub_event(tx, one.id, std::move(event));
   return {};
 }
 
@@ -165,6 +203,17 @@ HubNotice standing(pqxx::work& tx, const HubNotice& asked) {
   return notice_from(tx.exec_params1(
       "select * from hub_notices where participant = $1 and reference = $2 and verdict <> 'refused'",
       asked.participant, asked.reference));
+}
+
+/// The notices of its settlement that have its participant and its reference.
+std::vector<HubNotice> namesakes(pqxx::work& tx, const HubNotice& notice) {
+  std::vector<HubNotice> found;
+  for (const auto& row :
+       tx.exec_params("select * from hub_notices where settlement = $1 and participant = $2 and reference = "
+                      "$3 and id <> $4",
+                      notice.settlement, notice.participant, notice.reference, to_string(notice.id)))
+    found.push_back(notice_from(row));
+  return found;
 }
 
 HubNoticesKept answer(pqxx::work& tx, const KeepHubNotices& q) {
@@ -181,6 +230,7 @@ HubNoticesKept answer(pqxx::work& tx, const KeepHubNotices& q) {
         std::string(notice.amount.currency.code()), notice.reference,
         std::string(to_string(notice.direction)), notice.caller, notice.at,
         std::string(to_string(notice.verdict)), notice.why.stored());
+    if (!added.empty()) keep_hub_event(tx, notice.settlement, event_of_notice(notice, namesakes(tx, notice)));
     if (!added.empty() || notice.verdict == HubVerdict::refused) {
       kept.answers.push_back({.notice = notice});
       continue;
@@ -188,6 +238,8 @@ HubNoticesKept answer(pqxx::work& tx, const KeepHubNotices& q) {
     // Perhaps our own, whose commit had happened although its answer was lost.
     auto before = standing(tx, notice);
     const bool ours = before.id == notice.id;
+    if (!repeats(before, notice))
+      keep_hub_event(tx, notice.settlement, event_of_taken_reference(notice, before));
     kept.answers.push_back({.notice = std::move(before), .replayed = !ours});
   }
   return kept;
@@ -222,15 +274,16 @@ bool passing(const std::exception& e) {
 template <class Question>
 constexpr bool writes = !std::is_same_v<Question, ReadHubCase> && !std::is_same_v<Question, ListHubCases>;
 
-template <class Question>
-auto ask(PgHubSelf self, const Question& q) -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
+template <class Question, class... More>
+auto ask(PgHubSelf self, const Question& q, const More&... more)
+    -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q, more...))> {
   auto& state = self->state;
   for (const auto until = std::chrono::steady_clock::now() + state.settings.patience;;) {
     try {
       if (!state.db || static_cast<PgConnection*>(state.db.get())->outdated())
         state.db = std::shared_ptr<PgConnection>(pg_connect(state.settings.database_url));
       pqxx::work tx(*static_cast<PgConnection*>(state.db.get()));
-      auto done = answer(tx, q);
+      auto done = answer(tx, q, more...);
       tx.commit();
       if (writes<Question>) static_cast<PgConnection*>(state.db.get())->expect_replicated();
       return done;
@@ -244,14 +297,15 @@ auto ask(PgHubSelf self, const Question& q) -> caf::result<decltype(answer(std::
 }
 }  // namespace
 
-HubBooksActor::behavior_type pg_hub(PgHubSelf self, PgHubSettings settings) {
+HubBooksWithEvents::behavior_type pg_hub(PgHubSelf self, PgHubSettings settings) {
   self->state.settings = std::move(settings);
   return {
       [=](const ReadHubCase& q) { return ask(self, q); },
       [=](const ListHubCases& q) { return ask(self, q); },
-      [=](const KeepHubCase& q) { return ask(self, q); },
+      [=](const KeepHubCase& q) { return ask(self, q, self->state.settings.policy); },
       [=](const KeepHubNotices& q) { return ask(self, q); },
       [=](const KeepHubStep& q) { return ask(self, q); },
+      [=](const ReadHubEvents& q) { return ask(self, q); },
   };
 }
 

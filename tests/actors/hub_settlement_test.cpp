@@ -1,4 +1,6 @@
 #include "actors/hub/hub_desk.hpp"
+#include "actors/hub/hub_recorder.hpp"
+#include "domain/hub/hub_events.hpp"
 #include "tests/sim/virtual_actors.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -74,6 +76,11 @@ const Names whole_way{"PS_TRANSFERS_RECORDED", "PS_TRANSFERS_RESERVED", "PS_TRAN
 /// What storage/hub/pg_hub has in the database.
 struct MemoryHubBooks {
   std::map<std::int64_t, HubCase> cases;
+  std::vector<HubEventsFound::One> events;
+
+  void keep(std::int64_t settlement, HubEvent event) {
+    events.push_back({settlement, {.kind = event.kind, .payload = event.payload.done()}});
+  }
 
   HubCasesFound answer(const ReadHubCase& q) const {
     HubCasesFound found;
@@ -88,6 +95,7 @@ struct MemoryHubBooks {
   }
   HubCaseKept answer(const KeepHubCase& q) {
     HubCase& one = cases[q.facts.id];
+    const HubCase before = one;
     auto notices = std::move(one.notices);
     auto steps = std::move(one.steps);
     one = q.facts;
@@ -96,6 +104,7 @@ struct MemoryHubBooks {
     for (const HubNotice& judged : q.judged)
       for (HubNotice& notice : one.notices)
         if (notice.id == judged.id) notice = judged;
+    for (const HubEvent& event : events_between(before, one, {})) keep(one.id, event);
     return {};
   }
   HubNoticesKept answer(const KeepHubNotices& q) {
@@ -110,6 +119,7 @@ struct MemoryHubBooks {
       }
       auto& one = cases[notice.settlement];
       one.id = notice.settlement;
+      keep(one.id, event_of_notice(notice, one.notices));
       one.notices.push_back(notice);
       kept.answers.push_back({.notice = notice});
     }
@@ -142,7 +152,10 @@ struct Fixture {
               [this](const ListHubCases& q) { return books.answer(q); },
               [this](const KeepHubCase& q) { return books.answer(q); },
               [this](const KeepHubNotices& q) { return books.answer(q); },
-              [this](const KeepHubStep& q) { return books.answer(q); }};
+              [this](const KeepHubStep& q) { return books.answer(q); },
+              [this](const ReadHubEvents&) {
+                return HubEventsFound{{books.events.begin() + std::ssize(events), books.events.end()}};
+              }};
     });
     const auto ledger = world.system().spawn([this](caf::event_based_actor*) -> caf::behavior {
       return {[this](const NoteEvent& event) {
@@ -150,10 +163,13 @@ struct Fixture {
         return EventNoted{};
       }};
     });
+    const auto recorder =
+        world.system().spawn(hub_recorder, HubRecorderSettings{caf::actor_cast<HubBooksWithEvents>(keeper),
+                                                               caf::actor_cast<LedgerActor>(ledger)});
     const auto context =
         std::make_shared<HubContext>(HubContext{.hub = hub,
                                                 .books = caf::actor_cast<HubBooksActor>(keeper),
-                                                .ledger = caf::actor_cast<LedgerActor>(ledger),
+                                                .recorder = recorder,
                                                 .policy = {},
                                                 .clock = world.wall(),
                                                 .ids = world.ids()});
@@ -220,7 +236,7 @@ BOOST_AUTO_TEST_CASE(a_thousand_last_notices_and_a_hub_that_loses_its_answers_ar
   BOOST_TEST(books.cases.at(32).notices.size() == 2U);
 }
 
-BOOST_AUTO_TEST_CASE(wherever_everything_is_killed_the_hub_goes_each_step_once) {
+BOOST_AUTO_TEST_CASE(wherever_everything_is_killed_each_step_and_each_event_happens_once) {
   for (int messages = 0; messages < 160; messages += 3) {
     Fixture run;
     run.hub->loses_answers = messages % 2 == 1;
@@ -232,6 +248,9 @@ BOOST_AUTO_TEST_CASE(wherever_everything_is_killed_the_hub_goes_each_step_once) 
     run.start();
     run.world.advance(5min);
     BOOST_TEST(run.hub->reached == whole_way, "killed after " << messages << " messages");
+    BOOST_TEST(
+        run.events == (Names{"hub.notice_accepted", "hub.notice_accepted", "hub.quorum", "hub.settled"}),
+        "killed after " << messages << " messages");
   }
 }
 
@@ -278,6 +297,7 @@ BOOST_AUTO_TEST_CASE(another_amount_under_the_same_reference_is_refused_and_repo
   BOOST_TEST(submit(notice("mtn-ci")).replayed);
   BOOST_TEST(said(notice("mtn-ci", 5'000)) == "idempotency_mismatch");
   BOOST_TEST(said(notice("mtn-ci", 5'000)) == "idempotency_mismatch");
+  world.advance(1s);
   BOOST_TEST(told("hub.notice_refused") == 1);
   BOOST_TEST(books.cases.at(32).notices.size() == 2U);
 }

@@ -16,7 +16,7 @@ const Currency xof = *currency_from("XOF");
 struct Fixture : tests::DatabaseFixture {
   caf::actor_system_config config;
   caf::actor_system system{config};
-  HubBooksActor books = system.spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url});
+  HubBooksWithEvents books = system.spawn<caf::detached>(pg_hub, PgHubSettings{.database_url = url});
 
   ~Fixture() { caf::anon_send_exit(books, caf::exit_reason::user_shutdown); }
 
@@ -99,6 +99,23 @@ BOOST_FIXTURE_TEST_CASE(a_reference_stands_for_one_notice_until_it_is_refused, F
   BOOST_TEST(read(32).notices.at(0).why.in(Lang::fr) == "le hub n'a pas de règlement 32");
   BOOST_TEST(!keep(notice(3, "R1")).replayed);
   BOOST_TEST(read(32).notices.size() == 2U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_write_that_is_repeated_has_its_events_once, Fixture) {
+  auto other_amount = notice(2, "R1", 32, HubVerdict::refused);
+  other_amount.amount.minor = 5;
+  for (const HubNotice& one :
+       {notice(1, "R1", 32, HubVerdict::unverified), other_amount, notice(3, "R1", 33)})
+    for (int tries = 0; tries < 2; ++tries) keep(one);
+  for (int tries = 0; tries < 2; ++tries)
+    ask<HubCaseKept>(KeepHubCase{{.id = 32, .read_at = 1, .quorum_at = 2}, {notice(1, "R1")}});
+
+  std::string found;
+  for (const auto& [settlement, note] : ask<HubEventsFound>(ReadHubEvents{}).events)
+    found += std::to_string(settlement) + ' ' + note.kind + (note.conflict ? " conflict, " : ", ");
+  BOOST_TEST(found ==
+             "32 hub.notice_unverified, 32 hub.notice_refused conflict, 33 hub.notice_refused, "
+             "32 hub.notice_accepted, 32 hub.quorum, ");
 }
 
 BOOST_FIXTURE_TEST_CASE(a_notice_cannot_be_changed_or_removed, Fixture) {
