@@ -4,6 +4,7 @@
 #include "connectors/failed_call.hpp"
 #include "connectors/rest_bank/bank_answer.hpp"
 #include "connectors/rest_bank/rest_bank_line.hpp"
+#include "domain/payouts/clearing.hpp"
 #include "domain/records/record_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
@@ -104,6 +105,7 @@ void append_beneficiary(std::string& json, const SettlementOrder& order) {
   json += '{';
   if (!name.empty()) append_json_member(json, "name", name);
   if (!account.empty()) append_json_member(json, "account", account);
+  if (needs_clearing_number(order)) append_json_member(json, "clearing_number", order.payout.clearing_number);
   json += '}';
 }
 }  // namespace

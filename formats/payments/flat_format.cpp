@@ -142,7 +142,12 @@ class FlatFormat final : public PaymentFormat {
   std::optional<Refusal> objection(const SettlementOrder& order) const override {
     const SettlementPtr alone(Settlement{.order = order});
     const auto file = write({}, {&alone, 1});
-    return file ? std::nullopt : std::optional(file.refusal());
+    if (!file) return file.refusal();
+    const auto layout = layout_();
+    if (!layout) return layout.refusal();
+    const bool has_field = std::ranges::any_of(
+        (*layout)->row, [](const LayoutField& field) { return field.value == LayoutValue::clearing_number; });
+    return has_field ? std::nullopt : loses_clearing_number(holder_.bank, order);
   }
 
   Result<WrittenFile> write(const FileHead& head, std::span<const SettlementPtr> payments) const override {

@@ -1,5 +1,6 @@
 #include "formats/payments/iso_format.hpp"
 
+#include "domain/payouts/clearing.hpp"
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "formats/payments/basic_latin.hpp"
@@ -23,6 +24,12 @@ void add_payment_type(const IsoElement& parent, const SettlementOrder& order) {
       .text("SvcLvl/Cd", order.method == Method::SEPA         ? "SEPA"
                          : order.priority == Priority::URGENT ? "URGP"
                                                               : "");
+}
+
+/// SWIFT takes no number without its system. SEPA takes the IBAN alone.
+bool writes_clearing_number(const SettlementOrder& order) {
+  if (order.method == Method::LOCAL_ACH) return !order.payout.clearing_number.empty();
+  return needs_clearing_number(order) && clearing_system_of(order) != nullptr;
 }
 
 }  // namespace
@@ -56,12 +63,11 @@ void IsoFormat::add_party(const IsoElement& party, const SettlementOrder& order,
         .text("Ctry", address.country);
 }
 
-void IsoFormat::add_agent(const IsoElement& parent, std::string_view role, const std::string& bic,
-                          const std::string& clearing_number) const {
-  parent.add(role)
+IsoElement IsoFormat::add_agent(const IsoElement& parent, std::string_view role,
+                                const std::string& bic) const {
+  return parent.add(role)
       .add("FinInstnId")
-      .text(profile_.message == IsoMessage::pain001_03 ? "BIC" : "BICFI", bic)
-      .text("ClrSysMmbId/MmbId", clearing_number);
+      .text(profile_.message == IsoMessage::pain001_03 ? "BIC" : "BICFI", bic);
 }
 
 void IsoFormat::add_debtor(const IsoElement& parent, const SettlementOrder& order) const {
@@ -71,8 +77,13 @@ void IsoFormat::add_debtor(const IsoElement& parent, const SettlementOrder& orde
 }
 
 void IsoFormat::add_creditor(const IsoElement& parent, const SettlementOrder& order) const {
-  add_agent(parent, "CdtrAgt", order.payee.bank,
-            order.method == Method::LOCAL_ACH ? order.payout.clearing_number : "");
+  const auto bank = add_agent(parent, "CdtrAgt", order.payee.bank);
+  if (writes_clearing_number(order)) {
+    const ClearingSystem* system = clearing_system_of(order);
+    bank.add("ClrSysMmbId")
+        .text("ClrSysId/Cd", system ? std::string(system->iso) : "")
+        .text("MmbId", order.payout.clearing_number);
+  }
   add_party(parent.add("Cdtr"), order, order.payee.name, PostalAddress::from(order.payout.address));
   add_account(parent.add("CdtrAcct"), order.payee.id);
 }
@@ -191,9 +202,11 @@ Result<WrittenFile> IsoFormat::write(const FileHead& head, std::span<const Settl
 }
 
 std::optional<Refusal> IsoFormat::objection(const SettlementOrder& order) const {
-  if (!profile_.schema) return against_scheme(order, holder_, basic_latin(order));
-  const SettlementPtr alone(Settlement{.order = order, .reference = reference_text({})});
-  const auto file = write({alone->reference, one_second}, {&alone, 1});
-  return file ? std::nullopt : std::optional(file.refusal());
+  if (auto wrong = against_scheme(order, holder_, basic_latin(order))) return wrong;
+  if (profile_.schema) {
+    const SettlementPtr alone(Settlement{.order = order, .reference = reference_text({})});
+    if (const auto file = write({alone->reference, one_second}, {&alone, 1}); !file) return file.refusal();
+  }
+  return writes_clearing_number(order) ? std::nullopt : loses_clearing_number(to_string(order.method), order);
 }
 }  // namespace settled

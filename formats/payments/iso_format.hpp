@@ -66,8 +66,8 @@ class IsoFormat final : public PaymentFormat, public FollowUps {
   std::string charge_bearer(const SettlementOrder& order) const;
   void add_party(const IsoElement& party, const SettlementOrder& order, const std::string& name,
                  const PostalAddress& address) const;
-  void add_agent(const IsoElement& parent, std::string_view role, const std::string& bic,
-                 const std::string& clearing_number = {}) const;
+  /// Returns its FinInstnId.
+  IsoElement add_agent(const IsoElement& parent, std::string_view role, const std::string& bic) const;
   void add_debtor(const IsoElement& parent, const SettlementOrder& order) const;
   void add_creditor(const IsoElement& parent, const SettlementOrder& order) const;
 

@@ -1,4 +1,5 @@
 // SWIFT's MT103 and MT202. The messages of one file have a $ between them, as in an RJE file.
+#include "domain/payouts/clearing.hpp"
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "formats/payments/basic_latin.hpp"
@@ -49,12 +50,42 @@ std::string mt_party(const std::string& account, const std::string& name, const 
          (address.town.empty() ? "" : in_lines(address.country + '/' + town_line(address), "3/"));
 }
 
+/// Null: field 57 has the BIC alone.
+const ClearingSystem* mt_clearing_system(const SettlementOrder& order) {
+  const ClearingSystem* system = needs_clearing_number(order) ? clearing_system_of(order) : nullptr;
+  return system && !system->mt.empty() ? system : nullptr;
+}
+
+/// The option of field 57, and its text.
+std::pair<std::string_view, std::string> mt_payees_bank(const SettlementOrder& order) {
+  const ClearingSystem* system = mt_clearing_system(order);
+  if (!system) return {"57A", order.payee.bank};
+  const auto number = "//" + std::string(system->mt) + order.payout.clearing_number;
+  if (system->mt_without_bic) return {"57C", number};
+  return {"57A", number + "\r\n" + order.payee.bank};
+}
+
 class MtFormat final : public PaymentFormat {
  public:
   MtFormat(AccountHolder holder, bool we_bear_charges)
       : holder_(std::move(holder)), we_bear_charges_(we_bear_charges) {}
 
   std::optional<Refusal> objection(const SettlementOrder& order) const override {
+    if (auto wrong = does_not_fit(order)) return wrong;
+    return mt_clearing_system(order) ? std::nullopt : loses_clearing_number("MT103", order);
+  }
+
+  Result<WrittenFile> write(const FileHead& head, std::span<const SettlementPtr> payments) const override {
+    WrittenFile file{is_slice(payments.front()->order) ? "MT103" : "MT202", ".fin", ""};
+    for (const Settlement& s : payments) {
+      if (auto wrong = does_not_fit(s.order)) return std::move(*wrong);
+      file.bytes.append(file.bytes.empty() ? "" : "$").append(message(s, head.at));
+    }
+    return file;
+  }
+
+ private:
+  std::optional<Refusal> does_not_fit(const SettlementOrder& order) const {
     if (auto wrong = against_scheme(order, holder_, true); wrong || !is_slice(order)) return wrong;
     const auto address = PostalAddress::from(order.payout.address);
     if (auto wrong = cannot_carry("MT103", "/beneficiary/name", order.payee.name, mt_name_max)) return wrong;
@@ -65,16 +96,6 @@ class MtFormat final : public PaymentFormat {
     return cannot_carry("MT103", "/purpose", in_basic_latin(order.purpose).text, mt_purpose_max);
   }
 
-  Result<WrittenFile> write(const FileHead& head, std::span<const SettlementPtr> payments) const override {
-    WrittenFile file{is_slice(payments.front()->order) ? "MT103" : "MT202", ".fin", ""};
-    for (const Settlement& s : payments) {
-      if (auto wrong = objection(s.order)) return std::move(*wrong);
-      file.bytes.append(file.bytes.empty() ? "" : "$").append(message(s, head.at));
-    }
-    return file;
-  }
-
- private:
   std::string message(const Settlement& s, Micros at) const {
     const SettlementOrder& order = s.order;
     std::string out = "{1:F01" + terminal_of(holder_.bic, 'A') + "0000000000}{2:I" +
@@ -95,7 +116,8 @@ class MtFormat final : public PaymentFormat {
       field("50F",
             mt_party(order.payer.id.id, holder_.name, {.town = holder_.town, .country = holder_.country}));
       field("53B", '/' + in_basic_latin(order.payer.id.id).text);
-      field("57A", order.payee.bank);
+      const auto [option, bank] = mt_payees_bank(order);
+      field(option, bank);
       field("59F", mt_party(order.payee.id.id, order.payee.name, PostalAddress::from(order.payout.address)));
       field("70", "/ROC/" + s.reference + in_lines(order.purpose, ""));
       field("71A", we_bear_charges_ ? "OUR" : "SHA");

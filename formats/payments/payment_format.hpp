@@ -71,6 +71,9 @@ std::optional<Refusal> against_scheme(const SettlementOrder& order, const Accoun
 /// Refuses a name or an address that would lose a character, or its end.
 std::optional<Refusal> cannot_carry(std::string_view scheme, const char* field, std::string_view text,
                                     std::size_t most);
+/// Refuses an order that needs its clearing number, for a format that cannot carry it. The slicer overrules
+/// this if the number only names the bank. So it is the last objection, and `write` does not repeat it.
+std::optional<Refusal> loses_clearing_number(std::string_view format, const SettlementOrder& order);
 /// The payment's value date, or the day of the file if that is later.
 std::string execution_date(const Settlement& payment, Micros written_at);
 std::int64_t total_of(std::span<const SettlementPtr> payments);

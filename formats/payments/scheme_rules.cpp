@@ -1,5 +1,6 @@
 // What SEPA and SWIFT demand of an order, whatever its format.
 #include "domain/beneficiaries/bank_account.hpp"
+#include "domain/payouts/clearing.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "formats/payments/basic_latin.hpp"
 #include "formats/payments/payment_format.hpp"
@@ -63,6 +64,14 @@ std::optional<Refusal> against_scheme(const SettlementOrder& order, const Accoun
   if (auto wrong = cannot_carry(scheme, "/beneficiary/street", address.street, 70)) return wrong;
   if (auto wrong = cannot_carry(scheme, "/beneficiary/postcode", address.postcode, 16)) return wrong;
   return cannot_carry(scheme, "/beneficiary/town", address.town, 35);
+}
+
+std::optional<Refusal> loses_clearing_number(std::string_view format, const SettlementOrder& order) {
+  if (!needs_clearing_number(order)) return std::nullopt;
+  return Refusal{
+      Errc::invalid_value, "/beneficiary/clearing_number",
+      say_bank_file("no_room_for_clearing", format, order.payout.clearing_number, country_of_account(order)),
+      say_bank_file("iban_or_no_clearing")};
 }
 
 std::string execution_date(const Settlement& payment, Micros written_at) {

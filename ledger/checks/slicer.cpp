@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/beneficiaries/bank_account.hpp"
 #include "domain/payouts/beneficiary.hpp"
+#include "domain/payouts/clearing.hpp"
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/payouts.hpp"
 
@@ -10,6 +11,25 @@
 #include <tuple>
 
 namespace settled {
+namespace {
+/// The directory has the whole number as the code of this BIC, and no clearing system routes by it.
+bool only_names_bank(const SettlementOrder& order, const BankDirectory* directory) {
+  if (!directory || clearing_system_of(order)) return false;
+  const auto listed = directory->banks().find(order.payout.clearing_number);
+  return listed != directory->banks().end() && listed->second.bic == order.payee.bank;
+}
+
+std::optional<Refusal> objection_of(const RailRule& rail, const SettlementOrder& order,
+                                    const BankDirectory* directory) {
+  if (!rail.terms.objection) return std::nullopt;
+  auto objection = rail.terms.objection(order);
+  if (!objection || objection->field != "/beneficiary/clearing_number" || !only_names_bank(order, directory))
+    return objection;
+  SettlementOrder by_bic = order;
+  by_bic.payout.clearing_number.clear();
+  return rail.terms.objection(by_bic) ? objection : std::nullopt;
+}
+}  // namespace
 
 const BankDirectory* Slicer::directory_of(const std::string& country) const {
   const Record* record = records_.records().in_force(bank_directory_type.name, country, settings_.clock());
@@ -92,7 +112,7 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
       order.payer.id = number_of(id);
       order.amount.minor = std::min(whole.minor, limit);
       if (!order.payer.id) continue;
-      auto objection = rail->terms.objection ? rail->terms.objection(order) : std::nullopt;
+      auto objection = objection_of(*rail, order, directory_of(country_of_account(order)));
       if (!objection)
         sources.push_back({rail->connector, id, available(account) - open_.slices().promised(id), limit,
                            settings_.works(rail->connector)});

@@ -40,6 +40,15 @@ BOOST_AUTO_TEST_CASE(the_body_is_a_function_of_the_order) {
   BOOST_TEST(RestBank::encode_order(odd).find(R"("a\"b\\c\n")") != std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(a_payout_to_a_national_account_has_its_clearing_number) {
+  auto payout = order();
+  payout.order.flow = Flow::payout_slice;
+  payout.order.payee.id = {IdType::ACCOUNT_ID, "31926819"};
+  payout.order.payout.clearing_number = "130101";
+  BOOST_TEST(
+      RestBank::encode_order(payout).ends_with(R"("account":"31926819","clearing_number":"130101"}})"));
+}
+
 BOOST_AUTO_TEST_CASE(only_a_readable_word_about_our_payment_is_a_verdict_on_a_send) {
   struct Case {
     int status;

@@ -48,6 +48,20 @@ std::string objected(const PaymentFormat& format, const Settlement& s) {
   return format.objection(s.order).value_or(Refusal{.field = "none"}).field;
 }
 
+Settlement to_national_account(const std::string& bic, const std::string& clearing_number,
+                               Method method = Method::SWIFT) {
+  Settlement s = slice(method);
+  s.order.payee.bank = bic;
+  s.order.payee.id = {IdType::ACCOUNT_ID, "31926819"};
+  s.order.payout.clearing_number = clearing_number;
+  return s;
+}
+
+bool writes(const PaymentFormat& format, const Settlement& s, const std::string& part) {
+  return !format.objection(s.order) &&
+         format.write(head, std::vector<SettlementPtr>{s})->bytes.find(part) != std::string::npos;
+}
+
 void compare(const ReportedStatus& said, const nlohmann::json& status, const nlohmann::json& reasons) {
   std::vector<std::string> codes;
   for (const auto& one : reasons)
@@ -104,6 +118,31 @@ BOOST_AUTO_TEST_CASE(a_rule_of_a_scheme_names_its_field) {
   BOOST_TEST(with(Method::SEPA, [](auto& o) { o.amount.minor = 100'000'000'000; }) == "/amount");
   BOOST_TEST(with(Method::SEPA, [](auto& o) { o.payee.name = "\u0301"; }) == "/beneficiary/name");
   BOOST_TEST(with(Method::SWIFT, [](auto& o) { o.payout.address.clear(); }) == "/beneficiary/town");
+}
+
+BOOST_AUTO_TEST_CASE(an_iso_message_has_the_clearing_number_with_its_system) {
+  for (const IsoMessage message : iso_messages) {
+    const IsoFormat format(house, {.message = message});
+    for (const Method method : {Method::SWIFT, Method::LOCAL_ACH})
+      BOOST_TEST(
+          writes(format, to_national_account("LONDGB2L", "601613", method),
+                 "<ClrSysMmbId><ClrSysId><Cd>GBDSC</Cd></ClrSysId><MmbId>601613</MmbId></ClrSysMmbId>"));
+    BOOST_TEST(writes(format, to_national_account("YORKUS33", "123456780"),
+                      "USABA</Cd></ClrSysId><MmbId>123456780<"));
+    BOOST_TEST(writes(format, to_national_account("ACCRGHAC", "130101", Method::LOCAL_ACH),
+                      "<ClrSysMmbId><MmbId>130101<"));
+    BOOST_TEST(objected(format, to_national_account("ACCRGHAC", "130101")) == "/beneficiary/clearing_number");
+    BOOST_TEST(objected(format, to_national_account("LONDGB2L", "60161")) == "/beneficiary/clearing_number");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_mt103_has_the_clearing_number_in_field_57) {
+  const auto format = mt_format(house, false);
+  BOOST_TEST(
+      writes(*format, to_national_account("LONDGB2L", "601613"), "\n:57A://SC601613\r\nLONDGB2L\r\n:59F:"));
+  BOOST_TEST(writes(*format, to_national_account("YORKUS33", "123456780"), "\n:57C://FW123456780\r\n:59F:"));
+  BOOST_TEST(writes(*format, to_national_account("YORKUS33", ""), "\n:57A:YORKUS33\r\n:59F:"));
+  BOOST_TEST(objected(*format, to_national_account("TOKYJPJT", "0005001")) == "/beneficiary/clearing_number");
 }
 
 BOOST_AUTO_TEST_CASE(a_purpose_cannot_add_a_field_to_an_mt103) {

@@ -70,3 +70,31 @@ test_the_largest_directory_is_loaded_and_a_larger_one_is_refused() {
   ends_with 65 load GH "${rows[@]}" '105001;ACCRGHAC;'
   said '1 to 5000 codes'
 }
+
+to_account() { # clearing number, more flags
+  settlectl payout send 100 XOF --account "$(<payer)" --name 'A Shop' --account-number 31926819 --clearing-number "$@"
+}
+
+test_a_sort_code_reaches_the_bank_over_swift() {
+  begin_payouts
+  file_bank FILASNDA message=pacs.008.001.08
+  ends_with 0 to_account 60-16-13 --bank LONDGB2L --town Leeds --country GB --method SWIFT --wait
+  ends_with 0 settlectl bank-files "$(last_slice file)" --content
+  said '<ClrSysMmbId><ClrSysId><Cd>GBDSC</Cd></ClrSysId><MmbId>601613</MmbId></ClrSysMmbId>'
+}
+
+test_a_layout_without_a_clearing_number_refuses_it_unless_it_only_names_the_bank() {
+  begin_payouts
+  blocks_of bank-files.md '```json' | ends_with 0 settlectl record set file_layout dakar - --reason 'the guide of the bank'
+  ends_with 0 approve file_layout dakar
+  type=ach_file file_bank FILASNDA layout=dakar
+  listed GB '601613;LONDGB2L;'
+  listed SN 'SN010;DAKRSNDA;'
+  ends_with 65 to_account 601613 --town Leeds --country GB
+  said beneficiary/clearing_number 'cannot carry the clearing number 601613'
+  ends_with 65 to_account SN01001520 --town Dakar --country SN
+  said 'cannot carry the clearing number SN01001520'
+  payer_has 1000000
+  ends_with 0 to_account SN010 --town Dakar --country SN
+  eventually slices_are sent
+}

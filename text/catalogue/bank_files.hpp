@@ -29,6 +29,12 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
      "{scheme} exige la ville et le pays du bénéficiaire"},
     {"town_and_country", "both town and country", "la ville (town) et le pays (country)"},
     {"layout_needs_value", "the bank's file needs {value}", "le fichier de la banque exige {value}"},
+    {"no_room_for_clearing", "{format} cannot carry the clearing number {number} of a bank in {country}",
+     "{format} ne peut pas transmettre le code banque {number} d'une banque du pays {country}"},
+    {"iban_or_no_clearing",
+     "an IBAN; a whole clearing number of that country; or none, if the BIC and the account number are "
+     "enough",
+     "un IBAN ; un code banque entier de ce pays ; ou aucun, si le BIC et le numéro de compte suffisent"},
     {"no_layout", "there is no record file_layout with the name {name}",
      "il n'existe pas d'enregistrement file_layout nommé {name}"},
     {"against_schema", "the bank's schema refuses it: {why}", "le schéma de la banque le refuse : {why}"},
