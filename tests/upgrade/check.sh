@@ -4,10 +4,12 @@
 set -euo pipefail
 release=$(realpath "$1") today=$(realpath "$2")
 old=$release/build/release/bin
+# shellcheck source=tests/upgrade/payouts.sh
+source "$(dirname "$0")/payouts.sh"
 work=$(mktemp -d -t settled-upgrade-XXXXXX)
-chmod 755 "$work"  # root's PostgreSQL runs as another user
+chmod 755 "$work" # root's PostgreSQL runs as another user
 cd "$work"
-data=$work/data server=
+data=$work/data server='' receiver=''
 
 # No variable of the caller may point a program at another server or database.
 bare=(env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8)
@@ -26,7 +28,10 @@ step() { # what it shows, then the command
 await() { # a command that succeeds within two minutes, while the server runs
   local until=$((SECONDS + 120))
   until "$@"; do
-    kill -0 "$server" && ((SECONDS < until)) || { tail -n 10 settled.log; return 1; }
+    if ! kill -0 "$server" || ((SECONDS >= until)); then
+      tail -n 10 settled.log
+      return 1
+    fi
     sleep 0.1
   done
 }
@@ -44,7 +49,7 @@ stop() { # signal; returns the server's exit code
   kill "-$1" "$pid"
   wait "$pid"
 }
-trap '[[ ! $server ]] || stop TERM 2>/dev/null || true' EXIT
+trap '[[ ! $server ]] || stop TERM 2>/dev/null || true; [[ ! $receiver ]] || kill "$receiver"' EXIT
 
 orders() { # name: writes NAME.csv with 12 orders
   echo obligation_id,from_bank,to_bank,amount,currency >"$1.csv"
@@ -113,6 +118,27 @@ step "that id and that BIC are paid in neither spelling again" untidy_orders_are
 step "the old demo runs again" old_demo
 step "today's verify finds each payment executed once" verify_today
 step "today's program stops" stop TERM
+
+if [[ -e $release/docs/payouts.md ]]; then
+  data=$work/payouts
+  mkdir archive
+  bare+=(SETTLED_HISTORY_SEAL_EVERY_S=1 SETTLED_JOBS_CHECK_INVARIANTS_EVERY_S=1 SETTLED_ARCHIVE_AFTER_DAYS=0
+    "SETTLED_ARCHIVE_FOLDER=$work/archive")
+  step "the release starts with an archive, two days ago" start_two_days_ago
+  step "it opens accounts for payouts" open_payout_accounts
+  step "it gets a webhook" add_webhook
+  step "it archives a month with a returned payout" archive_a_month
+  step "it books returns from reports, and through breaks" book_returns
+  step "it is killed with payouts and deliveries in flight" kill_with_payouts_in_flight
+  step "today's program opens its data" start "$today"
+  step "the returns have become facts" returns_are_facts
+  step "the statements are there, and the payouts in flight are paid" payouts_in_flight_end
+  step "no return is credited again when the bank tells it once more" returns_are_told_again
+  step "the webhook gets what it has missed" webhook_catches_up
+  step "the archive is whole, and its payout is not paid again" archive_is_whole
+  step "today's verify finds each payout executed once" verify_payouts
+  step "today's program stops" stop TERM
+fi
 
 data=$work/empty
 step "today's program starts without data" start "$today"
