@@ -45,16 +45,20 @@ export function StatusWord({
   status,
   unknown = false,
   compensated_by,
+  amount,
+  returned,
 }: {
   status: string;
   unknown?: boolean;
   compensated_by?: string | null;
+  amount?: string;
+  returned?: string;
 }) {
-  if (compensated_by)
+  if (compensated_by || returned)
     return (
       <span class="state">
         <Mark tone="quiet" />
-        {t("status_given_back")}
+        {t(compensated_by ? "status_given_back" : returned === amount ? "status_returned" : "status_partly_returned")}
       </span>
     );
   return (

@@ -6,9 +6,7 @@ import { all } from "./texts";
 
 export type Lang = "en" | "fr";
 const stored = localStorage.getItem("lang");
-export const lang = signal<Lang>(
-  stored === "en" || stored === "fr" ? stored : navigator.language.startsWith("fr") ? "fr" : "en",
-);
+export const lang = signal<Lang>(stored === "en" || stored === "fr" ? stored : navigator.language.startsWith("fr") ? "fr" : "en");
 export function speak(to: Lang): void {
   localStorage.setItem("lang", to);
   lang.value = to;
@@ -19,8 +17,9 @@ export type Values = Record<string, string | number>;
 
 export function t(id: TextId, values: Values = {}): string {
   const fr = lang.value === "fr";
-  const words = all[id][fr ? 1 : 0].replace(/\{(\w+)\|((?:[^|{}]|\{\w+\})*)\|((?:[^|{}]|\{\w+\})*)\}/g, (_, name: string, one: string, many: string) =>
-    (fr ? Number(values[name]) < 2 : Number(values[name]) === 1) ? one : many,
+  const words = all[id][fr ? 1 : 0].replace(
+    /\{(\w+)\|((?:[^|{}]|\{\w+\})*)\|((?:[^|{}]|\{\w+\})*)\}/g,
+    (_, name: string, one: string, many: string) => ((fr ? Number(values[name]) < 2 : Number(values[name]) === 1) ? one : many),
   );
   // A French colon does not begin a line.
   const kept = fr ? words.replace(/ ([:;?!»])/g, "\u00a0$1").replace("« ", "«\u00a0") : words;
@@ -30,4 +29,4 @@ export function t(id: TextId, values: Values = {}): string {
   });
 }
 /** The text with this id, or `otherwise` for an id that the server has and we do not know. */
-export const known = (id: string, otherwise: string): string => (id in all ? t(id as TextId) : otherwise);
+export const known = (id: string, otherwise: string, values?: Values): string => (id in all ? t(id as TextId, values) : otherwise);

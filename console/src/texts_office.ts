@@ -105,6 +105,8 @@ export const officeTexts = {
   task_doubt: ["In doubt", "En doute"],
   task_breaks: ["Break", "Écart"],
   task_dead: ["Dead letter", "Virement rejeté"],
+  task_returned: ["Came back", "Virement retourné"],
+  task_partly_returned: ["A part came back", "Retourné en partie"],
   breaks_counted: ["{count} {count|break|breaks}", "{count} {count|écart|écarts}"],
   lines_counted: ["{count} {count|line|lines}", "{count} {count|ligne|lignes}"],
   job_result: ["Last result", "Dernier résultat"],

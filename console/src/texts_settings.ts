@@ -216,7 +216,10 @@ export const settingTexts = {
   webhooks_empty: ["No webhook yet.", "Aucun webhook pour l'instant."],
   f_url: ["Address", "Adresse"],
   f_events: ["Events", "Événements"],
-  f_events_hint: ["With commas between them. A star stands for all of a kind.", "Séparés par des virgules. Une étoile les désigne tous."],
+  f_events_hint: [
+    "With commas between them. A star stands for all of a kind. Types such as payout.partial tell that only a part was paid, or came back.",
+    "Séparés par des virgules. Une étoile les désigne tous. Les types comme payout.partial disent qu'une partie seulement a été payée, ou est revenue.",
+  ],
   f_description: ["Description", "Description"],
   f_event: ["Event", "Événement"],
   f_answer: ["Answer", "Réponse"],

@@ -109,6 +109,21 @@ export const statementTexts = {
   break_returned: ["The payment came back", "Le paiement est revenu"],
   break_bank_charge: ["A charge of the bank", "Des frais bancaires"],
   break_opening_differs: ["The first statement opens with another balance", "Le premier relevé ouvre sur un autre solde"],
+  break_unexplained: ["No line explains the bank's balance", "Aucune ligne n'explique le solde de la banque"],
+  advice_unexplained: [
+    "A statement is missing or wrong. Get it from the bank and import it before you book the difference.",
+    "Un relevé manque ou est faux. Demandez-le à la banque et importez-le avant de comptabiliser l'écart.",
+  ],
+  in_suspense: ["In suspense", "En compte d'attente"],
+  give_to_owner: ["Book to its owner", "Imputer à son titulaire"],
+  owner_gets: [
+    "{sum} leaves the suspense account, and the account that you choose gets it. This can be done once.",
+    "{sum} quitte le compte d'attente pour le compte que vous choisissez. Cela ne se fait qu'une fois.",
+  ],
+  owner_bears: [
+    "The loss of {sum} leaves the suspense account, and the account that you choose is debited. This can be done once.",
+    "La perte de {sum} quitte le compte d'attente, et le compte que vous choisissez est débité. Cela ne se fait qu'une fois.",
+  ],
   record_statement_acceptance: ["Acceptance of the file", "Acceptation du fichier"],
   record_statement_mapping: ["Columns of the statements of", "Colonnes des relevés de"],
   record_reconciliation_rule: ["Reconciliation rule of", "Règle de rapprochement de"],

@@ -1,7 +1,8 @@
 // Did the bank pay what we gave up, or the reverse? Who looks after it?
 import { useState } from "preact/hooks";
-import { type Action, answers, type Break, type Jobs, type Page, post, type RecordStory, session } from "../api";
-import { at, grouped, lasting, money, shortId } from "../format";
+import { type Account, type Action, answers, type Break, type Jobs, type Page, post, type RecordStory, session } from "../api";
+import { at, grouped, isZero, lasting, money, shortId } from "../format";
+import { FormPanel } from "../kit/form";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, go, Link, place, to } from "../route";
 import { may, troubled, useAsked, useList } from "../store";
@@ -10,6 +11,8 @@ import { known, lang, t } from "../text";
 import { useProposals } from "./proposal";
 
 const closingOf = (row: Break): string => `break_closing:${row.id}`;
+const inSuspense = ({ in_suspense, currency }: Break): string =>
+  in_suspense && currency && !isZero(in_suspense) ? money(in_suspense, currency) : "";
 
 /** Of "35.00 GHS: debit suspense, credit nostro …". */
 const bookingInWords = (booking: string): string =>
@@ -29,7 +32,7 @@ export function Breaks() {
     "break.",
   ]);
   const one = inList ?? newest.data?.data.find((row) => row.id === place.value.id);
-  const [open, setOpen] = useState<"close" | "note" | null>(null);
+  const [open, setOpen] = useState<"close" | "note" | "give" | null>(null);
   const urgent = list.rows.filter((row) => row.kind !== "unknown_outcome" && row.kind !== "failure_ahead").length;
   const passing = list.rows.length - urgent;
   const names = troubled.value
@@ -81,6 +84,7 @@ export function Breaks() {
               [t("break_owner"), one.owner ?? t("break_no_owner")],
               one.note && [t("note"), one.note],
               one.closed_at && [t("break_closed_by"), `${one.closed_by}, ${at(one.closed_at)}: ${one.close_reason}`],
+              !!inSuspense(one) && [t("in_suspense"), inSuspense(one)],
             ]}
           />
           {!one.closed_at && (
@@ -103,6 +107,18 @@ export function Breaks() {
               </button>
             </div>
           )}
+          {inSuspense(one) && (
+            <div class="actions">
+              {closing && (
+                <Link class="button" href={to("signatures", closing.id)}>
+                  {t("waits_for_signature")}
+                </Link>
+              )}
+              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("give")}>
+                {t("give_to_owner")}…
+              </button>
+            </div>
+          )}
         </Section>
       )}
       <div class="actions">
@@ -122,7 +138,12 @@ export function Breaks() {
         href={(row) => to("breaks", row.id, { state: state === "open" ? "" : state })}
         empty={t("breaks_empty")}
         columns={[
-          { head: t("what_it_is"), width: "minmax(14rem, 1fr)", phone: "a", cell: (row) => known(`break_${row.kind}`, row.kind) },
+          {
+            head: t("what_it_is"),
+            width: "minmax(14rem, 1fr)",
+            phone: "a",
+            cell: (row) => known(`break_${row.kind}`, row.kind) + (inSuspense(row) && ` · ${t("in_suspense")}`),
+          },
           {
             head: t("amount"),
             width: "10rem",
@@ -147,6 +168,7 @@ export function Breaks() {
         ]}
       />
       {one && open === "note" && <Note row={one} close={() => setOpen(null)} done={list.again} />}
+      {one && open === "give" && <GiveToOwner row={one} close={() => setOpen(null)} />}
       {one && open === "close" && <Close row={one} close={() => setOpen(null)} done={list.again} />}
     </>
   );
@@ -189,6 +211,30 @@ function Note({ row, close, done }: ChangeProps) {
     >
       <Field label={t("note")} value={text} change={setText} focus />
     </Dialog>
+  );
+}
+
+/** Below zero the item is a loss, which its owner bears. */
+function GiveToOwner({ row, close }: { row: Break; close: () => void }) {
+  const sum = inSuspense({ ...row, in_suspense: row.in_suspense!.replace("-", "") });
+  return (
+    <FormPanel
+      title={t("give_to_owner")}
+      verb={t("ask_second_person")}
+      close={close}
+      specs={[
+        { name: "book_to", label: "account", kind: "account", needed: true },
+        { name: "reason", label: "reason", needed: true },
+      ]}
+      act={async ({ book_to, reason }) => {
+        await post(`/api/v1/breaks/${row.id}/close`, { book_to: (book_to as Account).id, reason: String(reason).trim() });
+        go(to("signatures", closingOf(row)));
+      }}
+    >
+      <p>
+        {t(row.in_suspense!.startsWith("-") ? "owner_bears" : "owner_gets", { sum })} {t("second_person")}
+      </p>
+    </FormPanel>
   );
 }
 

@@ -10,6 +10,8 @@ import { Table } from "../table";
 import { known, t } from "../text";
 import { Payers } from "./payers";
 import { Retry } from "./payment";
+import { tasks } from "./today/tasks";
+import { TaskList } from "./today/todo";
 
 type Summary = Shown<"StatusSums">;
 const ago = (hours: number) => new Date(Math.floor(Date.now() / 600_000) * 600_000 - hours * 3_600_000).toISOString();
@@ -28,6 +30,7 @@ export function Failed() {
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
   // We booked these, the bank denied them, and their money went back. Only the payer can order them again.
   const denied = list.rows.filter((row) => row.compensated_by);
+  const back = tasks.value.all.filter(({ kind }) => kind === "returned" || kind === "partly_returned");
   const selected = useSignal(new Map<string, Settlement>());
   const [sending, setSending] = useState(false);
   const [said, setSaid] = useState("");
@@ -48,10 +51,17 @@ export function Failed() {
           ? t("view_failed")
           : outage
             ? t("failed_in_outage", { count: number, name: outage.connector })
-            : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
+            : back.length && !number
+              ? t("payouts_back", { count: back.length })
+              : t(number ? "failed_answer" : "failed_none", { count: number, hours })}
       </Answer>
       <Trouble refusal={summary.refusal} />
       <Payers title={t("whom_to_call")} payments={list.rows} more={list.more} />
+      {back.length > 0 && (
+        <Section title={t("payouts_came_back")}>
+          <TaskList some={back} />
+        </Section>
+      )}
       {denied.length > 0 && (
         <Section title={t("must_order_again")}>
           <ul class="checks">

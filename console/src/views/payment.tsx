@@ -73,7 +73,7 @@ export function Payment({ id }: { id: string }) {
             })
           : later
             ? t("next_sent_again")
-            : decided
+            : decided && !payment.returned
               ? t("next_decided", { first: decided.requested_by, second: decided.approved_by ?? "", text: decided.reason })
               : next(payment, bank);
   return (
@@ -90,7 +90,7 @@ export function Payment({ id }: { id: string }) {
         )}
         {payment.payout && (
           <Link class="button" href={to("payouts", payment.payout)}>
-            {t(payment.returned ? "payout_RETURNED" : "view_payouts")}
+            {t("the_payout")}
           </Link>
         )}
         {allows("resolve") && (
@@ -196,6 +196,7 @@ function next(payment: Settlement, bank?: Connector): string {
     const when = release_at ? t("next_goes_at", { at: at(release_at) }) : until ? t("next_fails_at", { at: at(until) }) : "";
     return `${t("next_not_sent")} ${why.replace(/\.$/, "")}. ${when}`;
   }
+  if (payment.returned) return t("next_returned", { sum: money(payment.returned, payment.currency), why: payment.return_reason ?? "" });
   if (payment.status === "COMPLETED") return t("next_paid", { at: at(payment.finalized_at, true) });
   if (payment.failure) return `${t("next_unpaid")} ${payment.failure.detail}`;
   return t(payment.status === "FUNDS_LOCKED" ? "next_not_sent" : "next_at_bank");
@@ -272,6 +273,7 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boo
   const text = (name: string) => (typeof payload[name] === "string" ? payload[name] : "");
   const values = {
     sum: money(payment.amount, payment.currency),
+    part: money(text("amount").replace("-", ""), payment.currency),
     bank: payment.to_bank,
     from: payment.from_bank,
     words: text("words"),
@@ -279,6 +281,11 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boo
     by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by") || text("client"),
     text: text("why") || text("text") || text("reason"),
   };
+  if (kind === "settlement.noted") {
+    const fact = text("amount").startsWith("-") ? "fact_taken_back" : `fact_${text("fact")}`;
+    return known(`noted_${text("channel")}`, kind, { fact: known(fact, text("fact"), values) });
+  }
+  if (kind === "settlement.stopped") return t("event_settlement_stopped", { why: known(`stopped_${text("because")}`, text("because")) });
   if (kind === "settlement.confirming" && text("sent") === "unknown") return t("event_no_answer", values);
   const lastStepOnly = String(payload.steps) === "COMPLETED";
   if (kind === "settlement.completed" && lastStepOnly && !text("asked") && !text("sent") && !text("words")) return t("event_decided_paid");
@@ -289,8 +296,7 @@ function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boo
   if (kind === "settlement.executing" && String(payload.steps) === "EXECUTING") return t("event_tried_again");
   if (collects && kind === "settlement.executing") return t("event_collecting", values);
   if (collects && kind === "settlement.rolled_back") return t("event_not_collected");
-  const own = known(`event_${kind.replace(".", "_")}`, "");
-  return own ? t(`event_${kind.replace(".", "_")}` as "event_paid", values) : kind;
+  return known(`event_${kind.replace(".", "_")}`, kind, values);
 }
 
 function Ask({ payment, kind, collects, close }: { payment: Settlement; kind: Asking; collects: boolean; close: () => void }) {

@@ -1,6 +1,7 @@
 // A new payment of any kind. Its fee and its route are shown before it can be sent.
 import { Plus } from "lucide";
-import { type Account, get, type Page, post, query, type Shown, tryOut } from "../../api";
+import { useState } from "preact/hooks";
+import { type Account, get, type Page, post, query, Refusal, type Shown, tryOut } from "../../api";
 import { at, money } from "../../format";
 import { amountField, bodyOf, currencyField, optionsOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel, Lines } from "../../kit/form";
@@ -78,30 +79,50 @@ async function review(values: Values) {
   );
 }
 
-async function send(values: Values, once: Record<string, string>): Promise<void> {
-  const { path, body } = orderOf(values);
-  go(to("activity", (await post<{ id: string }>(`/api/v1/${path}`, body, once)).id));
+const termsOf = (values: Values): string => JSON.stringify([values.type, bodyOf(fields, values)]);
+
+function Form({ offered, account, close }: { offered: Type[]; account?: Account; close: () => void }) {
+  // "Again" is offered for the very payout that was refused as an equal one. It does not count for other terms.
+  const [refused, setRefused] = useState("");
+  const wasRefused = (values: Values) => termsOf(values) === refused;
+  const send = async (values: Values, once: Record<string, string>) => {
+    const { path, body } = orderOf(values);
+    const again = values.again && wasRefused(values) ? { again: true } : {};
+    try {
+      go(to("activity", (await post<{ id: string }>(`/api/v1/${path}`, { ...body, ...again }, once)).id));
+    } catch (error) {
+      const { status, code, message, pointer } = error as Refusal;
+      if (values.type !== "payout" || code !== "obligation_exists" || pointer !== "/reference") throw error;
+      setRefused(termsOf(values));
+      throw new Refusal(status, code, message);
+    }
+  };
+  const specs: Spec[] = [
+    { name: "type", label: "f_what_to_do", needed: true, options: optionsOf("new", offered) },
+    ...fields,
+    { name: "again", label: "payout_again", kind: "flag", when: wasRefused },
+  ];
+  return (
+    <FormPanel
+      keyed="payment"
+      title={t("new_payment")}
+      verb={t("send_payment")}
+      specs={specs}
+      start={{ type: offered[0], account }}
+      review={review}
+      act={send}
+      close={close}
+    />
+  );
 }
 
 export function NewPayment({ account }: { account?: Account }) {
   const hasVostro = useAsked<Page<Account>>(ofTheHouse() ? null : "/api/v1/accounts/vostro?limit=1", 0).data?.data[0] || ofTheHouse();
   const offered = types.filter((type) => (type === "settlement" ? may("settlements:write") && hasVostro : may("transfers:write")));
   if (!offered.length) return null;
-  const specs: Spec[] = [{ name: "type", label: "f_what_to_do", needed: true, options: optionsOf("new", offered) }, ...fields];
   return (
     <Opens label={t("new_payment")} icon={Plus} look="primary">
-      {(close) => (
-        <FormPanel
-          keyed="payment"
-          title={t("new_payment")}
-          verb={t("send_payment")}
-          specs={specs}
-          start={{ type: offered[0], account }}
-          review={review}
-          act={send}
-          close={close}
-        />
-      )}
+      {(close) => <Form offered={offered} account={account} close={close} />}
     </Opens>
   );
 }

@@ -20,6 +20,11 @@ const tones: Partial<Record<TextId, Tone>> = {
   slice_sent: "held",
   slice_unknown: "doubt",
   bank_file_in_doubt: "doubt",
+  slice_partly_returned: "wait",
+  filed_doubted: "doubt",
+  filed_disputed: "doubt",
+  filed_lost: "doubt",
+  filed_paid: "good",
   payout_PARTIAL: "act",
   payout_FAILED: "act",
   bank_file_quarantined: "act",
@@ -33,6 +38,10 @@ export function State({ of }: { of: TextId }) {
     </span>
   );
 }
+
+/** An order between banks has no status, only what the bank of its file has said. */
+const SliceState = ({ status, at_bank }: Slice) =>
+  status ? <State of={`slice_${status}`} /> : at_bank && <State of={`filed_${at_bank}`} />;
 
 export function SliceTable({ label, list }: { label: string; list: Listed<Slice> }) {
   return (
@@ -50,7 +59,7 @@ export function SliceTable({ label, list }: { label: string; list: Listed<Slice>
           cell: ({ beneficiary }) => beneficiary.name || beneficiary.bank,
         },
         { head: t("amount"), width: "9rem", right: true, phone: "b", cell: (row) => <Money {...row} /> },
-        { head: t("state"), width: "9rem", phone: "d", cell: (row) => (row.status ? <State of={`slice_${row.status}`} /> : row.at_bank) },
+        { head: t("state"), width: "9rem", phone: "d", cell: (row) => <SliceState {...row} /> },
         { head: t("detail"), width: "minmax(12rem, 2fr)", phone: "c", cell: (row) => row.detail ?? row.bank_reference },
       ]}
     />

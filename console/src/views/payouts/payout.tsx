@@ -2,11 +2,11 @@
 import { useState } from "preact/hooks";
 import { accountName } from "../../kit/fields";
 import { type Account, type Action, type Payout, post, type Slice } from "../../api";
-import { isZero, money } from "../../format";
+import { add, isZero, money, negated } from "../../format";
 import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, Trouble, When } from "../../parts";
 import { go, Link, to } from "../../route";
 import { may, useAsked } from "../../store";
-import { t } from "../../text";
+import { known, t } from "../../text";
 import { State } from "./lists";
 
 const fields = ["name", "account_number", "bank", "clearing_number", "street", "postcode", "town", "country"] as const;
@@ -36,6 +36,25 @@ function Replay({ slice, close, done }: { slice: Slice; close: () => void; done:
   );
 }
 
+function Dismiss({ slice, close, done }: { slice: Slice; close: () => void; done: () => void }) {
+  const [reason, setReason] = useState("");
+  return (
+    <Dialog
+      title={t("dismiss_title")}
+      verb={t("dismiss_slice")}
+      close={close}
+      effects={[slice.detail, t("dismiss_effect")]}
+      missing={reason.trim() ? undefined : t("reason_missing")}
+      act={() => post(`/api/v1/dead-letters/${slice.id}/dismiss`, { reason: reason.trim() }).then(done)}
+    >
+      <Field label={t("reason")} value={reason} change={setReason} focus hint={t("dismiss_hint")} />
+    </Dialog>
+  );
+}
+
+/** What has not come back. */
+const restOf = ({ amount, returned, currency }: Slice): string => money(add(amount, negated(returned)), currency);
+
 function Recall({ slice, close }: { slice: Slice; close: () => void }) {
   const [verdict, setVerdict] = useState("CUST");
   const [reason, setReason] = useState("");
@@ -44,7 +63,7 @@ function Recall({ slice, close }: { slice: Slice; close: () => void }) {
       title={t("recall")}
       verb={t("ask_second_person")}
       close={close}
-      effects={[t("recall_effect", { sum: money(slice.amount, slice.currency) }), t("second_person")]}
+      effects={[t("recall_effect", { sum: restOf(slice) }), t("second_person")]}
       missing={reason.trim() ? undefined : t("reason_missing")}
       act={() =>
         post<Action>(`/api/v1/settlements/${slice.id}/recall`, { verdict, reason: reason.trim() }).then(({ id }) =>
@@ -68,9 +87,11 @@ function Recall({ slice, close }: { slice: Slice; close: () => void }) {
 }
 
 function OneSlice({ slice, number, done }: { slice: Slice; number: number; done: () => void }) {
-  const [open, setOpen] = useState<"replay" | "recall" | null>(null);
+  const [open, setOpen] = useState<"replay" | "dismiss" | "recall" | null>(null);
   const { name, iban, account_number, bank } = slice.beneficiary;
-  const hasLeft = slice.file && (slice.status === "sent" || slice.status === "unknown" || slice.status === "settled");
+  const isPart = slice.status === "partly_returned";
+  const hasLeft = slice.file && (slice.status === "sent" || slice.status === "unknown" || slice.status === "settled" || isPart);
+  const advice = slice.status === "sent" || slice.status === "unknown" ? known(`advice_filed_${slice.at_bank}`, "") : "";
   return (
     <Section
       title={t("slice_title", { number, sum: money(slice.amount, slice.currency) })}
@@ -79,6 +100,10 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
       <Facts
         rows={[
           slice.detail && [t("detail"), `${slice.detail} ${slice.followed ? t("slice_followed") : ""}`],
+          isPart && [t("slice_rest"), restOf(slice)],
+          isPart && slice.dead_letter && [t("what_to_do"), t("advice_part")],
+          slice.stopped && [t("slice_stopped"), t(`stopped_${slice.stopped}`)],
+          !!advice && [t("what_to_do"), advice],
           slice.bank_words && [t("slice_bank_words"), slice.bank_words],
           slice.recall && [t("recall"), `${t(`recall_${slice.recall}`)} ${slice.recall_reason ?? ""}`],
           [t("beneficiary_name"), `${name}, ${iban || account_number}, ${bank}`],
@@ -89,18 +114,24 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
         ]}
       />
       <div class="actions">
-        {slice.dead_letter && may("transfers:write") && (
+        {slice.replayable && may("transfers:write") && (
           <button type="button" class="primary" onClick={() => setOpen("replay")}>
             {t("replay_slice")}…
           </button>
         )}
+        {slice.dead_letter && may("transfers:write") && (
+          <button type="button" onClick={() => setOpen("dismiss")}>
+            {t("dismiss_slice")}…
+          </button>
+        )}
         {hasLeft && may("operations:write") && (
           <button type="button" onClick={() => setOpen("recall")}>
-            {t("recall")}…
+            {t(isPart ? "recall_rest" : "recall")}…
           </button>
         )}
       </div>
       {open === "replay" && <Replay slice={slice} close={() => setOpen(null)} done={done} />}
+      {open === "dismiss" && <Dismiss slice={slice} close={() => setOpen(null)} done={done} />}
       {open === "recall" && <Recall slice={slice} close={() => setOpen(null)} />}
     </Section>
   );
@@ -135,6 +166,7 @@ export function OnePayout({ id }: { id: string }) {
         rows={[
           [t("account"), <Link href={to("accounts", payout.account)}>{account ? accountName(account) : payout.account}</Link>],
           payout.reference && [t("your_reference"), payout.reference],
+          payout.repeats && [t("payout_repeats"), <Link href={to("payouts", payout.repeats)}>{payout.repeats}</Link>],
           [t("payout_created"), <When when={payout.created_at} seconds />],
           [t("payout_COMPLETED"), money(payout.paid, payout.currency)],
           !isZero(payout.returned) && [t("payout_RETURNED"), money(payout.returned, payout.currency)],

@@ -1,5 +1,6 @@
 // Has each payout reached its bank account? Which ones must somebody correct?
 import type { BankFile, Payout, Slice } from "../../api";
+import { isZero } from "../../format";
 import { Answer, Money, Trouble, When } from "../../parts";
 import { filter, place, to } from "../../route";
 import { useList } from "../../store";
@@ -17,14 +18,12 @@ function Overview() {
   const payouts = useList<Payout>(shown === "all" ? "/api/v1/payouts" : null);
   const files = useList<BankFile>(shown === "files" ? "/api/v1/bank-files" : null);
   const label = t(`payouts_list_${shown}`);
-  const unpaid = dead.rows.length;
+  const back = dead.rows.filter((row) => !isZero(row.returned)).length;
+  const counted = (id: "payouts_dead" | "payouts_back", count: number) => count && t(id, { count: dead.more ? `${count}+` : count });
+  const waiting = [counted("payouts_dead", dead.rows.length - back), counted("payouts_back", back)].filter(Boolean).join(", ");
   return (
     <>
-      <Answer tone={unpaid ? "act" : undefined}>
-        {unpaid
-          ? t("payouts_dead", { count: dead.more ? `${unpaid}+` : unpaid })
-          : t(dead.loaded && !dead.refusal ? "payouts_fine" : "view_payouts")}
-      </Answer>
+      <Answer tone={waiting ? "act" : undefined}>{waiting || t(dead.loaded && !dead.refusal ? "payouts_fine" : "view_payouts")}</Answer>
       <Trouble refusal={{ all: payouts, dead, files }[shown].refusal} />
       <div class="actions">
         <label class="field short">

@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { type Action, type Break, type Held, type Page, type Refusal, type Shown, type Slice, session, type Unknown } from "../../api";
-import { money } from "../../format";
+import { isZero, money } from "../../format";
 import { to } from "../../route";
 import { may, ofTheHouse, useAsked } from "../../store";
 import { known, lang, t } from "../../text";
@@ -10,7 +10,7 @@ import { recordPath, recordTitle } from "../proposal";
 import { titleWithSum } from "../signatures";
 
 export interface Task {
-  kind: "signatures" | "files" | "review" | "doubt" | "breaks" | "dead";
+  kind: "signatures" | "files" | "review" | "doubt" | "breaks" | "dead" | "returned" | "partly_returned";
   title: string;
   note?: string | null;
   at: string | null;
@@ -104,9 +104,9 @@ export function useTasks(): void {
       href: to("breaks", one.id),
     })),
     useSource<Slice>(may("transfers:read"), "dead-letters?limit=200", [], (one) => ({
-      kind: "dead",
+      kind: one.status === "returned" || one.status === "partly_returned" ? one.status : "dead",
       needs: "transfers:write",
-      title: withSum(one.beneficiary.name, one),
+      title: withSum(one.beneficiary.name, isZero(one.returned) ? one : { ...one, amount: one.returned }),
       note: one.detail,
       at: one.finalized_at,
       href: to("activity", one.payout ?? one.id),

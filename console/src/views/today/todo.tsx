@@ -1,4 +1,4 @@
-// One inbox: signatures, payrolls, reviews, doubts, breaks and dead letters.
+// One inbox: signatures, payrolls, reviews, doubts, breaks, dead letters and payouts that came back.
 import { CircleCheck } from "lucide";
 import { Card, Empty, PageHead, StateLabel } from "../../kit/page";
 import { Since, type Tone, Trouble } from "../../parts";
@@ -7,7 +7,16 @@ import { t } from "../../text";
 import { Reject } from "../signing";
 import { isForMe, type Task, tasks } from "./tasks";
 
-const tones: Record<Task["kind"], Tone> = { signatures: "held", files: "held", review: "wait", doubt: "doubt", breaks: "act", dead: "act" };
+const tones: Record<Task["kind"], Tone> = {
+  signatures: "held",
+  files: "held",
+  review: "wait",
+  doubt: "doubt",
+  breaks: "act",
+  dead: "act",
+  returned: "act",
+  partly_returned: "act",
+};
 
 export function TaskList({ some, brief }: { some: Task[]; brief?: boolean }) {
   if (!some.length) return tasks.value.loaded ? <Empty icon={CircleCheck}>{t("todo_none")}</Empty> : null;
