@@ -35,7 +35,8 @@ target_link_libraries(settled_harness PUBLIC settled_postgres settled_security f
 
 settled_program(settled-cluster SOURCES tools/settled_cluster.cpp LINK settled_harness)
 
-settled_program(settled-drill SOURCES tools/drill LINK settled_harness ${client_libraries})
+settled_program(settled-drill SOURCES tools/drill LINK settled_harness settled_sandbox ${client_libraries})
+settled_compile_by_folder(settled-drill)
 target_compile_definitions(settled-drill PRIVATE SETTLED_MOJALOOP_SDK="${CMAKE_SOURCE_DIR}/tests/peers/mojaloop/sdk.sh"
                            SETTLED_SSHD="${CMAKE_SOURCE_DIR}/tests/peers/openssh/sshd.sh")
 add_dependencies(settled-drill settled settled-sandbox)

@@ -112,7 +112,8 @@ target_sources(bench_tests PRIVATE ${bench}/stats.cpp ${bench}/result.cpp ${benc
 
 # A few rounds of the drill, always the same ones.
 add_test(NAME drill_smoke COMMAND settled-drill --rounds 6 --seed 1 --quiet)
-set_tests_properties(drill_smoke PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
+add_test(NAME drill_world COMMAND settled-drill --world --seeds 3 --quiet)
+set_tests_properties(drill_smoke drill_world PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
 
 # The alerts for Prometheus. The target builds nothing: ./dev fetches what the test needs.
 add_custom_target(alerts_tests)
@@ -141,12 +142,12 @@ set_tests_properties(install_archive install_evidence install_connectors install
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
-  foreach(name console tokens browsers webhooks nats one_api examples office office_api)
+  foreach(name console tokens browsers webhooks nats one_api examples office office_api unpaid)
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
   endforeach()
   # The browser and the service take a core each.
-  set_tests_properties(console office PROPERTIES PROCESSORS 2)
+  set_tests_properties(console office unpaid PROPERTIES PROCESSORS 2)
 endif()
 
 # Payments over Mojaloop against the real SDK. The name of its program is that of the target which builds what it needs

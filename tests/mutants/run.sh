@@ -10,6 +10,7 @@ bin=$1
 shift
 seed=${SEED:-1} rounds=${ROUNDS:-200}
 by_rounds=(--rounds "$rounds" --seed "$seed")
+by_world=(--world --seeds "$rounds" --first "$seed")
 declare -A check=(
   [ack_before_commit]="${by_rounds[*]}"
   [resend_without_inquiry]="${by_rounds[*]}"
@@ -22,9 +23,13 @@ declare -A check=(
   [expire_without_asking]="--matrix F43"
   [health_closes_breaker]="--matrix F42"
   [send_without_lease]="--cluster --strike frozen --rounds 40 --seed $seed"
+  [return_credited_twice]="${by_world[*]}"
+  [return_ignores_surplus]="${by_world[*]}"
+  [second_try_after_late_success]="${by_world[*]}"
 )
 names=(none ack_before_commit resend_without_inquiry no_unique_idempotency no_epoch_check release_hold_twice
-  post_without_hold successor_without_hold async_commit expire_without_asking health_closes_breaker send_without_lease)
+  post_without_hold successor_without_hold async_commit expire_without_asking health_closes_breaker send_without_lease
+  return_credited_twice return_ignores_surplus second_try_after_late_success)
 (($# == 0)) || names=("$@")
 
 out=$(mktemp -d)
@@ -48,8 +53,8 @@ for name in "${names[@]}"; do
     *) colour="did not run ($code)" ;;
   esac
   # The round or the row, and the first thing that it found.
-  where=$(grep -oE '^FAILED in round [0-9]+|^F[0-9]+' "$out/$name.txt" | head -1 | sed 's/^FAILED in //')
-  what=$(grep -m1 -E '^  .* \| expected |^F[0-9]+.* FAILED ' "$out/$name.txt" | sed -E 's/^ +//; s/^F[0-9]+.* FAILED +[0-9]+ s +//')
+  where=$(grep -oE '^FAILED in (round|seed) [0-9]+|^F[0-9]+' "$out/$name.txt" | head -1 | sed 's/^FAILED in //')
+  what=$(grep -m1 -E '^  .* \| expected |^  OB-|^F[0-9]+.* FAILED ' "$out/$name.txt" | sed -E 's/^ +//; s/^F[0-9]+.* FAILED +[0-9]+ s +//')
   [[ $what ]] || what=$(sed -n '/^FAILED/,$p' "$out/$name.txt" | sed -n 3p | sed -E 's/^ +//')
   [[ $code == 0 && $arguments != --matrix* ]] && where= && what=
   [[ $code == 0 || $code == 1 ]] || what=$(tail -1 "$out/$name.txt")

@@ -2,6 +2,7 @@
 #include "apps/tools/drill/matrix.hpp"
 #include "apps/tools/drill/options.hpp"
 #include "apps/tools/drill/rounds.hpp"
+#include "apps/tools/drill/world/world.hpp"
 #include "apps/tools/harness/relay.hpp"
 
 #include <CLI/CLI.hpp>
@@ -28,7 +29,8 @@ constexpr const char* examples =
     "  settled-drill --rounds 200 --seed 7             the same kills and faults every time\n"
     "  settled-drill --seed 7 --first-round 13 --rounds 1 --keep   one round again, with its logs\n"
     "  settled-drill --matrix                          one fault after the other, each with what must hold\n"
-    "  settled-drill --matrix F19 F23                  some of them\n";
+    "  settled-drill --matrix F19 F23                  some of them\n"
+    "  settled-drill --world --seeds 200               second tries and returns, against wayward banks\n";
 
 fs::path fresh_folder() {
   const char* below = std::getenv("TMPDIR");
@@ -68,13 +70,24 @@ int main(int argc, char** argv) {
       ->excludes(matrix, failpoints);
   app.add_option("--strike", options.strike, "only the strike with this word in its name: frozen, primary")
       ->needs("--cluster");
+  auto* world = app.add_flag("--world", options.world, "wayward banks and simulated staff instead of rounds")
+                    ->excludes(matrix, failpoints)
+                    ->excludes("--cluster", "--rounds", "--seed");
+  app.add_option("--seeds", options.seeds, "how many (default 20)")
+      ->check(CLI::Range(1, 1'000'000))
+      ->needs(world);
+  app.add_option("--first", options.first_seed, "the first of them (default 1)")->needs(world);
+  app.add_option("--together", options.together, "how many share one settled (default 10)")
+      ->check(CLI::Range(1, 12))
+      ->needs(world);
+  app.add_flag("--go-on", options.go_on, "also after a seed that has failed")->needs(world);
   app.add_flag("--full", options.full,
                "rows of the matrix that take minutes at their full length: F01, F25, F30, F32");
   app.add_option("--program", options.program,
                  "instead of settled: another program beside it, as settled-mutant");
   app.add_option("--env", options.environment, "NAME=value in that program's environment")->expected(1);
   app.add_flag("--keep", options.keep, "keep that folder; a failure keeps it anyway");
-  app.add_flag("--json", options.json, "the result as JSON");
+  app.add_flag("--json", options.json, "the result as JSON")->excludes(world);
   app.add_flag("--quiet", options.quiet, "no progress");
   try {
     app.parse(argc, argv);
@@ -92,7 +105,9 @@ int main(int argc, char** argv) {
     fs::create_directories(options.folder);
     // If we are root, PostgreSQL runs as another user, which must be able to enter the folder.
     fs::permissions(options.folder, fs::perms(0755));
-    const int code = options.matrix ? run_matrix(options) : run_rounds(options);
+    const int code = options.world    ? run_world(options)
+                     : options.matrix ? run_matrix(options)
+                                      : run_rounds(options);
     if (code == exit_ok && !options.keep) fs::remove_all(options.folder);
     return code;
   } catch (const std::exception& e) {

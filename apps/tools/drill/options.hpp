@@ -14,7 +14,13 @@ struct Options {
   int orders = 60;          // per round
   bool failpoints = false;  // some restarts use one, if the program has any
   bool keep = false, json = false, quiet = false;
-  bool matrix = false, cluster = false;
+  bool matrix = false, cluster = false, world = false;
+  // Of the drill against the world:
+  int seeds = 20;
+  std::uint64_t first_seed = 1;
+  int together = 10;   // seeds that share one settled
+  bool go_on = false;  // after a seed that has failed
+
   std::string strike;                    // of a cluster; empty: all take turns
   bool full = false;                     // rows of the matrix at full length: minutes
   std::vector<std::string> rows;         // names of rows; none: all

@@ -40,14 +40,16 @@ std::string status_report(const std::string& id, const ClientFile& about, const 
   return xml_declaration + document.text();
 }
 
-std::string payment_return(const std::string& id, const Payment& payment, const std::string& code) {
+std::string payment_return(const std::string& id, const Payment& payment, const std::string& code,
+                           const std::optional<ReturnedPart>& part) {
   const IsoDocument document("pacs.004.001.09");
   const auto message = document.root().add("PmtRtr");
   add_head(message, id).text("NbOfTxs", "1").text("SttlmInf/SttlmMtd", "INDA");
   message.add("TxInf")
+      .text("RtrId", part ? part->id : "")
       .text("OrgnlEndToEndId", payment.reference)
       .amount("OrgnlIntrBkSttlmAmt", payment.amount)
-      .amount("RtrdIntrBkSttlmAmt", payment.amount)
+      .amount("RtrdIntrBkSttlmAmt", {part ? part->minor : payment.amount.minor, payment.amount.currency})
       .text("RtrRsnInf/Rsn/Cd", code);
   return xml_declaration + document.text();
 }

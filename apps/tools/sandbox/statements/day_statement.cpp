@@ -12,10 +12,13 @@
 
 namespace settled::sandbox {
 namespace {
-constexpr const char* closed_account = "AC04";  // why each returned payment comes back
+std::string_view return_reason(const BookedLine& line) {
+  return line.kind == BookedLine::Kind::returned ? line.reason : std::string_view();
+}
 
 /// The days since 1970, so that no number is missing between two days.
 int number_of(const DayStatement& statement) {
+  if (statement.number != 0) return statement.number;
   return static_cast<int>(std::chrono::sys_days(statement.day).time_since_epoch().count());
 }
 
@@ -47,7 +50,7 @@ void append_swift_information(std::string& out, const BookedLine& line) {
   const auto add = [&text](const char* code, std::string_view value) {
     if (!value.empty()) text += fmt::format("/{}/{}", code, value);
   };
-  add("RTRN", line.kind == BookedLine::Kind::returned ? closed_account : "");
+  add("RTRN", return_reason(line));
   add("EREF", line.reference);
   add("NAME", line.name);
   add("IBAN", line.account);
@@ -117,15 +120,16 @@ std::string camt_entry(const BookedLine& line, Currency currency, const std::str
       xml_element(party + "/Pty/Nm", line.name) + xml_element(party + "Acct/Id/Othr/Id", line.account);
   return fmt::format(
       "<Ntry>{0}{1}<Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>{2}</Dt></BookgDt><ValDt><Dt>{2}</Dt></ValDt>{3}"
-      "<BkTxCd><Prtry><Cd>{4}</Cd></Prtry></BkTxCd><NtryDtls><TxDtls>{5}{6}{7}{8}{9}</TxDtls></NtryDtls></"
+      "<BkTxCd><Prtry><Cd>{4}</Cd></Prtry></BkTxCd><NtryDtls>{10}<TxDtls>{5}{6}{7}{8}{9}</TxDtls></"
+      "NtryDtls></"
       "Ntry>\n",
       camt_amount(line.amount, currency), line.kind == reversal ? "<RvslInd>true</RvslInd>" : "", date,
       xml_element("AcctSvcrRef", line.bank_reference), swift_type(line),
       xml_element("Refs/EndToEndId", line.reference),
       parties.empty() ? "" : "<RltdPties>" + parties + "</RltdPties>",
       xml_element("RltdAgts/" + party + "Agt/FinInstnId/BICFI", line.bank),
-      xml_element("RmtInf/Ustrd", line.text),
-      xml_element("RtrInf/Rsn/Cd", line.kind == returned ? closed_account : ""));
+      xml_element("RmtInf/Ustrd", line.text), xml_element("RtrInf/Rsn/Cd", return_reason(line)),
+      xml_element("Btch/PmtInfId", line.batch));
 }
 
 std::string as_camt(StatementFormat format, const DayStatement& statement) {
@@ -205,7 +209,7 @@ std::string as_json(const DayStatement& statement) {
         .text("counterparty_account", line.account)
         .text("counterparty_bank", line.bank)
         .text("supplementary_details", line.text)
-        .text("return_reason", line.kind == BookedLine::Kind::returned ? closed_account : "")
+        .text("return_reason", return_reason(line))
         .done();
   };
   return JsonObject{}

@@ -21,6 +21,8 @@ struct BookedLine {
   std::string name = {}, account = {}, bank = {};  // of the other party
   std::string text = {};
   Kind kind = Kind::transfer;
+  std::string reason = "AC04";  // of a return
+  std::string batch = {};       // the id of the file whose sum it is; only camt has it
 };
 
 struct DayStatement {
@@ -30,6 +32,7 @@ struct DayStatement {
   std::int64_t opening = 0;
   std::vector<BookedLine> lines = {};
   std::int64_t closing_error = 0;  // by so much its closing balance is wrong
+  int number = 0;                  // 0: that of its day
 
   std::int64_t closing() const;
 };
