@@ -168,9 +168,8 @@ class ReportReading {
   void take_group(const ReportedGroup& group) {
     OurFile* ours = file_named(group.message_id);
     if (!ours) {
-      if (group.batch_id.empty() || group.message_id.empty())
+      if (unknown_messages_.insert(group.message_id).second)
         fault(say_bank_file("unknown_message", excerpt(group.message_id)));
-      unknown_messages_.insert(group.message_id);
       return;
     }
     // The one batch of our file has the id of the file.

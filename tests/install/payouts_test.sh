@@ -70,8 +70,8 @@ test_the_reason_of_a_refusal_decides_what_follows() {
 
   refuses_next FILASNDA AM05
   ends_with 0 payout 400
-  eventually counts 1 "bank_file_payments where status = 'accepted'"
-  slices_are sent
+  eventually counts 1 "bank_file_payments where status = 'doubted'"
+  eventually slices_are unknown
   paid_once_each 3 FILASNDA FILBSNDA
   books_are_right FILASNDA FILBSNDA
 }
