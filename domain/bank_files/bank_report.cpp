@@ -27,19 +27,35 @@ std::string main_reason(const ReportedStatus& said) {
 
 bool is_refusal(const ReportedStatus& said) { return said.status == "RJCT" || said.status == "CANC"; }
 
+/// It names no cause.
+bool is_vague(std::string_view code) { return code == "NARR" || code == "MS02" || code == "MS03"; }
+bool is_vague(const ReportedStatus& said) {
+  return std::ranges::all_of(said.reasons, [](std::string_view code) { return is_vague(code); });
+}
+
+/// Some banks have no code for it, and say it in words.
+bool says_duplicate(const ReportedStatus& said) {
+  if (reason_of_class(said, ReasonClass::duplicate)) return true;
+  if (!is_vague(said)) return false;
+  std::string words = said.words;
+  for (char& c : words) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  constexpr auto signs = std::to_array<std::string_view>({"dupli", "already", "doublon", "déjà", "deja "});
+  return std::ranges::any_of(signs, [&](auto sign) { return words.find(sign) != words.npos; });
+}
+
 /// `filed`: it says nothing. A word that we do not know shows that the bank has the payment.
 FiledStatus meaning_of(const ReportedStatus& said) {
   if (said.status == "ACSC" || said.status == "ACCC") return FiledStatus::paid;
   if (said.status.empty() || reason_of_class(said, ReasonClass::not_received)) return FiledStatus::filed;
-  if (is_refusal(said))
-    return reason_of_class(said, ReasonClass::duplicate) ? FiledStatus::doubted : FiledStatus::rejected;
+  if (is_refusal(said)) return says_duplicate(said) ? FiledStatus::doubted : FiledStatus::rejected;
   return waits_for_people(said.status) ? FiledStatus::doubted : FiledStatus::accepted;
 }
 
 /// What a part says, completed by what its whole says.
 ReportedStatus within(ReportedStatus part, const ReportedStatus& whole) {
   if (part.status.empty()) part.status = whole.status;
-  if (part.status != whole.status && !part.reasons.empty()) return part;
+  const bool shares_the_cause = is_refusal(part) && is_vague(part) && says_duplicate(whole);
+  if (part.status != whole.status && !part.reasons.empty() && !shares_the_cause) return part;
   part.reasons.insert(part.reasons.end(), whole.reasons.begin(), whole.reasons.end());
   if (part.words.empty()) part.words = whole.words;
   return part;
@@ -140,11 +156,15 @@ class ReportReading {
   }
 
   FiledPayment* payment_of(const ReportedPayment& line) {
+    FiledPayment* named = nullptr;
     for (const std::string& name : names_in(line))
       if (const auto at = payments_.lower_bound(name);
           at != payments_.end() &&
-          (at->first == name || (name.size() >= short_reference_size && at->first.starts_with(name))))
-        return &at->second;
+          (at->first == name || (name.size() >= short_reference_size && at->first.starts_with(name)))) {
+        if (named && named != &at->second) return nullptr;  // its ids contradict one another
+        named = &at->second;
+      }
+    if (named) return named;
     const auto at = by_uetr_.find(line.uetr);
     return at == by_uetr_.end() ? nullptr : &payments_.at(at->second);
   }
@@ -365,7 +385,8 @@ class ReportReading {
       // What the bank says of the file later is about the payments that it has not refused before.
       const bool refused_before =
           payment.status == FiledStatus::rejected ||
-          (ours.file.uploads == 1 && class_of_reason(payment.code) == ReasonClass::duplicate);
+          (ours.file.uploads == 1 && (class_of_reason(payment.code) == ReasonClass::duplicate ||
+                                      (payment.status == FiledStatus::doubted && is_vague(payment.code))));
       if (payment.file == ours.file.id && !listed_.contains(reference) && !refused_before)
         move_on(payment, said, ours, "");
     }
@@ -378,6 +399,10 @@ class ReportReading {
     FiledStatus news = meaning_of(said);
     // The refusal of a second copy shows that the first one has arrived. Our recall may have the same code.
     if (news == doubted && is_refusal(said) && ours.file.uploads > 1 && !payment.recalled) news = accepted;
+    // A refusal without a cause may only repeat the one as a duplicate.
+    if (news == rejected && is_vague(said) && !said.reasons.empty() && payment.status == doubted &&
+        !payment.recalled && says_duplicate({"RJCT", {payment.code}, payment.words}))
+      return;
     tell_ledger(payment, news, said, bank_reference);
 
     if (has_verdict(payment.status)) {

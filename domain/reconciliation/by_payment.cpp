@@ -55,6 +55,18 @@ class PaymentPass {
     }
     for (const auto& key : m_.in.entries.keys)
       if (m_.entries[key.item].lacks_line && m_.entries.alone(key.item)) wanted_.insert(key.hash);
+    // Entries in both directions wait for their lines, or until they are overdue.
+    const auto& entries = m_.in.entries.keys;
+    for (auto first = entries.begin(), end = first; first != entries.end(); first = end) {
+      bool in = false, out = false;
+      for (; end != entries.end() && end->hash == first->hash; ++end)
+        if (m_.entries.alone(end->item)) (m_.entries[end->item].amount > 0 ? in : out) = true;
+      if (in && out) both_ways_.insert(first->hash);
+    }
+    if (both_ways_.empty()) return;
+    for (const auto& key : keys)
+      if (m_.lines[key.item].ours && m_.lines.alone(key.item) && both_ways_.contains(key.hash))
+        wanted_.insert(key.hash);
   }
 
   Item root_of(Item item) {
@@ -90,7 +102,7 @@ class PaymentPass {
   }
 
   Matcher& m_;
-  std::unordered_set<std::uint64_t> wanted_;
+  std::unordered_set<std::uint64_t> wanted_, both_ways_;
   std::unordered_map<std::uint64_t, Item> first_with_;
   std::map<Item, Item> roots_;
 };

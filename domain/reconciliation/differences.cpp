@@ -1,6 +1,7 @@
 #include "domain/reconciliation/differences.hpp"
 
 #include "domain/clock.hpp"
+#include "domain/payouts/bank_reasons.hpp"
 #include "domain/rails/rail.hpp"
 #include "domain/settlements/kinds.hpp"
 
@@ -87,7 +88,8 @@ class Explainer {
         way.entries.push_back(&item);
       else if (item.line_amount > 0)
         way.credits.push_back(&item);
-      else if (item.standing == ItemStanding::alone && (item.amount <= item.payment.posting || item.reversal))
+      else if (item.standing == ItemStanding::alone ? item.amount <= item.payment.posting || item.reversal
+                                                    : item.line_amount == item.payment.posting)
         way.debits.push_back(&item);
     }
     for (const auto& [id, payment] : left_.payments) {
@@ -108,15 +110,35 @@ class Explainer {
            });
   }
 
+  static bool is_advised(const LeftPayment& payment, const LeftItem& line) {
+    return line.evidence && std::ranges::any_of(payment.facts, [&](const PaymentFact& fact) {
+             return fact.channel == FactChannel::advice && fact.kind == FactKind::debited &&
+                    fact.bank_id == line.name.text();
+           });
+  }
+
+  /// Only the final statement shows whether there was a copy.
+  static bool copy_is_advised(const LeftPayment& payment) {
+    return std::ranges::any_of(payment.facts, [](const PaymentFact& fact) {
+      return fact.kind == FactKind::returned && fact.channel == FactChannel::advice &&
+             class_of_reason(fact.code) == ReasonClass::duplicate;
+    });
+  }
+
   void explain_by_facts(const LeftPayment& payment, const SecondWay& way) {
     const Settlement& s = payment.settlement;
-    const bool waits = report_has_time(payment);
+    const bool waits = report_has_time(payment) || copy_is_advised(payment);
     const Position now = position_of(s, payment.facts, waits ? Reliance::with_lines : Reliance::lines_alone);
-    if (s.status != Status::COMPLETED && now.came_back == 0 && now.surplus <= s.order.amount.minor) return;
-    // What the facts do not account for is explained line by line.
-    const bool silent = now.open() != 0 || waits || way.shares_a_line;
+
+    // What one client has sent does not make the bank's word vanish. So that is explained line by line.
+    const auto is_evidence = [](const LeftItem* line) { return line->evidence; };
+    const bool silent = now.open() != 0 || waits || way.shares_a_line ||
+                        (!way.credits.empty() && std::ranges::all_of(way.credits, is_evidence));
     if (silent) explained_.insert(way.credits.begin(), way.credits.end());
-    if (now.surplus > 0 && silent) explained_.insert(way.debits.begin(), way.debits.end());
+    for (const LeftItem* debit : way.debits)
+      if ((now.surplus > 0 && silent) || now.open() < 0 || debit->standing == ItemStanding::differs ||
+          (s.status == Status::COMPLETED && is_advised(payment, *debit)))
+        explained_.insert(debit);
     for (const LeftItem* entry : way.entries)
       if (now.open() != 0 || (waits && entry->amount < 0)) explained_.insert(entry);
 
@@ -128,10 +150,11 @@ class Explainer {
     };
     const LeftItem* item = now.open() > 0    ? first_of({&way.credits, &way.entries, &way.debits})
                            : now.surplus > 0 ? first_of({&way.debits, &way.credits, &way.entries})
-                                             : first_of({&way.credits, &way.entries});
+                                             : first_of({&way.credits, &way.entries, &way.debits});
     // The break late_success has the difference of a payment that has ended unpaid.
     if (!item || now.open() == 0 || (now.open() < 0 && payment.has_late_break)) return;
-    StatementBreak& found = now.open() > 0 ? explain_return(s, now, *item) : explain_loss(s, now, *item);
+    StatementBreak& found =
+        now.open() > 0 ? explain_return(s, now, *item) : explain_loss(s, payment.facts, now, *item);
     found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);
   }
 
@@ -156,19 +179,28 @@ class Explainer {
                     : "The payer of " + name + " is owed " + money(now.to_payer) + " of what has come back.");
   }
 
-  StatementBreak& explain_loss(const Settlement& s, const Position& now, const LeftItem& item) {
+  static bool is_debited(std::span<const PaymentFact> facts) {
+    return std::ranges::any_of(facts, [](const PaymentFact& fact) {
+      return fact.kind == FactKind::debited && fact.channel == FactChannel::statement;
+    });
+  }
+
+  StatementBreak& explain_loss(const Settlement& s, std::span<const PaymentFact> facts, const Position& now,
+                               const LeftItem& item) {
     const auto name = s.id.text();
     const auto amount = now.to_payer < 0 ? now.to_payer : -now.lost;
-    auto words = now.surplus > 0 ? "An earlier line has " + name + " already."
-                                 : money(amount) + " of the return of " + name +
-                                       " is in our books, and no statement has it.";
+    auto words = s.status != Status::COMPLETED ? name + " has this reference, and ended here unpaid."
+                 : now.surplus > 0             ? "An earlier line has " + name + " already."
+                                               : money(amount) + " of the return of " + name +
+                                         " is in our books, and no statement has it.";
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
     if (now.to_payer < 0) words += " Its payer has got " + money(amount) + " that it is not owed.";
     if (now.surplus > 0 && now.lost > 0) words += " Recall it before you write it off.";
     StatementBreak& found = add(now.surplus > 0 ? difference::paid_twice : difference::not_at_bank, item,
                                 (item.name.of == ItemName::Of::line ? booking(item) : "") + words);
     found.posting = amount;
-    if (now.to_payer < 0) found.book_to = s.debit_account;
+    if (now.to_payer < 0 || (s.compensated_by && now.surplus == 0 && is_debited(facts)))
+      found.book_to = s.debit_account;
     return found;
   }
 

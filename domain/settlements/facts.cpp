@@ -41,6 +41,10 @@ struct Returns {
 struct Tally {
   explicit Tally(std::span<const PaymentFact> facts) {
     for (const PaymentFact& fact : facts) {
+      if (fact.channel == FactChannel::advice && fact.kind <= FactKind::returned) {
+        take_advice(fact);
+        continue;
+      }
       if (fact.kind == FactKind::debited) (is_line(fact) ? debits_shown : debits_told) += fact.amount;
       if (fact.kind == FactKind::returned) (is_line(fact) ? shown : told).add(fact);
       if (fact.kind == FactKind::set_aside) aside += fact.amount;
@@ -48,9 +52,24 @@ struct Tally {
       if (fact.kind >= FactKind::credited && fact.channel == FactChannel::people && fact.amount > 0)
         by_people += fact.amount;
     }
+    debits_shown = std::max(debits_shown, largest_debit);
+    if (advised.all() > shown.all()) shown = advised;
   }
 
-  Returns shown, told;
+  /// Advices may tell one booking twice, or one that the statement has, under another reference or in a sum.
+  /// So they add up neither with one another nor with the statement, and only the largest one counts.
+  void take_advice(const PaymentFact& fact) {
+    if (fact.kind == FactKind::debited) {
+      largest_debit = std::max(largest_debit, fact.amount);
+      debits_advised += fact.amount;
+    } else if (fact.amount > advised.all()) {
+      advised = {};
+      advised.add(fact);
+    }
+  }
+
+  Returns shown, told, advised;
+  std::int64_t largest_debit = 0, debits_advised = 0;
   std::int64_t debits_shown = 0, debits_told = 0, aside = 0, written_off = 0, by_people = 0;
 };
 
@@ -59,7 +78,8 @@ std::int64_t came_back(const Tally& tally, std::int64_t surplus, Reliance relian
     case Reliance::certain:
       return std::max(tally.shown.believed(surplus, tally.by_people), tally.told.believed(surplus));
     case Reliance::with_lines:
-      return std::max(tally.shown.all(), tally.told.believed(surplus));
+      return std::max(tally.shown.all() - std::max<std::int64_t>(0, tally.shown.of_copies - surplus),
+                      tally.told.believed(surplus));
     case Reliance::lines_alone:
       return tally.shown.all();
     case Reliance::all:
@@ -87,7 +107,9 @@ Position position_of(const Settlement& s, std::span<const PaymentFact> facts, Re
   const Tally tally(facts);
   const std::int64_t amount = s.order.amount.minor, charged = s.status == Status::COMPLETED ? amount : 0;
   // What a debit has beyond whole copies of the payment is a difference of its line, such as a charge.
-  const auto debited = std::max(tally.debits_shown / amount * amount, std::min(tally.debits_told, amount));
+  // A second debit that is only advised is no loss yet, but no return is booked past it.
+  const auto shown = std::max(tally.debits_shown, reliance == Reliance::certain ? tally.debits_advised : 0);
+  const auto debited = std::max(shown / amount * amount, std::min(tally.debits_told, amount));
   Position now{.surplus = std::max({debited - charged, tally.written_off, std::int64_t{0}})};
   now.came_back = std::max<std::int64_t>(0, came_back(tally, now.surplus, reliance));
 

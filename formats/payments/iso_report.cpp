@@ -44,8 +44,11 @@ ReportedStatus status_at(const pugi::xml_node& parent, Paths paths) {
   ReportedStatus said{text_at(parent, paths)};
   for (const auto& reason : parent.children()) {
     if (!std::string_view(reason.name()).ends_with("RsnInf")) continue;
-    if (auto code = text_at(reason, {"Rsn/Cd", "Rsn/Prtry"}); !code.empty())
+    if (auto code = text_at(reason, {"Rsn/Cd", "Rsn/Prtry"}); !code.empty()) {
+      if (code.size() == 4)  // an ISO code, which some banks write in small letters
+        for (char& c : code) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
       said.reasons.push_back(std::move(code));
+    }
     for (const auto& line : reason.children("AddtlInf"))
       if (const auto words = with_plain_blanks(trimmed(line.text().get()));
           said.words.size() + words.size() < words_max)

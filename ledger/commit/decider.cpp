@@ -302,9 +302,10 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
   }
   auto ended = store_.find(request.id);
   if (!ended) return SettlementFound{};
-  const bool paid_late =
-      request.attempt.answer.outcome == Outcome::completed && (*ended)->status != Status::COMPLETED;
-  auto past = paid_late ? past_of(*ended) : PastPayment{{*ended}};
+  const Outcome said = request.attempt.answer.outcome;
+  const bool may_be_news =
+      (said == Outcome::completed || said == Outcome::rejected) && (*ended)->status != Status::COMPLETED;
+  auto past = may_be_news ? past_of(*ended) : PastPayment{{*ended}};
   auto goes_back = book_.break_desk.compare_late_answer({new_id_()}, past, request.attempt,
                                                         was_told(request.id), batch_.rows);
   if (request.ends_watch && !goes_back->id) book_.break_desk.end_watch(*ended, request.attempt, batch_.rows);
@@ -355,7 +356,22 @@ std::optional<std::vector<SettlementPtr>> Decider::recorded(const std::vector<Se
   return rows;
 }
 
+PastPayment Decider::past_for(ActionKind kind, const SettlementPtr& s) {
+  PastPayment past = past_of(s);
+  if (kind == ActionKind::compensate && s->status == Status::COMPLETED && can_come_back(s))
+    past.unnamed_credits = store_.unnamed_credits(s);
+  return past;
+}
+
 std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
+  // People may have charged a payment by hand while a restored backup had lost it.
+  if (request.kind == ActionKind::resolve && request.verdict == "executed" &&
+      book_.restore.known.was_restored)
+    for (const SettlementId id :
+         request.settlements.empty() ? std::vector{request.settlement} : request.settlements)
+      if (book_.open_orders().find(id) && set_aside(store_.history_of(id).facts, false) != 0)
+        return ActionAnswered{.refusal = {Errc::already_resolved, "path:id",
+                                          say_try("debit_is_booked", id.text()), say_try("end_it_unpaid")}};
   if (!request.settlements.empty()) {
     const auto rows = recorded(request.settlements);
     if (!rows) return std::nullopt;
@@ -370,7 +386,7 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
   if (!s)
     return ActionAnswered{
         .refusal = {Errc::not_found, "path:id", say("no_settlement", request.settlement.text())}};
-  return book_.people.propose({new_id_()}, request, past_of(*s), batch_.rows);
+  return book_.people.propose({new_id_()}, request, past_for(request.kind, *s), batch_.rows);
 }
 
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
@@ -395,8 +411,9 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
       return ActionAnswered{.refusal = std::move(*refusal)};
   }
   if (repaid_just_now((*s)->id)) return std::nullopt;
-  return with_successors(
-      batch_.rows, [&] { return book_.people.approve({new_id_()}, request, past_of(*s), batch_.rows); });
+  return with_successors(batch_.rows, [&] {
+    return book_.people.approve({new_id_()}, request, past_for(action->kind, *s), batch_.rows);
+  });
 }
 
 std::optional<BreakFacts> Decider::facts_of(BreakId id) {
@@ -426,6 +443,8 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
     return known;
   }
   known.payment = past_of(*s, false);
+  if (((*s)->returned != 0 || (*s)->compensated_by) && has_tries((*s)->order))
+    known.payment.rivals = rivals_of(*s, tries_of(first_try_of(*s)));
   if (is_about_a_report(*open)) known.payment.unnamed_credits = store_.unnamed_credits(*s);
   return known;
 }

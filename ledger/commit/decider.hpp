@@ -76,6 +76,7 @@ class Decider {
   ActionAnswered dismiss(const CancelSettlement& request);
   /// Of a settlement that is open, there is nothing to look up.
   PastPayment past_of(const SettlementPtr& s, bool with_rivals = true);
+  PastPayment past_for(ActionKind kind, const SettlementPtr& s);
   WasTold was_told(SettlementId id);
   /// Calls `visit` with this batch, and with each earlier one that is not durable yet.
   void each_pending(const auto& visit) const {

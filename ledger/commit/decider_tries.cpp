@@ -188,7 +188,13 @@ Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& it
   if (auto refusal = cannot_replay(dead)) return {.refusal = std::move(*refusal)};
 
   const SettlementId first = first_try_of(dead);
-  auto clearance = clearance_to_repeat(past_of(dead, false), rivals_of(dead, tries_of(first)));
+  const auto tries = tries_of(first);
+  auto clearance = clearance_to_repeat(past_of(dead, false), rivals_of(dead, tries));
+  // The recall of any slice may mean the whole payout.
+  for (const Try& one : tries)
+    if (clearance.next == Clearance::Next::go && one.settlement->stopped == Stop::recalled)
+      clearance = {Clearance::Next::review,
+                   {Errc::ok, "", say_try("after_recall", one.settlement->id.text())}};
   if (clearance.next != Clearance::Next::refuse) {
     const KnownPayment just_now = earlier_payment(item.order);
     const SettlementPtr since =

@@ -79,8 +79,17 @@ std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& differen
   const Settlement& s = past.settlement;
   const auto amount = difference.posting.amount;
   if (!difference.other || difference.other != s.debit_account || !can_come_back(s)) return std::nullopt;
-  const auto owed =
-      amount > 0 ? std::max<std::int64_t>(0, past.position(Reliance::all).to_payer) : -s.returned;
+  for (const Try& rival : past.rivals)
+    if (const Settlement& other = rival.settlement; amount < 0 && may_have_paid(rival) &&
+                                                    other.status != Status::ROLLED_BACK &&
+                                                    other.status != Status::FAILED)
+      return Refusal{Errc::illegal_transition, "/book_to", say_try("charged_for_other_try", other.id.text()),
+                     say_try("recall_or_write_off")};
+  // A compensation is taken back as far as the bank has kept the money.
+  const auto given = s.compensated_by
+                         ? std::min(s.order.amount.minor, past.position(Reliance::lines_alone).lost)
+                         : s.returned;
+  const auto owed = amount > 0 ? std::max<std::int64_t>(0, past.position(Reliance::all).to_payer) : -given;
   if (amount > 0 ? amount <= owed : amount >= owed) return facts_.cannot_give_back(s, amount);
   const Currency currency = s.order.amount.currency;
   return Refusal{Errc::illegal_transition, "/book_to",
@@ -137,7 +146,7 @@ void BreakDesk::book_as_fact(const OpenBreak& open, const Difference& difference
     facts_.add(past, by_people(FactKind::returned, -lapsed), batch);
 
   PaymentFact booking = by_people(FactKind::set_aside, amount);
-  if (difference.other != s->debit_account || !can_come_back(s)) {
+  if (difference.other != s->debit_account || !can_come_back(s) || s->compensated_by) {
     booking.code = open.kind;
     booking.account = difference.other;
     facts_.set_aside(past, std::move(booking), key, batch);

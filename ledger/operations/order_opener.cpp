@@ -71,7 +71,7 @@ void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty())
     wait(Waiting::compliance, say_try("beneficiary_refused", refused.front().text()));
   else if (restore_.may_have_left(s, draft.slices.size() == 1 ? draft.slices.front().connector : ""))
-    wait(Waiting::compliance, say_payout("may_have_left_before_restore"));
+    wait(Waiting::compliance, say_try("a_bank_shows_it"));
 }
 
 std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Settlement& s, Checked& found) {

@@ -131,7 +131,7 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
     return {.next = Next::review, .why = say_try("awaits_statements")};
   if (!open_.is_released(s.id) && is_slice(s.order) &&
       restore_.may_have_left(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : ""))
-    return {.next = Next::review, .why = say_payout("may_have_left_before_restore")};
+    return {.next = Next::review, .why = say_try("a_bank_shows_it")};
   if (auto refusal = closed_while_waiting(core_, s))
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   // Only money that goes back waits without a connector. The next reversal looks for one again.

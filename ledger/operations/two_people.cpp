@@ -63,6 +63,12 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
     return std::nullopt;
   }
   const Position now = past.position(Reliance::with_lines);
+  for (const UnnamedCredit& credit : past.unnamed_credits)
+    if (credit.journal && credit.amount == s.order.amount.minor && now.came_back == 0 &&
+        !past.history.may_be_unpaid)
+      return Refusal{Errc::illegal_transition, "path:id",
+                     say_try("payer_has_such_a_credit", s.id.text(), credit.line),
+                     say_try("wait_for_its_return")};
   // The money of a report that waits for people may have reached the payer another way.
   const auto waiting = undecided(past.history.facts);
   const auto back = waiting > 0 ? waiting : now.came_back - now.surplus;

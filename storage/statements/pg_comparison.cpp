@@ -1,5 +1,6 @@
 // One comparison of an account: reads what is open or new, has it matched, and records the result.
 #include "storage/pg/pg_copy.hpp"
+#include "storage/rows/pg_facts.hpp"
 #include "storage/statements/pg_matches.hpp"
 #include "storage/statements/pg_parts.hpp"
 #include "telemetry/failpoint.hpp"
@@ -154,7 +155,9 @@ class Comparison {
     work_.run(R"(
         update restored_accounts a set shown = true where account_id = $1 and not shown
           and exists (select from bank_statements s join bank_statements_raw f on f.id = s.file_id
-                      where s.account_id = $1 and s.stage = 'compared' and s.last_day >= a.since::date and s.format <> 'camt.054'
+                      where s.account_id = $1 and s.stage = 'compared' and s.format <> 'camt.054'
+                        -- One of that very day may be older than a lost payment, unless we have fetched it on a later one.
+                        and s.last_day >= a.since::date + (f.fetched_from = '' or f.imported_at::date <= a.since::date)::int
                         and f.standing = 'evidence' and f.imported_at > a.since)
           and not exists (select from reconciliation_open_items o join bank_statement_lines l on l.id = o.id
                           where o.account_id = $1 and o.is_line and l.minor < 0 and l.keys ~ '(^| )SF[0-7][0-9A-Z]{13}'
@@ -249,10 +252,33 @@ class Comparison {
     add_range(known_last_, last_version_);
     for (const auto& row : work_.run(open_ids(false) + " and lacks_line"))
       std::ranges::lower_bound(in_.entries.items, number_in(row[0]), {}, &OpenItem::id)->lacks_line = true;
-    for (const auto& [entry, settlement] : adjustments_)
-      for (const auto& row : work_.run("select reference from settlement_transactions where id = $1",
-                                       to_string(settlement.uuid)))
-        in_.entries.add_reference(entry, row[0].c_str());
+    for (const auto& [entry, settlement] : adjustments_) link_to_payment(entry, settlement);
+  }
+
+  /// The bank's debit of a payment may be matched already: with a write-off, or with the line of its return.
+  /// Then no line will come for the payment's own entry and the booking that cancels it. Left open, they
+  /// would attract the lines of other money.
+  void link_to_payment(std::uint32_t booking, SettlementId payment) {
+    const auto id = to_string(payment.uuid);
+    const auto rows = work_.run(fmt::format(R"(
+        select reference, exists (select from bank_statement_lines l where {} and l.minor < 0
+                 and exists (select from reconciliation_matches m where m.lines[1] = l.id and state = 'matched') offset 0)
+        from settlement_transactions s where id = $1)",
+                                            line_names_payment),
+                                id);
+    if (rows.empty()) return;
+    in_.entries.add_reference(booking, rows[0][0].c_str());
+    if (!rows[0][1].as<bool>()) return;
+
+    std::vector<std::int64_t> opposite;
+    for (const OpenItem& entry : in_.entries.items)
+      if (entry.amount == -in_.entries.items[booking].amount) opposite.push_back(entry.id);
+    if (opposite.empty()) return;
+    for (const auto& own : work_.run(R"(
+           select e.version from ledger_entries e, settlement_transactions s
+           where s.id = $1 and account_id = $2 and e.version = any($3::bigint[]) and journal_id in (s.id, s.compensated_by))",
+                                     id, id_, array_text(opposite)))
+      in_.bookings.emplace_back(booking, ItemName{ItemName::Of::entry, number_in(own[0])});
   }
 
   void add_entries(const std::string& which) {

@@ -309,7 +309,10 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
   std::vector<LeftItem*> named_by_key;
   for (const auto& row : work.run(fmt::format(R"(
          select version, reference, settlement_id, booked_for,
-                (select account_id from journal_entries where id = v.journal_id and kind = 'funding' and account_id <> $1)
+                coalesce((select account_id from journal_entries where id = v.journal_id and kind = 'funding' and account_id <> $1),
+                         -- It went to suspense, and from there to its owner.
+                         (select account_id from journal_entries
+                          where caller = 'settled' and idem_key = 'owner of ' || substring(booked_for from 'brk_\w+')))
          from {} v where account_id = $1 and version = any($2::bigint[]))",
                                               entries_sql),
                                   to_string(account.id.uuid), array_text(ids_of(ItemName::Of::entry)))) {

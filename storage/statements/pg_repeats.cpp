@@ -135,18 +135,21 @@ void choose_speakers_of(StatementWork& work, StatementFileId file) {
 }
 
 /// The lines of advices and of reports during the day, in the days of the statement $1, that the bank's final
-/// statement lacks. One that was made during its day says nothing about a later advice.
+/// statement lacks. One that was made during its day says nothing about a later advice, until the next day
+/// opens with its balance.
 constexpr const char* lacking_lines = R"(
     select array_agg(v.id) from bank_statements mine
     join bank_statements a on a.account_id = mine.account_id and not a.final and a.stage <> 'apart'
-                          and a.last_day >= mine.first_day and a.first_day <= mine.last_day and (mine.final or a.id = mine.id)
+                          and a.last_day >= mine.first_day - 7 and a.first_day <= mine.last_day and (mine.final or a.id = mine.id)
     join {} v on v.id between a.first_line and a.last_line and v.minor is not null
     where mine.id = $1 and not exists (select from bank_statement_repeats r where r.line = v.id)
       and not exists (select from bank_statement_repeats r join bank_statements t on t.id = r.statement_id where r.first = v.id and t.final)
       and exists (select from bank_statements t join bank_statements_raw f on f.id = t.file_id
                   where t.account_id = a.account_id and t.last_day >= v.day and t.first_day <= v.day and t.final and t.stage <> 'apart'
                     and t.opening is not null and t.closing is not null and f.standing = 'evidence'
-                    and (t.id > a.id or f.imported_at::date > t.last_day)))";
+                    and (t.id > a.id or f.imported_at::date > t.last_day
+                         or mine.final and mine.first_day > t.last_day and mine.opening = t.closing
+                            and (select standing from bank_statements_raw where id = mine.file_id) = 'evidence')))";
 
 /// Such a line counts no more. What was booked for it is open again, and overdue.
 void take_back_lacking_lines(StatementWork& work, std::int64_t statement) {

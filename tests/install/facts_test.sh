@@ -86,13 +86,138 @@ test_an_advised_credit_that_the_statement_lacks_is_a_break_that_takes_it_back() 
   books_agree_with_the_bank
 }
 
-test_the_break_of_a_late_payment_has_what_has_not_come_back() {
+pay_late() {
   begin_with_a_bank
   fault FILASNDA '{"kind":"drop_before","op":"FILE","rate":1}'
   ends_with 0 payout 100
   eventually slices_are sent
   two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
   bank_books -100 "$(of_last_slice)"
+}
+
+charge_after_the_write_off() { # what happens between the two
+  pay_late
+  bank_states
+  ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'
+  "$1"
+  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
+}
+
+test_a_payment_that_is_charged_after_its_write_off_opens_no_break() {
+  charge_after_the_write_off true
+  books_agree_with_the_bank
+}
+
+test_a_payment_that_is_charged_after_its_write_off_can_come_back() {
+  charge_after_the_write_off compare
+  bank_books 100 "$(returned_for AC04)"
+  bank_states
+  payer_has 1000000
+  books_agree_with_the_bank
+}
+
+test_a_return_that_is_advised_after_its_statement_under_another_reference_counts_once() {
+  begin_with_a_bank
+  pay_out 100
+  bank_books 40 "$(returned_for AC04)"
+  bank_states
+  bank_books 40 "$(returned_for AC04)"
+  bank_books -100 "$(of_last_slice)"
+  bank_advises
+  breaks_are ''
+  payer_has 999940
+}
+
+test_an_advised_return_that_the_statement_lacks_is_a_break_also_after_an_advised_debit() {
+  begin_with_a_bank
+  fault FILASNDA '{"kind":"drop_before","op":"FILE","rate":1}'
+  ends_with 0 payout 100
+  eventually slices_are sent
+  bank_books -100 "$(of_last_slice)"
+  local debit=("${lines[@]}")
+  bank_books 100 "$(returned_for AC04)"
+  bank_advises
+  eventually slices_are returned
+  lines=("${debit[@]}") booked=-100
+  bank_states
+  two_people_close "$(the_break not_at_bank)"
+  payer_has 999900
+  books_agree_with_the_bank
+}
+
+test_a_compensation_that_the_statement_belies_is_taken_back_from_the_payer() {
+  begin_with_a_bank
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  pay_out 100
+  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  bank_states
+  two_people_close "$(the_break not_at_bank)"
+  payer_has 999900
+  books_agree_with_the_bank
+}
+
+test_a_payment_is_not_compensated_after_its_payer_has_got_a_credit_like_it() {
+  begin_with_a_bank
+  pay_out 100
+  bank_books 100
+  bank_states
+  two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
+  ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
+  said 'may be the return'
+}
+
+test_an_advised_credit_that_lapses_is_taken_back_from_the_owner_that_got_it_from_suspense() {
+  begin_with_a_bank
+  bank_states
+  bank_books 700
+  bank_advises
+  local credit
+  credit=$(the_break unknown_to_us)
+  two_people_close "$credit"
+  two_people_close "$credit" --book-to "$(<payer)"
+  bank_states
+  two_people_close "$(the_break not_at_bank)"
+  payer_has 1000000
+  accounts_have suspense 0
+}
+
+test_a_refusal_that_says_duplicate_only_in_words_releases_nothing() {
+  begin_with_a_bank
+  fault FILASNDA '{"kind":"drop_before","op":"FILE","rate":1}'
+  ends_with 0 payout 100
+  eventually slices_are sent
+  bank_reports "$(our_message)" "$(last_slice end_to_end_id)" RJCT 'NARR</Cd></Rsn><AddtlInf>This id is already known</AddtlInf><Rsn><Cd>'
+  eventually slices_are unknown
+  bank_reports "$(our_message)" "$(last_slice end_to_end_id)" RJCT MS03
+  counts 1 "bank_file_payments where status = 'doubted'"
+}
+
+test_a_copy_that_is_advised_as_returned_waits_for_the_statement() {
+  begin_with_a_bank
+  pay_out 250
+  lines=() booked=0
+  bank_books 250 "$(returned_for AM05)"
+  bank_advises
+  breaks_are ''
+  payer_has 999750
+}
+
+test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
+  begin_with_a_bank
+  pay_out 300
+  bank_states
+  bank_books 300 "$(returned_for AC04)"
+  bank_advises
+  ends_with 0 settlectl payout replay "$(last_slice)" --wait
+  bank_books -300 "$(of_last_slice)"
+  bank_states
+  ends_with 65 settlectl breaks close "$(the_break not_at_bank)" --book-to "$(<payer)" --reason 'nothing has come back'
+  said 'another try'
+  payer_has 999700
+}
+
+test_the_break_of_a_late_payment_has_what_has_not_come_back() {
+  pay_late
   bank_books 30 "$(of_last_slice)"
   bank_states
   breaks_are late_success:70

@@ -1,7 +1,11 @@
 # shellcheck shell=bash
 # A bank of files knows more than our books: after a restored backup, or after people have decided wrongly.
 
+# A statement of the day of the restore counts when it is fetched on a later day.
+a_day_passes() { sql "update restored_accounts set since = since - interval '1 day'" "$(database)"; }
+
 import_the_statement_and_go_on() {
+  a_day_passes
   bank_sends_statement
   eventually counts 1 unknown_references
   lift_the_quarantine
@@ -76,6 +80,7 @@ only_the_new_payout_is_paid() {
   eventually shows held "['waits for a statement' in one['why'] for one in it['data']] == [True, True]"
   paid_once_each 1 FILASNDA
 
+  a_day_passes
   bank_sends_statement
   eventually slices_are settled
   eventually counts 1 "settlement_transactions where amount = 100 and (unknown_since is not null or status = 'COMPLETED')"
@@ -105,10 +110,45 @@ test_a_lost_payout_that_the_next_bank_has_paid_needs_two_people() {
   api POST connectors/FILASNDA/release '{"reason":"the bank is up"}' >said
   api POST connectors/FILBSNDA/release '{"reason":"the bank is up"}' >said
   ends_with 0 payout 100 --key lost
+  a_day_passes
   bank_sends_statement
   curl -sf "$(url_of FILBSNDA)/sandbox/files/statements?account=SBX-FILBSNDA-XOF" -d ''
-  eventually shows held "['may have left' in one['why'] for one in it['data']] == [True]"
+  eventually shows held "['may pay it twice' in one['why'] for one in it['data']] == [True]"
   paid_once_each 1 FILASNDA FILBSNDA
+}
+
+test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
+  begin_payouts
+  file_bank FILASNDA
+  ends_with 0 settlectl backup books.dump
+  lose_a_payout
+  import_the_statement_and_go_on
+  local debit
+  eventually shows breaks "[b['kind'] for b in it['data']] == ['unknown_to_us']"
+  debit=$(member 'it["data"][0]["id"]' <report.json)
+  ends_with 0 settlectl breaks close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
+  ends_with 0 approve break_closing "$debit"
+  ends_with 0 payout 100 --key lost
+  eventually slices_are unknown
+  ends_with 65 settlectl unknowns resolve "$(last_slice)" --verdict executed --reason 'the statement has it'
+  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'it is charged already'
+  ends_with 65 settlectl payout replay "$(last_slice)"
+  payer_has 999900
+  paid_once_each 1 FILASNDA
+}
+
+test_a_statement_that_may_be_older_than_a_lost_payout_does_not_end_its_wait() {
+  begin_payouts
+  file_bank FILASNDA
+  ends_with 0 settlectl backup books.dump
+  curl -sf "$(url_of FILASNDA)/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053" >morning.xml
+  lose_a_payout
+  lift_the_quarantine
+  api POST connectors/FILASNDA/release '{"reason":"the bank is up"}' >said
+  mv morning.xml FILASNDA/files/inbox
+  eventually counts 1 "bank_statements where stage = 'compared'"
+  ends_with 0 payout 100 --key lost
+  eventually shows held "['waits for a statement' in one['why'] for one in it['data']] == [True]"
 }
 
 test_a_lost_payout_waits_also_if_its_treasury_account_was_lost() {

@@ -42,6 +42,17 @@ test_a_recalled_payment_is_paid_neither_by_the_next_bank_nor_by_one_key() {
   books_are_right FILASNDA FILBSNDA
 }
 
+test_after_the_recall_of_one_slice_the_replay_of_another_waits_for_two_people() {
+  begin_with_a_bank 'slice_max=100 XOF'
+  refuses_next FILASNDA AC04
+  ends_with 0 payout 200
+  eventually counts 0 'payout_slices where finalized_at is null'
+  slice_that_is() { sql "select type_id('set', id) from payout_slices where status = '$1'" "$(database)"; }
+  two_people recall "$(slice_that_is settled)" --code FRAD --reason 'the key was stolen'
+  ends_with 0 settlectl payout replay "$(slice_that_is failed)"
+  [[ $(last_slice waiting) == compliance ]]
+}
+
 test_a_payment_that_is_recalled_before_it_has_left_is_cancelled() {
   gather=3600000 begin_with_a_bank before_cut_off_s=0
   ends_with 0 payout 250
@@ -98,6 +109,7 @@ test_a_late_refusal_for_compliance_stops_the_replay_that_waits() {
   bank_reports "$message" "$reference" RJCT RR04
   agreed set FILASNDA gather_ms=100
   eventually counts 1 "settlement_transactions where failure_code = 'blocked_party'"
+  counts 1 "payment_facts where kind = 'barred'"
   counts 1 'bank_files where not incoming'
   payer_has 1000000
 }
