@@ -74,7 +74,12 @@ SettlementPtr BreakDesk::compare_late_answer(BreakId id, PastPayment& past, cons
     const auto detail = late_success_in_words(s, words);
     if (was_told(Breaks::late_success, detail)) return {};
     const Position known = past.position(Reliance::with_lines);
-    const bool is_settled = past.history.may_be_paid && known.surplus > 0 && known.lost == 0;
+    const bool is_another = std::ranges::any_of(past.history.facts, [&](const PaymentFact& fact) {
+      return fact.kind == FactKind::debited && fact.channel == FactChannel::report &&
+             fact.bank_id != answer.bank_reference;
+    });
+    const bool is_settled = past.history.may_be_paid && known.surplus > 0 && known.lost == 0 &&
+                            (known.came_back > 0 || !is_another);
     if (!is_told_as_debited(past.history.facts))
       facts_.add(
           past, {.kind = FactKind::debited, .amount = s.order.amount.minor, .bank_id = answer.bank_reference},

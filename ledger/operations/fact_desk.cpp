@@ -136,6 +136,8 @@ void FactDesk::follow_late_success(PastPayment& past, LedgerBatch& batch) {
   if (!open || s->status == Status::COMPLETED) return;
   const Position now = past.position(Reliance::with_lines);
   if (now.lost > 0 && now.lost == breaks_.find(*open).value().subject.amount.minor) return;
+  // The loss is written off, and the bank names another payment.
+  if (now.lost == 0 && now.surplus > 0 && now.came_back == 0) return;
   steps_.end_break(Breaks::late_success, s->id.uuid, std::string(runtime_client),
                    now.surplus == 0 ? "the final statement does not have the debit"
                    : now.lost == 0  ? "the money has come back"
