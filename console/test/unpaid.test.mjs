@@ -76,10 +76,10 @@ test("a dead letter is dismissed with a reason, and cannot be sent again afterwa
 
 test("a payout that came back is a task until it is sent again, and then names who was paid", async () => {
   await bankReturns(await payOut("Moussa Ba", "64000"), "64000");
-  for (const view of ["payouts", "failed"]) {
-    await visit(view);
-    await heading(page, /^Money of 1 slice came back$/);
-  }
+  await visit("payouts");
+  await heading(page, /^Money of 1 slice came back$/);
+  await visit("failed");
+  await page.locator("section", { hasText: /Payouts that came back.*Moussa Ba/ }).waitFor();
   await visit("todo");
   await task("Moussa Ba")
     .filter({ has: page.getByText("Came back", { exact: true }) })

@@ -64,9 +64,8 @@ std::string client_event_type(const SettlementEnd& end) {
   const bool paid = end.kind == "settlement.completed";
   if (end.kind == "settlement.return_undone")
     return family + (end.all_back || end.some_back || end.some_unpaid ? ".partial" : ".succeeded");
-  if (end.kind == "settlement.compensated" && family != "payout") return family + ".reversed";
-  if (end.kind == "settlement.compensated" || end.kind == "settlement.returned")
-    return family + (end.all_back ? ".reversed" : ".partial");
+  if (end.kind == "settlement.compensated") return family + ".reversed";
+  if (end.kind == "settlement.returned") return family + (end.all_back ? ".reversed" : ".partial");
   if (family == "payment" || family == "refund") return chain_event_type(family, end, paid);
   if (family != "payout") return family + (paid ? ".succeeded" : ".failed");
   if (!end.ends_payout) return {};

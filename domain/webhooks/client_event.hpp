@@ -56,7 +56,7 @@ struct SettlementEnd {
   bool tried_elsewhere = false, booked_elsewhere = false;
   // Of a slice:
   bool ends_payout = false, some_paid = false, some_unpaid = false;
-  /// Of the settlement, or of all slices of its payout: what was paid has come back wholly, or in part.
+  /// All of this settlement has come back; a part of it, or of another slice of its payout.
   bool all_back = false, some_back = false;
 };
 /// Empty: nothing has ended for the client.

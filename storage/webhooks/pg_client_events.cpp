@@ -33,7 +33,7 @@ constexpr const char* events_with_facts = R"(
                and later.kind in ('settlement.completed','settlement.failed','settlement.rolled_back') offset 0)),
            bool_or(paid),
            bool_or(not paid and not exists (select from settlement_transactions next where next.parent = o.id offset 0)),
-           not bool_or(paid), bool_or(paid and rest < o.amount)
+           bool_or(o.id = s.id and not paid), bool_or(paid and rest < o.amount)
     from (select * from settlement_transactions where payout = s.payout
           union all select * from settlement_transactions
           where id = s.id and s.payout is null and e.kind not in ('settlement.completed','settlement.failed','settlement.rolled_back')) o,
