@@ -174,6 +174,7 @@ test_a_connector_with_a_new_name_recalls_a_payment_and_books_its_return() {
   paid 100
   agreed remove FILASNDA
   at=$(url_of FILASNDA)/files add_file_bank renamed paying_bank=FILASNDA
+  eventually settlectl recall "$(last_slice)" --code CUST --reason 'the new connector runs'
   recall CUST
   returns "$(returned "${refs[0]}" 100 R1)" | bank_says
   payer_has 1000000

@@ -99,7 +99,8 @@ untidy_orders_are_known() {
     old_client settle untidy.csv --out untidy.old.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.old.csv) || return
   sed 's/ ,/,/; s/XXX//' untidy.csv >tidy.csv
   "${client[@]}" settle tidy.csv --out tidy.result.csv || true
-  (($(grep -c ,obligation_exists, tidy.result.csv) == 2))
+  # A release that trims the id has given that row the same key, so it is found again.
+  (($(grep -cFf <(echo ,obligation_exists, && ids_in untidy.first.csv) tidy.result.csv) == 2))
 }
 
 verify_today() {
