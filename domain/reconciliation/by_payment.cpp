@@ -58,10 +58,14 @@ class PaymentPass {
     // Entries in both directions wait for their lines, or until they are overdue.
     const auto& entries = m_.in.entries.keys;
     for (auto first = entries.begin(), end = first; first != entries.end(); first = end) {
-      bool in = false, out = false;
-      for (; end != entries.end() && end->hash == first->hash; ++end)
-        if (m_.entries.alone(end->item)) (m_.entries[end->item].amount > 0 ? in : out) = true;
-      if (in && out) both_ways_.insert(first->hash);
+      bool in = false, out = false, overdue = true;
+      for (; end != entries.end() && end->hash == first->hash; ++end) {
+        if (!m_.entries.alone(end->item)) continue;
+        const OpenItem& entry = m_.entries[end->item];
+        (entry.amount > 0 ? in : out) = true;
+        overdue = overdue && m_.in.overdue(entry);
+      }
+      if (in && out) (overdue ? wanted_ : both_ways_).insert(first->hash);
     }
     if (both_ways_.empty()) return;
     for (const auto& key : keys)

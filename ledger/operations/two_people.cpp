@@ -3,6 +3,7 @@
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/allowed.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "ledger/operations/break_desk.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/controls.hpp"
@@ -70,7 +71,7 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
                      say_try("payer_has_such_a_credit", s.id.text(), credit.line),
                      say_try("wait_for_its_return")};
   // The money of a report that waits for people may have reached the payer another way.
-  const auto waiting = undecided(past.history.facts);
+  const auto waiting = std::min(undecided(past.history.facts), BreakDesk::unbooked_report(past));
   const auto back = waiting > 0 ? waiting : now.came_back - now.surplus;
   if (!can_come_back(s) || back <= 0 || (waiting <= 0 && back == s.order.amount.minor && s.fee == 0))
     return std::nullopt;

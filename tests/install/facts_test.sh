@@ -108,6 +108,19 @@ test_a_payment_that_is_charged_after_its_write_off_opens_no_break() {
   books_agree_with_the_bank
 }
 
+test_a_late_payment_that_is_charged_after_a_part_has_come_back_opens_no_break() {
+  pay_late
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  bank_books 30 "$(returned_for AC04)"
+  bank_states
+  ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'
+  compare
+  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
+  compare
+  payer_has 999930
+  books_agree_with_the_bank
+}
+
 test_a_payment_that_is_charged_after_its_write_off_can_come_back() {
   charge_after_the_write_off compare
   bank_books 100 "$(returned_for AC04)"
