@@ -29,8 +29,8 @@ void find_by_own_id(const Desk& desk, const RequesterPtr& requester, const ListS
 NewSettlement new_transfer(const Client& client, SettlementOrder order, std::string key,
                            const std::string& trace_id) {
   order.owner = client.only_owner();
-  return with_digest(key, std::move(order), trace_id,
-                     [key](const SettlementOrder& o) { return transfer_digest(o, key); });
+  const auto digest_of = [key](const SettlementOrder& o) { return transfer_digest(o, key); };
+  return with_digest(std::move(key), std::move(order), trace_id, digest_of);
 }
 
 void find_transfer(const Desk& desk, const RequesterPtr& requester, const std::string& caller, const Uuid& id,

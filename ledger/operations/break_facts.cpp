@@ -4,6 +4,7 @@
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/tries.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 

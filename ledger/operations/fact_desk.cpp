@@ -6,7 +6,6 @@
 #include "text/catalogue/tries.hpp"
 
 #include <algorithm>
-#include <ranges>
 
 namespace settled {
 namespace {
@@ -29,9 +28,10 @@ PaymentFact last_return(const PastPayment& past) {
 
 /// Where the last loss was written off. None: suspense.
 AccountId bearer_of_loss(const PastPayment& past) {
-  for (const PaymentFact& fact : std::views::reverse(past.history.facts))
-    if (fact.kind == FactKind::set_aside && fact.amount < 0) return fact.account;
-  return {};
+  AccountId last;
+  for (const PaymentFact& fact : past.history.facts)
+    if (fact.kind == FactKind::set_aside && fact.amount < 0) last = fact.account;
+  return last;
 }
 }  // namespace
 
@@ -48,7 +48,8 @@ std::optional<Refusal> FactDesk::take_return(PaymentFact fact, PastPayment& past
     return Refusal{
         Errc::invalid_value, "",
         say_payout("return_too_large", money(fact.amount), s->id.text(), money(s->order.amount.minor))};
-  for (const PaymentFact& known : past.history.facts | std::views::filter(is_reported_return)) {
+  for (const PaymentFact& known : past.history.facts) {
+    if (!is_reported_return(known)) continue;
     if (is_same_report(known, fact) && known.amount == fact.amount) return std::nullopt;
     if (is_same_report(known, fact))
       return Refusal{Errc::invalid_value, "",

@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <ranges>
 
 namespace settled::drill::world {
 namespace {
@@ -109,8 +108,9 @@ sandbox::Fate Scene::admit(const Transfer& transfer) {
 
 void Scene::look(House& house) {
   const auto before = std::exchange(tries_, {});
-  const auto newest_first = house.list("/settlements?to_bank=" + payees_bank());
-  for (const json& one : std::views::reverse(newest_first))
+  auto all = house.list("/settlements?to_bank=" + payees_bank());
+  std::reverse(all.begin(), all.end());
+  for (const json& one : all)
     tries_[text_in(one, "debit_account")].push_back(
         {text_in(one, "id"), text_in(one, "reference"), text_in(one, "status"),
          text_in(one, "credit_account"),
