@@ -108,7 +108,8 @@ void WaywardBank::take_files() {
 void WaywardBank::take_payments(const ClientFile& file, std::chrono::steady_clock::time_point arrived) {
   std::vector<Transfer*> all;
   for (const auto& item : file.items) {
-    Transfer& transfer = log_.emplace_back(Transfer{item.order, file.format, file.message_id, arrived});
+    log_.push_back({item.order, file.format, file.message_id, arrived});
+    Transfer& transfer = log_.back();
     terms_.note(transfer, "has it in " + file.message_id);
     transfer.fate = terms_.fate_of(transfer);
     all.push_back(&transfer);
