@@ -14,6 +14,8 @@ namespace {
 
 /// So long a bank that refuses duplicates must remember a file.
 constexpr Micros resend_within = micros(std::chrono::hours(24));
+/// So long a full file waits for the ledger to record that its newest payments are accepted.
+constexpr Micros accepted_within = 10 * one_second;
 
 /// It has the form of a reference, but no statement must take it for one.
 std::string message_id_of(BankFileId id) { return reference_text(id.uuid).replace(0, 2, "SF"); }
@@ -64,6 +66,7 @@ void Courier::write_file(std::span<const SettlementPtr> payments) {
 std::vector<SettlementPtr> Courier::sort_out(const std::vector<SettlementPtr>& payments) {
   using Fit = BankFileStore::Fit;
   const auto fit = store_->fit_for_a_file(payments);
+  bool is_awaited = false;
   std::vector<SettlementPtr> ready;
   std::vector<FiledPayment> barred;
   for (std::size_t i = 0; i < payments.size(); ++i) {
@@ -73,6 +76,7 @@ std::vector<SettlementPtr> Courier::sort_out(const std::vector<SettlementPtr>& p
         ready.push_back(one);
         break;
       case Fit::not_yet:
+        is_awaited = is_awaited || links_.clock() - one->last_sent_at < accepted_within;
         break;
       case Fit::never:
         tray().forget(one);
@@ -86,6 +90,8 @@ std::vector<SettlementPtr> Courier::sort_out(const std::vector<SettlementPtr>& p
     }
   }
   bar(barred);
+  // Left behind by its full file, the last payment of a payroll would wait alone for the next one.
+  if (is_awaited && payments.size() == rules().gathering.payments_max) ready.clear();
   return ready;
 }
 

@@ -1,4 +1,4 @@
-// A courier whose signer is away. The simulation has the faults of the line and of the store.
+// When a courier writes a file. The simulation has the faults of the line and of the store.
 #include "connectors/bank_files/courier.hpp"
 
 #include "formats/payments/iso_format.hpp"
@@ -11,7 +11,7 @@ using namespace settled::tests;
 
 BOOST_AUTO_TEST_SUITE(courier_test)
 namespace {
-struct EmptyBank final : FileTransport {
+struct EmptyBank : FileTransport {
   void stage(const std::string&, const std::string&) override {}
   void publish(const std::string&, const std::string&) override { BOOST_ERROR("an unsigned file has left"); }
   Trace trace_of(const std::string&, std::uint64_t) override { return Trace::none; }
@@ -19,6 +19,19 @@ struct EmptyBank final : FileTransport {
   std::string fetch(const RemoteFile&) override { return {}; }
   void put_away(const std::string&, Shelf, const std::string&) override {}
 };
+
+struct AbsentBank final : EmptyBank {
+  void stage(const std::string&, const std::string&) override { throw std::runtime_error("no line"); }
+};
+
+std::shared_ptr<FileChannel> channel_to(std::shared_ptr<FileTransport> bank, const Clock& clock) {
+  return std::make_shared<FileChannel>(
+      FileChannel{.connector = "dakar",
+                  .tray = std::make_shared<FileTray>(clock, clock),
+                  .format = std::make_shared<IsoFormat>(
+                      AccountHolder{"The House", "Dakar", "SN", "", "DAKRSNDA"}, IsoProfile{}),
+                  .transport = std::move(bank)});
+}
 
 Settlement accepted_slice(Micros at) {
   Settlement s{.id = {make_uuid_v7(1, 1, 1)}, .reference = "ST0123456789ABCDEFGHJKMNPQRS"};
@@ -45,13 +58,8 @@ BOOST_AUTO_TEST_CASE(a_payment_that_cannot_be_signed_waits_and_then_goes_to_the_
                    .steady = clock,
                    .ids = [] { return make_uuid_v7(2, 2, 2); },
                    .wake = [](const std::vector<FiledPayment>&) {}});
-  const auto channel = std::make_shared<FileChannel>(FileChannel{
-      .connector = "dakar",
-      .tray = std::make_shared<FileTray>(clock, clock),
-      .format = std::make_shared<IsoFormat>(AccountHolder{"The House", "Dakar", "SN", "", "DAKRSNDA"},
-                                            IsoProfile{}),
-      .transport = std::make_shared<EmptyBank>(),
-      .sign = [](const std::string&) -> std::string { throw SecurityError(verbatim("the HSM is away")); }});
+  const auto channel = channel_to(std::make_shared<EmptyBank>(), clock);
+  channel->sign = [](const std::string&) -> std::string { throw SecurityError(verbatim("the HSM is away")); };
   const auto answer_after = [&](std::chrono::minutes time) {
     now += micros(time);
     courier.round(channel);
@@ -66,6 +74,33 @@ BOOST_AUTO_TEST_CASE(a_payment_that_cannot_be_signed_waits_and_then_goes_to_the_
   BOOST_REQUIRE(last.withdrawn);
   BOOST_TEST(last.try_elsewhere);
   BOOST_TEST(last.withdrawn->detail.in(Lang::en).ends_with("the HSM is away"));
+}
+
+BOOST_AUTO_TEST_CASE(a_full_file_waits_until_the_ledger_has_accepted_its_last_payment) {
+  const Micros now = 1'795'175'000'000'000;
+  const auto clock = [&] { return now; };
+  Settlement last = accepted_slice(now);
+  last.id = {make_uuid_v7(1, 1, 2)};
+  last.reference.back() = 'T';
+  Settlement unaccepted = last;
+  unaccepted.accepted_at = 0;
+  MemoryBooks books;
+  MemoryFiles kept;
+  Courier courier(std::make_unique<MemoryFileStore>(kept, books, [] {}),
+                  {.clock = clock, .steady = clock, .ids = [] { return make_uuid_v7(2, 2, 2); }});
+  const auto channel = channel_to(std::make_shared<AbsentBank>(), clock);
+  channel->rules.gathering.payments_max = 2;
+  for (const SettlementPtr& one : {SettlementPtr(accepted_slice(now)), SettlementPtr(unaccepted)}) {
+    books.settlements[one->id].settlement = one;
+    channel->tray->take(one);
+  }
+
+  courier.round(channel);
+  BOOST_TEST(kept.files.empty());
+  books.settlements[last.id].settlement = SettlementPtr(last);
+  courier.round(channel);
+  BOOST_REQUIRE(kept.files.size() == 1U);
+  BOOST_TEST(kept.files.begin()->second.payments == 2);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
