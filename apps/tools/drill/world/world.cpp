@@ -99,13 +99,15 @@ class Group {
     return written_off;
   }
 
-  /// Once in each third of the wild turns. Returns how often it has killed.
+  /// Once in each equal part of the wild turns. Returns how often it has killed.
   int kill_now_and_then(const std::function<bool()>& ended) {
-    constexpr int kills = 3, for_kills = 102;
+    constexpr int for_kills = 102;
+    // Few seeds take their turns so fast that three starts would leave no time to send.
+    const int kills = std::clamp(static_cast<int>(scenes_.size()) / 3, 1, 3);
     auto chance = chance_of(scenes_.front().seed, 0, for_kills);
-    const int third = wild_turns * static_cast<int>(scenes_.size()) / kills;
+    const int part = wild_turns * static_cast<int>(scenes_.size()) / kills;
     for (int n = 0; n < kills; ++n) {
-      const int turn = n * third + between(chance, 1, third);
+      const int turn = n * part + between(chance, 1, part);
       while (turns_ < turn && !ended()) std::this_thread::sleep_for(10ms);
       std::this_thread::sleep_for(std::chrono::milliseconds(between(chance, 0, 500)));
       if (const auto code = site_->ended())
