@@ -59,7 +59,10 @@ bool Staff::accept_matches() {
     if (std::ranges::none_of(branch.bank->log(), has_unnamed_credit) || !gets_to_it(3)) continue;
     for (const std::string& account : branch.accounts)
       for (const json& match : house_.list("/matches?state=suggested&account=" + account)) {
-        house_.post("/matches/" + text_in(match, "id") + "/accept");
+        const auto reply = house_.post("/matches/" + match.at("id").dump() + "/accept");
+        // It may have been the rival of one that was accepted.
+        if (!accepted(reply) && reply.status != 404 && reply.status != 409)
+          throw Broken("a suggested match was " + answer_in_words(reply));
         busy = true;
       }
   }
