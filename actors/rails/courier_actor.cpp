@@ -36,7 +36,9 @@ class CourierCalls {
     return left_out;
   }
 
-  void compare_again() const { caf::anon_send(settings_.reconciler, Reconcile{}); }
+  void compare_again(AccountId account) const {
+    caf::anon_send(settings_.reconciler, Reconcile{.account = account});
+  }
 
   Result<Uuid> import_statement(const FileChannel& from, const std::string& name, const std::string& bytes,
                                 bool is_evidence) const {

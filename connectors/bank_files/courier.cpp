@@ -126,6 +126,7 @@ void Courier::round(const std::shared_ptr<const FileChannel>& channel) {
   } else if (!requests.checks.empty()) {
     attempt("health", cannot_poll_, [this] { transport().list(); });
   }
+  for (const AccountId account : std::exchange(to_compare_, {})) links_.compare_again(account);
   if (cannot_poll_) polling_.at_the_latest(now + retry_max);
 
   const auto trouble = cannot_write_ ? cannot_write_ : cannot_deliver_ ? cannot_deliver_ : cannot_poll_;

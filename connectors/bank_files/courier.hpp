@@ -32,8 +32,8 @@ struct CourierLinks {
   std::function<void(const std::vector<FiledPayment>&)> wake = {};
   /// Returns when the ledger has them, with a reason for each that it has left out.
   std::function<std::vector<Text>(const std::vector<ToldFacts>&)> tell_facts = {};
-  /// What the statements show may mean something else now.
-  std::function<void()> compare_again = [] {};
+  /// What the statements of this account show may mean something else now.
+  std::function<void(AccountId)> compare_again = [](AccountId) {};
   /// The other connectors of files that lead to this bank. They may have the same inbox.
   std::function<std::vector<std::shared_ptr<const FileChannel>>(const FileChannel&)> siblings =
       [](const FileChannel&) { return std::vector<std::shared_ptr<const FileChannel>>(); };
@@ -108,6 +108,7 @@ class Courier {
   Micros follow_ups_at_ = 0, tidied_at_ = 0;
   std::optional<RailAnswer> cannot_write_, cannot_deliver_, cannot_poll_;
   std::set<BankFileId> doubts_;
+  std::set<AccountId> to_compare_;  // once, after all reports of a round
 
   struct Seen {
     RemoteFile file;

@@ -46,9 +46,7 @@ bool Courier::read_report(BankFile& file, const std::string& bytes, const BankRe
   failpoint("after_answer_commit");
   tell(found.changed);
   if (!doubts_.empty()) delivery_.hurry();
-  // A refusal changes the sum that a statement must show for its file.
-  const auto refuses = [](const FiledPayment& one) { return one.status == FiledStatus::rejected; };
-  if (!found.told.empty() || std::ranges::any_of(found.changed, refuses)) links_.compare_again();
+  to_compare_.merge(found.to_compare);
   return true;
 }
 

@@ -104,7 +104,11 @@ class ReportReading {
       if (!is_of_no_payment(line)) take_line(line);
     for (auto& [id, ours] : files_) take_whole(ours);
 
-    for (const std::string& reference : changed_) found_.changed.push_back(payments_.at(reference));
+    for (const std::string& reference : changed_) {
+      const FiledPayment& one = found_.changed.emplace_back(payments_.at(reference));
+      // A refusal changes the sum that a statement must show for its file.
+      if (one.status == FiledStatus::rejected) found_.to_compare.insert(one.settlement->credit_account);
+    }
     for (auto& [reference, told] : told_) found_.told.push_back(std::move(told));
     found_.about.assign(arrived_.begin(), arrived_.end());
     return std::move(found_);
@@ -124,6 +128,7 @@ class ReportReading {
   void fault(Text why) { found_.faults.push_back(std::move(why)); }
 
   ToldFacts& told_of(const Settlement& s) {
+    found_.to_compare.insert(s.credit_account);
     return told_.try_emplace(s.reference, ToldFacts{s.id}).first->second;
   }
 

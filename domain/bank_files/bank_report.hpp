@@ -4,6 +4,7 @@
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/facts.hpp"
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -51,8 +52,9 @@ struct ReportFindings {
   std::vector<BankFileId> about;
   std::vector<FiledPayment> changed;
   std::vector<ToldFacts> told;
-  std::vector<Text> faults;  // one for each line that is not ours, or has a wrong amount
-  bool has_placed = false;   // something in it is about a message or a payment of ours
+  std::set<AccountId> to_compare;  // what their statements show may mean something else now
+  std::vector<Text> faults;        // one for each line that is not ours, or has a wrong amount
+  bool has_placed = false;         // something in it is about a message or a payment of ours
   /// What it calls payments that the bank has. A restored backup may have lost them.
   std::vector<std::string> unknown_references;
   Text contradiction;  // it says the opposite of an earlier report, or of what people have decided
