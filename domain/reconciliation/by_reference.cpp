@@ -19,6 +19,7 @@ class ReferencePass {
     match_opposites(m_.lines, m_.in.lines.keys, true);
     match_by_payment(m_);
     find_other_amounts();
+    keep_bookings_with_their_lines();
     match_opposites(m_.entries, m_.in.entries.keys, false);
   }
 
@@ -159,6 +160,13 @@ class ReferencePass {
       m_.lines.mark(lines, ItemStanding::differs);
       m_.entries.mark(entries, ItemStanding::differs);
     }
+  }
+
+  /// The line of a payment in flight has no entry yet. The booking of its difference is not overdue for that.
+  void keep_bookings_with_their_lines() {
+    for (const auto& [line, booking] : bookings_)
+      if (m_.lines.alone(line) && m_.entries.alone(booking))
+        m_.entries.mark(only(booking), ItemStanding::differs);
   }
 
   static constexpr std::size_t opposites_max = 200'000;

@@ -154,7 +154,7 @@ class Explainer {
     // The break late_success has the difference of a payment that has ended unpaid.
     if (!item || now.open() == 0 || (now.open() < 0 && payment.has_late_break)) return;
     StatementBreak& found =
-        now.open() > 0 ? explain_return(s, now, *item) : explain_loss(s, payment.facts, now, *item);
+        now.open() > 0 ? explain_return(s, now, *item) : explain_loss(payment, now, *item);
     found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);
   }
 
@@ -185,8 +185,10 @@ class Explainer {
     });
   }
 
-  StatementBreak& explain_loss(const Settlement& s, std::span<const PaymentFact> facts, const Position& now,
-                               const LeftItem& item) {
+  StatementBreak& explain_loss(const LeftPayment& payment, const Position& now, const LeftItem& item) {
+    const Settlement& s = payment.settlement;
+    const bool payer_owes =
+        now.to_payer < 0 || (s.compensated_by && now.surplus == 0 && is_debited(payment.facts));
     const auto name = s.id.text();
     const auto amount = now.to_payer < 0 ? now.to_payer : -now.lost;
     auto words = s.status != Status::COMPLETED ? name + " has this reference, and ended here unpaid."
@@ -194,13 +196,16 @@ class Explainer {
                                                : money(amount) + " of the return of " + name +
                                          " is in our books, and no statement has it.";
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
-    if (now.to_payer < 0) words += " Its payer has got " + money(amount) + " that it is not owed.";
+    if (payer_owes && payment.charged_for)
+      words += " Its payer is charged for " + payment.charged_for.text() +
+               ", another try. Recall that one before you write this off.";
+    else if (now.to_payer < 0)
+      words += " Its payer has got " + money(amount) + " that it is not owed.";
     if (now.surplus > 0 && now.lost > 0) words += " Recall it before you write it off.";
     StatementBreak& found = add(now.surplus > 0 ? difference::paid_twice : difference::not_at_bank, item,
                                 (item.name.of == ItemName::Of::line ? booking(item) : "") + words);
     found.posting = amount;
-    if (now.to_payer < 0 || (s.compensated_by && now.surplus == 0 && is_debited(facts)))
-      found.book_to = s.debit_account;
+    if (payer_owes && !payment.charged_for) found.book_to = s.debit_account;
     return found;
   }
 
@@ -223,13 +228,15 @@ class Explainer {
       }
   }
 
-  void explain_amount(const LeftItem& line, std::int64_t more) {
+  StatementBreak& explain_amount(const LeftItem& line, std::int64_t more) {
     const bool charged = line.charges != 0 && more == -line.charges;
-    add(charged ? difference::bank_charge : difference::amount_differs, line,
-        "with the booking of " + day_text(line.day) + ", the account has " + money(more) +
-            (more < 0 ? " less" : " more") + " at the bank than in our books." +
-            (charged ? " The bank states this as its charges." : ""))
-        .posting = more;
+    StatementBreak& found =
+        add(charged ? difference::bank_charge : difference::amount_differs, line,
+            "with the booking of " + day_text(line.day) + ", the account has " + money(more) +
+                (more < 0 ? " less" : " more") + " at the bank than in our books." +
+                (charged ? " The bank states this as its charges." : ""));
+    found.posting = more;
+    return found;
   }
 
   void explain_payment(const LeftItem& line) {
@@ -250,7 +257,8 @@ class Explainer {
     const bool is_whole = line.amount == payment.posting ||
                           (line.charges != 0 && line.amount + line.charges == payment.posting);
     if (same_way && line.amount != payment.posting && !final_status(payment.status))
-      explain_amount(line, line.amount - payment.posting);
+      explain_amount(line, line.amount - payment.posting).detail +=
+          " This line does not end " + name + ": ask the bank whether it is paid.";
     const bool ended = final_status(payment.status);
     using enum PaymentOfLine::LateBreak;
     // A late payment only calls people and stops other tries. So it counts even if some of it has come back.

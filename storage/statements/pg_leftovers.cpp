@@ -1,10 +1,12 @@
 // What the database knows about the items that matching has left: the settlement whose reference a line has,
 // and the account that a credit names.
 #include "domain/rules/funding.hpp"
+#include "domain/settlements/tries.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_matches.hpp"
+#include "storage/write/pg_known_orders.hpp"
 
 #include <fmt/format.h>
 
@@ -220,6 +222,21 @@ void split_sums(StatementWork& work, const std::string& account, const std::stri
   left.items = std::move(items);
 }
 
+/// Only a payer that has got money back can have been charged for a second try.
+SettlementId other_paid_try(StatementWork& work, const Settlement& s) {
+  if ((s.returned == 0 && !s.compensated_by) || !has_tries(s.order)) return {};
+  std::vector<Try> tries;
+  for (SettlementPtr& one : read_tries(work.transaction(), first_try_of(s)))
+    tries.push_back({std::move(one)});
+  for (Try& rival : rivals_of(s, std::move(tries))) {
+    const SettlementId id = rival.settlement->id;
+    if (rival.settlement->status != Status::COMPLETED) continue;
+    rival.history.facts = read_facts(work.transaction(), std::vector{id})[id];
+    if (may_have_paid(rival)) return id;
+  }
+  return {};
+}
+
 /// The payments whose facts explain their items, and those that wait for a statement.
 void read_left_payments(StatementWork& work, const Account& account, Leftovers& left) {
   const auto id = to_string(account.id.uuid);
@@ -241,8 +258,11 @@ void read_left_payments(StatementWork& work, const Account& account, Leftovers& 
   ids.clear();
   for (const auto& row : rows)
     if (const SettlementPtr s = settlement_from_row(row); can_come_back(s))
-      left.payments[ids.emplace_back(s->id)] = {
-          s, {}, row["has_late_break"].as<bool>(), row["awaits_statement"].as<bool>()};
+      left.payments[ids.emplace_back(s->id)] = {s,
+                                                {},
+                                                row["has_late_break"].as<bool>(),
+                                                row["awaits_statement"].as<bool>(),
+                                                other_paid_try(work, s)};
   for (auto& [payment, facts] : read_facts(work.transaction(), ids))
     left.payments.at(payment).facts = std::move(facts);
 

@@ -226,7 +226,27 @@ test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
   bank_states
   ends_with 65 settlectl breaks close "$(the_break not_at_bank)" --book-to "$(<payer)" --reason 'nothing has come back'
   said 'another try'
+  two_people_close "$(the_break not_at_bank)"
   payer_has 999700
+  accounts_have suspense -300
+  books_agree_with_the_bank
+}
+
+test_the_difference_of_a_payment_in_flight_is_booked_once() {
+  begin_with_a_bank
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  fault FILASNDA '{"kind":"silent","count":1}'
+  ends_with 0 payout 100
+  eventually shows payouts 'it["data"][0]["slices"][0]["file"] is not None'
+  bank_books -107 "$(of_last_slice)"
+  bank_states
+  two_people_close "$(the_break amount_differs)"
+  compare
+  breaks_are ''
+  bank_reports "$(our_message)" "$(last_slice end_to_end_id)" ACSC
+  eventually slices_are settled
+  payer_has 999900
+  books_agree_with_the_bank
 }
 
 test_the_break_of_a_late_payment_has_what_has_not_come_back() {

@@ -19,6 +19,13 @@ void judge_arrival(Obligation& obligation, const Transfer& transfer) {
 std::int64_t judge_end(Obligation& obligation, const Booked& booked) {
   const auto find = [&](std::string what) { obligation.findings.push_back(std::move(what)); };
   const auto amount = obligation.amount;
+  // Its bank has advised a return that it never made, so the payer could be charged for another try.
+  const auto is_paid_in_vain = [&](const Transfer& one) {
+    return one.fate.phantom == sandbox::Fate::Phantom::returned &&
+           std::ranges::any_of(obligation.transfers, [&](const Transfer* other) {
+             return other != &one && other->out() > 0 && booked.charged.contains(other->order.reference);
+           });
+  };
   std::int64_t out = 0, due = 0, planted = 0;
   for (const Transfer* transfer : obligation.transfers) {
     const auto& reference = transfer->order.reference;
@@ -26,7 +33,8 @@ std::int64_t judge_end(Obligation& obligation, const Booked& booked) {
                given_up = obligation.given_up.contains(reference);
     out += transfer->out();
     // What comes back cancels a second debit first.
-    if (charged) due += std::min(amount, transfer->out());
+    if (charged && !is_paid_in_vain(*transfer)) due += std::min(amount, transfer->out());
+    if (charged && is_paid_in_vain(*transfer)) planted += amount;
     if (!charged && !given_up && transfer->out() > 0)
       find(fmt::format("the bank has paid {}, and the ledger has ended it unpaid by itself", reference));
     planted += given_up ? transfer->debited : std::max<std::int64_t>(0, transfer->debited - amount);
