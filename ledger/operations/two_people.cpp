@@ -240,9 +240,10 @@ ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const 
   constexpr auto given_back = "the money was given back to the payer";
   for (const char* kind : {Breaks::late_refusal, difference::returned})
     steps_.end_break(kind, row->id.uuid, approver, given_back, batch);
+  // Nobody has decided these, so the next comparison opens one again if more has come back.
   for (const char* kind : {difference::returned, difference::not_at_bank})
     for (const Uuid& item : breaks_.subjects_with(kind, row->id))
-      steps_.end_break(kind, item, approver, given_back, batch);
+      steps_.end_break(kind, item, std::string(runtime_client), given_back, batch);
   steps_.open_successor(row, batch);
   return {.action = std::move(a), .settlement = row};
 }

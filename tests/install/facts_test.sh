@@ -232,6 +232,24 @@ test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
   books_agree_with_the_bank
 }
 
+test_a_compensation_does_not_hide_the_return_of_a_second_debit() {
+  begin_with_a_bank
+  pay_out 250
+  bank_books -250 "$(of_last_slice)"
+  bank_states
+  two_people_close "$(the_break paid_twice)"
+  for _ in copy payment; do
+    bank_books 250 "$(of_last_slice)"
+    bank_states
+  done
+  two_people compensate "$(last_slice)" --reason 'it has come back'
+  compare
+  two_people_close "$(the_break returned)"
+  payer_has 1000000
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
 test_the_difference_of_a_payment_in_flight_is_booked_once() {
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
