@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <unordered_set>
 
 namespace settled {
 namespace {
@@ -138,8 +139,18 @@ class ReferencePass {
     }
   }
 
+  /// The amounts of the credits that are alone, and have no reference of ours.
+  std::unordered_set<std::int64_t> unnamed_credits() const {
+    std::unordered_set<std::int64_t> amounts;
+    for (std::uint32_t line = 0; line < m_.lines.size(); ++line)
+      if (m_.lines.alone(line) && m_.lines[line].amount > 0 && is_plain(m_.lines[line]))
+        amounts.insert(m_.lines[line].amount);
+    return amounts;
+  }
+
   void find_other_amounts() {
     const auto siblings = lines_by_entry();
+    const auto unnamed = unnamed_credits();
     for (std::uint32_t line = 0; line < m_.lines.size(); ++line) {
       if (!m_.lines.alone(line) || m_.lines[line].charge || entries_of(line).empty()) continue;
       List entries = found_, lines{line};
@@ -150,6 +161,12 @@ class ReferencePass {
       for (auto [at, end] = bookings_.equal_range(line); at != end; ++at) entries.push_back(at->second);
       std::sort(entries.begin(), entries.end());
       entries.erase(std::unique(entries.begin(), entries.end()), entries.end());
+      // Of two returns of one payment, the bank may have booked one without our reference.
+      if (m_.lines[line].ours && m_.lines.sum(lines) != m_.entries.sum(entries))
+        std::erase_if(entries, [&](auto entry) {
+          return !m_.entries[entry].funding && unnamed.contains(m_.entries[entry].amount);
+        });
+      if (entries.empty()) continue;
       if (m_.lines.sum(lines) == m_.entries.sum(entries)) {
         if (!m_.match(bookings_.contains(line) ? MatchReason::booked : MatchReason::reference, lines,
                       entries))

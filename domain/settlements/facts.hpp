@@ -56,8 +56,8 @@ struct ToldFacts {
 struct UnnamedCredit {
   std::string line;  // "line 17"
   std::int64_t amount = 0;
-  JournalId journal = {};  // that gave it to the payer; none: it is in suspense
-  BreakId closed = {};     // that has put it there
+  JournalId journal = {};  // that has put it where it is
+  BreakId closed = {};     // that has put it into suspense; none: the payer has it
 };
 
 /// What is known of a settlement besides its row.

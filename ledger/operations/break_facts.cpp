@@ -23,6 +23,12 @@ PaymentFact by_people(FactKind kind, std::int64_t amount) {
 }
 
 std::string key_of_owner(BreakId closed) { return "owner of " + closed.text(); }
+
+/// Reports that are not decided may end a loss of the house, such as a payment that ended here unpaid.
+bool is_of_the_house(std::int64_t returned, const PastPayment& past) {
+  const Position told = past.position(Reliance::all), known = past.position(Reliance::with_lines);
+  return returned > told.to_payer && returned <= told.recovered - known.recovered + known.lost - told.lost;
+}
 }  // namespace
 
 bool keeps_facts(const OpenBreak& open) {
@@ -40,7 +46,8 @@ const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
   const auto owed = past.position(Reliance::all).to_payer;
   for (const PaymentFact& fact : past.history.facts)
     if (fact.kind == FactKind::returned && fact.channel == FactChannel::report && !fact.certain &&
-        fact.amount <= owed && fact.amount <= undecided(past.history.facts))
+        (fact.amount <= owed || is_of_the_house(fact.amount, past)) &&
+        fact.amount <= undecided(past.history.facts))
       if (const auto at = std::ranges::find(past.unnamed_credits, fact.amount, &UnnamedCredit::amount);
           at != past.unnamed_credits.end())
         return &*at;
@@ -50,8 +57,12 @@ const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
 std::string BreakDesk::proposal_for_report(const PastPayment& past) const {
   const auto* credit = credit_like_report(past);
   if (!credit) return facts_.in_words({}, {});
+  if (is_of_the_house(credit->amount, past))
+    return credit->line + " is this return, and ends the loss of the house" +
+           (!credit->closed ? ": " + facts_.in_words({past.settlement->debit_account, credit->amount}, {})
+                            : "");
   return credit->line + " is this return: " +
-         (credit->journal ? "the payer has it already, and nothing is posted"
+         (!credit->closed ? "the payer has it already, and nothing is posted"
                           : facts_.in_words({past.settlement->debit_account, -credit->amount}, {}));
 }
 
@@ -60,8 +71,17 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_report(const std::string&
   const Settlement& s = past.settlement;
   if (book_to == to_nothing) {
     const auto* credit = credit_like_report(past);
-    if (auto refusal = credit && !credit->journal ? facts_.cannot_give_back(s, credit->amount) : std::nullopt)
+    const bool of_the_house = credit && is_of_the_house(credit->amount, past);
+    if (of_the_house) {
+      Postings moved;
+      moved.add({s.credit_account, -std::min(credit->amount, past.position(Reliance::with_lines).lost)});
+      if (!credit->closed) moved.add({s.debit_account, credit->amount});
+      if (auto refusal = facts_.cannot_give_back(s, 0)) return std::move(*refusal);
+      if (auto refusal = funds_.cannot_post(moved)) return about_field("/book_to", std::move(*refusal));
+    } else if (auto refusal =
+                   credit && credit->closed ? facts_.cannot_give_back(s, credit->amount) : std::nullopt) {
       return std::move(*refusal);
+    }
     return Difference{.words = proposal_for_report(past)};
   }
   if (book_to != to_suspense && book_to != s.debit_account.text())
@@ -100,17 +120,31 @@ std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& differen
 }
 
 void BreakDesk::join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch) {
+  const PaymentFact line{.channel = FactChannel::statement, .amount = credit.amount, .bank_id = credit.line};
+  if (is_of_the_house(credit.amount, past)) {
+    // The loss goes to suspense, if it is not there yet. So does the credit, and the two cancel.
+    if (const auto lost = std::min(credit.amount, past.position(Reliance::with_lines).lost); lost > 0)
+      facts_.set_aside(past, by_people(FactKind::set_aside, -lost), FactBook::next_key("loss", past), batch);
+    PaymentFact recovery = by_people(FactKind::set_aside, credit.amount);
+    recovery.journal = credit.journal;
+    if (credit.closed)
+      batch.out_of_suspense.push_back(credit.closed);
+    else
+      facts_.adjust({past.settlement->debit_account, credit.amount}, {}, FactBook::next_key("recovery", past),
+                    batch);
+    facts_.add(past, line, batch);
+    return facts_.add(past, std::move(recovery), batch);
+  }
   PaymentFact booking{.channel = FactChannel::people,
                       .amount = credit.amount,
                       .code = reason_of_return(past),
                       .journal = credit.journal};
-  if (!credit.journal) {
+  if (credit.closed) {
     booking.journal = facts_.adjust({past.settlement->debit_account, -credit.amount}, {},
                                     key_of_owner(credit.closed), batch);
     batch.out_of_suspense.push_back(credit.closed);
   }
-  facts_.add(past, {.channel = FactChannel::statement, .amount = credit.amount, .bank_id = credit.line},
-             batch);
+  facts_.add(past, line, batch);
   facts_.give_back(past, std::move(booking), "", batch);
 }
 

@@ -151,12 +151,11 @@ void FactDesk::follow_late_success(PastPayment& past, LedgerBatch& batch) {
 
 void FactDesk::call_people(const PastPayment& past, LedgerBatch& batch) {
   const Settlement& s = past.settlement;
-  const auto unbooked = BreakDesk::unbooked_report(past);
+  const auto* credit = BreakDesk::credit_like_report(past);
+  const auto unbooked = std::max(BreakDesk::unbooked_report(past), credit ? credit->amount : 0);
   if (unbooked == 0)
     return steps_.end_break(difference::returned, s.id.uuid, std::string(runtime_client),
                             "the statements have decided what has come back", batch);
-
-  const auto* credit = BreakDesk::credit_like_report(past);
   std::string why = "It is more than the payer is owed, or an account is closed.";
   if (credit)
     why = "We have booked a credit of " + format_for_people(credit->amount, s.order.amount.currency) +

@@ -65,7 +65,7 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
   }
   const Position now = past.position(Reliance::with_lines);
   for (const UnnamedCredit& credit : past.unnamed_credits)
-    if (credit.journal && credit.amount == s.order.amount.minor && now.came_back == 0 &&
+    if (!credit.closed && credit.amount == s.order.amount.minor && now.came_back == 0 &&
         !past.history.may_be_unpaid)
       return Refusal{Errc::illegal_transition, "path:id",
                      say_try("payer_has_such_a_credit", s.id.text(), credit.line),

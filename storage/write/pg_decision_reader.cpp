@@ -133,13 +133,15 @@ std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, cons
         and (select b.account_id from bank_statement_lines l join bank_statements b on b.id = l.statement_id
              where l.id = split_part(j.idem_key, ' ', 2)::bigint and l.minor is not null) = $3
     union all
-      select b.item, b.posting, given.id, b.id
-      from breaks b left join journal_entries given
+      select b.item, b.posting, coalesce(given.id, booked.id), case when given.id is null then b.id end
+      from breaks b
+      left join journal_entries booked on booked.caller = 'settled' and booked.idem_key = b.item || ' of ' || type_id('brk', b.id)
+      left join journal_entries given
         on given.caller = 'settled' and given.idem_key = 'owner of ' || type_id('brk', b.id) and given.account_id = $2
       where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.item like 'line %' and b.posting > 0
         and (b.in_suspense <> 0 or given.id is not null)
     union all
-      select b.item, b.posting, j.id, b.id
+      select b.item, b.posting, j.id, null
       from breaks b join journal_entries j
         on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id) and j.kind = 'adjustment'
       where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.kind = 'returned' and b.posting > 0

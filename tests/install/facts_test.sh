@@ -250,6 +250,47 @@ test_a_compensation_does_not_hide_the_return_of_a_second_debit() {
   books_agree_with_the_bank
 }
 
+test_a_reported_return_finds_its_line_without_a_reference_beside_another_part() {
+  begin_with_a_bank
+  pay_out 300
+  bank_returns 280 FIRST
+  bank_books 280 "$(with_text 'Retour de fonds')"
+  bank_books 20 "$(returned_for FOCR)"
+  bank_states
+  breaks_are returned:20
+  two_people_close "$(the_break returned)"
+  payer_has 1000000
+  books_agree_with_the_bank
+}
+
+write_off() { ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'; }
+returns_late_without_a_reference() { # what people do with the loss, where they book the credit
+  pay_late
+  bank_states
+  "$1"
+  bank_books 100 "$(with_text 'Retour de fonds')"
+  bank_states
+  two_people_close "$(the_break unknown_to_us)" --book-to "$([[ $2 == payer ]] && cat payer || echo suspense)"
+  bank_returns 100 LATE
+  two_people_close "$(the_break returned)"
+  compare
+  payer_has 1000000
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+test_a_credit_in_suspense_ends_the_loss_of_a_late_payment() {
+  returns_late_without_a_reference true suspense
+}
+test_a_credit_in_suspense_recovers_a_late_payment() {
+  returns_late_without_a_reference write_off suspense
+}
+test_a_credit_that_the_payer_has_got_ends_the_loss_of_a_late_payment() {
+  returns_late_without_a_reference true payer
+}
+test_a_credit_that_the_payer_has_got_recovers_a_late_payment() {
+  returns_late_without_a_reference write_off payer
+}
+
 test_the_difference_of_a_payment_in_flight_is_booked_once() {
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
