@@ -158,8 +158,10 @@ test_a_status_that_we_do_not_know_shows_that_the_bank_has_the_payment() {
 }
 
 test_two_connectors_to_one_bank_book_the_reports_of_each_other() {
-  # Only the second one reads the inbox at this hour.
-  quiet_bank methods=LOCAL_ACH poll_hours="$(date -ud '+2 hours' +%H:00)-$(date -ud '+2 hours' +%H:30)"
+  # The first one has a door of its own, so only the second one finds the report.
+  run_bank door
+  fault door '{"kind":"drop_before","op":"FILE","rate":1}'
+  at=$(url_of door)/files quiet_bank methods=LOCAL_ACH
   at=$(url_of FILASNDA)/files add_file_bank abroad paying_bank=FILASNDA methods=SWIFT
   paid 100 --method LOCAL_ACH
   slices_show connector FILASNDA
@@ -174,6 +176,7 @@ test_a_connector_with_a_new_name_recalls_a_payment_and_books_its_return() {
   paid 100
   agreed remove FILASNDA
   at=$(url_of FILASNDA)/files add_file_bank renamed paying_bank=FILASNDA
+  eventually grep 'connector_stopped connector=FILASNDA' settled.log
   eventually settlectl recall "$(last_slice)" --code CUST --reason 'the new connector runs'
   recall CUST
   returns "$(returned "${refs[0]}" 100 R1)" | bank_says
