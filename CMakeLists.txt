@@ -9,27 +9,12 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
-# The files of a folder are compiled as one (docs/decisions/0037-the-files-of-a-folder-are-compiled-together.md).
-option(CMAKE_UNITY_BUILD "compile the files of a folder together" ON)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
-
+include(cmake/units.cmake)
 include(cmake/packages.cmake)
 include(cmake/options.cmake)
 include(cmake/migrations.cmake)
 include(cmake/version.cmake)
 include(cmake/proto.cmake)
-
-# Each sub-folder is compiled by itself, so that a new file changes what is compiled together in its folder only.
-function(settled_compile_by_folder target)
-  get_target_property(sources ${target} SOURCES)
-  foreach(source ${sources})
-    get_filename_component(folder ${source} DIRECTORY)
-    file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${folder})
-    string(MAKE_C_IDENTIFIER ${folder} group)
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-  endforeach()
-  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
-endfunction()
 
 # settled_library(NAME [DIR folder] [LINK target...]): every .cpp of the folder, which is NAME unless
 # DIR says another.
@@ -77,6 +62,16 @@ settled_library(cluster LINK settled_port settled_messages settled_security sett
 settled_library(runtime LINK settled_cluster settled_actors settled_storage settled_http settled_rpc settled_config)
 settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
                 simdjson::simdjson nlohmann_json::nlohmann_json)
+
+foreach(name config runtime)
+  target_link_libraries(settled_${name} PRIVATE settled_little_optimised)
+endforeach()
+# The benchmark shares its cores with the sandbox.
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  target_compile_options(settled_sandbox PRIVATE -O1)
+else()
+  target_link_libraries(settled_sandbox PRIVATE settled_little_optimised)
+endif()
 
 add_subdirectory(apps)
 include(cmake/install.cmake)

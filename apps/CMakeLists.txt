@@ -51,6 +51,10 @@ set_target_properties(settled-slow-sync PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CM
 target_link_libraries(settled-slow-sync PRIVATE ${CMAKE_DL_LIBS})
 add_dependencies(settled-bench settled settlectl settled-sandbox settled-slow-sync)
 
+foreach(target settled settlectl settled-sandbox settled_harness settled-cluster)
+  target_link_libraries(${target} PRIVATE settled_little_optimised)
+endforeach()
+
 # In a build for the tests, the drill is one of them. The benchmark is only compiled, so that it follows the code.
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
   target_link_libraries(settled-drill PRIVATE settled_test_options)

@@ -46,6 +46,12 @@ elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_link_options(settled_options INTERFACE -Wl,-z,relro,-z,now)
 endif()
 
+# For code that no order passes through. Linked last, so that this option wins.
+add_library(settled_little_optimised INTERFACE)
+if(NOT SETTLED_COVERAGE)
+  target_compile_options(settled_little_optimised INTERFACE -Og)
+endif()
+
 # The tests themselves are not optimised and have no sanitizer, so they compile four times as fast; the code that
 # they test has both. Linked last, so that these options win. (TSan must see both sides of a lock.)
 add_library(settled_test_options INTERFACE)
