@@ -94,7 +94,8 @@ ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Ref
 bool TwoPeople::can_be_recalled(const Settlement& s) const {
   const auto rails = settings_.rails();
   const auto own = std::ranges::find(*rails, s.connector, &RailRule::connector);
-  if (own != rails->end()) return own->terms.recalls;
+  // Until the next start, a removed connector leaves a closed rule without terms.
+  if (own != rails->end() && (own->open || own->terms.takes_files)) return own->terms.recalls;
   const auto bank = core_.accounts().at(s.credit_account).bank();
   return is_slice(s.order) && std::ranges::any_of(*rails, [&](const RailRule& rail) {
            return rail.terms.recalls && one_bank(rail.terms.payouts.bank, bank);
