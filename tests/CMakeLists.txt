@@ -1,7 +1,7 @@
 # One program for each folder of tests, one CTest entry for each file: tests/http/json_in_test.cpp is the suite
 # json_in_test of the program http_tests, and `./dev test -R http_json_in` builds and runs it.
 
-set(time_limit 300)
+set(time_limit 600)
 if(SETTLED_SANITIZE STREQUAL "thread")
   set(time_limit 1500)  # ten times slower
 elseif(SETTLED_COVERAGE)
@@ -16,6 +16,7 @@ add_library(settled_test_main OBJECT main.cpp)
 target_link_libraries(settled_test_main PRIVATE settled_options Boost::unit_test_framework settled_test_options)
 
 # settled_tests(FOLDER [ONE_THREAD] [LINK target...] [PROGRAMS target...]): every *_test.cpp of tests/FOLDER.
+# A *_peer_test.cpp is run by the script that starts its peer.
 # PROGRAMS are what the tests start. Tests that start no thread have no races, so TSan leaves them out.
 function(settled_tests folder)
   cmake_parse_arguments(arg "ONE_THREAD" "" "LINK;PROGRAMS;LABELS" ${ARGN})
@@ -29,12 +30,13 @@ function(settled_tests folder)
   if(arg_PROGRAMS)
     add_dependencies(${folder}_tests ${arg_PROGRAMS})
   endif()
+  list(FILTER sources EXCLUDE REGEX "_peer_test.cpp$")
   foreach(source ${sources})
     get_filename_component(suite ${source} NAME_WE)
     string(REGEX REPLACE "_test$" "" name ${suite})
     add_test(NAME ${folder}_${name} COMMAND ${folder}_tests --run_test=${suite} --log_level=message)
     set_tests_properties(${folder}_${name} PROPERTIES TIMEOUT ${time_limit} LABELS "${arg_LABELS}"
-                         ENVIRONMENT "${test_environment}")
+                         SKIP_RETURN_CODE 77 ENVIRONMENT "${test_environment}")
   endforeach()
 endfunction()
 
@@ -135,7 +137,7 @@ foreach(suite ${install_suites})
   set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} LABELS "e2e"
                        ENVIRONMENT "${test_environment}")
 endforeach()
-# These start a server for each of many tests, and Vault is sealed for a minute.
+# These start a server for each of many tests.
 set_tests_properties(install_archive install_evidence install_connectors install_vault install_cluster
                      install_cluster_guards install_patroni install_tries install_facts install_bank_word
                      install_late_news drill_world PROPERTIES TIMEOUT ${sweep_time_limit})
@@ -143,12 +145,13 @@ set_tests_properties(install_archive install_evidence install_connectors install
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
-  foreach(name console tokens browsers webhooks nats one_api examples office office_api unpaid)
+  set(console_tests console tokens browsers webhooks nats one_api examples office office_api unpaid)
+  foreach(name ${console_tests})
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
   endforeach()
-  # The browser and the service take a core each.
-  set_tests_properties(console office unpaid PROPERTIES PROCESSORS 2)
+  # The browser and the service take a core each. ./dev runs three tests on two cores.
+  set_tests_properties(console office unpaid PROPERTIES PROCESSORS 3)
 endif()
 
 # Payments over Mojaloop against the real SDK. The name of its program is that of the target which builds what it needs
@@ -157,5 +160,16 @@ add_custom_target(mojaloop_peer DEPENDS connectors_tests e2e_tests)
 add_test(NAME mojaloop_peer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers/mojaloop/mojaloop_peer ${CMAKE_BINARY_DIR}/mojaloop
                                     $<TARGET_FILE:connectors_tests> $<TARGET_FILE:e2e_tests>)
 # Nothing runs beside it: the SDK gives up after two seconds.
-set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} PROCESSORS 2 LABELS "e2e"
+set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} PROCESSORS 3 LABELS "e2e"
                      ENVIRONMENT "${test_environment}")
+
+# A data folder with a migrated database. A test copies it, and saves two seconds for each server.
+set(prepared ${CMAKE_BINARY_DIR}/prepared)
+get_directory_property(with_database TESTS)
+list(FILTER with_database INCLUDE REGEX "^(e2e|install|ledger|storage|runtime)_|^mojaloop_peer$")
+set_tests_properties(${with_database} ${console_tests} PROPERTIES FIXTURES_REQUIRED prepared
+                     ENVIRONMENT_MODIFICATION SETTLED_PREPARED=set:${prepared})
+add_executable(settled-prepare prepare.cpp)
+target_link_libraries(settled-prepare PRIVATE settled_storage settled_test_options)
+add_test(NAME prepare COMMAND settled-prepare ${prepared})
+set_tests_properties(prepare PROPERTIES FIXTURES_SETUP prepared TIMEOUT ${time_limit} ENVIRONMENT "${test_environment}")

@@ -4,6 +4,7 @@
 #include "postgres/private_postgres.hpp"
 #include "storage/migrate.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "tests/prepared_data.hpp"
 
 #include <pqxx/pqxx>
 
@@ -11,6 +12,7 @@
 #include <memory>
 #include <string>
 #include <unistd.h>
+#include <utility>
 
 namespace settled::tests {
 
@@ -21,27 +23,32 @@ class Cluster {
     static Cluster cluster;
     return cluster;
   }
-  std::string make_empty_database() {
-    const auto name = "t" + std::to_string(++databases_);
-    pqxx::connection db(postgres_.url_for("postgres", "postgres"));
-    pqxx::nontransaction(db).exec("create database " + name + " owner settled");
-    return postgres_.url_for("settled", name);
-  }
+  std::string make_empty_database() { return copy_database("template1"); }
+
   /// With our schema.
   std::string make_database() {
-    auto url = make_empty_database();
-    migrate(url);
-    return url;
+    if (!std::exchange(is_migrated_, true)) migrate(postgres_.database_url());
+    return copy_database("settled");
   }
   PrivatePostgres& postgres() { return postgres_; }
 
  private:
-  Cluster() : folder_(make_folder()), postgres_(folder_) { postgres_.start(); }
+  Cluster() : folder_(make_folder()), postgres_(folder_) {
+    copy_prepared_data(folder_);
+    postgres_.start();
+  }
   ~Cluster() {
     postgres_.stop();
     std::error_code ignored;
     std::filesystem::remove_all(folder_, ignored);
   }
+  std::string copy_database(const std::string& original) {
+    const auto name = "t" + std::to_string(++databases_);
+    pqxx::connection db(postgres_.url_for("postgres", "postgres"));
+    pqxx::nontransaction(db).exec("create database " + name + " owner settled template " + original);
+    return postgres_.url_for("settled", name);
+  }
+
   static std::filesystem::path make_folder() {
     std::string pattern = "/tmp/settled-test-XXXXXX";
     if (!::mkdtemp(pattern.data())) throw std::runtime_error("no temporary folder");
@@ -51,6 +58,7 @@ class Cluster {
   std::filesystem::path folder_;
   PrivatePostgres postgres_;
   int databases_ = 0;
+  bool is_migrated_ = false;
 };
 
 struct DatabaseFixture {

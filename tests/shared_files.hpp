@@ -25,7 +25,7 @@ inline std::filesystem::path shared_path(const std::string& below) {
 inline boost::unit_test::precondition needs_shared(const std::string& below) {
   return boost::unit_test::precondition([below](boost::unit_test::test_unit_id) {
     boost::test_tools::assertion_result found = std::filesystem::exists(shared_path(below));
-    found.message() << shared_path(below) << " is not there (SETTLED_SHARED names the folder)";
+    found.message() << "it lacks the shared files " << below;
     return found;
   });
 }

@@ -8,7 +8,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { until } from "./night.mjs";
+import { copyPreparedData, until } from "./night.mjs";
 
 export const newSecret = () => randomBytes(32).toString("hex");
 
@@ -43,6 +43,7 @@ export class Door {
     const { ASAN_OPTIONS, LSAN_OPTIONS, SETTLED_BIN } = process.env;
     const log = openSync(join(this.folder, "settled.log"), "a");
     const endpoint = join(this.folder, "data/endpoint.json");
+    copyPreparedData(join(this.folder, "data"));
     rmSync(endpoint, { force: true });
     const keys = { API_KEY: this.first, SECRET_KEY: this.#secret, SECOND: this.second, SETTLED_SECURITY_APPROVER_KEY: "env:SECOND" };
     this.#child = spawn(join(SETTLED_BIN, "settled"), ["--data-dir", join(this.folder, "data"), "--http-port", this.port], {

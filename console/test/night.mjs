@@ -1,7 +1,7 @@
 // A night for the console: a settled of its own with a few banks, of which Dakar can be made silent.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, spawn } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,6 +10,13 @@ import { chromium } from "playwright-core";
 const bin = process.env.SETTLED_BIN;
 if (!bin) throw new Error("SETTLED_BIN names the folder of the programs");
 const secret = "the key of Dakar's own bank";
+
+/** Gives a new data folder the database that the test `prepare` has made. */
+export function copyPreparedData(data) {
+  if (!process.env.SETTLED_PREPARED || existsSync(data)) return;
+  mkdirSync(data);
+  execFileSync("cp", ["-a", join(process.env.SETTLED_PREPARED, "postgres"), data]);
+}
 
 export async function until(what, holds, seconds = 60) {
   for (const end = Date.now() + seconds * 1_000; Date.now() < end; await sleep(100)) {
@@ -75,6 +82,7 @@ inquiry_timeout_ms = 500
 not_found_final_after_ms = 2000
 `,
     );
+    copyPreparedData(data);
     this.settled = this.#spawn("settled", ["--config", config, "--data-dir", data, "--http-port", "0", "--grpc-port", "0"], {
       DAKAR_KEY: secret,
     });

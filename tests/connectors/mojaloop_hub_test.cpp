@@ -91,17 +91,6 @@ BOOST_FIXTURE_TEST_CASE(the_hub_can_be_walked_to_the_end_and_says_what_it_refuse
   BOOST_TEST(to_string(settlement.state) == "SETTLED");
 }
 
-// tests/peers/hub/connectors_tests runs this.
-BOOST_AUTO_TEST_CASE(a_hub_behind_prism_is_walked_to_the_end, *boost::unit_test::precondition([](auto) {
-                       return std::getenv("SETTLED_HUB") != nullptr;
-                     })) {
-  Client client(std::getenv("SETTLED_HUB"), std::getenv("SETTLED_HUB_LEDGER"));
-  BOOST_REQUIRE(client.list_new().ids.size() == 1U);
-  for (int steps = 0; steps < 4; ++steps)
-    BOOST_TEST(client.take(next_step(client.read(1).settlement, {}).value()).trouble == "");
-  BOOST_TEST(to_string(client.read(1).settlement.state) == "SETTLED");
-}
-
 BOOST_FIXTURE_TEST_CASE(a_step_whose_answer_is_lost_may_have_been_carried_out, Fixture) {
   make_settlement();
   const auto first = *next_step(client.read(1).settlement, {});
@@ -164,6 +153,20 @@ BOOST_FIXTURE_TEST_CASE(a_hub_with_nothing_to_settle_answers_whatever_its_words_
   BOOST_TEST(client.list_new().trouble.starts_with("HTTP 400"));
   fault("error", R"(,"status":401,"op":"INQUIRY")");
   BOOST_TEST(client.list_new().trouble.ends_with("Check hub.token"));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+// tests/peers/hub/connectors_tests runs this suite.
+BOOST_AUTO_TEST_SUITE(hub_peer_test)
+
+BOOST_AUTO_TEST_CASE(a_hub_behind_prism_is_walked_to_the_end) {
+  BOOST_REQUIRE(std::getenv("SETTLED_HUB") && std::getenv("SETTLED_HUB_LEDGER"));
+  mojaloop_hub_test::Client client(std::getenv("SETTLED_HUB"), std::getenv("SETTLED_HUB_LEDGER"));
+  BOOST_REQUIRE(client.list_new().ids.size() == 1U);
+  for (int steps = 0; steps < 4; ++steps)
+    BOOST_TEST(client.take(next_step(client.read(1).settlement, {}).value()).trouble == "");
+  BOOST_TEST(to_string(client.read(1).settlement.state) == "SETTLED");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -14,12 +14,16 @@ using namespace settled::tests;
 using namespace std::chrono_literals;
 
 namespace {
-const char* model() { return std::getenv("SETTLED_MTN"); }
+const char* model() {
+  const char* url = std::getenv("SETTLED_MTN");
+  BOOST_REQUIRE_MESSAGE(url, "tests/peers/mtn/connectors_tests runs this suite");
+  return url;
+}
 
 /// As tests/peers/mtn/operator.mjs knows us.
 MtnMomoSettings access() {
   MtnMomoSettings settings;
-  settings.base_url = model() ? model() : "";
+  settings.base_url = model();
   settings.collection = {Secret("", "collection-subscription"), "c0000000-0000-4000-8000-000000000001",
                          Secret("", "c-secret")};
   settings.disbursement = {Secret("", "disbursement-subscription"), "d0000000-0000-4000-8000-000000000002",
@@ -59,7 +63,6 @@ struct Peer {
 BOOST_AUTO_TEST_SUITE(momo_peer_test)
 
 BOOST_FIXTURE_TEST_CASE(money_moves_once_in_both_directions, Peer) {
-  if (!model()) return;
   for (const auto kind : {in, out}) {
     const auto payment = euros(kind == in ? "PEERIN" : "PEEROUT", kind, 46'700'000'100);
     BOOST_TEST(rail.inquire(payment).outcome == Outcome::not_found);
@@ -73,7 +76,6 @@ BOOST_FIXTURE_TEST_CASE(money_moves_once_in_both_directions, Peer) {
 }
 
 BOOST_FIXTURE_TEST_CASE(each_of_mtns_test_numbers_ends_as_it_should, Peer) {
-  if (!model()) return;
   struct Case {
     OrderKind kind;
     std::uint64_t number;
@@ -104,7 +106,6 @@ BOOST_FIXTURE_TEST_CASE(each_of_mtns_test_numbers_ends_as_it_should, Peer) {
 }
 
 BOOST_FIXTURE_TEST_CASE(a_lost_answer_a_lost_payment_and_a_lost_token_cost_nothing_but_questions, Peer) {
-  if (!model()) return;
   const auto until = [this](const Settlement& payment, Outcome wanted) {
     auto answer = rail.inquire(payment);
     while (answer.outcome != wanted) answer = rail.inquire(payment);
@@ -133,7 +134,6 @@ BOOST_FIXTURE_TEST_CASE(a_lost_answer_a_lost_payment_and_a_lost_token_cost_nothi
 }
 
 BOOST_FIXTURE_TEST_CASE(the_operator_calls_back_at_the_address_of_the_payment, Peer) {
-  if (!model()) return;
   std::atomic<int> told = 0;
   std::string head;
   RawServer us([&](int, int, const std::string& request) -> std::optional<std::string> {

@@ -171,6 +171,7 @@ BOOST_FIXTURE_TEST_CASE(wherever_it_dies_what_was_collected_arrives_or_goes_back
 
 BOOST_AUTO_TEST_CASE(a_migration_that_is_cut_off_runs_again_from_its_beginning) {
   Settled settled;
+  std::filesystem::remove_all(settled.folder() / "postgres");  // the prepared one is migrated
   // Each step dies once, and throws once where that leaves it to the next start.
   for (const char* step : {"migration_step_9:kill", "migration_step_9:throw", "migration_step_10:kill",
                            "migration_step_10:throw"}) {

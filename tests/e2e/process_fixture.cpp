@@ -3,6 +3,7 @@
 #include "postgres/child_process.hpp"
 #include "postgres/postgres_cluster.hpp"
 #include "tests/e2e/documented_answers.hpp"
+#include "tests/prepared_data.hpp"
 
 #include <boost/test/results_collector.hpp>
 #include <boost/test/unit_test.hpp>
@@ -100,7 +101,9 @@ std::string EventStream::seen() const {
 }
 
 Settled::Settled(std::vector<std::string> flags)
-    : folder_(fresh_folder()), flags_(std::move(flags)), process_(folder_, folder_ / "settled.log") {}
+    : folder_(fresh_folder()), flags_(std::move(flags)), process_(folder_, folder_ / "settled.log") {
+  if (std::ranges::count(flags_, "--database-url") == 0) copy_prepared_data(folder_);
+}
 Settled::~Settled() {
   report_undocumented_answers();  // of other threads
   if (test_failed()) {

@@ -41,7 +41,7 @@ eventually() { # command
   done
 }
 
-member() { python3 -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
+member() { python3 -IS -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
 holds() { [[ $(member "$1" <report.json) == True ]]; }
 
 # Outside the range from which the kernel takes ports for connections.
@@ -64,7 +64,10 @@ start_settled() { # its data folder, then its arguments
   export url
 }
 has_started() { [[ -e $1/endpoint.json ]] || ! kill -0 "$server"; }
-start_development() { start_settled settled-dev --http-port 0 "$@"; }
+start_development() {
+  [[ ! ${SETTLED_PREPARED:-} || -e settled-dev ]] || { mkdir settled-dev && cp -a "$SETTLED_PREPARED/postgres" settled-dev; }
+  start_settled settled-dev --http-port 0 "$@"
+}
 
 stop_settled() {
   kill "$server"

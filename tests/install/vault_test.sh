@@ -41,7 +41,7 @@ logins_from_vault() {
 }
 logged() { (($(grep -c "$1" settled.log) >= $2)); }
 
-test_keys_and_the_login_rotate_under_load_and_vault_is_sealed_for_a_minute() {
+test_keys_and_the_login_rotate_under_load_and_vault_is_sealed_for_a_while() {
   start_vault 600 600
   logins_from_vault 12 12
   make_certificate ca
@@ -75,7 +75,8 @@ test_keys_and_the_login_rotate_under_load_and_vault_is_sealed_for_a_minute() {
   eventually counts 0 "pg_roles where rolvaliduntil < now() + interval '5 minutes'"
 
   seal
-  sleep 60
+  eventually metric 'settled_secrets_readable 0'
+  sleep 5 # so many times it cannot read its secrets again
   metric 'settled_secrets_readable 0'
   goes_on_paying dakar
   unseal

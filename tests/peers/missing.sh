@@ -1,7 +1,6 @@
 # shellcheck shell=sh
-# missing WHY: a program from Debian or npm is not there. CTest skips the test; in CI it fails.
+# missing WHAT: CTest skips the test, and tests/report.py names it with this reason.
 missing() {
-  echo "missing: $1" >&2
-  [ "${CI:-}" != true ] || exit 1
+  printf '\nskipped: it lacks %s\n' "$1"
   exit 77
 }

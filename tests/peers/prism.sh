@@ -30,7 +30,8 @@ start() {
 start_prism() {
   cp "$source/../package.json" .
   prism=node_modules/@stoplight/prism-cli/dist/index.js
-  [ -f $prism ] || npm install --ignore-scripts --no-audit --no-fund --silent || missing Prism
+  cmp -s package.json installed || npm install --ignore-scripts --no-audit --no-fund --silent || missing "Prism, from npm"
+  cp package.json installed
   port=$(node -e 'const s = require("net").createServer().listen(0, () => { console.log(s.address().port); s.close(); })')
   start prism.log 'is listening' node $prism proxy "$@" --host 127.0.0.1 --port "$port"
   # shellcheck disable=SC2034 # for the caller
