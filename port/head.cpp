@@ -131,7 +131,6 @@ std::optional<HeadRefusal> read_framing(Head& head) {
 
 bool same_ignoring_case(std::string_view a, std::string_view b) {
   return a.size() == b.size() &&
-         // cppcheck-suppress invalidLifetime ; both texts live until this returns
          std::equal(a.begin(), a.end(), b.begin(), [](char x, char y) { return lower(x) == lower(y); });
 }
 

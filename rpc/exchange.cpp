@@ -18,7 +18,7 @@ class MessageSink final : public StreamSink {
   MessageSink(Remote remote, Lang lang, Response head, StreamEvents events)
       : remote_(std::move(remote)), lang_(lang) {
     const auto life = std::make_shared<Life>(std::move(events));
-    life_ = life;  // cppcheck-suppress useInitializationList
+    life_ = life;
     remote_.post([life, head = std::move(head)](Exchange& exchange) {
       exchange.add_metadata(head);
       exchange.open_stream([life](std::size_t written) {

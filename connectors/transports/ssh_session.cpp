@@ -107,7 +107,6 @@ SshSession::SshSession(const TransportSettings& settings) {
   guard_ = std::jthread([this, socket = ::fcntl(ssh_get_fd(ssh_.get()), F_DUPFD_CLOEXEC, 0),
                          patience = settings.patience](const std::stop_token& stop) {
     std::mutex alone;
-    // cppcheck-suppress localMutex ; it only lets the stop token end the wait
     std::unique_lock lock(alone);
     std::condition_variable_any never;
     while (!stop.stop_requested() && idle_for() < patience)

@@ -12,7 +12,6 @@ namespace settled {
 inline std::jthread repeat(std::chrono::milliseconds pause, std::function<void()> step) {
   return std::jthread([pause, step = std::move(step)](const std::stop_token& stop) {
     std::mutex mutex;
-    // cppcheck-suppress localMutex
     std::unique_lock mine(mutex);
     std::condition_variable_any stopped;
     do step();

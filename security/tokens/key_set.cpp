@@ -20,7 +20,6 @@ using KeyParts = OpensslOwner<OSSL_PARAM_BLD, OSSL_PARAM_BLD_free>;
 using BigNumber = OpensslOwner<BIGNUM, BN_free>;
 
 const unsigned char* octets(std::string_view bytes) {
-  // cppcheck-suppress returnDanglingLifetime ; a view does not own its bytes
   return reinterpret_cast<const unsigned char*>(bytes.data());
 }
 

@@ -125,8 +125,7 @@ PgConnection::PgConnection(const DatabaseUrl& url, PgServer server)
       generation_(url.generation()),
       policy_(connection_string(url.text(), url.replica ? PgServer::any : server)) {
   init();
-  usual_receiver_ =
-      PQsetNoticeReceiver(handle(), take_notice, this);  // cppcheck-suppress useInitializationList
+  usual_receiver_ = PQsetNoticeReceiver(handle(), take_notice, this);
 }
 
 pg_conn* PgConnection::Policy::do_startconnect(handle before) {
@@ -197,7 +196,6 @@ std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_go
   const std::shared_ptr<PGcancel> session(PQgetCancel(db.handle()), PQfreeCancel);
   return std::jthread([session, keep_going = std::move(keep_going)](const std::stop_token& stop) {
     std::mutex mutex;
-    // cppcheck-suppress localMutex
     std::unique_lock mine(mutex);
     std::condition_variable_any stopped;
     std::array<char, 256> why{};
