@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 from xml.etree import ElementTree
 
-SKIP = re.compile(r"^skipped(?: (\S+))?: (.+)$", re.MULTILINE)
+SKIP = re.compile(r"^skipped(?: (\S+))?: (?:precondition failed: )?(.+)$", re.MULTILINE)
 
 
 def may_skip(reason: str) -> bool:
