@@ -63,14 +63,14 @@ settled_library(runtime LINK settled_cluster settled_actors settled_storage sett
 settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 
-foreach(name config runtime)
-  target_link_libraries(settled_${name} PRIVATE settled_little_optimised)
-endforeach()
-# The benchmark shares its cores with the sandbox.
+# The linker takes one copy of an inline function for all callers, so the shipped server has no code with -Og. And the
+# benchmark shares its cores with the sandbox.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_compile_options(settled_sandbox PRIVATE -O1)
 else()
-  target_link_libraries(settled_sandbox PRIVATE settled_little_optimised)
+  foreach(name config runtime sandbox)
+    target_link_libraries(settled_${name} PRIVATE settled_little_optimised)
+  endforeach()
 endif()
 
 add_subdirectory(apps)

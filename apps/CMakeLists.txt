@@ -51,12 +51,15 @@ set_target_properties(settled-slow-sync PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CM
 target_link_libraries(settled-slow-sync PRIVATE ${CMAKE_DL_LIBS})
 add_dependencies(settled-bench settled settlectl settled-sandbox settled-slow-sync)
 
-foreach(target settled settlectl settled-sandbox settled_harness settled-cluster)
+foreach(target settlectl settled-cluster)
   target_link_libraries(${target} PRIVATE settled_little_optimised)
 endforeach()
 
 # In a build for the tests, the drill is one of them. The benchmark is only compiled, so that it follows the code.
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
+  foreach(target settled settled-sandbox settled_harness)
+    target_link_libraries(${target} PRIVATE settled_little_optimised)
+  endforeach()
   target_link_libraries(settled-drill PRIVATE settled_test_options)
   target_link_libraries(settled-bench PRIVATE settled_test_options)
   if(NOT SETTLED_SANITIZE STREQUAL "address")
