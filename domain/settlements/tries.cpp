@@ -84,9 +84,10 @@ std::vector<Try> rivals_of(const Settlement& s, std::vector<Try> all) {
 bool may_have_paid(const Try& one) {
   const Settlement& s = one.settlement;
   if (s.status != Status::COMPLETED) return !final_status(s.status) || paid_late(one);
-  if (s.compensated_by) return false;
   // The payer may have got a return that was of a second debit.
-  return !came_back_whole(s) || position_of(s, one.history.facts, Reliance::with_lines).to_payer < 0;
+  const Position now = position_of(s, one.history.facts, Reliance::with_lines);
+  if (s.compensated_by) return now.surplus > 0 && now.came_back <= now.surplus;
+  return !came_back_whole(s) || now.to_payer < 0;
 }
 
 Clearance clearance_to_repeat(const Try& earlier, std::span<const Try> rivals) {

@@ -291,6 +291,19 @@ test_a_credit_that_the_payer_has_got_recovers_a_late_payment() {
   returns_late_without_a_reference write_off payer
 }
 
+test_a_compensated_payment_counts_as_paid_if_only_its_copy_has_come_back() {
+  begin_with_a_bank
+  pay_out 250 --reference INVOICE-1
+  local first
+  first=$(newest '["id"]')
+  two_people compensate "$(last_slice)" --reason 'the bank has advised a return'
+  bank_books -250 "$(of_last_slice)"
+  bank_books 250 "$(of_last_slice)"
+  bank_states
+  ends_with 0 payout 250 --reference INVOICE-1
+  said "\"repeats\":\"$first\""
+}
+
 test_the_difference_of_a_payment_in_flight_is_booked_once() {
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
