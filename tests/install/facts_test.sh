@@ -94,11 +94,12 @@ pay_late() {
   two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
   bank_books -100 "$(of_last_slice)"
 }
+write_off() { ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'; }
 
 charge_after_the_write_off() { # what happens between the two
   pay_late
   bank_states
-  ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'
+  write_off
   "$1"
   two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
 }
@@ -113,7 +114,7 @@ test_a_late_payment_that_is_charged_after_a_part_has_come_back_opens_no_break() 
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
   bank_books 30 "$(returned_for AC04)"
   bank_states
-  ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'
+  write_off
   compare
   two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
   compare
@@ -263,7 +264,6 @@ test_a_reported_return_finds_its_line_without_a_reference_beside_another_part() 
   books_agree_with_the_bank
 }
 
-write_off() { ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'; }
 returns_late_without_a_reference() { # what people do with the loss, where they book the credit
   pay_late
   bank_states
