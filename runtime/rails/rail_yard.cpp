@@ -177,7 +177,8 @@ void RailYard::install(Rail rail) {
     caf::anon_send(rail.breaker, ChangeBreaker{rail.breaker_settings});
     replaced_.push_back({settings_.steady() + 2 * micros(before->breaker_settings.answer_max), before});
   } else if (rail.connector) {
-    settings_.board.breaker(name, known.breaker);
+    // The lease may have told of an open breaker that the last owner had not registered yet.
+    if (known.breaker != BreakerState::CLOSED) settings_.board.breaker(name, known.breaker);
     start_actors(rail, place);
   }
 

@@ -79,7 +79,11 @@ test_sessions_holds_and_open_breakers_survive_a_takeover() {
   local n
   for n in {1..8}; do post_order 202 b "order-$n"; done
   eventually counts 1 "cluster_lease where open_breakers ? 'sandbox'"
+  kill -STOP "${pid_of[b]}"
   kill -9 "${pid_of[a]}"
+  # The registry is written later than the lease, so an owner can die between the two.
+  sql "update bank_connectors_registry set circuit_breaker_state = 'CLOSED'" "$books"
+  kill -CONT "${pid_of[b]}"
   heal bank
   eventually owns b
   eventually grep -q 'breaker connector=sandbox state=HALF_OPEN' b.log
