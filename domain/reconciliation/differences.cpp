@@ -4,6 +4,7 @@
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/rails/rail.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/payer_charge.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -128,7 +129,8 @@ class Explainer {
   void explain_by_facts(const LeftPayment& payment, const SecondWay& way) {
     const Settlement& s = payment.settlement;
     const bool waits = report_has_time(payment) || copy_is_advised(payment);
-    const Position now = position_of(s, payment.facts, waits ? Reliance::with_lines : Reliance::lines_alone);
+    const Reliance reliance = waits ? Reliance::with_lines : Reliance::lines_alone;
+    const Position now = position_of(s, payment.facts, reliance);
 
     // What one client has sent does not make the bank's word vanish. So that is explained line by line.
     const auto is_evidence = [](const LeftItem* line) { return line->evidence; };
@@ -154,11 +156,12 @@ class Explainer {
     // The break late_success has the difference of a payment that has ended unpaid.
     if (!item || now.open() == 0 || (now.open() < 0 && payment.has_late_break)) return;
     StatementBreak& found =
-        now.open() > 0 ? explain_return(s, now, *item) : explain_loss(payment, now, *item);
+        now.open() > 0 ? explain_return(payment, now, *item) : explain_loss(payment, reliance, *item);
     found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);
   }
 
-  StatementBreak& explain_return(const Settlement& s, const Position& now, const LeftItem& item) {
+  StatementBreak& explain_return(const LeftPayment& payment, const Position& now, const LeftItem& item) {
+    const Settlement& s = payment.settlement;
     const auto name = s.id.text();
     const auto with = [&](std::int64_t posting, AccountId book_to,
                           const std::string& words) -> StatementBreak& {
@@ -168,8 +171,10 @@ class Explainer {
       found.book_to = book_to;
       return found;
     };
-    if (now.recovered > 0)
-      return with(now.recovered, {}, "It recovers what was written off for " + name + '.');
+    if (const auto [bearer, part] = recovery_of(now.recovered, s, payment.facts); part > 0)
+      return with(part, bearer,
+                  bearer == s.debit_account ? "The payer of " + name + " was charged again for this."
+                                            : "It recovers what was written off for " + name + '.');
     if (now.to_payer == 0)
       return with(now.excess, {},
                   money(now.excess) + " more of " + name + " has come back than its payer is owed.");
@@ -185,12 +190,13 @@ class Explainer {
     });
   }
 
-  StatementBreak& explain_loss(const LeftPayment& payment, const Position& now, const LeftItem& item) {
+  StatementBreak& explain_loss(const LeftPayment& payment, Reliance reliance, const LeftItem& item) {
     const Settlement& s = payment.settlement;
-    const bool payer_owes =
-        now.to_payer < 0 || (s.compensated_by && now.surplus == 0 && is_debited(payment.facts));
+    const Position now = position_of(s, payment.facts, reliance);
+    const auto in_vain = std::min(-now.open(), given_in_vain(s, payment.facts, reliance));
+    const bool payer_owes = in_vain > 0 && (!s.compensated_by || is_debited(payment.facts));
     const auto name = s.id.text();
-    const auto amount = now.to_payer < 0 ? now.to_payer : -now.lost;
+    const auto amount = payer_owes ? -in_vain : now.open();
     auto words = s.status != Status::COMPLETED ? name + " has this reference, and ended here unpaid."
                  : now.surplus > 0             ? "An earlier line has " + name + " already."
                                                : money(amount) + " of the return of " + name +
@@ -198,10 +204,11 @@ class Explainer {
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
     if (payer_owes && payment.charged_for)
       words += " Its payer is charged for " + payment.charged_for.text() +
-               ", another try. Recall that one before you write this off.";
-    else if (now.to_payer < 0)
+               ", another try. Recall that one before you write this off. If it comes back later, give this "
+               "item to the payer.";
+    else if (payer_owes)
       words += " Its payer has got " + money(amount) + " that it is not owed.";
-    if (now.surplus > 0 && now.lost > 0) words += " Recall it before you write it off.";
+    if (now.surplus > 0 && !payer_owes) words += " Recall it before you write it off.";
     StatementBreak& found = add(now.surplus > 0 ? difference::paid_twice : difference::not_at_bank, item,
                                 (item.name.of == ItemName::Of::line ? booking(item) : "") + words);
     found.posting = amount;

@@ -110,7 +110,9 @@ Position position_of(const Settlement& s, std::span<const PaymentFact> facts, Re
   // A second debit that is only advised is no loss yet, but no return is booked past it.
   const auto shown = std::max(tally.debits_shown, reliance == Reliance::certain ? tally.debits_advised : 0);
   const auto debited = std::max(shown / amount * amount, std::min(tally.debits_told, amount));
-  Position now{.surplus = std::max({debited - charged, tally.written_off, std::int64_t{0}})};
+  // A write-off stands for a second debit that no line names. Beside such a line it may hold other losses.
+  Position now{.surplus =
+                   debited > charged ? debited - charged : std::max<std::int64_t>(0, tally.written_off)};
   now.came_back = std::max<std::int64_t>(0, came_back(tally, now.surplus, reliance));
 
   const auto net = now.came_back - now.surplus;

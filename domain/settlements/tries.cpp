@@ -3,6 +3,7 @@
 #include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/payer_charge.hpp"
 #include "text/catalogue/tries.hpp"
 
 #include <algorithm>
@@ -84,10 +85,13 @@ std::vector<Try> rivals_of(const Settlement& s, std::vector<Try> all) {
 bool may_have_paid(const Try& one) {
   const Settlement& s = one.settlement;
   if (s.status != Status::COMPLETED) return !final_status(s.status) || paid_late(one);
-  // The payer may have got a return that was of a second debit.
+  if (is_charged(one)) return true;
+  // The payer may have got a return that the bank never made, or that was of a second debit.
+  const auto in_vain = given_in_vain(s, one.history.facts, Reliance::with_lines);
+  if (in_vain == 0 || !s.compensated_by) return in_vain > 0;
+  // A compensation needs no return. It stands until a second debit or a write-off belies it.
   const Position now = position_of(s, one.history.facts, Reliance::with_lines);
-  if (s.compensated_by) return now.surplus > 0 && now.came_back <= now.surplus;
-  return !came_back_whole(s) || now.to_payer < 0;
+  return now.surplus > 0 || now.lost < in_vain;
 }
 
 Clearance clearance_to_repeat(const Try& earlier, std::span<const Try> rivals) {

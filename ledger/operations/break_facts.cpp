@@ -1,5 +1,6 @@
 // The bookings of breaks that are facts of a payment, and the way out of suspense.
 #include "domain/records/decisions.hpp"
+#include "domain/settlements/payer_charge.hpp"
 #include "ledger/operations/break_desk.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/general.hpp"
@@ -23,6 +24,19 @@ PaymentFact by_people(FactKind kind, std::int64_t amount) {
 }
 
 std::string key_of_owner(BreakId closed) { return "owner of " + closed.text(); }
+
+/// After a compensation, that is what was taken back from it and has come back since.
+std::int64_t owed_to_payer(const PastPayment& past) {
+  const Position now = past.position(Reliance::all);
+  const auto [bearer, part] = recovery_of(now.recovered, past.settlement, past.history.facts);
+  return std::max<std::int64_t>(0, now.to_payer) + (bearer == past.settlement->debit_account ? part : 0);
+}
+
+/// A compensation is taken back as far as the bank has kept the money.
+std::int64_t may_be_taken_from_payer(const PastPayment& past) {
+  const Settlement& s = past.settlement;
+  return s.compensated_by ? given_in_vain(s, past.history.facts, Reliance::lines_alone) : s.returned;
+}
 
 /// Reports that are not decided may end a loss of the house, such as a payment that ended here unpaid.
 bool is_of_the_house(std::int64_t returned, const PastPayment& past) {
@@ -100,17 +114,8 @@ std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& differen
   const Settlement& s = past.settlement;
   const auto amount = difference.posting.amount;
   if (!difference.other || difference.other != s.debit_account || !can_come_back(s)) return std::nullopt;
-  for (const Try& rival : past.rivals)
-    if (const Settlement& other = rival.settlement; amount < 0 && may_have_paid(rival) &&
-                                                    other.status != Status::ROLLED_BACK &&
-                                                    other.status != Status::FAILED)
-      return Refusal{Errc::illegal_transition, "/book_to", say_try("charged_for_other_try", other.id.text()),
-                     say_try("recall_or_write_off")};
-  // A compensation is taken back as far as the bank has kept the money.
-  const auto given = s.compensated_by
-                         ? std::min(s.order.amount.minor, past.position(Reliance::lines_alone).lost)
-                         : s.returned;
-  const auto owed = amount > 0 ? std::max<std::int64_t>(0, past.position(Reliance::all).to_payer) : -given;
+  if (auto refusal = amount < 0 ? charged_for_another(past.rivals, "/book_to") : std::nullopt) return refusal;
+  const auto owed = amount > 0 ? owed_to_payer(past) : -may_be_taken_from_payer(past);
   if (amount > 0 ? amount <= owed : amount >= owed) return facts_.cannot_give_back(s, amount);
   const Currency currency = s.order.amount.currency;
   return Refusal{Errc::illegal_transition, "/book_to",
@@ -210,9 +215,12 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    say_try("owner_of_item", currency.code())};
   if (const Settlement& s = known.payment.settlement;
-      amount < 0 && keeps_facts(closed) && owner->id == s.debit_account)
-    return Refusal{Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
-                   say_try("resolve_as_executed")};
+      amount < 0 && keeps_facts(closed) && owner->id == s.debit_account) {
+    if (!can_come_back(s) || -amount > given_in_vain(s, known.payment.history.facts, Reliance::with_lines))
+      return Refusal{Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
+                     say_try("resolve_as_executed")};
+    if (auto refusal = charged_for_another(known.payment.rivals, "/book_to")) return std::move(*refusal);
+  }
   const Posting from{core_.house_account(AccountKind::suspense, currency).value(), amount};
   if (auto refusal = barred(from, owner->id)) return std::move(*refusal);
   const bool funds = closed.kind == difference::unknown_to_us && amount > 0;

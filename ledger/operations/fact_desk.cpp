@@ -1,6 +1,7 @@
 #include "ledger/operations/fact_desk.hpp"
 
 #include "domain/payouts/bank_reasons.hpp"
+#include "domain/settlements/payer_charge.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -26,13 +27,6 @@ PaymentFact last_return(const PastPayment& past) {
   return last;
 }
 
-/// Where the last loss was written off. None: suspense.
-AccountId bearer_of_loss(const PastPayment& past) {
-  AccountId last;
-  for (const PaymentFact& fact : past.history.facts)
-    if (fact.kind == FactKind::set_aside && fact.amount < 0) last = fact.account;
-  return last;
-}
 }  // namespace
 
 std::optional<Refusal> FactDesk::take_return(PaymentFact fact, PastPayment& past, const WasTold& was_told,
@@ -116,10 +110,12 @@ void FactDesk::settle(PastPayment& past, LedgerBatch& batch) {
 
   if (due > 0 && !facts_.cannot_give_back(s, due)) {
     PaymentFact booking = last_return(past);
-    if (now.recovered > 0)
-      facts_.set_aside(past,
-                       {.channel = booking.channel, .amount = now.recovered, .account = bearer_of_loss(past)},
+    while (now.recovered > 0) {
+      const auto [bearer, part] = recovery_of(now.recovered, s, past.history.facts);
+      facts_.set_aside(past, {.channel = booking.channel, .amount = part, .account = bearer},
                        FactBook::next_key("recovery", past), batch);
+      now.recovered -= part;
+    }
     booking.amount = now.to_payer;
     if (now.to_payer > 0) facts_.give_back(past, booking, FactBook::next_key("return", past), batch);
     constexpr auto booked = "what has come back was booked";

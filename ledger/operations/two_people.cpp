@@ -3,6 +3,7 @@
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/allowed.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/payer_charge.hpp"
 #include "ledger/operations/break_desk.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
@@ -55,14 +56,7 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
   const auto elsewhere = set_aside(past.history.facts, false);
   if (books_late ? elsewhere != 0 : elsewhere > 0)
     return Refusal{Errc::already_resolved, "path:id", say_try("given_to_another", s.id.text())};
-  if (books_late) {
-    for (const Try& rival : past.rivals)
-      if (const Settlement& other = rival.settlement;
-          may_have_paid(rival) && other.status != Status::ROLLED_BACK && other.status != Status::FAILED)
-        return Refusal{Errc::illegal_transition, "path:id", say_try("charged_for_other_try", other.id.text()),
-                       say_try("recall_or_write_off")};
-    return std::nullopt;
-  }
+  if (books_late) return charged_for_another(past.rivals, "path:id");
   const Position now = past.position(Reliance::with_lines);
   for (const UnnamedCredit& credit : past.unnamed_credits)
     if (!credit.closed && credit.amount == s.order.amount.minor && now.came_back == 0 &&

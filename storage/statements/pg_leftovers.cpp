@@ -1,7 +1,7 @@
 // What the database knows about the items that matching has left: the settlement whose reference a line has,
 // and the account that a credit names.
 #include "domain/rules/funding.hpp"
-#include "domain/settlements/tries.hpp"
+#include "domain/settlements/payer_charge.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 #include <set>
 
 namespace settled {
@@ -222,9 +223,7 @@ void split_sums(StatementWork& work, const std::string& account, const std::stri
   left.items = std::move(items);
 }
 
-/// Only a payer that has got money back can have been charged for a second try.
-SettlementId other_paid_try(StatementWork& work, const Settlement& s) {
-  if ((s.returned == 0 && !s.compensated_by) || !has_tries(s.order)) return {};
+SettlementId other_charged_try(StatementWork& work, const Settlement& s) {
   std::vector<Try> tries;
   for (SettlementPtr& one : read_tries(work.transaction(), first_try_of(s)))
     tries.push_back({std::move(one)});
@@ -232,7 +231,7 @@ SettlementId other_paid_try(StatementWork& work, const Settlement& s) {
     const SettlementId id = rival.settlement->id;
     if (rival.settlement->status != Status::COMPLETED) continue;
     rival.history.facts = read_facts(work.transaction(), std::vector{id})[id];
-    if (may_have_paid(rival)) return id;
+    if (is_charged(rival)) return id;
   }
   return {};
 }
@@ -258,13 +257,14 @@ void read_left_payments(StatementWork& work, const Account& account, Leftovers& 
   ids.clear();
   for (const auto& row : rows)
     if (const SettlementPtr s = settlement_from_row(row); can_come_back(s))
-      left.payments[ids.emplace_back(s->id)] = {s,
-                                                {},
-                                                row["has_late_break"].as<bool>(),
-                                                row["awaits_statement"].as<bool>(),
-                                                other_paid_try(work, s)};
+      left.payments[ids.emplace_back(s->id)] = {
+          s, {}, row["has_late_break"].as<bool>(), row["awaits_statement"].as<bool>()};
   for (auto& [payment, facts] : read_facts(work.transaction(), ids))
     left.payments.at(payment).facts = std::move(facts);
+  for (LeftPayment& payment : left.payments | std::views::values)
+    if (const Settlement& s = payment.settlement;
+        has_tries(s.order) && given_in_vain(s, payment.facts, Reliance::lines_alone) > 0)
+      payment.charged_for = other_charged_try(work, s);
 
   // Its debit and its return may have cancelled one another, so no line of it is left.
   for (const auto& row : work.run(fmt::format(R"(

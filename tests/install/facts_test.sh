@@ -162,12 +162,16 @@ test_an_advised_return_that_the_statement_lacks_is_a_break_also_after_an_advised
 test_a_compensation_that_the_statement_belies_is_taken_back_from_the_payer() {
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
-  pay_out 100
+  pay_out 100 --reference INVOICE-1
+  local first
+  first=$(newest '["id"]')
   two_people compensate "$(last_slice)" --reason 'the payee has nothing'
   bank_states
   two_people_close "$(the_break not_at_bank)"
   payer_has 999900
   books_agree_with_the_bank
+  ends_with 0 payout 100 --reference INVOICE-1
+  said "\"repeats\":\"$first\""
 }
 
 test_a_payment_is_not_compensated_after_its_payer_has_got_a_credit_like_it() {
@@ -216,7 +220,7 @@ test_a_copy_that_is_advised_as_returned_waits_for_the_statement() {
   payer_has 999750
 }
 
-test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
+a_return_lapses_after_its_replay() {
   begin_with_a_bank
   pay_out 300
   bank_states
@@ -225,11 +229,31 @@ test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
   ends_with 0 settlectl payout replay "$(last_slice)" --wait
   bank_books -300 "$(of_last_slice)"
   bank_states
+}
+
+test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
+  a_return_lapses_after_its_replay
   ends_with 65 settlectl breaks close "$(the_break not_at_bank)" --book-to "$(<payer)" --reason 'nothing has come back'
   said 'another try'
   two_people_close "$(the_break not_at_bank)"
   payer_has 999700
   accounts_have suspense -300
+  books_agree_with_the_bank
+}
+
+test_a_written_off_return_is_charged_to_its_payer_once_the_other_try_has_come_back() {
+  a_return_lapses_after_its_replay
+  local loss
+  loss=$(the_break not_at_bank)
+  two_people_close "$loss"
+  ends_with 65 settlectl breaks close "$loss" --book-to "$(<payer)" --reason 'too early'
+  bank_books 300 "$(returned_for AC04)"
+  bank_states
+  payer_has 1000000
+  ends_with 65 settlectl payout replay "$(last_slice)"
+  two_people_close "$loss" --book-to "$(<payer)"
+  payer_has 999700
+  accounts_have suspense 0
   books_agree_with_the_bank
 }
 
@@ -291,7 +315,7 @@ test_a_credit_that_the_payer_has_got_recovers_a_late_payment() {
   returns_late_without_a_reference write_off payer
 }
 
-test_a_compensated_payment_counts_as_paid_if_only_its_copy_has_come_back() {
+test_a_compensated_payment_counts_as_paid_and_is_charged_if_only_its_copy_has_come_back() {
   begin_with_a_bank
   pay_out 250 --reference INVOICE-1
   local first
@@ -300,8 +324,35 @@ test_a_compensated_payment_counts_as_paid_if_only_its_copy_has_come_back() {
   bank_books -250 "$(of_last_slice)"
   bank_books 250 "$(of_last_slice)"
   bank_states
+  two_people_close "$(the_break paid_twice)"
+  payer_has 999750
+  books_agree_with_the_bank
   ends_with 0 payout 250 --reference INVOICE-1
   said "\"repeats\":\"$first\""
+}
+
+test_a_payer_and_the_house_each_recover_their_part_of_a_compensated_payment_that_was_debited_twice() {
+  begin_with_a_bank
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  pay_out 250
+  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  bank_books -250 "$(of_last_slice)"
+  bank_states
+  for _ in payer house; do
+    two_people_close "$(the_break paid_twice)"
+    compare
+  done
+  payer_has 999750
+  accounts_have suspense -250
+  books_agree_with_the_bank
+  bank_books 250 "$(returned_for AC04)"
+  bank_states
+  accounts_have suspense 0
+  bank_books 250 "$(of_last_slice)"
+  bank_states
+  two_people_close "$(the_break returned)"
+  payer_has 1000000
+  books_agree_with_the_bank
 }
 
 test_the_difference_of_a_payment_in_flight_is_booked_once() {

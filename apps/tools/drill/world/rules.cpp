@@ -20,10 +20,11 @@ std::int64_t judge_end(Obligation& obligation, const Booked& booked) {
   const auto find = [&](std::string what) { obligation.findings.push_back(std::move(what)); };
   const auto amount = obligation.amount;
   // Its bank has advised a return that it never made, so the payer could be charged for another try.
-  const auto is_paid_in_vain = [&](const Transfer& one) {
-    return one.fate.phantom == sandbox::Fate::Phantom::returned &&
+  const auto is_charged_in_vain = [&](const Transfer* one) {
+    return booked.charged.contains(one->order.reference) &&
+           one->fate.phantom == sandbox::Fate::Phantom::returned &&
            std::ranges::any_of(obligation.transfers, [&](const Transfer* other) {
-             return other != &one && other->out() > 0 && booked.charged.contains(other->order.reference);
+             return other != one && other->out() > 0 && booked.charged.contains(other->order.reference);
            });
   };
   std::int64_t out = 0, due = 0, planted = 0;
@@ -33,12 +34,16 @@ std::int64_t judge_end(Obligation& obligation, const Booked& booked) {
                given_up = obligation.given_up.contains(reference);
     out += transfer->out();
     // What comes back cancels a second debit first.
-    if (charged && !is_paid_in_vain(*transfer)) due += std::min(amount, transfer->out());
-    if (charged && is_paid_in_vain(*transfer)) planted += amount;
+    if (is_charged_in_vain(transfer))
+      planted += amount;
+    else if (charged)
+      due += std::min(amount, transfer->out());
     if (!charged && !given_up && transfer->out() > 0)
       find(fmt::format("the bank has paid {}, and the ledger has ended it unpaid by itself", reference));
     planted += given_up ? transfer->debited : std::max<std::int64_t>(0, transfer->debited - amount);
   }
+  // If each try looked returned and none was, the payer still pays for one of them.
+  if (due == 0 && std::ranges::count_if(obligation.transfers, is_charged_in_vain) > 1) due = amount;
   if (booked.charge_max > amount)
     find(fmt::format("the payer was charged {} for an obligation of {}", booked.charge_max, amount));
   else if (booked.charge != due)

@@ -1,0 +1,22 @@
+// What a payer pays today for a try, after its returns, its compensation, and what was taken back from it.
+#pragma once
+#include "domain/settlements/postings.hpp"
+#include "domain/settlements/tries.hpp"
+
+namespace settled {
+
+/// What the payer of a completed payment has got back, and still has.
+std::int64_t given_back(const Settlement& s, std::span<const PaymentFact> facts);
+/// The part of that which has not come back from the bank. A write-off does not lessen it.
+std::int64_t given_in_vain(const Settlement& s, std::span<const PaymentFact> facts, Reliance reliance);
+
+/// True if its payer pays for it, or for a part of it.
+bool is_charged(const Try& one);
+/// A payer pays once for an obligation. So no other try may charge it while one of these does, or is open.
+std::optional<Refusal> charged_for_another(std::span<const Try> rivals, std::string field);
+
+/// Who gets a recovery of this amount, and how much of it. No account: suspense. The house comes before the
+/// payer, because what comes back first is the second debit.
+Posting recovery_of(std::int64_t amount, const Settlement& s, std::span<const PaymentFact> facts);
+
+}  // namespace settled
