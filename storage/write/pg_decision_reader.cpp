@@ -146,7 +146,13 @@ std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, cons
         on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id) and j.kind = 'adjustment'
       where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.kind = 'returned' and b.posting > 0
         and exists (select from records where kind = 'break_closing' and name = type_id('brk', b.id) and state = 'in_force'
-                      and value::json ->> 'book_to' = type_id('acc', $2))) credit
+                      and value::json ->> 'book_to' = type_id('acc', $2))
+    union all
+      -- It names the payment, on another account than the payment's.
+      select b.item, b.posting, j.id, null
+      from breaks b join journal_entries j on j.caller = 'settled' and j.account_id = $2
+        and j.idem_key in (b.item || ' of ' || type_id('brk', b.id), 'owner of ' || type_id('brk', b.id))
+      where b.settlement_id = $1 and b.kind = 'unknown_to_us' and b.posting > 0 and b.account_id <> $3) credit
     where not exists (select from payment_facts where journal_id = credit.journal offset 0))";
   std::vector<UnnamedCredit> found;
   for (const auto& row : tx.exec_params(credits, to_string(s.id.uuid), to_string(s.debit_account.uuid),
@@ -156,8 +162,13 @@ std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, cons
 }
 
 std::optional<SuspenseItem> read_suspense_item(pqxx::transaction_base& tx, BreakId closed) {
-  const auto rows = tx.exec_params(std::string(select_breaks) + "where id = $1 and in_suspense <> 0",
-                                   to_string(closed.uuid));
+  // The debit of a lost payment has its owner once that payment is charged.
+  constexpr const char* still_there = R"(where id = $1 and in_suspense <> 0 and case
+      when kind = 'unknown_to_us' and posting < 0 and left(reference, 16) in (select reference from unknown_references)
+      then left(reference, 16) not in (select left(reference, 16) from settlement_transactions
+                                       where status = 'COMPLETED' and left(reference, 16) in (table unknown_references))
+      else true end)";
+  const auto rows = tx.exec_params(std::string(select_breaks) + still_there, to_string(closed.uuid));
   if (rows.empty()) return std::nullopt;
   return SuspenseItem{break_from(rows[0]), rows[0]["in_suspense"].as<std::int64_t>()};
 }

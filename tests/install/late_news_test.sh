@@ -1,5 +1,7 @@
 # shellcheck shell=bash
 # A bank of files knows more than our books: after a restored backup, or after people have decided wrongly.
+# shellcheck source=tests/install/second_way_fixture.sh
+source "$SETTLED_SOURCE/tests/install/second_way_fixture.sh"
 
 # A statement of the day of the restore counts when it is fetched on a later day.
 a_day_passes() { sql "update restored_accounts set since = since - interval '1 day'" "$(database)"; }
@@ -115,6 +117,65 @@ test_a_lost_payout_that_the_next_bank_has_paid_needs_two_people() {
   curl -sf "$(url_of FILBSNDA)/sandbox/files/statements?account=SBX-FILBSNDA-XOF" -d ''
   eventually shows held "['may pay it twice' in one['why'] for one in it['data']] == [True]"
   paid_once_each 1 FILASNDA FILBSNDA
+}
+
+# FILASNDA has paid it. Sets `debit` to the break of that.
+send_a_lost_payout_to_another_bank() {
+  begin_payouts
+  file_bank FILBSNDA priority=2
+  file_bank FILASNDA priority=1
+  for account in $(api GET accounts | member '" ".join(a["id"] for a in it["data"] if a["kind"] == "treasury")'); do
+    agreed_record reconciliation_rule "$account" '{"due_days":0}'
+  done
+  ends_with 0 settlectl backup books.dump
+  ends_with 0 payout 100 --key lost --wait
+  bank_books -100 "$(of_last_slice)"
+  restore_the_backup
+  a_day_passes
+  bank_states
+  echo "<Document><BkToCstmrStmt><GrpHdr><MsgId>B</MsgId></GrpHdr><Stmt><Id>B</Id>${our_account/FILA/FILB}
+    $(balance OPBD 1000000)$(balance CLBD 1000000)</Stmt></BkToCstmrStmt></Document>" >quiet.xml
+  mv quiet.xml FILBSNDA/files/inbox
+  eventually test ! -e FILBSNDA/files/inbox/quiet.xml
+  lift_the_quarantine
+  api POST connectors/FILBSNDA/release '{"reason":"the bank is up"}' >said
+  agreed set FILASNDA priority=3
+  ends_with 0 payout 100 --key lost
+  eventually slices_are unknown
+  compare
+  debit=$(the_break unknown_to_us)
+}
+resolve_as_executed() { two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'a statement has it'; }
+is_charged_once_and_both_banks_agree() {
+  compare
+  compare
+  breaks_are ''
+  ends_with 65 settlectl breaks close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
+  payer_has 999900
+  accounts_have suspense 0
+  shows accounts "[a['balance'] for a in it['data'] if a['kind'] == 'treasury' and a['bank'] == 'FILBSNDA'] == ['1000000']"
+  paid_once_each 1 FILASNDA FILBSNDA
+}
+
+test_a_lost_payout_that_goes_to_another_bank_takes_its_debit_out_of_suspense_and_comes_back_once() {
+  send_a_lost_payout_to_another_bank
+  two_people_close "$debit"
+  resolve_as_executed
+  is_charged_once_and_both_banks_agree
+  bank_books 100 "$(returned_for AC04)"
+  bank_states
+  two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
+  ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
+  payer_has 1000000
+}
+
+test_a_lost_payout_that_goes_to_another_bank_is_charged_once_if_people_also_charge_its_debit() {
+  send_a_lost_payout_to_another_bank
+  resolve_as_executed
+  compare
+  debit=$(the_break unknown_to_us)
+  two_people_close "$debit" --book-to "$(<payer)"
+  is_charged_once_and_both_banks_agree
 }
 
 test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
