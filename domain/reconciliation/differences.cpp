@@ -171,10 +171,12 @@ class Explainer {
       found.book_to = book_to;
       return found;
     };
-    if (const auto [bearer, part] = recovery_of(now.recovered, s, payment.facts); part > 0)
+    if (now.recovered > 0) {
+      const auto [bearer, part] = recoveries_of(now.recovered, s, payment.facts).front();
       return with(part, bearer,
                   bearer == s.debit_account ? "The payer of " + name + " was charged again for this."
                                             : "It recovers what was written off for " + name + '.');
+    }
     if (now.to_payer == 0)
       return with(now.excess, {},
                   money(now.excess) + " more of " + name + " has come back than its payer is owed.");
@@ -203,9 +205,10 @@ class Explainer {
                                          " is in our books, and no statement has it.";
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
     if (payer_owes && payment.charged_for)
-      words += " Its payer is charged for " + payment.charged_for.text() +
-               ", another try. Recall that one before you write this off. If it comes back later, give this "
-               "item to the payer.";
+      words +=
+          " Its payer is charged for " + payment.charged_for.text() +
+          ", another try. Recall that one before you write this off. If some of it comes back, give this "
+          "item to the payer.";
     else if (payer_owes)
       words += " Its payer has got " + money(amount) + " that it is not owed.";
     if (now.surplus > 0 && !payer_owes) words += " Recall it before you write it off.";

@@ -25,29 +25,44 @@ std::int64_t given_in_vain(const Settlement& s, std::span<const PaymentFact> fac
   return std::max<std::int64_t>(0, given_back(s, facts) - owed);
 }
 
-bool is_charged(const Try& one) {
+std::int64_t charge_for(const Try& one) {
   const Settlement& s = one.settlement;
-  return s.status == Status::COMPLETED && given_back(s, one.history.facts) < s.order.amount.minor;
+  return s.status == Status::COMPLETED ? s.order.amount.minor - given_back(s, one.history.facts)
+                                       : borne_by(s.debit_account, one.history.facts);
+}
+
+std::int64_t uncharged(const Try& one, std::span<const Try> rivals) {
+  auto rest = one.settlement->order.amount.minor - charge_for(one);
+  for (const Try& rival : rivals) {
+    if (!final_status(rival.settlement->status)) return 0;
+    rest -= charge_for(rival);
+  }
+  return std::max<std::int64_t>(0, rest);
 }
 
 std::optional<Refusal> charged_for_another(std::span<const Try> rivals, std::string field) {
   for (const Try& rival : rivals)
-    if (is_charged(rival) || !final_status(rival.settlement->status))
+    if (charge_for(rival) > 0 || !final_status(rival.settlement->status))
       return Refusal{Errc::illegal_transition, std::move(field),
                      say_try("charged_for_other_try", rival.settlement->id.text()),
                      say_try("recall_or_write_off")};
   return std::nullopt;
 }
 
-Posting recovery_of(std::int64_t amount, const Settlement& s, std::span<const PaymentFact> facts) {
-  Posting found{{}, amount};
-  for (const PaymentFact& fact : facts) {
-    const auto borne = fact.kind == FactKind::set_aside ? borne_by(fact.account, facts) : 0;
-    if (borne == 0) continue;
-    found = {fact.account, std::min(amount, borne)};
-    if (fact.account != s.debit_account) break;
-  }
-  return found;
+std::vector<Posting> recoveries_of(std::int64_t amount, const Settlement& s,
+                                   std::span<const PaymentFact> facts) {
+  std::vector<Posting> parts;
+  const auto give = [&](AccountId bearer, std::int64_t most) {
+    if (const auto part = std::min(amount, most); part > 0)
+      amount -= parts.emplace_back(Posting{bearer, part}).amount;
+  };
+  for (const PaymentFact& fact : facts)
+    if (fact.kind == FactKind::set_aside && fact.account != s.debit_account &&
+        std::ranges::count(parts, fact.account, &Posting::account) == 0)
+      give(fact.account, borne_by(fact.account, facts));
+  give(s.debit_account, borne_by(s.debit_account, facts));
+  give({}, amount);
+  return parts;
 }
 
 }  // namespace settled

@@ -10,13 +10,16 @@ std::int64_t given_back(const Settlement& s, std::span<const PaymentFact> facts)
 /// The part of that which has not come back from the bank. A write-off does not lessen it.
 std::int64_t given_in_vain(const Settlement& s, std::span<const PaymentFact> facts, Reliance reliance);
 
-/// True if its payer pays for it, or for a part of it.
-bool is_charged(const Try& one);
-/// A payer pays once for an obligation. So no other try may charge it while one of these does, or is open.
+/// What its payer pays for it, without the fee.
+std::int64_t charge_for(const Try& one);
+/// What the tries leave uncharged of the amount of `one`. Nothing while a rival is open.
+std::int64_t uncharged(const Try& one, std::span<const Try> rivals);
+/// A payer pays once for an obligation. So no try may charge it in full while a rival charges it, or is open.
 std::optional<Refusal> charged_for_another(std::span<const Try> rivals, std::string field);
 
-/// Who gets a recovery of this amount, and how much of it. No account: suspense. The house comes before the
-/// payer, because what comes back first is the second debit.
-Posting recovery_of(std::int64_t amount, const Settlement& s, std::span<const PaymentFact> facts);
+/// Who gets a recovery of this amount, part by part. No account: suspense. The house comes before the payer,
+/// because what comes back first is the second debit.
+std::vector<Posting> recoveries_of(std::int64_t amount, const Settlement& s,
+                                   std::span<const PaymentFact> facts);
 
 }  // namespace settled

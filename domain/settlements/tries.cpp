@@ -85,7 +85,7 @@ std::vector<Try> rivals_of(const Settlement& s, std::vector<Try> all) {
 bool may_have_paid(const Try& one) {
   const Settlement& s = one.settlement;
   if (s.status != Status::COMPLETED) return !final_status(s.status) || paid_late(one);
-  if (is_charged(one)) return true;
+  if (charge_for(one) > 0) return true;
   // The payer may have got a return that the bank never made, or that was of a second debit.
   const auto in_vain = given_in_vain(s, one.history.facts, Reliance::with_lines);
   if (in_vain == 0 || !s.compensated_by) return in_vain > 0;

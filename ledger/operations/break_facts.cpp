@@ -28,8 +28,10 @@ std::string key_of_owner(BreakId closed) { return "owner of " + closed.text(); }
 /// After a compensation, that is what was taken back from it and has come back since.
 std::int64_t owed_to_payer(const PastPayment& past) {
   const Position now = past.position(Reliance::all);
-  const auto [bearer, part] = recovery_of(now.recovered, past.settlement, past.history.facts);
-  return std::max<std::int64_t>(0, now.to_payer) + (bearer == past.settlement->debit_account ? part : 0);
+  auto owed = std::max<std::int64_t>(0, now.to_payer);
+  for (const auto& [bearer, part] : recoveries_of(now.recovered, past.settlement, past.history.facts))
+    if (bearer == past.settlement->debit_account) owed += part;
+  return owed;
 }
 
 /// A compensation is taken back as far as the bank has kept the money.
@@ -38,10 +40,59 @@ std::int64_t may_be_taken_from_payer(const PastPayment& past) {
   return s.compensated_by ? given_in_vain(s, past.history.facts, Reliance::lines_alone) : s.returned;
 }
 
-/// Reports that are not decided may end a loss of the house, such as a payment that ended here unpaid.
-bool is_of_the_house(std::int64_t returned, const PastPayment& past) {
+/// How much of a written-off loss its payer owes: the payee has that money, and no try charges it.
+Result<std::int64_t> owed_by_payer(const PastPayment& past) {
+  const Settlement& s = past.settlement;
+  auto other = charged_for_another(past.rivals, "/book_to");
+  const Position now = past.position(Reliance::with_lines);
+  // A late payment is charged by resolving it, unless that would charge too much.
+  const auto kept = s.status == Status::COMPLETED ? given_in_vain(s, past.history.facts, Reliance::with_lines)
+                    : other                       ? now.surplus - now.came_back - charge_for(past)
+                                                  : 0;
+  if (!can_come_back(s) || kept <= 0)
+    return Refusal{Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
+                   say_try("resolve_as_executed")};
+  const auto owed = std::min(kept, uncharged(past, past.rivals));
+  if (owed == 0 && other) return std::move(*other);
+  return owed;
+}
+
+/// Reports that are not decided may end a loss, such as a payment that ended here unpaid.
+bool ends_a_loss(std::int64_t returned, const PastPayment& past) {
   const Position told = past.position(Reliance::all), known = past.position(Reliance::with_lines);
   return returned > told.to_payer && returned <= told.recovered - known.recovered + known.lost - told.lost;
+}
+
+/// Where such a credit belongs. A loss that is not booked yet goes to suspense first.
+std::vector<Posting> bearers_of(const UnnamedCredit& credit, const PastPayment& past) {
+  auto facts = past.history.facts;
+  facts.push_back(by_people(FactKind::set_aside, -past.position(Reliance::with_lines).lost));
+  return recoveries_of(credit.amount, past.settlement, facts);
+}
+
+/// What moves on the payer's account when the credit goes there, as a debit.
+std::int64_t moved_from_payer(const UnnamedCredit& credit, const PastPayment& past) {
+  auto moved = credit.closed ? 0 : credit.amount;
+  for (const auto& [bearer, part] : bearers_of(credit, past))
+    if (bearer == past.settlement->debit_account) moved -= part;
+  return moved;
+}
+
+void recover_by_credit(const UnnamedCredit& credit, FactBook& facts, PastPayment& past, LedgerBatch& batch) {
+  const auto bearers = bearers_of(credit, past);
+  if (const auto lost = std::min(credit.amount, past.position(Reliance::with_lines).lost); lost > 0)
+    facts.set_aside(past, by_people(FactKind::set_aside, -lost), FactBook::next_key("loss", past), batch);
+  if (credit.closed) batch.out_of_suspense.push_back(credit.closed);
+  const AccountId holder = credit.closed ? AccountId{} : past.settlement->debit_account;
+  for (const auto& [bearer, part] : bearers) {
+    if (bearer != holder)
+      facts.adjust(holder ? Posting{holder, part} : Posting{bearer, -part}, holder ? bearer : AccountId{},
+                   FactBook::next_key("recovery", past), batch);
+    PaymentFact recovery = by_people(FactKind::set_aside, part);
+    recovery.journal = credit.journal;
+    recovery.account = bearer;
+    facts.add(past, std::move(recovery), batch);
+  }
 }
 }  // namespace
 
@@ -60,7 +111,7 @@ const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
   const auto owed = past.position(Reliance::all).to_payer;
   for (const PaymentFact& fact : past.history.facts)
     if (fact.kind == FactKind::returned && fact.channel == FactChannel::report && !fact.certain &&
-        (fact.amount <= owed || is_of_the_house(fact.amount, past)) &&
+        (fact.amount <= owed || ends_a_loss(fact.amount, past)) &&
         fact.amount <= undecided(past.history.facts))
       if (const auto at = std::ranges::find(past.unnamed_credits, fact.amount, &UnnamedCredit::amount);
           at != past.unnamed_credits.end())
@@ -71,10 +122,11 @@ const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
 std::string BreakDesk::proposal_for_report(const PastPayment& past) const {
   const auto* credit = credit_like_report(past);
   if (!credit) return facts_.in_words({}, {});
-  if (is_of_the_house(credit->amount, past))
-    return credit->line + " is this return, and ends the loss of the house" +
-           (!credit->closed ? ": " + facts_.in_words({past.settlement->debit_account, credit->amount}, {})
-                            : "");
+  if (ends_a_loss(credit->amount, past)) {
+    const auto moved = moved_from_payer(*credit, past);
+    return credit->line + " is this return, and ends the loss" +
+           (moved == 0 ? "" : ": " + facts_.in_words({past.settlement->debit_account, moved}, {}));
+  }
   return credit->line + " is this return: " +
          (!credit->closed ? "the payer has it already, and nothing is posted"
                           : facts_.in_words({past.settlement->debit_account, -credit->amount}, {}));
@@ -85,11 +137,10 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_report(const std::string&
   const Settlement& s = past.settlement;
   if (book_to == to_nothing) {
     const auto* credit = credit_like_report(past);
-    const bool of_the_house = credit && is_of_the_house(credit->amount, past);
-    if (of_the_house) {
+    if (credit && ends_a_loss(credit->amount, past)) {
       Postings moved;
       moved.add({s.credit_account, -std::min(credit->amount, past.position(Reliance::with_lines).lost)});
-      if (!credit->closed) moved.add({s.debit_account, credit->amount});
+      moved.add({s.debit_account, moved_from_payer(*credit, past)});
       if (auto refusal = facts_.cannot_give_back(s, 0)) return std::move(*refusal);
       if (auto refusal = funds_.cannot_post(moved)) return about_field("/book_to", std::move(*refusal));
     } else if (auto refusal =
@@ -126,19 +177,9 @@ std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& differen
 
 void BreakDesk::join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch) {
   const PaymentFact line{.channel = FactChannel::statement, .amount = credit.amount, .bank_id = credit.line};
-  if (is_of_the_house(credit.amount, past)) {
-    // The loss goes to suspense, if it is not there yet. So does the credit, and the two cancel.
-    if (const auto lost = std::min(credit.amount, past.position(Reliance::with_lines).lost); lost > 0)
-      facts_.set_aside(past, by_people(FactKind::set_aside, -lost), FactBook::next_key("loss", past), batch);
-    PaymentFact recovery = by_people(FactKind::set_aside, credit.amount);
-    recovery.journal = credit.journal;
-    if (credit.closed)
-      batch.out_of_suspense.push_back(credit.closed);
-    else
-      facts_.adjust({past.settlement->debit_account, credit.amount}, {}, FactBook::next_key("recovery", past),
-                    batch);
-    facts_.add(past, line, batch);
-    return facts_.add(past, std::move(recovery), batch);
+  if (ends_a_loss(credit.amount, past)) {
+    recover_by_credit(credit, facts_, past, batch);
+    return facts_.add(past, line, batch);
   }
   PaymentFact booking{.channel = FactChannel::people,
                       .amount = credit.amount,
@@ -214,12 +255,10 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
       owner->id == core_.house_account(AccountKind::suspense, currency))
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    say_try("owner_of_item", currency.code())};
-  if (const Settlement& s = known.payment.settlement;
-      amount < 0 && keeps_facts(closed) && owner->id == s.debit_account) {
-    if (!can_come_back(s) || -amount > given_in_vain(s, known.payment.history.facts, Reliance::with_lines))
-      return Refusal{Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
-                     say_try("resolve_as_executed")};
-    if (auto refusal = charged_for_another(known.payment.rivals, "/book_to")) return std::move(*refusal);
+  if (amount < 0 && keeps_facts(closed) && owner->id == known.payment.settlement->debit_account) {
+    auto owed = owed_by_payer(known.payment);
+    if (!owed) return std::move(owed.refusal());
+    amount = std::max(amount, -*owed);
   }
   const Posting from{core_.house_account(AccountKind::suspense, currency).value(), amount};
   if (auto refusal = barred(from, owner->id)) return std::move(*refusal);

@@ -110,12 +110,9 @@ void FactDesk::settle(PastPayment& past, LedgerBatch& batch) {
 
   if (due > 0 && !facts_.cannot_give_back(s, due)) {
     PaymentFact booking = last_return(past);
-    while (now.recovered > 0) {
-      const auto [bearer, part] = recovery_of(now.recovered, s, past.history.facts);
+    for (const auto& [bearer, part] : recoveries_of(now.recovered, s, past.history.facts))
       facts_.set_aside(past, {.channel = booking.channel, .amount = part, .account = bearer},
                        FactBook::next_key("recovery", past), batch);
-      now.recovered -= part;
-    }
     booking.amount = now.to_payer;
     if (now.to_payer > 0) facts_.give_back(past, booking, FactBook::next_key("return", past), batch);
     constexpr auto booked = "what has come back was booked";

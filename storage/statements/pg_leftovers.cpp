@@ -229,9 +229,8 @@ SettlementId other_charged_try(StatementWork& work, const Settlement& s) {
     tries.push_back({std::move(one)});
   for (Try& rival : rivals_of(s, std::move(tries))) {
     const SettlementId id = rival.settlement->id;
-    if (rival.settlement->status != Status::COMPLETED) continue;
     rival.history.facts = read_facts(work.transaction(), std::vector{id})[id];
-    if (is_charged(rival)) return id;
+    if (charge_for(rival) > 0) return id;
   }
   return {};
 }

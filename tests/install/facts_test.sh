@@ -257,6 +257,64 @@ test_a_written_off_return_is_charged_to_its_payer_once_the_other_try_has_come_ba
   books_agree_with_the_bank
 }
 
+test_a_payer_pays_the_rest_of_a_written_off_return_if_the_other_try_comes_back_less_charges() {
+  a_return_lapses_after_its_replay
+  local loss
+  loss=$(the_break not_at_bank)
+  two_people_close "$loss"
+  bank_books 280 "$(returned_for FOCR)"
+  bank_states
+  two_people_close "$loss" --book-to "$(<payer)"
+  payer_has 999700
+  accounts_have suspense -20
+  books_agree_with_the_bank
+}
+
+test_a_payer_pays_the_rest_of_a_late_payment_if_its_replay_comes_back_less_charges() {
+  pay_late
+  local late loss
+  late=$(returned_for AC04)
+  heal FILASNDA
+  ends_with 0 settlectl payout replay "$(last_slice)" --wait
+  bank_books -100 "$(of_last_slice)"
+  bank_books 90 "$(returned_for FOCR)"
+  bank_states
+  loss=$(the_break late_success)
+  write_off
+  two_people_close "$loss" --book-to "$(<payer)"
+  payer_has 999900
+  accounts_have suspense -10
+  books_agree_with_the_bank
+  bank_books 100 "$late"
+  bank_states
+  payer_has 999990
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
+returns_without_a_reference_after_a_belied_compensation() { # where people book the credit
+  begin_with_a_bank
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  pay_out 100
+  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  bank_states
+  two_people_close "$(the_break not_at_bank)"
+  bank_books 100 "$(with_text 'Retour de fonds')"
+  bank_states
+  two_people_close "$(the_break unknown_to_us)" --book-to "$([[ $1 == payer ]] && cat payer || echo suspense)"
+  bank_returns 100 BACK
+  two_people_close "$(the_break returned)"
+  payer_has 1000000
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+test_a_payer_that_was_charged_again_keeps_the_credit_that_is_its_return() {
+  returns_without_a_reference_after_a_belied_compensation payer
+}
+test_a_payer_that_was_charged_again_gets_its_return_out_of_suspense() {
+  returns_without_a_reference_after_a_belied_compensation suspense
+}
+
 test_a_compensation_does_not_hide_the_return_of_a_second_debit() {
   begin_with_a_bank
   pay_out 250
