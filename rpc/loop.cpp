@@ -16,7 +16,10 @@ void Loop::run(const Work& look) {
     bool ok = false;
     const auto status = queue_->AsyncNext(&ended, &ok, look_at);
     if (status == grpc::CompletionQueue::SHUTDOWN) return;
-    if (status == grpc::CompletionQueue::GOT_EVENT)
+    if (status != grpc::CompletionQueue::GOT_EVENT) continue;
+    if (ended == &wake_)
+      do_posted();
+    else
       (*std::unique_ptr<Done>(static_cast<Done*>(ended)))(ok && !stopped_);
   }
 }
@@ -25,8 +28,7 @@ void Loop::post(Work work) {
   const std::lock_guard lock(mutex_);
   if (stopped_) return;
   posted_.push_back(std::move(work));
-  if (posted_.size() == 1)
-    wake_.Set(queue(), gpr_inf_past(GPR_CLOCK_MONOTONIC), tag([this](bool) { do_posted(); }));
+  if (posted_.size() == 1) wake_.Set(queue(), gpr_inf_past(GPR_CLOCK_MONOTONIC), &wake_);
 }
 
 void Loop::do_posted() {
