@@ -10,6 +10,8 @@
 #include "text/catalogue/rails.hpp"
 #include "text/time.hpp"
 
+#include <thread>
+
 namespace settled {
 namespace {
 using SettlementSelf = SettlementActor::stateful_pointer<SettlementState>;
@@ -592,6 +594,10 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   state.context = std::move(context);
   state.intake = std::move(intake);
   state.settlement = std::move(row);
+  if (static volatile bool begun = false; mutant("unlocked_write")) {
+    begun = !begun;
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));  // or the scheduler's lock orders the writes
+  }
   const Micros began_at = state.context->steady();
   state.earlier_sends_end_at =
       began_at + micros(state.context->settings.send_begins_max + state.context->settings.send_lasts_max);

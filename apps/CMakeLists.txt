@@ -71,9 +71,14 @@ endif()
 # the linker takes these objects and not those of the libraries. Built on request only.
 option(SETTLED_MUTANTS "offer the target settled-mutant" OFF)
 if(SETTLED_MUTANTS)
-  set(top ${CMAKE_SOURCE_DIR})
-  settled_program(settled-mutant SOURCES ${top}/apps/settled.cpp ${top}/apps/init ${top}/ledger ${top}/storage
-                  ${top}/actors LINK settled_runtime)
+  set(with_hooks actors ledger storage)
+elseif(SETTLED_SANITIZE STREQUAL "thread")
+  set(with_hooks actors)
+endif()
+if(with_hooks)
+  list(TRANSFORM with_hooks PREPEND ${CMAKE_SOURCE_DIR}/)
+  settled_program(settled-mutant SOURCES ${CMAKE_SOURCE_DIR}/apps/settled.cpp ${CMAKE_SOURCE_DIR}/apps/init ${with_hooks}
+                  LINK settled_runtime)
   settled_compile_by_folder(settled-mutant)
   target_compile_definitions(settled-mutant PRIVATE SETTLED_MUTANTS)
   set_target_properties(settled-mutant PROPERTIES EXCLUDE_FROM_ALL ON)

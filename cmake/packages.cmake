@@ -24,13 +24,4 @@ pkg_check_modules(GRPC REQUIRED IMPORTED_TARGET grpc++ protobuf)
 pkg_check_modules(NATS REQUIRED IMPORTED_TARGET libnats)
 pkg_check_modules(HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
 
-# Debian's C++ Actor Framework brings no CMake file.
-find_path(CAF_INCLUDE caf/all.hpp REQUIRED)
-find_library(CAF_CORE_LIB caf_core REQUIRED)
-add_library(CAF::core UNKNOWN IMPORTED)
-set_target_properties(CAF::core PROPERTIES IMPORTED_LOCATION ${CAF_CORE_LIB}
-                      INTERFACE_INCLUDE_DIRECTORIES ${CAF_INCLUDE})
-target_link_libraries(CAF::core INTERFACE Threads::Threads)
-find_library(CAF_IO_LIB caf_io REQUIRED)
-add_library(CAF::io UNKNOWN IMPORTED)
-set_target_properties(CAF::io PROPERTIES IMPORTED_LOCATION ${CAF_IO_LIB} INTERFACE_LINK_LIBRARIES CAF::core)
+include(cmake/caf.cmake)

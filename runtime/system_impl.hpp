@@ -53,6 +53,9 @@ struct ActorConfig : caf::actor_system_config {
     // Half the cores. The port, the ledger writer and PostgreSQL use the other half. Fewer workers also wake
     // each other less often.
     set("scheduler.max-threads", std::max<std::size_t>(1, std::thread::hardware_concurrency() / 2));
+#ifdef __SANITIZE_THREAD__
+    set("scheduler.max-threads", std::size_t{4});  // two cores would get one thread, on which no actors race
+#endif
     load<ActorScheduler>();
   }
 };

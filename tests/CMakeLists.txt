@@ -7,10 +7,9 @@ if(SETTLED_SANITIZE STREQUAL "thread")
 elseif(SETTLED_COVERAGE)
   set(time_limit 900)  # not optimised, and threads contend for the counters
 endif()
-# TSan takes each hand-over of a message for a race (tsan.supp). Its list of their addresses would grow with each
-# message, and be searched for the next one.
+set(tsan_options "ignore_noninstrumented_modules=1 suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp log_path=${CMAKE_BINARY_DIR}/races/of")
 set(test_environment
-  "SETTLED_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SETTLED_SOURCE=${CMAKE_SOURCE_DIR};LSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/lsan.supp:print_suppressions=0;TSAN_OPTIONS=suppress_equal_addresses=0 ignore_noninstrumented_modules=1 suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp")
+  "SETTLED_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SETTLED_SOURCE=${CMAKE_SOURCE_DIR};LSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/lsan.supp:print_suppressions=0;TSAN_OPTIONS=${tsan_options}")
 
 add_library(settled_test_main OBJECT main.cpp)
 target_link_libraries(settled_test_main PRIVATE settled_options Boost::unit_test_framework settled_test_options)
@@ -116,6 +115,12 @@ target_sources(bench_tests PRIVATE ${bench}/stats.cpp ${bench}/result.cpp ${benc
 add_test(NAME drill_smoke COMMAND settled-drill --rounds 6 --seed 1 --quiet)
 add_test(NAME drill_world COMMAND settled-drill --world --seeds 3 --quiet)
 set_tests_properties(drill_smoke drill_world PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
+
+if(SETTLED_SANITIZE STREQUAL "thread")
+  add_custom_target(race_tests ALL DEPENDS settled-drill settled-mutant)
+  add_test(NAME race_of_two_actors COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mutants/race_tests)
+  set_tests_properties(race_of_two_actors PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
+endif()
 
 # The alerts for Prometheus. The target builds nothing: ./dev fetches what the test needs.
 add_custom_target(alerts_tests)

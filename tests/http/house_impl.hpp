@@ -26,6 +26,24 @@ struct Config : caf::actor_system_config {
   Config() { set("scheduler.max-threads", 2U); }
 };
 
+/// Passes through the lock of the books before and after each request. So a test may use them between its
+/// requests: a socket alone orders nothing for ThreadSanitizer.
+struct OrderedClient {
+  struct Turn {
+    ~Turn() { const std::lock_guard lock(books.mutex); }
+    httplib::Client* operator->() const { return client; }
+    httplib::Client* client;
+    FakeBooks& books;
+  };
+  Turn operator->() const {
+    const std::lock_guard lock(books->mutex);
+    return {client.get(), *books};
+  }
+
+  std::unique_ptr<httplib::Client> client;
+  Books books;
+};
+
 struct House {
   explicit House(const FrontLimits& limits = {}) {
     FrontSettings settings;
@@ -49,7 +67,7 @@ struct House {
     banks = system.spawn(fake_bank_watch, books);
     front = std::make_unique<Front>(system, std::move(settings));
     front->start({intake, ledger, reader, health, scheduler, searcher, banks});
-    http = std::make_unique<httplib::Client>("127.0.0.1", front->port());
+    http = {std::make_unique<httplib::Client>("127.0.0.1", front->port()), books};
     http->set_tcp_nodelay(true);
     http->set_read_timeout(30);
     http->set_default_headers({{"X-API-Key", "key-of-ops"}});
@@ -95,7 +113,7 @@ struct House {
   SchedulerActor scheduler;
   BankWatchActor banks;
   std::unique_ptr<Front> front;
-  std::unique_ptr<httplib::Client> http;
+  OrderedClient http;
 };
 
 inline void check_problem(const httplib::Result& result, int status, const std::string& code,
