@@ -127,6 +127,9 @@ add_custom_target(alerts_tests)
 add_test(NAME alerts COMMAND ${CMAKE_SOURCE_DIR}/deploy/prometheus/alerts_tests)
 set_tests_properties(alerts PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit})
 
+add_custom_target(dev_tests)
+add_test(NAME dev_scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/dev/dev_tests)
+
 # settled with one more migration, for the test of a rolling upgrade.
 settled_embed_migrations(next_migrations OBJECT ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/next/9000_next_release.sql)
 add_executable(settled-next $<TARGET_OBJECTS:settled>)

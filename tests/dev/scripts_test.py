@@ -1,0 +1,97 @@
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+TESTS = Path(__file__).resolve().parent.parent
+
+
+class InATree(unittest.TestCase):
+    """A small source tree with copies of the scripts."""
+
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.root / "tests").mkdir()
+        for script in ("changed.py", "check.sh", "report.py", "may_skip"):
+            shutil.copy(TESTS / script, self.root / "tests")
+
+    def write(self, name, text=""):
+        path = self.root / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+        return path
+
+    def call(self, *words, given="", **variables):
+        return subprocess.run(words, cwd=self.root, input=given, env=os.environ | variables, text=True, capture_output=True)
+
+
+class Changed(InATree):
+    def nearest(self, file):
+        self.write("domain/fees.hpp")
+        self.write("domain/fees.cpp")
+        self.write("domain/rounding.hpp")
+        self.write("ledger/book.hpp", '#include "domain/fees.hpp"\n')
+        self.write("ledger/book.cpp", '#include "domain/rounding.hpp"\n')
+        self.write("tests/domain/tariffs_test.cpp", '#include "domain/fees.hpp"\n')
+        self.write("tests/ledger/posting_test.cpp", '#include "ledger/book.hpp"\n')
+        self.write("tests/install/tls_test.sh", "# shellcheck source=tests/install/tls_fixture.sh\n")
+        tests = "domain_tariffs ledger_posting e2e_settling install_fees install_tls tree_docs"
+        return self.call(sys.executable, "tests/changed.py", file, given=tests).stdout.split()
+
+    def test_a_source_file_selects_the_suites_with_its_header_or_its_name_and_one_payment(self):
+        self.assertEqual(self.nearest("domain/fees.cpp"), ["domain_tariffs", "e2e_settling", "install_fees"])
+
+    def test_a_header_that_no_suite_includes_selects_the_suites_of_its_users(self):
+        self.assertEqual(self.nearest("domain/rounding.hpp"), ["ledger_posting", "e2e_settling"])
+
+    def test_a_fixture_selects_the_suites_that_read_it(self):
+        self.assertEqual(self.nearest("tests/install/tls_fixture.sh"), ["install_tls"])
+
+    def test_a_page_selects_no_server(self):
+        self.assertEqual(self.nearest("docs/fees.md"), ["tree_docs"])
+
+    def test_a_file_of_the_build_selects_all(self):
+        self.assertEqual(len(self.nearest("cmake/options.cmake")), 6)
+
+
+class Report(InATree):
+    def report(self, in_ci):
+        self.write("results.xml", """<testsuite><testcase name="a" status="run"/>
+            <testcase name="b" status="notrun"><system-out>skipped: there is no moon</system-out></testcase></testsuite>""")
+        return self.call(sys.executable, "tests/report.py", "results.xml", CI=in_ci)
+
+    def test_a_skip_is_counted_and_named_with_its_reason(self):
+        ended = self.report("")
+        self.assertEqual((ended.returncode, ended.stdout), (0, "skipped b: there is no moon\n1 passed, 0 failed, 1 skipped\n"))
+
+    def test_a_skip_that_is_not_listed_fails_in_ci(self):
+        ended = self.report("true")
+        self.assertEqual((ended.returncode, ended.stdout.splitlines()[-1]), (1, "1 passed, 1 failed, 0 skipped"))
+
+
+class Check(InATree):
+    def setUp(self):
+        super().setUp()
+        self.write(".gitignore", "build\n")
+        self.write("dev", '#!/bin/sh\necho "ran $1"\n[ "$1" != "$FAILS" ]\n').chmod(0o755)
+        self.call("git", "init", "-q")
+
+    def check(self, fails=""):
+        ended = self.call("tests/check.sh", "lint", "sim", FAILS=fails)
+        return ended.returncode, [line.removeprefix("ran ") for line in ended.stdout.splitlines() if line.startswith("ran ")]
+
+    def test_the_next_run_repeats_only_what_has_failed(self):
+        self.assertEqual(self.check(fails="lint"), (1, ["lint", "sim"]))
+        self.assertEqual(self.check(), (0, ["lint"]))
+        self.assertEqual(self.check(), (0, []))
+
+    def test_a_changed_file_repeats_all(self):
+        self.check()
+        self.write("new.cpp")
+        self.assertEqual(self.check(), (0, ["lint", "sim"]))
+
+
+unittest.main()
