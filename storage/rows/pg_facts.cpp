@@ -20,7 +20,7 @@ constexpr const char* facts_of_payments = R"(
     union all
       -- People have booked the debit of a payment that a restored backup had lost. If it was sent again to another
       -- bank, no line of its own account shows that debit.
-      select told.kind, 'people', told.amount, '', '', '', true, told.journal, a.id, j.at, 0
+      select told.kind, told.channel, told.amount, '', '', '', true, told.journal, a.id, j.at, 0
       from unknown_references u
       join breaks b on b.kind = 'unknown_to_us' and b.state = 'closed' and b.posting < 0 and left(b.reference, 16) = u.reference
                    and (b.settlement_id is null or b.account_id <> s.credit_account),
@@ -30,8 +30,9 @@ constexpr const char* facts_of_payments = R"(
         left join lateral (select a.id from records r join accounts a on type_id('acc', a.id) = r.value::json ->> 'book_to'
                            where r.kind = 'break_closing' and r.name = type_id('brk', b.id) and r.state = 'in_force'
                            order by r.version desc limit 1) a on true,
-        lateral (select 'set_aside', b.posting, j.id union all
-                 select 'debited', -b.posting, null where b.account_id <> s.credit_account) told(kind, amount, journal)
+        lateral (select 'set_aside', 'people', b.posting, j.id union all
+                 select 'debited', 'statement', -b.posting, null where b.account_id <> s.credit_account)
+          told(kind, channel, amount, journal)
       where u.reference = left(s.reference, 16)
     union all
       select case when said.minor > 0 or l.takes_back then 'returned' else 'debited' end,

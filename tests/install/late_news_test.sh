@@ -119,6 +119,14 @@ test_a_lost_payout_that_the_next_bank_has_paid_needs_two_people() {
   paid_once_each 1 FILASNDA FILBSNDA
 }
 
+other_bank_states() {
+  local id=B$((++messages))
+  echo "<Document><BkToCstmrStmt><GrpHdr><MsgId>$id</MsgId></GrpHdr><Stmt><Id>$id</Id>${our_account/FILA/FILB}
+    $(balance OPBD 1000000)$(balance CLBD $((1000000 + booked)))${lines[*]}</Stmt></BkToCstmrStmt></Document>" >"$id.xml"
+  mv "$id.xml" FILBSNDA/files/inbox
+  eventually test ! -e "FILBSNDA/files/inbox/$id.xml"
+}
+
 # FILASNDA has paid it. Sets `debit` to the break of that.
 send_a_lost_payout_to_another_bank() {
   begin_payouts
@@ -133,10 +141,7 @@ send_a_lost_payout_to_another_bank() {
   restore_the_backup
   a_day_passes
   bank_states
-  echo "<Document><BkToCstmrStmt><GrpHdr><MsgId>B</MsgId></GrpHdr><Stmt><Id>B</Id>${our_account/FILA/FILB}
-    $(balance OPBD 1000000)$(balance CLBD 1000000)</Stmt></BkToCstmrStmt></Document>" >quiet.xml
-  mv quiet.xml FILBSNDA/files/inbox
-  eventually test ! -e FILBSNDA/files/inbox/quiet.xml
+  other_bank_states
   lift_the_quarantine
   api POST connectors/FILBSNDA/release '{"reason":"the bank is up"}' >said
   agreed set FILASNDA priority=3
@@ -176,6 +181,20 @@ test_a_lost_payout_that_goes_to_another_bank_is_charged_once_if_people_also_char
   debit=$(the_break unknown_to_us)
   two_people_close "$debit" --book-to "$(<payer)"
   is_charged_once_and_both_banks_agree
+}
+
+test_the_return_of_a_lost_payout_that_both_banks_have_paid_recovers_its_write_off() {
+  send_a_lost_payout_to_another_bank
+  resolve_as_executed
+  bank_books -100 "$(of_last_slice)"
+  other_bank_states
+  compare
+  two_people_close "$(the_break unknown_to_us)"
+  compare
+  accounts_have suspense -100
+  bank_returns 100 BACK
+  eventually accounts_have suspense 0
+  payer_has 999900
 }
 
 test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
