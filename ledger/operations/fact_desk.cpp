@@ -26,7 +26,6 @@ PaymentFact last_return(const PastPayment& past) {
       last = {.channel = fact.channel, .code = fact.code, .at = fact.at};
   return last;
 }
-
 }  // namespace
 
 std::optional<Refusal> FactDesk::take_return(PaymentFact fact, PastPayment& past, const WasTold& was_told,

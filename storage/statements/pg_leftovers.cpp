@@ -12,7 +12,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <ranges>
 #include <set>
 
 namespace settled {
@@ -260,7 +259,7 @@ void read_left_payments(StatementWork& work, const Account& account, Leftovers& 
           s, {}, row["has_late_break"].as<bool>(), row["awaits_statement"].as<bool>()};
   for (auto& [payment, facts] : read_facts(work.transaction(), ids))
     left.payments.at(payment).facts = std::move(facts);
-  for (LeftPayment& payment : left.payments | std::views::values)
+  for (auto& [payment_id, payment] : left.payments)
     if (const Settlement& s = payment.settlement;
         has_tries(s.order) && given_in_vain(s, payment.facts, Reliance::lines_alone) > 0)
       payment.charged_for = other_charged_try(work, s);
