@@ -42,6 +42,8 @@ std::int64_t judge_end(Obligation& obligation, const Booked& booked) {
       find(fmt::format("the bank has paid {}, and the ledger has ended it unpaid by itself", reference));
     planted += given_up ? transfer->debited : std::max<std::int64_t>(0, transfer->debited - amount);
   }
+  // What stays of a second debit beside another charged try is a loss, and not the payer's.
+  due = std::min(due, amount);
   // If each try looked returned and none was, the payer still pays for one of them.
   if (due == 0 && std::ranges::count_if(obligation.transfers, is_charged_in_vain) > 1) due = amount;
   if (booked.charge_max > amount)
