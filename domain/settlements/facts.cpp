@@ -129,8 +129,9 @@ Position position_of(const Settlement& s, std::span<const PaymentFact> facts, Re
     now.to_payer = take(owed - given);
     now.excess = open;
   } else {
-    // People have set money aside that they knew to be there.
-    open = std::max<std::int64_t>(0, -open - std::max<std::int64_t>(0, tally.aside));
+    // People have set money aside that they knew to be there. Of an unpaid payment, a debit disproves that.
+    const auto known = charged == 0 && now.surplus > 0 ? 0 : std::max<std::int64_t>(0, tally.aside);
+    open = std::max<std::int64_t>(0, -open - known);
     now.to_payer = -take(s.returned - owed);
     now.lost = open;
   }

@@ -28,7 +28,7 @@ SettlementPtr StatementDesk::prove(AccountId account, const PaidAtBank& paid, Pa
   if (!in_doubt && s->status != Status::ROLLED_BACK) return {};
   const Postings all = postings(s);
   if (std::find(all.begin(), all.end(), Posting{account, paid.posting}) == all.end()) return {};
-  if (!in_doubt && set_aside(past.history.facts) != 0) return {};
+  if (!in_doubt && set_aside(past.history.facts) < 0) return {};
   // From here on it cannot fail.
   core_.event(
       batch, settings_.clock(), "statement.shows_payment", s->id.uuid,

@@ -275,13 +275,21 @@ void read_left_payments(StatementWork& work, const Account& account, Leftovers& 
     left.returned_in_flight.push_back({uuid_in(row[0])});
 }
 
+/// The payment has ended unpaid, so its return follows a debit. An advice of it waits for the statement with
+/// both.
+bool returns_an_unseen_debit(const LeftItem& line) {
+  const PaymentOfLine& payment = line.payment;
+  return line.amount > 0 && payment.posting < 0 && payment.status == Status::ROLLED_BACK &&
+         payment.late_break == PaymentOfLine::LateBreak::never;
+}
+
 void describe_lines(StatementWork& work, const Account& account, const ReconciliationRule& rule,
                     Leftovers& left, const std::string& ids) {
   const auto id = to_string(account.id.uuid);
   look_up_payments(work, id, ids);
   const auto query =
       fmt::format(R"(
-      select i.id, v.file_id, v.evidence, v.ours and strpos(v.keys, ' ') = 0 as ours, v.takes_back, v.charge, v.minor,
+      select i.id, v.file_id, v.final, v.evidence, v.ours and strpos(v.keys, ' ') = 0 as ours, v.takes_back, v.charge, v.minor,
              {} as charges, v.counterparty_name, concat_ws(' ', v.description, v.end_to_end_id, v.reference) as words,
              case when v.ours then split_part(v.keys, ' ', 1)
                   else left(coalesce(nullif(v.bank_reference, ''), nullif(v.end_to_end_id, ''), v.reference), {}) end as shown,
@@ -291,6 +299,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
       {} left join settlement_transactions s on s.id = i.settlement_id and {})",
                   bounded("v.charges * v.scale"), funding_reference_max, decided_lines, may_be_taken_back(),
                   payment_columns(), best_lines_of(asked_lines), has_its_reference);
+  std::set<ItemName> early;
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});
     line.reference = row["shown"].c_str();
@@ -305,12 +314,14 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
     line.line_amount = number_in(row["minor"]);
     line.charges = number_in(row["charges"]);
     line.payer = row["counterparty_name"].c_str();
+    if (!row["final"].as<bool>() && returns_an_unseen_debit(line)) early.insert(line.name);
     if (number_in(row["minor"]) < 0 || line.ours) continue;
     if (const auto named = account_named_in(row["words"].c_str()))
       line.beneficiary = beneficiary_of(work, account, rule, line, named);
   }
   split_sums(work, id, ids, left);
   dispute_returned_payments(work, id, left);
+  std::erase_if(left.items, [&](const LeftItem& item) { return early.contains(item.name); });
 }
 }  // namespace
 

@@ -104,6 +104,37 @@ charge_after_the_write_off() { # what happens between the two
   two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
 }
 
+test_the_advised_return_of_a_late_payment_waits_for_the_statement_with_its_debit() {
+  pay_late
+  lines=() booked=0
+  bank_books 70 "$(of_last_slice)"
+  bank_advises
+  breaks_are ''
+  bank_books -100 "$(of_last_slice)"
+  bank_books 70 "$(of_last_slice)"
+  bank_books 30 "$(of_last_slice)"
+  bank_states
+  compare
+  breaks_are ''
+  accounts_have treasury 1000000
+  payer_has 1000000
+}
+
+test_a_return_that_went_to_suspense_before_its_late_debit_is_a_break_again() {
+  pay_late
+  lines=() booked=0
+  bank_books 70 "$(of_last_slice)"
+  bank_states
+  two_people_close "$(the_break unknown_to_us)"
+  bank_books -100 "$(of_last_slice)"
+  bank_books 30 "$(of_last_slice)"
+  bank_states
+  breaks_are late_success:70
+  write_off
+  accounts_have suspense 0
+  accounts_have treasury 1000000
+}
+
 test_a_payment_that_is_charged_after_its_write_off_opens_no_break() {
   charge_after_the_write_off true
   books_agree_with_the_bank

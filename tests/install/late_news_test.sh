@@ -119,10 +119,10 @@ test_a_lost_payout_that_the_next_bank_has_paid_needs_two_people() {
   paid_once_each 1 FILASNDA FILBSNDA
 }
 
-other_bank_states() {
+other_bank_states() { # its opening balance
   local id=B$((++messages))
   echo "<Document><BkToCstmrStmt><GrpHdr><MsgId>$id</MsgId></GrpHdr><Stmt><Id>$id</Id>${our_account/FILA/FILB}
-    $(balance OPBD 1000000)$(balance CLBD $((1000000 + booked)))${lines[*]}</Stmt></BkToCstmrStmt></Document>" >"$id.xml"
+    $(balance OPBD "$1")$(balance CLBD $(($1 + booked)))${lines[*]}</Stmt></BkToCstmrStmt></Document>" >"$id.xml"
   mv "$id.xml" FILBSNDA/files/inbox
   eventually test ! -e "FILBSNDA/files/inbox/$id.xml"
 }
@@ -141,7 +141,7 @@ send_a_lost_payout_to_another_bank() {
   restore_the_backup
   a_day_passes
   bank_states
-  other_bank_states
+  other_bank_states 1000000
   lift_the_quarantine
   api POST connectors/FILBSNDA/release '{"reason":"the bank is up"}' >said
   agreed set FILASNDA priority=3
@@ -187,13 +187,16 @@ test_the_return_of_a_lost_payout_that_both_banks_have_paid_recovers_its_write_of
   send_a_lost_payout_to_another_bank
   resolve_as_executed
   bank_books -100 "$(of_last_slice)"
-  other_bank_states
+  other_bank_states 1000000
   compare
   two_people_close "$(the_break unknown_to_us)"
   compare
   accounts_have suspense -100
-  bank_returns 100 BACK
-  eventually accounts_have suspense 0
+  lines=() booked=0
+  bank_books 100 "$(returned_for AC04)"
+  other_bank_states 999900
+  compare
+  accounts_have suspense 0
   payer_has 999900
 }
 
