@@ -14,6 +14,9 @@ run_archive_after() { # so many days
   ends_with 0 settlectl jobs run archive
 }
 
+# A month is not due while its last period is being checked, and the jobs write events at any time.
+archives_so_that() { ends_with 0 settlectl jobs run archive && books_say "$1"; }
+
 test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   live_a_month settlectl demo
   local old all account day
@@ -25,8 +28,7 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   mv said summary
   use_folder
   restart
-  ends_with 0 settlectl jobs run archive
-  books_say "settlements > 900 and settlements + (select count(*) from settlement_transactions) = $all from archives"
+  eventually archives_so_that "settlements > 900 and settlements + (select count(*) from settlement_transactions) = $all from archives"
   books_are_right
   call 200 settlements/summary
   cmp said summary
@@ -55,8 +57,7 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   order 200 new-key NEW-1
   eventually all_is_sealed
   eventually end_the_month third
-  ends_with 0 settlectl jobs run archive
-  books_say "count(*) = 0 from settlement_transactions where idem_key in ('second', 'new-key')"
+  eventually archives_so_that "count(*) = 0 from settlement_transactions where idem_key in ('second', 'new-key')"
   books_are_right
   stop_settled
   settlectl backup books.dump >said
