@@ -186,12 +186,6 @@ class Explainer {
                     : "The payer of " + name + " is owed " + money(now.to_payer) + " of what has come back.");
   }
 
-  static bool is_debited(std::span<const PaymentFact> facts) {
-    return std::ranges::any_of(facts, [](const PaymentFact& fact) {
-      return fact.kind == FactKind::debited && fact.channel == FactChannel::statement;
-    });
-  }
-
   StatementBreak& explain_loss(const LeftPayment& payment, Reliance reliance, const LeftItem& item) {
     const Settlement& s = payment.settlement;
     const Position now = position_of(s, payment.facts, reliance);
@@ -211,6 +205,8 @@ class Explainer {
           "item to the payer.";
     else if (payer_owes)
       words += " Its payer has got " + money(amount) + " that it is not owed.";
+    if (const auto fee = fee_given_back(s, payment.facts); payer_owes && fee > 0)
+      words += " If it is charged again, it also pays the fee of " + money(fee) + '.';
     if (now.surplus > 0 && !payer_owes) words += " Recall it before you write it off.";
     StatementBreak& found = add(now.surplus > 0 ? difference::paid_twice : difference::not_at_bank, item,
                                 (item.name.of == ItemName::Of::line ? booking(item) : "") + words);
@@ -280,7 +276,10 @@ class Explainer {
       out_.paid.push_back({payment.id, payment.posting, line.name.id, line.file});
     if (ended && payment.late_break != open && !(proves && payment.status == Status::ROLLED_BACK))
       add(difference::unknown_to_us, line,
-          booking(line) + name + " has this reference, and ended here unpaid.");
+          booking(line) + name + " has this reference, and ended here unpaid." +
+              (same_way && payment.status == Status::ROLLED_BACK
+                   ? " If the bank has paid it, resolve it as executed."
+                   : ""));
   }
 
   void explain_completed(const LeftItem& line, bool same_way) {

@@ -31,6 +31,19 @@ std::int64_t charge_for(const Try& one) {
                                        : borne_by(s.debit_account, one.history.facts);
 }
 
+std::int64_t fee_given_back(const Settlement& s, std::span<const PaymentFact> facts) {
+  const auto charges_again = [&](const PaymentFact& fact) {
+    return fact.kind == FactKind::set_aside && fact.account == s.debit_account && fact.amount < 0;
+  };
+  return s.compensated_by && can_come_back(s) && std::ranges::none_of(facts, charges_again) ? s.fee : 0;
+}
+
+bool is_debited(std::span<const PaymentFact> facts) {
+  return std::ranges::any_of(facts, [](const PaymentFact& fact) {
+    return fact.kind == FactKind::debited && fact.channel == FactChannel::statement;
+  });
+}
+
 std::int64_t uncharged(const Try& one, std::span<const Try> rivals) {
   auto rest = one.settlement->order.amount.minor - charge_for(one);
   for (const Try& rival : rivals) {
@@ -63,6 +76,11 @@ std::vector<Posting> recoveries_of(std::int64_t amount, const Settlement& s,
   give(s.debit_account, borne_by(s.debit_account, facts));
   give({}, amount);
   return parts;
+}
+
+std::int64_t payers_part(std::span<const Posting> recoveries, const Settlement& s) {
+  const auto part = std::ranges::find(recoveries, s.debit_account, &Posting::account);
+  return part == recoveries.end() ? 0 : part->amount;
 }
 
 }  // namespace settled

@@ -12,6 +12,10 @@ std::int64_t given_in_vain(const Settlement& s, std::span<const PaymentFact> fac
 
 /// What its payer pays for it, without the fee.
 std::int64_t charge_for(const Try& one);
+/// The fee that a compensation has given back, until the payer is charged again: that booking takes it.
+std::int64_t fee_given_back(const Settlement& s, std::span<const PaymentFact> facts);
+/// True if a final statement has a debit of it, of whichever amount.
+bool is_debited(std::span<const PaymentFact> facts);
 /// What the tries leave uncharged of the amount of `one`. Nothing while a rival is open.
 std::int64_t uncharged(const Try& one, std::span<const Try> rivals);
 /// A payer pays once for an obligation. So no try may charge it in full while a rival charges it, or is open.
@@ -21,5 +25,7 @@ std::optional<Refusal> charged_for_another(std::span<const Try> rivals, std::str
 /// because what comes back first is the second debit.
 std::vector<Posting> recoveries_of(std::int64_t amount, const Settlement& s,
                                    std::span<const PaymentFact> facts);
+/// The part that the payer gets of them.
+std::int64_t payers_part(std::span<const Posting> recoveries, const Settlement& s);
 
 }  // namespace settled

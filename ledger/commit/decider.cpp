@@ -430,7 +430,7 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   known.may_be_booked = !known.closed && line.posting > 0 && !line.payment && line.item.starts_with("line") &&
                         store_.returned_since_comparison(line.account, line.posting);
   const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
-  if (!payment || (!keeps_facts(*open) && (known.closed || !Breaks::about_money(open->kind)))) return known;
+  if (!payment || (!needs_facts(*open) && (known.closed || !Breaks::about_money(open->kind)))) return known;
 
   // A settlement that this batch has opened cannot end in it, too.
   const auto is_leg = [&](const OpenedRow& row) { return row.settlement->id == leg; };
@@ -439,7 +439,8 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   const auto s = recorded(payment);
   if (!s) {  // it is archived, and takes no more facts
     ensure(known.closed.has_value(), "the payment of an open break is not archived");
-    known.closed->subject = {.kind = BreakSubject::Kind::statement, .amount = open->subject.amount};
+    known.closed->subject.difference.payment = {};
+    known.closed->subject.kind = BreakSubject::Kind::statement;
     return known;
   }
   known.payment = past_of(*s, false);

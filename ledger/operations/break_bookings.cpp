@@ -69,7 +69,7 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    say_reconciliation("places_for_difference", ours.currency.code())};
   // Money that comes back is booked, whatever has become of its payer.
-  if (!keeps_facts(open) || to->id != known.payment.settlement->debit_account)
+  if (const Settlement& s = known.payment.settlement; !keeps_facts(open, s) || to->id != s.debit_account)
     if (auto refusal = barred(found.posting, to->id)) return std::move(*refusal);
   found.other = to->id;
   found.is_funding = open.kind == difference::unknown_to_us && proposed.posting > 0 &&
@@ -90,7 +90,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_answer(const OpenBreak& o
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    verbatim("suspense, nothing")};
   const Settlement& s = past.settlement;
-  const auto outside = book_to == to_suspense && keeps_facts(open) ? facts_.outside_posting(s) : std::nullopt;
+  const auto outside =
+      book_to == to_suspense && keeps_facts(open, s) ? facts_.outside_posting(s) : std::nullopt;
   if (!outside) return Difference{};
 
   const auto aside = set_aside(past.history.facts) + set_aside(past.history.facts, false);
@@ -114,13 +115,12 @@ Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, co
     return difference_of_answer(open, book_to, known.payment);
   };
   auto found = by_kind();
+  if (found) found = by_the_facts(open, std::move(*found), known.payment);
   if (!found) return found;
-  if (auto refusal = keeps_facts(open) ? beyond_what_is_owed(*found, known.payment) : std::nullopt)
-    return std::move(*refusal);
 
   Postings both;
-  both.add(found->posting);
-  if (found->other) both.add({found->other, -found->posting.amount});
+  for (const auto& [account, amount] : {found->posting, Posting{found->other, -found->posting.amount}})
+    if (account) both.add({account, amount + (amount > 0 ? found->fee : 0)});
   if (auto refusal = funds_.cannot_post(both)) {
     refusal->field = "/book_to";
     return std::move(*refusal);
@@ -129,10 +129,12 @@ Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, co
 }
 
 std::string BreakDesk::closing_value(const OpenBreak& open, const std::string& book_to,
-                                     const Difference& difference) const {
-  return break_closing_value(
-      open.kind, open.subject.settlement(), book_to,
-      difference.words.empty() ? facts_.in_words(difference.posting, difference.other) : difference.words);
+                                     const Difference& difference, const Settlement& payment) const {
+  auto words =
+      difference.words.empty() ? facts_.in_words(difference.posting, difference.other) : difference.words;
+  if (difference.fee > 0)
+    words += "; " + facts_.in_words({payment.debit_account, difference.fee}, payment.fee_account);
+  return break_closing_value(open.kind, open.subject.settlement(), book_to, words);
 }
 
 void BreakDesk::post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
@@ -161,6 +163,9 @@ void BreakDesk::post_funding(const Posting& ours, AccountId beneficiary, const s
 
 void BreakDesk::close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
                            const std::string& reason, BreakFacts& known, LedgerBatch& batch) {
+  const SettlementPtr s = known.payment.settlement;
+  if (difference.fee > 0)
+    facts_.adjust({s->debit_account, difference.fee}, s->fee_account, adjustment_key("fee", s->id), batch);
   if (known.closed) return give_to_owner(open, difference, known.payment, batch);
   if (difference.leg) {
     steps_.end_waiting(open_.at(difference.leg),
@@ -173,10 +178,11 @@ void BreakDesk::close_with(const OpenBreak& open, const Difference& difference, 
   const SettlementId payment = difference.leg ? difference.leg : open.subject.settlement();
   auto key = of_statement ? open.subject.difference.item + " of " + open.id.text()
                           : adjustment_key(open.kind, payment);
-  if (keeps_facts(open))
+  const bool is_fact = keeps_facts(open, s);
+  if (is_fact)
     key = of_statement ? key + " for " + payment.text() : FactBook::next_key(open.kind, known.payment);
 
-  if (keeps_facts(open))
+  if (is_fact)
     book_as_fact(open, difference, key, known.payment, batch);
   else if (difference.is_funding)
     post_funding(difference.posting, difference.other, key, open.subject.reference, "", batch);
@@ -185,7 +191,7 @@ void BreakDesk::close_with(const OpenBreak& open, const Difference& difference, 
   steps_.end_break(open.kind.c_str(), open.subject.id, by, reason, batch);
   if (!difference.other)
     std::get<ClosedBreakRow>(batch.breaks.back()).in_suspense = difference.posting.amount;
-  if (keeps_facts(open) && difference.posting.account)
+  if (is_fact && difference.posting.account)
     facts_.end_differences(payment, std::string(runtime_client), "another break of its payment was booked",
                            batch);
 }
@@ -202,12 +208,13 @@ ActionAnswered BreakDesk::close_break(const CloseBreak& request, LedgerBatch& ba
   if (!difference) return {.refusal = std::move(difference.refusal())};
   if (known.closed || is_about_a_report(*open) || open->subject.kind == BreakSubject::Kind::statement ||
       (settings_.two_people && Breaks::about_money(open->kind))) {
-    auto asked = records_.change({.caller = request.caller,
-                                  .kind = std::string(break_closing_type.name),
-                                  .name = open->id.text(),
-                                  .value = closing_value(*open, book_to, *difference),
-                                  .reason = request.reason},
-                                 settings_.clock(), core_, batch);
+    auto asked =
+        records_.change({.caller = request.caller,
+                         .kind = std::string(break_closing_type.name),
+                         .name = open->id.text(),
+                         .value = closing_value(*open, book_to, *difference, known.payment.settlement),
+                         .reason = request.reason},
+                        settings_.clock(), core_, batch);
     if (!asked.refusals.empty()) return {.refusal = std::move(asked.refusals.front())};
     return {.proposal = std::move(asked.records)};
   }
@@ -225,7 +232,7 @@ RecordsFound BreakDesk::approve_closing(const DecideRecord& request, const Recor
   const auto book_to = book_to_of(proposal);
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.records = {}, .refusals = {std::move(difference.refusal())}};
-  if (closing_value(*open, book_to, *difference) != proposal.value)
+  if (closing_value(*open, book_to, *difference, known.payment.settlement) != proposal.value)
     return {.records = {}, .refusals = {{Errc::digest_mismatch, "/digest", say("changed_since")}}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
   if (decided.refusals.empty())

@@ -43,8 +43,10 @@ struct BreakFacts {
 /// Was a break of this kind ever opened with this text? Then a person has read it.
 using WasTold = std::function<bool(const std::string& kind, const std::string& detail)>;
 
+/// The facts of its payment decide what may be booked for it.
+bool needs_facts(const OpenBreak& open);
 /// Its booking is a fact of its payment.
-bool keeps_facts(const OpenBreak& open);
+bool keeps_facts(const OpenBreak& open, const Settlement& payment);
 inline bool is_about_a_report(const OpenBreak& open) {
   return open.kind == difference::returned && open.subject.kind == BreakSubject::Kind::settlement;
 }
@@ -114,6 +116,7 @@ class BreakDesk {
     AccountId other = {};   // takes the other side; none: the suspense account
     SettlementId leg = {};  // the open settlement of money in transit, which ends
     bool is_funding = false;
+    std::int64_t fee = 0;    // that the payer pays with it
     std::string words = {};  // if the posting does not say what happens
   };
 
@@ -124,8 +127,8 @@ class BreakDesk {
                                              const BreakFacts& known) const;
   Result<Difference> difference_of_answer(const OpenBreak& open, const std::string& book_to,
                                           const PastPayment& past) const;
-  std::string closing_value(const OpenBreak& open, const std::string& book_to,
-                            const Difference& difference) const;
+  std::string closing_value(const OpenBreak& open, const std::string& book_to, const Difference& difference,
+                            const Settlement& payment) const;
   void close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
                   const std::string& reason, BreakFacts& known, LedgerBatch& batch);
 
@@ -133,6 +136,9 @@ class BreakDesk {
   Result<Difference> difference_of_report(const std::string& book_to, const PastPayment& past) const;
   Result<Difference> difference_in_suspense(const OpenBreak& closed, const std::string& book_to,
                                             const BreakFacts& known) const;
+  /// Checks a booking that moves the payer's money, and adds the fee that goes with it.
+  Result<Difference> by_the_facts(const OpenBreak& open, Difference difference,
+                                  const PastPayment& past) const;
   std::optional<Refusal> beyond_what_is_owed(const Difference& difference, const PastPayment& past) const;
   void book_as_fact(const OpenBreak& open, const Difference& difference, const std::string& key,
                     PastPayment& past, LedgerBatch& batch);

@@ -28,10 +28,27 @@ std::string key_of_owner(BreakId closed) { return "owner of " + closed.text(); }
 /// After a compensation, that is what was taken back from it and has come back since.
 std::int64_t owed_to_payer(const PastPayment& past) {
   const Position now = past.position(Reliance::all);
-  auto owed = std::max<std::int64_t>(0, now.to_payer);
-  for (const auto& [bearer, part] : recoveries_of(now.recovered, past.settlement, past.history.facts))
-    if (bearer == past.settlement->debit_account) owed += part;
-  return owed;
+  return std::max<std::int64_t>(0, now.to_payer) +
+         payers_part(recoveries_of(now.recovered, past.settlement, past.history.facts), past.settlement);
+}
+
+/// Its line has the reference of the payment, on the payment's own account, and fits nothing that is booked.
+bool is_stray_line(const OpenBreak& open, const Settlement& s) {
+  return open.kind == difference::unknown_to_us && s.id && can_come_back(s) &&
+         open.subject.difference.account == s.credit_account;
+}
+
+Refusal not_owed(const Settlement& s, std::int64_t owed, std::int64_t amount) {
+  const Currency currency = s.order.amount.currency;
+  return {Errc::illegal_transition, "/book_to",
+          say_try("payer_is_owed", s.id.text(), format_for_people(owed, currency),
+                  format_for_people(amount, currency)),
+          verbatim("suspense, nothing")};
+}
+
+Refusal charged_once(const Settlement& s) {
+  return {Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
+          say_try("resolve_as_executed")};
 }
 
 /// A compensation is taken back as far as the bank has kept the money.
@@ -49,9 +66,7 @@ Result<std::int64_t> owed_by_payer(const PastPayment& past) {
   const auto kept = s.status == Status::COMPLETED ? given_in_vain(s, past.history.facts, Reliance::with_lines)
                     : other                       ? now.surplus - now.came_back - charge_for(past)
                                                   : 0;
-  if (!can_come_back(s) || kept <= 0)
-    return Refusal{Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
-                   say_try("resolve_as_executed")};
+  if (!can_come_back(s) || kept <= 0) return charged_once(s);
   const auto owed = std::min(kept, uncharged(past, past.rivals));
   if (owed == 0 && other) return std::move(*other);
   return owed;
@@ -72,10 +87,7 @@ std::vector<Posting> bearers_of(const UnnamedCredit& credit, const PastPayment& 
 
 /// What moves on the payer's account when the credit goes there, as a debit.
 std::int64_t moved_from_payer(const UnnamedCredit& credit, const PastPayment& past) {
-  auto moved = credit.closed ? 0 : credit.amount;
-  for (const auto& [bearer, part] : bearers_of(credit, past))
-    if (bearer == past.settlement->debit_account) moved -= part;
-  return moved;
+  return (credit.closed ? 0 : credit.amount) - payers_part(bearers_of(credit, past), past.settlement);
 }
 
 void recover_by_credit(const UnnamedCredit& credit, FactBook& facts, PastPayment& past, LedgerBatch& batch) {
@@ -96,10 +108,35 @@ void recover_by_credit(const UnnamedCredit& credit, FactBook& facts, PastPayment
 }
 }  // namespace
 
-bool keeps_facts(const OpenBreak& open) {
+bool needs_facts(const OpenBreak& open) {
   return open.subject.settlement() &&
          (open.kind == Breaks::late_success || open.kind == Breaks::late_refusal ||
+          open.kind == difference::unknown_to_us ||
           std::count(difference::of_facts.begin(), difference::of_facts.end(), open.kind) > 0);
+}
+
+bool keeps_facts(const OpenBreak& open, const Settlement& payment) {
+  // A stray credit is the return of a debit that no statement has shown yet.
+  if (open.kind == difference::unknown_to_us)
+    return is_stray_line(open, payment) && open.subject.difference.posting > 0;
+  return needs_facts(open);
+}
+
+Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Difference difference,
+                                                      const PastPayment& past) const {
+  const Settlement& s = past.settlement;
+  if (!s.id) return difference;
+  const auto [account, amount] = difference.posting;
+  const auto to_payer = account == s.debit_account            ? -amount
+                        : difference.other == s.debit_account ? amount
+                                                              : 0;
+  if (to_payer < 0 && is_stray_line(open, s)) return charged_once(s);
+  if (to_payer > 0 && is_stray_line(open, s) && s.status != Status::COMPLETED)
+    return not_owed(s, 0, to_payer);
+  if (!keeps_facts(open, s)) return difference;
+  if (auto refusal = beyond_what_is_owed(difference, past)) return std::move(*refusal);
+  if (to_payer < 0) difference.fee = fee_given_back(s, past.history.facts);
+  return difference;
 }
 
 std::int64_t BreakDesk::unbooked_report(const PastPayment& past) {
@@ -168,11 +205,7 @@ std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& differen
   if (auto refusal = amount < 0 ? charged_for_another(past.rivals, "/book_to") : std::nullopt) return refusal;
   const auto owed = amount > 0 ? owed_to_payer(past) : -may_be_taken_from_payer(past);
   if (amount > 0 ? amount <= owed : amount >= owed) return facts_.cannot_give_back(s, amount);
-  const Currency currency = s.order.amount.currency;
-  return Refusal{Errc::illegal_transition, "/book_to",
-                 say_try("payer_is_owed", s.id.text(), format_for_people(owed, currency),
-                         format_for_people(amount, currency)),
-                 verbatim("suspense, nothing")};
+  return not_owed(s, owed, amount);
 }
 
 void BreakDesk::join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch) {
@@ -245,7 +278,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
   const Currency currency = closed.subject.amount.currency;
   auto amount = known.in_suspense;
   // A return or a compensation may have taken it out.
-  if (keeps_facts(closed)) amount = FactBook::in_suspense(known.payment, {{}, amount});
+  const bool is_fact = keeps_facts(closed, known.payment.settlement);
+  if (is_fact) amount = FactBook::in_suspense(known.payment, {{}, amount});
   if (amount == 0)
     return Refusal{Errc::already_resolved, "path:id", say_try("nothing_in_suspense", closed.id.text())};
   const AccountRow* owner = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
@@ -255,7 +289,7 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
       owner->id == core_.house_account(AccountKind::suspense, currency))
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    say_try("owner_of_item", currency.code())};
-  if (amount < 0 && keeps_facts(closed) && owner->id == known.payment.settlement->debit_account) {
+  if (amount < 0 && is_fact && owner->id == known.payment.settlement->debit_account) {
     auto owed = owed_by_payer(known.payment);
     if (!owed) return std::move(owed.refusal());
     amount = std::max(amount, -*owed);
@@ -275,7 +309,7 @@ void BreakDesk::give_to_owner(const OpenBreak& closed, const Difference& differe
   const JournalId journal = facts_.adjust(difference.posting, {}, key_of_owner(closed.id), batch);
   if (difference.is_funding) batch.fundings.back().reference = closed.subject.reference;
   batch.out_of_suspense.push_back(closed.id);
-  if (!keeps_facts(closed)) return;
+  if (!keeps_facts(closed, past.settlement)) return;
 
   const SettlementPtr s = past.settlement;
   PaymentFact booking = by_people(FactKind::set_aside, -amount);

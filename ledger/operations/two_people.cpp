@@ -75,6 +75,15 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
       say_try("close_its_break")};
 }
 
+/// What suspense gives up when this is posted on our account at the bank. A late payment also takes its early
+/// return: the facts then give that to the payer.
+std::int64_t out_of_suspense(const PastPayment& past, const Posting& outside) {
+  const Settlement& s = past.settlement;
+  const bool books_late = s.status != Status::COMPLETED && can_come_back(s);
+  return FactBook::in_suspense(past, outside) +
+         (books_late ? FactBook::in_suspense(past, {outside.account, -outside.amount}) : 0);
+}
+
 bool was_held_for_its_beneficiary(const Settlement& s) {
   return s.phrase.starts_with(R"({"phrase":"beneficiary_refused")") ||
          s.phrase.starts_with(R"({"phrase":"replay_after_compliance")");
@@ -103,7 +112,8 @@ std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const Pa
                    say_payout("ask_the_bank_yourself")};
   const Position now = final_status(s.status) ? past.position(Reliance::with_lines) : Position{};
   const Aftermath after{
-      .may_be_paid = past.history.may_be_paid || breaks_.find(Breaks::late_success, s.id),
+      .may_be_paid = past.history.may_be_paid || breaks_.find(Breaks::late_success, s.id) ||
+                     is_debited(past.history.facts),
       .may_be_unpaid = past.history.may_be_unpaid || breaks_.find(Breaks::late_refusal, s.id),
       .goes_on = (collects(s.order) || out_of_transit(s.order)) && open_.opened_after(s.id)->id,
       .has_surplus = now.surplus > 0 && now.came_back < now.surplus + s.returned};
@@ -190,7 +200,7 @@ std::optional<Refusal> TwoPeople::cannot_post(const Postings& all, const PastPay
   const AccountId outside = facts_.outside_posting(past.settlement).value_or(Posting{}).account;
   Postings rest;
   for (const Posting& one : all)
-    rest.add({one.account, one.amount - (one.account == outside ? FactBook::in_suspense(past, one) : 0)});
+    rest.add({one.account, one.amount - (one.account == outside ? out_of_suspense(past, one) : 0)});
   return funds_.cannot_post(rest);
 }
 
@@ -198,7 +208,7 @@ void TwoPeople::post_after_suspense(const Postings& all, const Uuid& journal, st
                                     PastPayment& past, LedgerBatch& batch) {
   const AccountId outside = facts_.outside_posting(past.settlement).value_or(Posting{}).account;
   for (const Posting& one : all)
-    if (const auto there = one.account == outside ? FactBook::in_suspense(past, one) : 0; there != 0)
+    if (const auto there = one.account == outside ? out_of_suspense(past, one) : 0; there != 0)
       facts_.set_aside(past, {.channel = FactChannel::people, .amount = -there},
                        adjustment_key(what, past.settlement->id), batch);
   core_.post(all, journal, settings_.clock(), batch);

@@ -35,12 +35,6 @@ constexpr const char* facts_of_payments = R"(
           told(kind, channel, amount, journal)
       where u.reference = left(s.reference, 16)
     union all
-      -- People have booked its return before any statement showed that it was paid.
-      select 'set_aside', 'people', b.posting, '', '', '', true, j.id, null, j.at, 0
-      from breaks b join journal_entries j on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id)
-      where s.status = 'ROLLED_BACK' and b.settlement_id = s.id and b.account_id = s.credit_account
-        and b.kind = 'unknown_to_us' and b.state = 'closed' and b.posting > 0 and j.account_id = s.credit_account
-    union all
       select case when said.minor > 0 or l.takes_back then 'returned' else 'debited' end,
              case when b.final or exists (select from bank_statement_repeats r join bank_statements t on t.id = r.statement_id
                                           where r.first = own.line and t.final offset 0) then 'statement' else 'advice' end,

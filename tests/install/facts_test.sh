@@ -120,6 +120,60 @@ test_the_advised_return_of_a_late_payment_waits_for_the_statement_with_its_debit
   payer_has 1000000
 }
 
+a_part_returns_before_its_late_debit() {
+  pay_late
+  lines=() booked=0
+  bank_books 70 "$(returned_for AC04)"
+  bank_states
+}
+
+test_a_payer_gets_no_return_of_a_payment_that_it_was_not_charged_for() {
+  a_part_returns_before_its_late_debit
+  local early
+  early=$(the_break unknown_to_us)
+  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it has come back'
+  said 'is owed 0'
+  two_people_close "$early"
+  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it has come back'
+  said 'is owed 0'
+}
+
+charge_after_an_early_return() { # what people do with the item in suspense
+  a_part_returns_before_its_late_debit
+  local early
+  early=$(the_break unknown_to_us)
+  two_people_close "$early"
+  bank_books -100 "$(of_last_slice)"
+  bank_states
+  "$1" "$early"
+  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the statement has it'
+  compare
+  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it is the return'
+  payer_has 999970
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+test_a_return_that_went_to_suspense_before_its_late_debit_reaches_the_payer_once() {
+  charge_after_an_early_return true
+}
+test_a_return_that_went_to_suspense_before_its_late_debit_reaches_the_payer_once_after_a_write_off() {
+  charge_after_an_early_return write_off
+}
+
+test_a_late_debit_of_another_amount_charges_its_payer_by_the_payment_alone() {
+  pay_late
+  lines=() booked=0
+  bank_books -107 "$(of_last_slice)"
+  bank_states
+  ends_with 65 settlectl breaks close "$(the_break unknown_to_us)" --book-to "$(<payer)" --reason 'it was paid'
+  said 'only once'
+  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the statement has it'
+  compare
+  two_people_close "$(the_break amount_differs)"
+  payer_has 999900
+  books_agree_with_the_bank
+}
+
 test_a_return_that_went_to_suspense_before_its_late_debit_is_a_break_again() {
   pay_late
   lines=() booked=0
@@ -203,6 +257,38 @@ test_a_compensation_that_the_statement_belies_is_taken_back_from_the_payer() {
   books_agree_with_the_bank
   ends_with 0 payout 100 --reference INVOICE-1
   said "\"repeats\":\"$first\""
+}
+
+compensate_a_payout_with_a_fee() {
+  begin_with_a_bank
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  agreed_record fee_schedule XOF-payout '{"bands":[{"flat":"5"}]}'
+  pay_out 100
+  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  bank_states
+}
+
+test_a_payer_that_is_charged_again_pays_the_fee_again_and_a_return_keeps_it() {
+  compensate_a_payout_with_a_fee
+  shows breaks "'fee of 5 XOF' in it['data'][0]['detail']"
+  two_people_close "$(the_break not_at_bank)"
+  payer_has 999895
+  accounts_have fee 5
+  bank_books 100 "$(returned_for AC04)"
+  bank_states
+  payer_has 999995
+  books_agree_with_the_bank
+}
+
+test_a_payer_that_gets_a_written_off_compensation_out_of_suspense_pays_the_fee_again() {
+  compensate_a_payout_with_a_fee
+  local loss
+  loss=$(the_break not_at_bank)
+  two_people_close "$loss" --book-to suspense
+  two_people_close "$loss" --book-to "$(<payer)"
+  payer_has 999895
+  accounts_have fee 5
+  books_agree_with_the_bank
 }
 
 test_a_payment_is_not_compensated_after_its_payer_has_got_a_credit_like_it() {

@@ -10,6 +10,7 @@
 #   500  85 came back without a reference; people gave that to the payer
 #   600  in a file that the bank has paid in silence
 #   700  waits for its connector, which people hold
+#   800  refused; a statement has a credit of 80 with its reference, which people put into suspense
 treasury=SBX-SANDSNDA-XOF
 
 member() { python3 -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
@@ -46,8 +47,8 @@ bank_sends_statement() { # its format; a day has only one final statement
 }
 
 break_of() { api breaks | member "[b['id'] for b in it['data'] if b['kind'] == '$1' and b['amount'] == '$2'][0]"; } # kind, amount
-give_to_payer() {                                                                                                   # break
-  api "breaks/$1/close" --json '{"reason":"a return","book_to":"'"$(<payer)"'"}' &&
+book_to() {                                                                                                         # break, where to
+  api "breaks/$1/close" --json '{"reason":"a return","book_to":"'"$2"'"}' &&
     old_client --as-approver record approve break_closing "$1" \
       --digest "$(api "records/break_closing/$1" | member 'it["proposal"]["digest"]')"
 }
@@ -115,10 +116,11 @@ book_returns() {
   pay_and_get_back 200 || return
   local amount
   for amount in 300 400 410 420 500; do pay $amount --wait || return; done
-  bank_books_return 400 400 && bank_books_return 410 41 transfer && bank_books_return 420 420 transfer &&
+  bank faults '{"kind":"refuse","op":"FILE","count":1}' && pay 800 && await slice_is 800 failed && bank_books_return 800 80 &&
+    bank_books_return 400 400 && bank_books_return 410 41 transfer && bank_books_return 420 420 transfer &&
     bank statement-lines '{"id":"unnamed","account":"'$treasury'","amount":"85"}' && bank_sends_statement &&
-    give_to_payer "$(break_of returned 41)" && compensate "$(break_of returned 420)" &&
-    give_to_payer "$(break_of unknown_to_us 85)" &&
+    book_to "$(break_of returned 41)" "$(<payer)" && compensate "$(break_of returned 420)" &&
+    book_to "$(break_of unknown_to_us 85)" "$(<payer)" && book_to "$(break_of unknown_to_us 80)" suspense &&
     await was_received 500 succeeded && touch down && bank_reports_return 300 30 FIRST && await payer_has 8946
 }
 
@@ -134,7 +136,7 @@ returns_are_facts() {
   in_books "select s.amount, s.returned, f.kind, f.channel, f.amount from payment_facts f
             join settlement_transactions s on s.id = f.settlement_id order by s.amount, f.n" >facts || return
   printf '%s\n' '200|200|'{returned,credited}'|report|200' '300|30|'{returned,credited}'|report|30' \
-    '400|400|'{returned,credited}'|report|400' '410|41|credited|people|41' | diff - facts &&
+    '400|400|'{returned,credited}'|report|400' '410|41|credited|people|41' '800|0|set_aside|people|80' | diff - facts &&
     slice_is 200 returned && slice_is 300 partly_returned && slice_is 400 returned && slice_is 410 partly_returned &&
     slice_is 420 returned && slice_is 500 settled
 }
