@@ -47,7 +47,7 @@ class ReferencePass {
   }
 
   /// The entries that are alone, go the same way, and share a reference with the line. In their order.
-  const List& entries_of(std::uint32_t line) {
+  const List& entries_of(std::uint32_t line, bool both_ways = false) {
     // A word that thousands of lines and entries share would cost their product.
     constexpr std::ptrdiff_t few = 8;
     found_.clear();
@@ -57,7 +57,8 @@ class ReferencePass {
                                                  [](const Key& a, const Key& b) { return a.hash < b.hash; });
       if (end - first > few && (steps_left_ -= end - first) < 0) continue;
       for (auto at = first; at != end; ++at)
-        if (m_.entries.alone(at->item) && (m_.entries[at->item].amount < 0) == (m_.lines[line].amount < 0))
+        if (m_.entries.alone(at->item) &&
+            (both_ways || (m_.entries[at->item].amount < 0) == (m_.lines[line].amount < 0)))
           found_.push_back(at->item);
     }
     std::sort(found_.begin(), found_.end());
@@ -148,6 +149,14 @@ class ReferencePass {
     return amounts;
   }
 
+  /// Money that went to suspense and out again is no difference of the line. So if the payment's entries in
+  /// both directions leave just one of them, the line is compared with all.
+  void add_what_cancels(std::uint32_t line, List& entries) {
+    const auto left = m_.entries.sum(entries_of(line, true));
+    if (std::ranges::any_of(entries, [&](auto entry) { return m_.entries[entry].amount == left; }))
+      entries = found_;
+  }
+
   void find_other_amounts() {
     const auto siblings = lines_by_entry();
     const auto unnamed = unnamed_credits();
@@ -158,6 +167,7 @@ class ReferencePass {
         std::copy_if(same->second.begin(), same->second.end(), std::back_inserter(lines), [&](auto other) {
           return other > line && m_.lines.alone(other) && !m_.lines[other].charge;
         });
+      if (m_.lines[line].ours && entries.size() > 1) add_what_cancels(line, entries);
       for (auto [at, end] = bookings_.equal_range(line); at != end; ++at) entries.push_back(at->second);
       std::sort(entries.begin(), entries.end());
       entries.erase(std::unique(entries.begin(), entries.end()), entries.end());

@@ -249,7 +249,10 @@ class Explainer {
     const PaymentOfLine& payment = line.payment;
     const auto name = payment.id.text();
     if (payment.posting == 0) {
-      add(difference::unknown_to_us, line, booking(line) + name + " has this reference, on another account.");
+      StatementBreak& found = add(difference::unknown_to_us, line,
+                                  booking(line) + name + " has this reference, on another account.");
+      // The parts of a return share the payment's reference, and each may fund the payer.
+      if (line.amount > 0) found.reference = line.name.text();
       return;
     }
     const bool same_way = goes_with_payment(line);
@@ -267,19 +270,23 @@ class Explainer {
           " This line does not end " + name + ": ask the bank whether it is paid.";
     const bool ended = final_status(payment.status);
     using enum PaymentOfLine::LateBreak;
-    // A late payment only calls people and stops other tries. So it counts even if some of it has come back.
+    // A late payment only calls people and stops other tries. So it counts even if some of it has come back,
+    // or if its debit has another amount.
     const bool proves =
-        same_way && is_whole && line.evidence &&
+        same_way && (is_whole || (ended && payment.payer && line.amount < 0)) && line.evidence &&
         (ended ? payment.late_break == never
                : payment.status == Status::CONFIRMING && !line.disputed && !taken_back_.contains(payment.id));
     if (proves && proved_.insert(payment.id).second)
       out_.paid.push_back({payment.id, payment.posting, line.name.id, line.file});
     if (ended && payment.late_break != open && !(proves && payment.status == Status::ROLLED_BACK))
       add(difference::unknown_to_us, line,
-          booking(line) + name + " has this reference, and ended here unpaid." +
-              (same_way && payment.status == Status::ROLLED_BACK
-                   ? " If the bank has paid it, resolve it as executed."
-                   : ""));
+          booking(line) + name + " has this reference, and ended here unpaid.");
+  }
+
+  bool was_missed(SettlementId id) const {
+    const auto at = left_.payments.find(id);
+    return at != left_.payments.end() &&
+           set_aside(at->second.facts) >= at->second.settlement->order.amount.minor;
   }
 
   void explain_completed(const LeftItem& line, bool same_way) {
@@ -294,7 +301,10 @@ class Explainer {
       add(difference::unknown_to_us, line,
           booking(line) + name + " has this reference, and was paid before the first statement.");
     else if (line.amount == payment.posting)
-      add(difference::paid_twice, line, booking(line) + "An earlier line has " + name + " already.");
+      add(difference::paid_twice, line,
+          booking(line) + (was_missed(payment.id)
+                               ? "People have booked this debit of " + name + " as missing. Do not recall it."
+                               : "An earlier line has " + name + " already."));
     else
       explain_amount(line, line.amount);
   }

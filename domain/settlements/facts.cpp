@@ -47,13 +47,25 @@ struct Tally {
       }
       if (fact.kind == FactKind::debited) (is_line(fact) ? debits_shown : debits_told) += fact.amount;
       if (fact.kind == FactKind::returned) (is_line(fact) ? shown : told).add(fact);
-      if (fact.kind == FactKind::set_aside) aside += fact.amount;
-      if (fact.kind == FactKind::set_aside && fact.code == difference::paid_twice) written_off -= fact.amount;
+      if (fact.kind == FactKind::set_aside) take_booking(fact);
       if (fact.kind >= FactKind::credited && fact.channel == FactChannel::people && fact.amount > 0)
         by_people += fact.amount;
     }
     debits_shown = std::max(debits_shown, largest_debit);
     if (advised.all() > shown.all()) shown = advised;
+    // A debit that was booked as missing is no second one when it comes. Until then, that booking is no
+    // return.
+    const auto came = std::clamp<std::int64_t>(missing, 0, std::max<std::int64_t>(0, written_off));
+    written_off -= came;
+    aside -= std::max<std::int64_t>(0, missing - came);
+  }
+
+  void take_booking(const PaymentFact& fact) {
+    aside += fact.amount;
+    if (fact.code == difference::paid_twice)
+      written_off -= fact.amount;
+    else if (fact.code == difference::not_at_bank || fact.amount < 0)
+      missing += fact.amount;
   }
 
   /// Advices may tell one booking twice, or one that the statement has, under another reference or in a sum.
@@ -70,7 +82,7 @@ struct Tally {
 
   Returns shown, told, advised;
   std::int64_t largest_debit = 0, debits_advised = 0;
-  std::int64_t debits_shown = 0, debits_told = 0, aside = 0, written_off = 0, by_people = 0;
+  std::int64_t debits_shown = 0, debits_told = 0, aside = 0, written_off = 0, missing = 0, by_people = 0;
 };
 
 std::int64_t came_back(const Tally& tally, std::int64_t surplus, Reliance reliance) {

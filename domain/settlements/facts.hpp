@@ -64,7 +64,7 @@ struct UnnamedCredit {
 struct PaymentHistory {
   bool may_be_paid = false;    // it has had a break late_success or no_verdict
   bool may_be_unpaid = false;  // it has had a break late_refusal
-  bool at_its_bank = false;    // the bank of its file has not refused it, and has said that it has it
+  bool at_its_bank = false;    // its bank has said that it has it, or a debit with its reference is a break
   std::vector<PaymentFact> facts = {};
 };
 

@@ -104,6 +104,12 @@ void BreakDesk::open_late_success(BreakId id, PastPayment& past, std::string det
     if (now.lost != std::exchange(subject.amount.minor, now.lost))
       detail += " It has debited " + money(now.surplus) + ", and " + money(now.came_back) + " has come back.";
   }
+  for (const PaymentFact& fact : past.history.facts)
+    if (fact.kind == FactKind::debited && fact.bank_id.starts_with("line ") &&
+        fact.amount != s.order.amount.minor)
+      detail += " Its " + fact.bank_id + " is a debit of " +
+                format_for_people(fact.amount, s.order.amount.currency) +
+                ". That difference gets a break after this one.";
   breaks_.open(id, Breaks::late_success, std::move(subject), std::move(detail), settings_.clock(), core_,
                batch);
   past.history.may_be_paid = true;

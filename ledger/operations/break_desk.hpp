@@ -116,6 +116,7 @@ class BreakDesk {
     AccountId other = {};   // takes the other side; none: the suspense account
     SettlementId leg = {};  // the open settlement of money in transit, which ends
     bool is_funding = false;
+    bool is_part = false;    // of an item in suspense, whose rest may follow
     std::int64_t fee = 0;    // that the payer pays with it
     std::string words = {};  // if the posting does not say what happens
   };

@@ -64,8 +64,8 @@ Result<std::int64_t> owed_by_payer(const PastPayment& past) {
   const Position now = past.position(Reliance::with_lines);
   // A late payment is charged by resolving it, unless that would charge too much.
   const auto kept = s.status == Status::COMPLETED ? given_in_vain(s, past.history.facts, Reliance::with_lines)
-                    : other                       ? now.surplus - now.came_back - charge_for(past)
-                                                  : 0;
+                    : other || charge_for(past) > 0 ? now.surplus - now.came_back - charge_for(past)
+                                                    : 0;
   if (!can_come_back(s) || kept <= 0) return charged_once(s);
   const auto owed = std::min(kept, uncharged(past, past.rivals));
   if (owed == 0 && other) return std::move(*other);
@@ -131,10 +131,14 @@ Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Dif
                         : difference.other == s.debit_account ? amount
                                                               : 0;
   if (to_payer < 0 && is_stray_line(open, s)) return charged_once(s);
-  if (to_payer > 0 && is_stray_line(open, s) && s.status != Status::COMPLETED)
-    return not_owed(s, 0, to_payer);
+  // As evidence it opens a break late_success, whose booking is a fact.
+  if (account == s.credit_account && amount < 0 && is_stray_line(open, s) &&
+      s.status == Status::ROLLED_BACK && !past.history.may_be_paid)
+    return Refusal{Errc::illegal_transition, "path:id", say_try("debit_is_no_evidence", s.id.text()),
+                   say_try("accept_its_file")};
   if (!keeps_facts(open, s)) return difference;
   if (auto refusal = beyond_what_is_owed(difference, past)) return std::move(*refusal);
+  if (can_come_back(s) && to_payer > charge_for(past)) return not_owed(s, charge_for(past), to_payer);
   if (to_payer < 0) difference.fee = fee_given_back(s, past.history.facts);
   return difference;
 }
@@ -261,7 +265,9 @@ void BreakDesk::book_as_fact(const OpenBreak& open, const Difference& difference
 
   PaymentFact booking = by_people(FactKind::set_aside, amount);
   if (difference.other != s->debit_account || !can_come_back(s) || s->compensated_by) {
-    booking.code = open.kind;
+    // No debit of an unpaid payment is a second one yet.
+    const bool is_late = open.kind == difference::paid_twice && s->status != Status::COMPLETED;
+    booking.code = is_late ? Breaks::late_success : open.kind;
     booking.account = difference.other;
     facts_.set_aside(past, std::move(booking), key, batch);
   } else if (mutant("return_credited_twice")) {
@@ -289,6 +295,7 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
       owner->id == core_.house_account(AccountKind::suspense, currency))
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    say_try("owner_of_item", currency.code())};
+  const auto whole = amount;
   if (amount < 0 && is_fact && owner->id == known.payment.settlement->debit_account) {
     auto owed = owed_by_payer(known.payment);
     if (!owed) return std::move(owed.refusal());
@@ -299,16 +306,18 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
   const bool funds = closed.kind == difference::unknown_to_us && amount > 0;
   if (auto refusal = funds ? known.funded_before(owner->id, closed.subject.reference) : std::nullopt)
     return about_field("/book_to", std::move(*refusal));
-  return Difference{.posting = {owner->id, -amount}, .is_funding = funds};
+  return Difference{.posting = {owner->id, -amount}, .is_funding = funds, .is_part = amount != whole};
 }
 
 void BreakDesk::give_to_owner(const OpenBreak& closed, const Difference& difference, PastPayment& past,
                               LedgerBatch& batch) {
   const auto [owner, posted] = difference.posting;
   const auto amount = -posted;
-  const JournalId journal = facts_.adjust(difference.posting, {}, key_of_owner(closed.id), batch);
+  const JournalId journal =
+      facts_.adjust(difference.posting, {},
+                    difference.is_part ? FactBook::next_key("part", past) : key_of_owner(closed.id), batch);
   if (difference.is_funding) batch.fundings.back().reference = closed.subject.reference;
-  batch.out_of_suspense.push_back(closed.id);
+  if (!difference.is_part) batch.out_of_suspense.push_back(closed.id);
   if (!keeps_facts(closed, past.settlement)) return;
 
   const SettlementPtr s = past.settlement;
@@ -319,6 +328,7 @@ void BreakDesk::give_to_owner(const OpenBreak& closed, const Difference& differe
   if (owner != s->debit_account || !can_come_back(s) || s->status != Status::COMPLETED || s->compensated_by ||
       s->returned + amount > s->order.amount.minor) {
     booking.account = owner;
+    if (closed.kind == difference::not_at_bank) booking.code = closed.kind;
     return facts_.add(past, std::move(booking), batch);
   }
   booking.code = reason_of_return(past);

@@ -117,7 +117,9 @@ PaymentHistory read_history(pqxx::transaction_base& tx, SettlementId settlement)
       select exists (select from breaks where settlement_id = $1 and kind in ('late_success','no_verdict')),
              exists (select from breaks where settlement_id = $1 and kind = 'late_refusal'),
              exists (select from settlement_transactions s join bank_file_payments p on p.reference = s.reference collate "C"
-                     where s.id = $1 and p.status in ('accepted','paid','disputed','doubted')))",
+                     where s.id = $1 and p.status in ('accepted','paid','disputed','doubted'))
+             or exists (select from breaks where settlement_id = $1 and kind = 'unknown_to_us' and posting < 0
+                          and (state = 'open' or closed_by <> 'settled')))",
                                    to_string(settlement.uuid));
   return {row[0].as<bool>(), row[1].as<bool>(), row[2].as<bool>(),
           std::move(read_facts(tx, {&settlement, 1})[settlement])};

@@ -86,132 +86,35 @@ test_an_advised_credit_that_the_statement_lacks_is_a_break_that_takes_it_back() 
   books_agree_with_the_bank
 }
 
-pay_late() {
+test_a_debit_that_was_booked_as_missing_is_no_second_debit_when_it_comes() {
   begin_with_a_bank
-  fault FILASNDA '{"kind":"drop_before","op":"FILE","rate":1}'
-  ends_with 0 payout 100
-  eventually slices_are sent
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
-  bank_books -100 "$(of_last_slice)"
-}
-write_off() { ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'; }
-
-charge_after_the_write_off() { # what happens between the two
-  pay_late
-  bank_states
-  write_off
-  "$1"
-  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
-}
-
-test_the_advised_return_of_a_late_payment_waits_for_the_statement_with_its_debit() {
-  pay_late
-  lines=() booked=0
-  bank_books 70 "$(of_last_slice)"
-  bank_advises
-  breaks_are ''
-  bank_books -100 "$(of_last_slice)"
-  bank_books 70 "$(of_last_slice)"
-  bank_books 30 "$(of_last_slice)"
-  bank_states
-  compare
-  breaks_are ''
-  accounts_have treasury 1000000
-  payer_has 1000000
-}
-
-a_part_returns_before_its_late_debit() {
-  pay_late
-  lines=() booked=0
-  bank_books 70 "$(returned_for AC04)"
-  bank_states
-}
-
-test_a_payer_gets_no_return_of_a_payment_that_it_was_not_charged_for() {
-  a_part_returns_before_its_late_debit
-  local early
-  early=$(the_break unknown_to_us)
-  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it has come back'
-  said 'is owed 0'
-  two_people_close "$early"
-  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it has come back'
-  said 'is owed 0'
-}
-
-charge_after_an_early_return() { # what people do with the item in suspense
-  a_part_returns_before_its_late_debit
-  local early
-  early=$(the_break unknown_to_us)
-  two_people_close "$early"
-  bank_books -100 "$(of_last_slice)"
-  bank_states
-  "$1" "$early"
-  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the statement has it'
-  compare
-  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it is the return'
-  payer_has 999970
-  accounts_have suspense 0
-  books_agree_with_the_bank
-}
-test_a_return_that_went_to_suspense_before_its_late_debit_reaches_the_payer_once() {
-  charge_after_an_early_return true
-}
-test_a_return_that_went_to_suspense_before_its_late_debit_reaches_the_payer_once_after_a_write_off() {
-  charge_after_an_early_return write_off
-}
-
-test_a_late_debit_of_another_amount_charges_its_payer_by_the_payment_alone() {
-  pay_late
-  lines=() booked=0
-  bank_books -107 "$(of_last_slice)"
-  bank_states
-  ends_with 65 settlectl breaks close "$(the_break unknown_to_us)" --book-to "$(<payer)" --reason 'it was paid'
-  said 'only once'
-  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the statement has it'
-  compare
-  two_people_close "$(the_break amount_differs)"
-  payer_has 999900
-  books_agree_with_the_bank
-}
-
-test_a_return_that_went_to_suspense_before_its_late_debit_is_a_break_again() {
-  pay_late
-  lines=() booked=0
-  bank_books 70 "$(of_last_slice)"
-  bank_states
-  two_people_close "$(the_break unknown_to_us)"
-  bank_books -100 "$(of_last_slice)"
-  bank_books 30 "$(of_last_slice)"
-  bank_states
-  breaks_are late_success:70
-  write_off
-  accounts_have suspense 0
-  accounts_have treasury 1000000
-}
-
-test_a_payment_that_is_charged_after_its_write_off_opens_no_break() {
-  charge_after_the_write_off true
-  books_agree_with_the_bank
-}
-
-test_a_late_payment_that_is_charged_after_a_part_has_come_back_opens_no_break() {
-  pay_late
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
-  bank_books 30 "$(returned_for AC04)"
+  ends_with 0 payout 100 --wait
   bank_states
-  write_off
-  compare
-  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
-  compare
-  payer_has 999930
-  books_agree_with_the_bank
-}
-
-test_a_payment_that_is_charged_after_its_write_off_can_come_back() {
-  charge_after_the_write_off compare
+  two_people_close "$(the_break not_at_bank)"
+  bank_books -100 "$(of_last_slice)"
+  bank_states
+  said_of_break paid_twice 'as missing'
+  two_people_close "$(the_break paid_twice)"
   bank_books 100 "$(returned_for AC04)"
   bank_states
   payer_has 1000000
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
+test_a_payer_gets_either_the_return_or_the_debit_that_was_booked_as_missing() {
+  begin_with_a_bank
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  ends_with 0 payout 100 --wait
+  bank_states
+  local missing
+  missing=$(the_break not_at_bank)
+  two_people_close "$missing"
+  bank_books 100 "$(returned_for AC04)"
+  bank_states
+  payer_has 1000000
+  ends_with 65 settlectl breaks close "$missing" --book-to "$(<payer)" --reason 'it was never debited'
   books_agree_with_the_bank
 }
 
@@ -270,7 +173,7 @@ compensate_a_payout_with_a_fee() {
 
 test_a_payer_that_is_charged_again_pays_the_fee_again_and_a_return_keeps_it() {
   compensate_a_payout_with_a_fee
-  shows breaks "'fee of 5 XOF' in it['data'][0]['detail']"
+  said_of_break not_at_bank 'fee of 5 XOF'
   two_people_close "$(the_break not_at_bank)"
   payer_has 999895
   accounts_have fee 5
@@ -387,28 +290,6 @@ test_a_payer_pays_the_rest_of_a_written_off_return_if_the_other_try_comes_back_l
   books_agree_with_the_bank
 }
 
-test_a_payer_pays_the_rest_of_a_late_payment_if_its_replay_comes_back_less_charges() {
-  pay_late
-  local late loss
-  late=$(returned_for AC04)
-  heal FILASNDA
-  ends_with 0 settlectl payout replay "$(last_slice)" --wait
-  bank_books -100 "$(of_last_slice)"
-  bank_books 90 "$(returned_for FOCR)"
-  bank_states
-  loss=$(the_break late_success)
-  write_off
-  two_people_close "$loss" --book-to "$(<payer)"
-  payer_has 999900
-  accounts_have suspense -10
-  books_agree_with_the_bank
-  bank_books 100 "$late"
-  bank_states
-  payer_has 999990
-  accounts_have suspense 0
-  books_agree_with_the_bank
-}
-
 returns_without_a_reference_after_a_belied_compensation() { # where people book the credit
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
@@ -461,33 +342,6 @@ test_a_reported_return_finds_its_line_without_a_reference_beside_another_part() 
   two_people_close "$(the_break returned)"
   payer_has 1000000
   books_agree_with_the_bank
-}
-
-returns_late_without_a_reference() { # what people do with the loss, where they book the credit
-  pay_late
-  bank_states
-  "$1"
-  bank_books 100 "$(with_text 'Retour de fonds')"
-  bank_states
-  two_people_close "$(the_break unknown_to_us)" --book-to "$([[ $2 == payer ]] && cat payer || echo suspense)"
-  bank_returns 100 LATE
-  two_people_close "$(the_break returned)"
-  compare
-  payer_has 1000000
-  accounts_have suspense 0
-  books_agree_with_the_bank
-}
-test_a_credit_in_suspense_ends_the_loss_of_a_late_payment() {
-  returns_late_without_a_reference true suspense
-}
-test_a_credit_in_suspense_recovers_a_late_payment() {
-  returns_late_without_a_reference write_off suspense
-}
-test_a_credit_that_the_payer_has_got_ends_the_loss_of_a_late_payment() {
-  returns_late_without_a_reference true payer
-}
-test_a_credit_that_the_payer_has_got_recovers_a_late_payment() {
-  returns_late_without_a_reference write_off payer
 }
 
 test_a_compensated_payment_counts_as_paid_and_is_charged_if_only_its_copy_has_come_back() {
@@ -544,17 +398,6 @@ test_the_difference_of_a_payment_in_flight_is_booked_once() {
   bank_reports "$(our_message)" "$(last_slice end_to_end_id)" ACSC
   eventually slices_are settled
   payer_has 999900
-  books_agree_with_the_bank
-}
-
-test_the_break_of_a_late_payment_has_what_has_not_come_back() {
-  pay_late
-  bank_books 30 "$(of_last_slice)"
-  bank_states
-  breaks_are late_success:70
-  bank_books 70 "$(of_last_slice)"
-  bank_states
-  payer_has 1000000
   books_agree_with_the_bank
 }
 

@@ -150,7 +150,6 @@ send_a_lost_payout_to_another_bank() {
   compare
   debit=$(the_break unknown_to_us)
 }
-resolve_as_executed() { two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'a statement has it'; }
 is_charged_once_and_both_banks_agree() {
   compare
   compare
@@ -172,6 +171,26 @@ test_a_lost_payout_that_goes_to_another_bank_takes_its_debit_out_of_suspense_and
   two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
   ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
   payer_has 1000000
+}
+
+test_a_lost_payout_that_goes_to_another_bank_comes_back_in_parts() {
+  send_a_lost_payout_to_another_bank
+  two_people_close "$debit"
+  resolve_as_executed
+  for part in 40 60; do
+    bank_books "$part" "$(returned_for AC04)"
+    bank_states
+    two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
+  done
+  payer_has 1000000
+}
+
+test_a_lost_payout_whose_debit_is_a_break_is_not_replayed_by_one_key() {
+  send_a_lost_payout_to_another_bank
+  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'this bank has no file'
+  ends_with 0 settlectl payout replay "$(last_slice)"
+  shows payouts "it['data'][0]['slices'][-1]['status'] == 'pending'"
+  counts 1 "settlement_transactions where waiting = 'compliance'"
 }
 
 test_a_lost_payout_that_goes_to_another_bank_is_charged_once_if_people_also_charge_its_debit() {

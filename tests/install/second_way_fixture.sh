@@ -21,6 +21,7 @@ dead_letters_are() { shows dead-letters "' '.join(s['id'] for s in it['data']) =
 
 breaks_are() { shows breaks "' '.join(sorted(b['kind'] + ':' + b['amount'] for b in it['data'] if b['state'] == 'open')) == '$*'"; }
 the_break() { api GET breaks | member "[b['id'] for b in it['data'] if b['kind'] == '$1' and b['state'] == 'open'][0]"; } # kind
+said_of_break() { shows breaks "any(b['kind'] == '$1' and '$2' in b['detail'] for b in it['data'])"; }                    # kind, words
 two_people_close() {                                                                                                      # a break, more flags
   ends_with 0 settlectl breaks close "$1" --reason 'we have asked the bank' "${@:2}"
   ends_with 0 approve break_closing "$1"
@@ -59,9 +60,12 @@ with_text() { echo "<TxDtls><RmtInf><Ustrd>$1</Ustrd></RmtInf></TxDtls>"; }
 our_account='<Acct><Id><Othr><Id>SBX-FILASNDA-XOF</Id></Othr></Id><Ccy>XOF</Ccy></Acct>'
 balance() { echo "<Bal><Tp><CdOrPrtry><Cd>$1</Cd></CdOrPrtry></Tp><Amt Ccy=\"XOF\">$2</Amt><CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>$today</Dt></Dt></Bal>"; }
 compare() { api POST reconciliations '{}' >said; }
-bank_states() {
-  bank_sends "<BkToCstmrStmt><GrpHdr><MsgId>S$messages</MsgId></GrpHdr><Stmt><Id>S$messages</Id>$our_account
+statement() {
+  echo "<BkToCstmrStmt><GrpHdr><MsgId>S$messages</MsgId></GrpHdr><Stmt><Id>S$messages</Id>$our_account
     $(balance OPBD "$at_the_bank")$(balance CLBD $((at_the_bank + booked)))${lines[*]}</Stmt></BkToCstmrStmt>"
+}
+bank_states() {
+  bank_sends "$(statement)"
   at_the_bank=$((at_the_bank + booked)) lines=() booked=0
   compare
 }
@@ -69,6 +73,11 @@ bank_advises() { # these lines, and never books them
   bank_sends "<BkToCstmrDbtCdtNtfctn><GrpHdr><MsgId>A$messages</MsgId></GrpHdr><Ntfctn><Id>A$messages</Id>$our_account
     ${lines[*]}</Ntfctn></BkToCstmrDbtCdtNtfctn>"
   lines=() booked=0
+  compare
+}
+
+resolve_as_executed() {
+  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'a statement has it'
   compare
 }
 
