@@ -75,7 +75,7 @@ class Explainer {
 
   /// What is left of one payment, besides its own debit.
   struct SecondWay {
-    std::vector<const LeftItem*> debits, credits, entries;
+    std::vector<const LeftItem*> debits, credits, entries, all;
     bool shares_a_line = false;
   };
 
@@ -85,6 +85,7 @@ class Explainer {
       if (!left_.payments.contains(item.payment.id) || item.standing == ItemStanding::parted) continue;
       SecondWay& way = ways[item.payment.id];
       way.shares_a_line = way.shares_a_line || item.is_part;
+      way.all.push_back(&item);
       if (item.name.of == ItemName::Of::entry)
         way.entries.push_back(&item);
       else if (item.line_amount > 0)
@@ -144,6 +145,8 @@ class Explainer {
     for (const LeftItem* entry : way.entries)
       if (now.open() != 0 || (waits && entry->amount < 0)) explained_.insert(entry);
 
+    if (now.open() == 0 && !waits) return explain_rest(payment, way);
+
     const auto first_of =
         [](std::initializer_list<const std::vector<const LeftItem*>*> lists) -> const LeftItem* {
       for (const auto* list : lists)
@@ -158,6 +161,25 @@ class Explainer {
     StatementBreak& found =
         now.open() > 0 ? explain_return(payment, now, *item) : explain_loss(payment, reliance, *item);
     found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);
+  }
+
+  /// Facts count whole debits, so they can agree with the books while the account does not. When all entries
+  /// of the payment are due, what its items add up to is a difference.
+  void explain_rest(const LeftPayment& payment, const SecondWay& way) {
+    const Settlement& s = payment.settlement;
+    Micros booked = s.finalized_at;
+    for (const PaymentFact& fact : payment.facts)
+      if (fact.journal) booked = std::max(booked, fact.at);
+    if (way.credits.empty() || way.shares_a_line || booked / micros(std::chrono::days(1)) > left_.last_due)
+      return;
+    std::int64_t rest = 0;
+    for (const LeftItem* item : way.all) {
+      if (!explained_.contains(item)) return;
+      rest += item->amount;
+    }
+    if (rest != 0)
+      explain_amount(*way.credits.back(), rest).detail +=
+          " That is what is left of all lines of " + s.id.text() + '.';
   }
 
   StatementBreak& explain_return(const LeftPayment& payment, const Position& now, const LeftItem& item) {

@@ -110,6 +110,21 @@ test_a_smaller_late_debit_that_was_written_off_is_charged_and_comes_back() {
   returns_after_a_late_debit_of 60 write_off
 }
 
+test_what_is_left_of_debits_and_returns_that_nearly_cancel_is_a_break() {
+  pay_late
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  bank_books -107 "$(of_last_slice)"
+  bank_books 100 "$(returned_for AC04)"
+  bank_states
+  resolve_as_executed
+  bank_books 100 "$(returned_for AC04)"
+  bank_states
+  breaks_are amount_differs:7
+  two_people_close "$(the_break amount_differs)"
+  payer_has 1000000
+  books_agree_with_the_bank
+}
+
 test_an_early_return_is_no_difference_of_a_larger_late_debit() {
   a_part_returns_before_its_late_debit
   two_people_close "$(the_break unknown_to_us)"
