@@ -145,7 +145,10 @@ class Explainer {
     for (const LeftItem* entry : way.entries)
       if (now.open() != 0 || (waits && entry->amount < 0)) explained_.insert(entry);
 
-    if (now.open() == 0 && !waits) return explain_rest(payment, way);
+    if (now.open() == 0) {
+      if (!waits) explain_rest(payment, way);
+      return;
+    }
 
     const auto first_of =
         [](std::initializer_list<const std::vector<const LeftItem*>*> lists) -> const LeftItem* {
@@ -157,7 +160,7 @@ class Explainer {
                            : now.surplus > 0 ? first_of({&way.debits, &way.credits, &way.entries})
                                              : first_of({&way.credits, &way.entries, &way.debits});
     // The break late_success has the difference of a payment that has ended unpaid.
-    if (!item || now.open() == 0 || (now.open() < 0 && payment.has_late_break)) return;
+    if (!item || (now.open() < 0 && payment.has_late_break)) return;
     StatementBreak& found =
         now.open() > 0 ? explain_return(payment, now, *item) : explain_loss(payment, reliance, *item);
     found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2119
 # A payment has ended unpaid, and its bank debits it after all. Its payer is charged once, and gets back what comes back.
 # shellcheck source=tests/install/second_way_fixture.sh
 source "$SETTLED_SOURCE/tests/install/second_way_fixture.sh"
