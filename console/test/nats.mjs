@@ -23,7 +23,8 @@ export class Nats {
     this.#child.stderr.on("data", (text) => {
       log += text;
     });
-    await until("NATS starts", () => log.includes("Server is ready"));
+    const ended = once(this.#child, "close").then(() => Promise.reject(new Error(`NATS has ended:\n${log}`)));
+    await Promise.race([ended, until("NATS starts", () => log.includes("Server is ready"))]);
   }
 
   signal = (name) => this.#child.kill(name);
