@@ -85,6 +85,24 @@ struct Tally {
   std::int64_t debits_shown = 0, debits_told = 0, aside = 0, written_off = 0, missing = 0, by_people = 0;
 };
 
+/// Beside its whole debit, a payment may have smaller ones. A return of just such an amount takes that one
+/// back.
+std::int64_t smaller_debits_returned(std::span<const PaymentFact> facts, std::int64_t amount) {
+  bool has_whole = false;
+  std::int64_t sum = 0;
+  for (const PaymentFact& debit : facts) {
+    if (debit.kind != FactKind::debited || debit.channel != FactChannel::statement) continue;
+    const auto takes_it_back = [&](const PaymentFact& fact) {
+      return fact.kind == FactKind::returned && fact.amount == debit.amount;
+    };
+    if (debit.amount >= amount)
+      has_whole = true;
+    else if (std::ranges::any_of(facts, takes_it_back))
+      sum += debit.amount;
+  }
+  return has_whole ? sum : 0;
+}
+
 std::int64_t came_back(const Tally& tally, std::int64_t surplus, Reliance reliance) {
   switch (reliance) {
     case Reliance::certain:
@@ -125,7 +143,8 @@ Position position_of(const Settlement& s, std::span<const PaymentFact> facts, Re
   // A write-off stands for a second debit that no line names. Beside such a line it may hold other losses.
   Position now{.surplus =
                    debited > charged ? debited - charged : std::max<std::int64_t>(0, tally.written_off)};
-  now.came_back = std::max<std::int64_t>(0, came_back(tally, now.surplus, reliance));
+  now.came_back = std::max<std::int64_t>(
+      0, came_back(tally, now.surplus, reliance) - smaller_debits_returned(facts, amount));
 
   const auto net = now.came_back - now.surplus;
   const auto owed = std::clamp<std::int64_t>(net, 0, charged);

@@ -181,6 +181,7 @@ test_a_lost_payout_that_goes_to_another_bank_comes_back_in_parts() {
     bank_books "$part" "$(returned_for AC04)"
     bank_states
     two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
+    ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
   done
   payer_has 1000000
 }
