@@ -103,10 +103,12 @@ House::Decision House::act(const std::string& path, json body) {
 }
 
 House::Decision House::approve(const Reply& asked) {
-  const auto action = "/actions/" + asked.text("id");
-  const auto approved = post_as_approver(action + "/approve", {{"digest", asked.text("digest")}});
+  const auto id = asked.text("id");
+  const auto approved = post_as_approver("/actions/" + id + "/approve", {{"digest", asked.text("digest")}});
+  if (accepted(approved)) return {true, "done"};
   // A kill may have taken the answer to the first approval.
-  if (accepted(approved) || get(action).at("state") == "approved") return {true, "done"};
+  for (const json& action : list("/actions?state=approved"))
+    if (action.at("id") == id) return {true, "done"};
   return {false, answer_in_words(approved)};
 }
 
