@@ -75,7 +75,7 @@ class Explainer {
 
   /// What is left of one payment, besides its own debit.
   struct SecondWay {
-    std::vector<const LeftItem*> debits, credits, entries, all;
+    std::vector<const LeftItem*> debits, odd_debits, credits, entries, all;
     bool shares_a_line = false;
   };
 
@@ -93,6 +93,8 @@ class Explainer {
       else if (item.standing == ItemStanding::alone ? item.amount <= item.payment.posting || item.reversal
                                                     : item.line_amount == item.payment.posting)
         way.debits.push_back(&item);
+      else if (!item.charge)
+        way.odd_debits.push_back(&item);
     }
     for (const auto& [id, payment] : left_.payments) {
       const Position certain = position_of(payment.settlement, payment.facts, Reliance::certain);
@@ -127,11 +129,12 @@ class Explainer {
     });
   }
 
-  void explain_by_facts(const LeftPayment& payment, const SecondWay& way) {
+  void explain_by_facts(const LeftPayment& payment, SecondWay& way) {
     const Settlement& s = payment.settlement;
     const bool waits = report_has_time(payment) || copy_is_advised(payment);
     const Reliance reliance = waits ? Reliance::with_lines : Reliance::lines_alone;
     const Position now = position_of(s, payment.facts, reliance);
+    if (now.is_exact) way.debits.insert(way.debits.end(), way.odd_debits.begin(), way.odd_debits.end());
 
     // What one client has sent does not make the bank's word vanish. So that is explained line by line.
     const auto is_evidence = [](const LeftItem* line) { return line->evidence; };
@@ -166,23 +169,25 @@ class Explainer {
     found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);
   }
 
-  /// Facts count whole debits, so they can agree with the books while the account does not. When all entries
+  /// Facts leave charges out, so they can agree with the books while the account does not. When all entries
   /// of the payment are due, what its items add up to is a difference.
   void explain_rest(const LeftPayment& payment, const SecondWay& way) {
     const Settlement& s = payment.settlement;
     Micros booked = s.finalized_at;
     for (const PaymentFact& fact : payment.facts)
       if (fact.journal) booked = std::max(booked, fact.at);
-    if (way.credits.empty() || way.shares_a_line || booked / micros(std::chrono::days(1)) > left_.last_due)
-      return;
+    const auto differs = std::ranges::find(way.debits, ItemStanding::differs, &LeftItem::standing);
+    const LeftItem* line = !way.credits.empty()          ? way.credits.back()
+                           : differs != way.debits.end() ? *differs
+                                                         : nullptr;
+    if (!line || way.shares_a_line || booked / micros(std::chrono::days(1)) > left_.last_due) return;
     std::int64_t rest = 0;
     for (const LeftItem* item : way.all) {
       if (!explained_.contains(item)) return;
       rest += item->amount;
     }
     if (rest != 0)
-      explain_amount(*way.credits.back(), rest).detail +=
-          " That is what is left of all lines of " + s.id.text() + '.';
+      explain_amount(*line, rest).detail += " That is what is left of all lines of " + s.id.text() + '.';
   }
 
   StatementBreak& explain_return(const LeftPayment& payment, const Position& now, const LeftItem& item) {
@@ -218,10 +223,12 @@ class Explainer {
     const bool payer_owes = in_vain > 0 && (!s.compensated_by || is_debited(payment.facts));
     const auto name = s.id.text();
     const auto amount = payer_owes ? -in_vain : now.open();
-    auto words = s.status != Status::COMPLETED ? name + " has this reference, and ended here unpaid."
-                 : now.surplus > 0             ? "An earlier line has " + name + " already."
-                                               : money(amount) + " of the return of " + name +
-                                         " is in our books, and no statement has it.";
+    auto words =
+        s.status != Status::COMPLETED ? name + " has this reference, and ended here unpaid."
+        : now.is_exact ? "The debits of " + name + " are " + money(now.surplus) + " more than its amount."
+        : now.surplus > 0
+            ? "An earlier line has " + name + " already."
+            : money(amount) + " of the return of " + name + " is in our books, and no statement has it.";
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
     if (payer_owes && payment.charged_for)
       words +=

@@ -6,11 +6,12 @@
 #include "text/words.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 8> fact_kinds{"debited",  "returned", "cancelled", "frozen",
-                                                     "accepted", "barred",   "credited",  "set_aside"};
+constexpr std::array<std::string_view, 9> fact_kinds{
+    "debited", "returned", "cancelled", "frozen", "accepted", "barred", "credited", "set_aside", "differed"};
 constexpr std::array<std::string_view, 4> fact_channels{"report", "advice", "statement", "people"};
 
 bool is_line(const PaymentFact& fact) {
@@ -45,14 +46,19 @@ struct Tally {
         take_advice(fact);
         continue;
       }
-      if (fact.kind == FactKind::debited) (is_line(fact) ? debits_shown : debits_told) += fact.amount;
+      if (fact.kind == FactKind::debited && !is_line(fact)) debits_told += fact.amount;
       if (fact.kind == FactKind::returned) (is_line(fact) ? shown : told).add(fact);
       if (fact.kind == FactKind::set_aside) take_booking(fact);
-      if (fact.kind >= FactKind::credited && fact.channel == FactChannel::people && fact.amount > 0)
+      if (fact.kind == FactKind::differed)
+        differed += fact.amount;
+      else if (fact.kind >= FactKind::credited && fact.channel == FactChannel::people && fact.amount > 0)
         by_people += fact.amount;
     }
-    debits_shown = std::max(debits_shown, largest_debit);
     if (advised.all() > shown.all()) shown = advised;
+    // A debit of too little is partly missing. The write-off of a late payment had that part, as long as it
+    // stands.
+    if (differed > 0) take_booking({.amount = std::exchange(differed, 0), .code = difference::not_at_bank});
+    missing += std::min<std::int64_t>(0, late);
     // A debit that was booked as missing is no second one when it comes. Until then, that booking is no
     // return.
     const auto came = std::clamp<std::int64_t>(missing, 0, std::max<std::int64_t>(0, written_off));
@@ -64,6 +70,10 @@ struct Tally {
     aside += fact.amount;
     if (fact.code == difference::paid_twice)
       written_off -= fact.amount;
+    else if (fact.code == difference::unknown_to_us && fact.amount < 0)
+      strays -= fact.amount;
+    else if (fact.code == "late_success" || (fact.code.empty() && fact.amount > 0))
+      late += fact.amount;
     else if (fact.code == difference::not_at_bank || fact.amount < 0)
       missing += fact.amount;
   }
@@ -82,25 +92,33 @@ struct Tally {
 
   Returns shown, told, advised;
   std::int64_t largest_debit = 0, debits_advised = 0;
-  std::int64_t debits_shown = 0, debits_told = 0, aside = 0, written_off = 0, missing = 0, by_people = 0;
+  std::int64_t debits_told = 0, aside = 0, written_off = 0, missing = 0, by_people = 0;
+  std::int64_t differed = 0, strays = 0, late = 0;
 };
 
-/// Beside its whole debit, a payment may have smaller ones. A return of just such an amount takes that one
-/// back.
-std::int64_t smaller_debits_returned(std::span<const PaymentFact> facts, std::int64_t amount) {
-  bool has_whole = false;
-  std::int64_t sum = 0;
-  for (const PaymentFact& debit : facts) {
-    if (debit.kind != FactKind::debited || debit.channel != FactChannel::statement) continue;
-    const auto takes_it_back = [&](const PaymentFact& fact) {
-      return fact.kind == FactKind::returned && fact.amount == debit.amount;
-    };
-    if (debit.amount >= amount)
-      has_whole = true;
-    else if (std::ranges::any_of(facts, takes_it_back))
-      sum += debit.amount;
+/// What the lines of a payment have debited.
+struct Debits {
+  Debits(std::span<const PaymentFact> facts, std::int64_t amount, std::int64_t advised) {
+    std::int64_t rests = 0;
+    for (const PaymentFact& fact : facts)
+      if (fact.kind == FactKind::debited && fact.channel == FactChannel::statement) {
+        all += fact.amount;
+        rests += fact.amount % amount;
+      }
+    if (all >= amount) whole = std::max(amount, all - rests);
+    whole = std::max(whole, advised / amount * amount);
+    all = std::max(all, advised);
   }
-  return has_whole ? sum : 0;
+
+  std::int64_t all = 0;
+  std::int64_t whole = 0;  // the payment, and whole copies of it
+};
+
+/// Such a return may be of the odd part of the debits. A larger one cannot, so it is of the payment.
+bool a_return_fits_into(std::int64_t odd, std::span<const PaymentFact> facts) {
+  return std::ranges::any_of(facts, [odd](const PaymentFact& fact) {
+    return fact.kind == FactKind::returned && fact.amount > 0 && fact.amount <= odd;
+  });
 }
 
 std::int64_t came_back(const Tally& tally, std::int64_t surplus, Reliance reliance) {
@@ -136,32 +154,39 @@ bool can_come_back(const Settlement& s) {
 Position position_of(const Settlement& s, std::span<const PaymentFact> facts, Reliance reliance) {
   const Tally tally(facts);
   const std::int64_t amount = s.order.amount.minor, charged = s.status == Status::COMPLETED ? amount : 0;
-  // What a debit has beyond whole copies of the payment is a difference of its line, such as a charge.
   // A second debit that is only advised is no loss yet, but no return is booked past it.
-  const auto shown = std::max(tally.debits_shown, reliance == Reliance::certain ? tally.debits_advised : 0);
-  const auto debited = std::max(shown / amount * amount, std::min(tally.debits_told, amount));
+  const Debits debits(facts, amount,
+                      reliance == Reliance::certain ? tally.debits_advised : tally.largest_debit);
+  // What they have beyond whole copies is a difference of its line, such as a charge, until some of it may
+  // have come back.
+  const auto odd = std::max<std::int64_t>(0, debits.all - std::max(debits.whole, charged));
+  const bool is_exact = a_return_fits_into(odd, facts);
+  const auto debited = is_exact ? debits.all : std::max(debits.whole, std::min(tally.debits_told, amount));
   // A write-off stands for a second debit that no line names. Beside such a line it may hold other losses.
-  Position now{.surplus =
-                   debited > charged ? debited - charged : std::max<std::int64_t>(0, tally.written_off)};
-  now.came_back = std::max<std::int64_t>(
-      0, came_back(tally, now.surplus, reliance) - smaller_debits_returned(facts, amount));
+  const auto unnamed = debited > charged ? 0 : std::max<std::int64_t>(0, tally.written_off);
+  const auto booked_as_charge =
+      std::clamp<std::int64_t>(-tally.aside, 0, std::min(odd, tally.strays + unnamed));
+  const auto aside = tally.aside + (is_exact ? std::max(tally.differed, -odd) : booked_as_charge);
+  Position now{.surplus = std::max(debited - charged, unnamed - std::min(odd, unnamed)),
+               .is_exact = is_exact};
+  now.came_back = std::max<std::int64_t>(0, came_back(tally, now.surplus, reliance));
 
   const auto net = now.came_back - now.surplus;
   const auto owed = std::clamp<std::int64_t>(net, 0, charged);
   const auto given = s.compensated_by ? charged : s.returned;
-  auto open = net - given - tally.aside;
+  auto open = net - given - aside;
   const auto take = [&open](std::int64_t wanted) {
     const auto part = std::clamp<std::int64_t>(wanted, 0, open);
     open -= part;
     return part;
   };
   if (open >= 0) {
-    now.recovered = take(std::min<std::int64_t>(net, 0) - tally.aside);
+    now.recovered = take(std::min<std::int64_t>(net, 0) - aside);
     now.to_payer = take(owed - given);
     now.excess = open;
   } else {
     // People have set money aside that they knew to be there. Of an unpaid payment, a debit disproves that.
-    const auto known = charged == 0 && now.surplus > 0 ? 0 : std::max<std::int64_t>(0, tally.aside);
+    const auto known = charged == 0 && now.surplus > 0 ? 0 : std::max<std::int64_t>(0, aside);
     open = std::max<std::int64_t>(0, -open - known);
     now.to_payer = -take(s.returned - owed);
     now.lost = open;

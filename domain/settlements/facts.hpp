@@ -22,6 +22,7 @@ enum class FactKind : std::uint8_t {
   // What we have booked for that. The amount is a debit of our account at the bank, and may be negative.
   credited,   // to the payer
   set_aside,  // to suspense, or to another account that two people chose
+  differed,   // the same, for a debit of another amount than the payment's
 };
 enum class FactChannel : std::uint8_t { report, advice, statement, people };
 std::string_view to_string(FactKind kind);
@@ -83,6 +84,7 @@ enum class Reliance : std::uint8_t {
 /// In minor units. Of the last four members, `recovered` comes first and `lost` last.
 struct Position {
   std::int64_t surplus = 0;    // what the bank has debited beyond what the payer was charged
+  bool is_exact = false;       // false: that counts whole copies, and the rest is a difference of its line
   std::int64_t came_back = 0;  // in all. It first cancels the surplus
   std::int64_t recovered = 0;  // of a loss that was written off, and is not booked yet
   std::int64_t to_payer = 0;   // still to give; below zero: the payer has got so much too much

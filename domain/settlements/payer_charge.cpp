@@ -7,11 +7,18 @@
 namespace settled {
 namespace {
 /// What breaks have taken from this account for the payment, and has not been recovered.
-std::int64_t borne_by(AccountId account, std::span<const PaymentFact> facts) {
+std::int64_t borne_by(AccountId account, std::span<const PaymentFact> facts,
+                      FactKind also = FactKind::set_aside) {
   std::int64_t sum = 0;
   for (const PaymentFact& fact : facts)
-    if (fact.kind == FactKind::set_aside && fact.account == account) sum -= fact.amount;
+    if ((fact.kind == FactKind::set_aside || fact.kind == also) && fact.account == account)
+      sum -= fact.amount;
   return std::max<std::int64_t>(0, sum);
+}
+
+std::int64_t part_of(AccountId account, std::span<const Posting> parts) {
+  const auto part = std::ranges::find(parts, account, &Posting::account);
+  return part == parts.end() ? 0 : part->amount;
 }
 }  // namespace
 
@@ -66,21 +73,23 @@ std::vector<Posting> recoveries_of(std::int64_t amount, const Settlement& s,
                                    std::span<const PaymentFact> facts) {
   std::vector<Posting> parts;
   const auto give = [&](AccountId bearer, std::int64_t most) {
-    if (const auto part = std::min(amount, most); part > 0)
-      amount -= parts.emplace_back(Posting{bearer, part}).amount;
+    const auto part = std::min(amount, most);
+    if (part <= 0) return;
+    amount -= part;
+    const auto known = std::ranges::find(parts, bearer, &Posting::account);
+    (known == parts.end() ? parts.emplace_back(Posting{bearer, 0}) : *known).amount += part;
   };
-  for (const PaymentFact& fact : facts)
-    if (fact.kind == FactKind::set_aside && fact.account != s.debit_account &&
-        std::ranges::count(parts, fact.account, &Posting::account) == 0)
-      give(fact.account, borne_by(fact.account, facts));
-  give(s.debit_account, borne_by(s.debit_account, facts));
+  for (const FactKind kind : {FactKind::set_aside, FactKind::differed})
+    for (const bool to_payer : {false, true})
+      for (const PaymentFact& fact : facts)
+        if (fact.kind == kind && (fact.account == s.debit_account) == to_payer)
+          give(fact.account, borne_by(fact.account, facts, kind) - part_of(fact.account, parts));
   give({}, amount);
   return parts;
 }
 
 std::int64_t payers_part(std::span<const Posting> recoveries, const Settlement& s) {
-  const auto part = std::ranges::find(recoveries, s.debit_account, &Posting::account);
-  return part == recoveries.end() ? 0 : part->amount;
+  return part_of(s.debit_account, recoveries);
 }
 
 }  // namespace settled

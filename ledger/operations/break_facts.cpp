@@ -111,7 +111,7 @@ void recover_by_credit(const UnnamedCredit& credit, FactBook& facts, PastPayment
 bool needs_facts(const OpenBreak& open) {
   return open.subject.settlement() &&
          (open.kind == Breaks::late_success || open.kind == Breaks::late_refusal ||
-          open.kind == difference::unknown_to_us ||
+          open.kind == difference::unknown_to_us || open.kind == difference::amount_differs ||
           std::count(difference::of_facts.begin(), difference::of_facts.end(), open.kind) > 0);
 }
 
@@ -119,7 +119,7 @@ bool keeps_facts(const OpenBreak& open, const Settlement& payment) {
   // A stray credit is the return of a debit that no statement has shown yet.
   if (open.kind == difference::unknown_to_us)
     return is_stray_line(open, payment) && open.subject.difference.posting > 0;
-  return needs_facts(open);
+  return needs_facts(open) && open.kind != difference::amount_differs;
 }
 
 Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Difference difference,
@@ -130,7 +130,9 @@ Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Dif
   const auto to_payer = account == s.debit_account            ? -amount
                         : difference.other == s.debit_account ? amount
                                                               : 0;
-  if (to_payer < 0 && is_stray_line(open, s)) return charged_once(s);
+  const bool has_partly_come_back = open.kind == difference::amount_differs && final_status(s.status) &&
+                                    past.position(Reliance::all).is_exact;
+  if (to_payer < 0 && (is_stray_line(open, s) || has_partly_come_back)) return charged_once(s);
   // As evidence it opens a break late_success, whose booking is a fact.
   if (account == s.credit_account && amount < 0 && is_stray_line(open, s) &&
       s.status == Status::ROLLED_BACK && !past.history.may_be_paid)

@@ -18,22 +18,28 @@ constexpr const char* facts_of_payments = R"(
       select kind, channel, amount, bank_id, message, code, certain, journal_id, account_id, at, n
       from payment_facts where settlement_id = s.id
     union all
-      -- People have booked the debit of a payment that a restored backup had lost. If it was sent again to another
-      -- bank, no line of its own account shows that debit.
-      select told.kind, told.channel, told.amount, '', '', '', true, told.journal, a.id, j.at, 0
-      from unknown_references u
-      join breaks b on b.kind = 'unknown_to_us' and b.state = 'closed' and b.posting < 0 and left(b.reference, 16) = u.reference
-                   and (b.settlement_id is null or b.account_id <> s.credit_account),
+      -- Debits that people have booked by themselves: one of another amount, and that of a payment which a restored backup had
+      -- lost. If that was sent again to another bank, no line of its own account shows the debit.
+      select told.kind, told.channel, told.amount, '', '', b.code, true, told.journal, a.id, j.at, 0
+      from (select b.id, b.item, b.posting, b.account_id, 'set_aside', '' from unknown_references u
+            join breaks b on b.kind = 'unknown_to_us' and b.state = 'closed' and b.posting < 0 and left(b.reference, 16) = u.reference
+                         and (b.settlement_id is null or b.account_id <> s.credit_account)
+            where u.reference = left(s.reference, 16)
+          union all
+            select id, item, posting, account_id, case kind when 'amount_differs' then 'differed' else 'set_aside' end, kind
+            from breaks where settlement_id = s.id and state = 'closed' and account_id = s.credit_account
+              and (kind = 'amount_differs' or kind = 'unknown_to_us' and posting < 0 and posting <> -s.amount
+                                              and (s.status <> 'COMPLETED' or opened_at < s.finalized_at))
+           ) b(id, item, posting, account_id, fact, code),
         lateral (select * from journal_entries where caller = 'settled'
                    and idem_key in (b.item || ' of ' || type_id('brk', b.id), 'owner of ' || type_id('brk', b.id))
                  order by at desc limit 1) j
         left join lateral (select a.id from records r join accounts a on type_id('acc', a.id) = r.value::json ->> 'book_to'
                            where r.kind = 'break_closing' and r.name = type_id('brk', b.id) and r.state = 'in_force'
                            order by r.version desc limit 1) a on true,
-        lateral (select 'set_aside', 'people', b.posting, j.id union all
+        lateral (select b.fact, 'people', b.posting, j.id union all
                  select 'debited', 'statement', -b.posting, null where b.account_id <> s.credit_account)
           told(kind, channel, amount, journal)
-      where u.reference = left(s.reference, 16)
     union all
       select case when said.minor > 0 or l.takes_back then 'returned' else 'debited' end,
              case when b.final or exists (select from bank_statement_repeats r join bank_statements t on t.id = r.statement_id

@@ -85,12 +85,18 @@ class PgStatementStore final : public StatementStore {
 
   std::vector<KnownBreak> breaks_of(AccountId account) override {
     std::vector<KnownBreak> breaks;
-    // What people have closed matters as long as its item is open.
+    // What people have closed matters as long as its item is open. A loss that the facts still show after its
+    // booking is a further one.
     for (const auto& row : begin()->run(R"(
            select id, kind, item, posting, book_to, state = 'open', settlement_id from breaks b
            where account_id = $1 and (state = 'open' or closed_by <> 'settled' and (item like 'opening %' or item like 'gap %' or exists (
              select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
-               and o.id = split_part(item, ' ', 2)::bigint))))",
+               and o.id = split_part(item, ' ', 2)::bigint)))
+             and not (kind = 'paid_twice' and exists (
+               select from journal_entries j, reconciled_accounts r
+               join ledger_entries compared on compared.account_id = r.account_id and compared.version = r.last_version
+               where r.account_id = $1 and j.caller = 'settled' and j.at <= compared.at
+                 and j.idem_key = item || ' of ' || type_id('brk', b.id) || ' for ' || type_id('set', settlement_id))))",
                                         to_string(account.uuid)))
       breaks.push_back({.id = {uuid_in(row[0])},
                         .kind = row[1].c_str(),

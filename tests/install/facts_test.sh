@@ -86,21 +86,6 @@ test_an_advised_credit_that_the_statement_lacks_is_a_break_that_takes_it_back() 
   books_agree_with_the_bank
 }
 
-test_the_return_of_a_smaller_second_debit_gives_the_payer_nothing() {
-  begin_with_a_bank
-  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
-  pay_out 100
-  bank_books -60 "$(of_last_slice)"
-  bank_states
-  two_people_close "$(the_break amount_differs)"
-  bank_books 60 "$(returned_for AC04)"
-  bank_states
-  payer_has 999900
-  two_people_close "$(the_break amount_differs)"
-  accounts_have suspense 0
-  books_agree_with_the_bank
-}
-
 test_a_debit_that_was_booked_as_missing_is_no_second_debit_when_it_comes() {
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'

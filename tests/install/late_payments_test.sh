@@ -18,7 +18,7 @@ charge_after_the_write_off() { # what happens between the two
   bank_states
   write_off
   "$1"
-  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
+  resolve_as_executed
 }
 
 test_the_advised_return_of_a_late_payment_waits_for_the_statement_with_its_debit() {
@@ -110,6 +110,23 @@ test_a_smaller_late_debit_that_was_written_off_is_charged_and_comes_back() {
   returns_after_a_late_debit_of 60 write_off
 }
 
+test_a_return_of_a_smaller_late_debit_reaches_the_payer_when_it_is_charged() {
+  pay_late
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  lines=() booked=0
+  bank_books -60 "$(of_last_slice)"
+  bank_states
+  write_off
+  compare
+  two_people_close "$(the_break amount_differs)"
+  bank_books 7 "$(returned_for AC04)"
+  bank_states
+  resolve_as_executed
+  payer_has 999907
+  accounts_have suspense 40
+  books_agree_with_the_bank
+}
+
 test_what_is_left_of_debits_and_returns_that_nearly_cancel_is_a_break() {
   pay_late
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
@@ -133,6 +150,21 @@ test_an_early_return_is_no_difference_of_a_larger_late_debit() {
   two_people_close "$(the_break amount_differs)"
   payer_has 999970
   books_agree_with_the_bank
+}
+
+test_a_late_debit_that_people_have_booked_by_itself_leaves_suspense_when_the_payer_is_charged() {
+  pay_late
+  lines=() booked=0
+  bank_books -60 "$(of_last_slice)"
+  bank_states
+  ends_with 0 settlectl breaks close "$(the_break late_success)" --book-to nothing --reason 'it is not the payment'
+  compare
+  two_people_close "$(the_break unknown_to_us)"
+  resolve_as_executed
+  accounts_have suspense 0
+  bank_books 30 "$(returned_for AC04)"
+  bank_states
+  payer_has 999930
 }
 
 test_a_late_debit_in_a_file_that_is_not_accepted_is_not_booked() {
@@ -209,8 +241,7 @@ test_a_late_payment_that_is_charged_after_a_part_has_come_back_opens_no_break() 
   bank_states
   write_off
   compare
-  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'the payer has money again'
-  compare
+  resolve_as_executed
   payer_has 999930
   books_agree_with_the_bank
 }
