@@ -129,6 +129,16 @@ class Explainer {
     });
   }
 
+  /// Its earlier debit has come back, and people have decided nothing that still stands.
+  static bool is_paid_late_again(const LeftPayment& payment, const LeftItem& line) {
+    const auto is_denied = [](const PaymentFact& fact) {
+      return fact.kind == FactKind::debited && fact.amount < 0;
+    };
+    return payment.settlement->status == Status::ROLLED_BACK && line.evidence &&
+           set_aside(payment.facts) == 0 && set_aside(payment.facts, false) == 0 &&
+           std::ranges::none_of(payment.facts, is_denied);
+  }
+
   void explain_by_facts(const LeftPayment& payment, SecondWay& way) {
     const Settlement& s = payment.settlement;
     const bool waits = report_has_time(payment) || copy_is_advised(payment);
@@ -164,6 +174,8 @@ class Explainer {
                                              : first_of({&way.credits, &way.entries, &way.debits});
     // The break late_success has the difference of a payment that has ended unpaid.
     if (!item || (now.open() < 0 && payment.has_late_break)) return;
+    if (now.open() < 0 && is_paid_late_again(payment, *item))
+      out_.paid.push_back({s.id, item->payment.posting, item->name.id, item->file});
     StatementBreak& found =
         now.open() > 0 ? explain_return(payment, now, *item) : explain_loss(payment, reliance, *item);
     found.compensates = ends_by_compensation(found.kind, found.posting, found.book_to, s);
@@ -225,9 +237,8 @@ class Explainer {
     const auto amount = payer_owes ? -in_vain : now.open();
     auto words =
         s.status != Status::COMPLETED ? name + " has this reference, and ended here unpaid."
-        : now.is_exact ? "The debits of " + name + " are " + money(now.surplus) + " more than its amount."
         : now.surplus > 0
-            ? "An earlier line has " + name + " already."
+            ? "The debits of " + name + " are " + money(now.surplus) + " more than its amount."
             : money(amount) + " of the return of " + name + " is in our books, and no statement has it.";
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
     if (payer_owes && payment.charged_for)

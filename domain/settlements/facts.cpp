@@ -6,7 +6,6 @@
 #include "text/words.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace settled {
 namespace {
@@ -39,86 +38,107 @@ struct Returns {
   }
 };
 
-struct Tally {
-  explicit Tally(std::span<const PaymentFact> facts) {
+/// What breaks have posted on our account at the bank.
+struct Bookings {
+  explicit Bookings(std::span<const PaymentFact> facts) {
+    std::int64_t missing = 0, late = 0;
     for (const PaymentFact& fact : facts) {
-      if (fact.channel == FactChannel::advice && fact.kind <= FactKind::returned) {
-        take_advice(fact);
-        continue;
-      }
-      if (fact.kind == FactKind::debited && !is_line(fact)) debits_told += fact.amount;
-      if (fact.kind == FactKind::returned) (is_line(fact) ? shown : told).add(fact);
-      if (fact.kind == FactKind::set_aside) take_booking(fact);
-      if (fact.kind == FactKind::differed)
-        differed += fact.amount;
-      else if (fact.kind >= FactKind::credited && fact.channel == FactChannel::people && fact.amount > 0)
-        by_people += fact.amount;
+      if (fact.kind == FactKind::differed) too_much -= fact.amount;
+      if (fact.kind != FactKind::set_aside) continue;
+      aside += fact.amount;
+      if (fact.code == difference::paid_twice)
+        written_off -= fact.amount;
+      else if (fact.code == difference::unknown_to_us && fact.amount < 0)
+        strays -= fact.amount;
+      else if (fact.code == "late_success" || (fact.code.empty() && fact.amount > 0))
+        late += fact.amount;
+      else if (fact.code == difference::not_at_bank || fact.amount < 0)
+        missing += fact.amount;
     }
-    if (advised.all() > shown.all()) shown = advised;
-    // A debit of too little is partly missing. The write-off of a late payment had that part, as long as it
-    // stands.
-    if (differed > 0) take_booking({.amount = std::exchange(differed, 0), .code = difference::not_at_bank});
-    missing += std::min<std::int64_t>(0, late);
+    // A debit of too little is partly missing. The write-off of a late payment has that part while it stands.
+    const auto too_little = std::max<std::int64_t>(0, -too_much);
+    too_much += too_little;
+    missing += too_little + std::min<std::int64_t>(0, late);
     // A debit that was booked as missing is no second one when it comes. Until then, that booking is no
     // return.
     const auto came = std::clamp<std::int64_t>(missing, 0, std::max<std::int64_t>(0, written_off));
     written_off -= came;
-    aside -= std::max<std::int64_t>(0, missing - came);
+    aside += too_little - std::max<std::int64_t>(0, missing - came);
   }
 
-  void take_booking(const PaymentFact& fact) {
-    aside += fact.amount;
-    if (fact.code == difference::paid_twice)
-      written_off -= fact.amount;
-    else if (fact.code == difference::unknown_to_us && fact.amount < 0)
-      strays -= fact.amount;
-    else if (fact.code == "late_success" || (fact.code.empty() && fact.amount > 0))
-      late += fact.amount;
-    else if (fact.code == difference::not_at_bank || fact.amount < 0)
-      missing += fact.amount;
+  std::int64_t aside = 0;        // in all, but for `too_much`. A loss is below zero
+  std::int64_t written_off = 0;  // as second debits
+  std::int64_t strays = 0;       // as debits that fit nothing, while the payment was unpaid
+  std::int64_t too_much = 0;     // as differences of its debits
+};
+
+/// What the bank and people have told.
+struct Tally {
+  explicit Tally(std::span<const PaymentFact> facts) {
+    for (const PaymentFact& fact : facts) {
+      if (fact.kind == FactKind::debited && !is_line(fact)) debits_told += fact.amount;
+      if (fact.kind == FactKind::returned && fact.channel == FactChannel::advice)
+        take_advice(fact);
+      else if (fact.kind == FactKind::returned)
+        (is_line(fact) ? shown : told).add(fact);
+      if ((fact.kind == FactKind::credited || fact.kind == FactKind::set_aside) &&
+          fact.channel == FactChannel::people && fact.amount > 0)
+        by_people += fact.amount;
+    }
+    if (advised.all() > shown.all()) shown = advised;
   }
 
   /// Advices may tell one booking twice, or one that the statement has, under another reference or in a sum.
   /// So they add up neither with one another nor with the statement, and only the largest one counts.
   void take_advice(const PaymentFact& fact) {
-    if (fact.kind == FactKind::debited) {
-      largest_debit = std::max(largest_debit, fact.amount);
-      debits_advised += fact.amount;
-    } else if (fact.amount > advised.all()) {
-      advised = {};
-      advised.add(fact);
-    }
+    if (fact.amount <= advised.all()) return;
+    advised = {};
+    advised.add(fact);
   }
 
   Returns shown, told, advised;
-  std::int64_t largest_debit = 0, debits_advised = 0;
-  std::int64_t debits_told = 0, aside = 0, written_off = 0, missing = 0, by_people = 0;
-  std::int64_t differed = 0, strays = 0, late = 0;
+  std::int64_t debits_told = 0, by_people = 0;
 };
 
 /// What the lines of a payment have debited.
 struct Debits {
-  Debits(std::span<const PaymentFact> facts, std::int64_t amount, std::int64_t advised) {
-    std::int64_t rests = 0;
-    for (const PaymentFact& fact : facts)
-      if (fact.kind == FactKind::debited && fact.channel == FactChannel::statement) {
-        all += fact.amount;
-        rests += fact.amount % amount;
-      }
-    if (all >= amount) whole = std::max(amount, all - rests);
-    whole = std::max(whole, advised / amount * amount);
-    all = std::max(all, advised);
-  }
-
   std::int64_t all = 0;
-  std::int64_t whole = 0;  // the payment, and whole copies of it
+  std::int64_t whole = 0;  // the payment and its copies. A line is at most one of them
 };
 
-/// Such a return may be of the odd part of the debits. A larger one cannot, so it is of the payment.
-bool a_return_fits_into(std::int64_t odd, std::span<const PaymentFact> facts) {
-  return std::ranges::any_of(facts, [odd](const PaymentFact& fact) {
-    return fact.kind == FactKind::returned && fact.amount > 0 && fact.amount <= odd;
-  });
+/// A second debit that is only advised is no loss yet, but no return is booked past it.
+Debits debits_of(std::span<const PaymentFact> facts, std::int64_t amount, Reliance reliance) {
+  Debits shown, advised;
+  for (const PaymentFact& fact : facts) {
+    if (fact.kind != FactKind::debited || !is_line(fact)) continue;
+    Debits& side = fact.channel == FactChannel::statement ? shown : advised;
+    if (&side == &advised && reliance != Reliance::certain) {
+      if (fact.amount <= advised.all) continue;
+      advised = {};
+    }
+    side.all += fact.amount;
+    if (fact.amount >= amount) side.whole += amount;
+  }
+  const auto all = std::max(shown.all, advised.all);
+  return {all, std::max({shown.whole, advised.whole, all >= amount ? amount : 0})};
+}
+
+/// Whether a return may be of the odd part of the debits. A larger one is of the payment, as long as the
+/// payment can account for all that has come back.
+bool may_be_of(std::int64_t odd, std::int64_t charged, const Tally& tally,
+               std::span<const PaymentFact> facts) {
+  const bool exceeds = std::max(tally.shown.all(), tally.told.all()) > charged;
+  return odd > 0 && std::ranges::any_of(facts, [&](const PaymentFact& fact) {
+           return fact.kind == FactKind::returned && fact.amount > 0 &&
+                  (fact.amount <= odd || (exceeds && fact.amount != charged));
+         });
+}
+
+std::int64_t to_payer_as_difference(const Settlement& s, std::span<const PaymentFact> facts) {
+  std::int64_t sum = 0;
+  for (const PaymentFact& fact : facts)
+    if (fact.kind == FactKind::differed && fact.account == s.debit_account) sum += fact.amount;
+  return std::max<std::int64_t>(0, sum);
 }
 
 std::int64_t came_back(const Tally& tally, std::int64_t surplus, Reliance reliance) {
@@ -154,25 +174,27 @@ bool can_come_back(const Settlement& s) {
 Position position_of(const Settlement& s, std::span<const PaymentFact> facts, Reliance reliance) {
   const Tally tally(facts);
   const std::int64_t amount = s.order.amount.minor, charged = s.status == Status::COMPLETED ? amount : 0;
-  // A second debit that is only advised is no loss yet, but no return is booked past it.
-  const Debits debits(facts, amount,
-                      reliance == Reliance::certain ? tally.debits_advised : tally.largest_debit);
+  const Debits debits = debits_of(facts, amount, reliance);
   // What they have beyond whole copies is a difference of its line, such as a charge, until some of it may
   // have come back.
   const auto odd = std::max<std::int64_t>(0, debits.all - std::max(debits.whole, charged));
-  const bool is_exact = a_return_fits_into(odd, facts);
-  const auto debited = is_exact ? debits.all : std::max(debits.whole, std::min(tally.debits_told, amount));
-  // A write-off stands for a second debit that no line names. Beside such a line it may hold other losses.
-  const auto unnamed = debited > charged ? 0 : std::max<std::int64_t>(0, tally.written_off);
-  const auto booked_as_charge =
-      std::clamp<std::int64_t>(-tally.aside, 0, std::min(odd, tally.strays + unnamed));
-  const auto aside = tally.aside + (is_exact ? std::max(tally.differed, -odd) : booked_as_charge);
-  Position now{.surplus = std::max(debited - charged, unnamed - std::min(odd, unnamed)),
-               .is_exact = is_exact};
+  const Bookings booked(facts);
+  Position now{.is_exact = may_be_of(odd, charged, tally, facts)};
+  auto aside = booked.aside;
+  if (now.is_exact) {
+    now.surplus = debits.all - charged;
+    aside -= std::min(booked.too_much, odd);
+  } else {
+    const auto debited = std::max(debits.whole, std::min(tally.debits_told, amount));
+    // A write-off stands for a second debit that no line names. Beside such a line it may hold other losses.
+    const auto unnamed = debited > charged ? 0 : std::max<std::int64_t>(0, booked.written_off);
+    now.surplus = std::max(debited - charged, unnamed - std::min(odd, unnamed));
+    aside += std::clamp<std::int64_t>(-aside, 0, std::min(odd, booked.strays + unnamed));
+  }
   now.came_back = std::max<std::int64_t>(0, came_back(tally, now.surplus, reliance));
 
   const auto net = now.came_back - now.surplus;
-  const auto owed = std::clamp<std::int64_t>(net, 0, charged);
+  const auto owed = std::max<std::int64_t>(0, std::min(net, charged - to_payer_as_difference(s, facts)));
   const auto given = s.compensated_by ? charged : s.returned;
   auto open = net - given - aside;
   const auto take = [&open](std::int64_t wanted) {

@@ -79,8 +79,8 @@ std::vector<Posting> recoveries_of(std::int64_t amount, const Settlement& s,
     const auto known = std::ranges::find(parts, bearer, &Posting::account);
     (known == parts.end() ? parts.emplace_back(Posting{bearer, 0}) : *known).amount += part;
   };
-  for (const FactKind kind : {FactKind::set_aside, FactKind::differed})
-    for (const bool to_payer : {false, true})
+  for (const bool to_payer : {false, true})
+    for (const FactKind kind : {FactKind::set_aside, FactKind::differed})
       for (const PaymentFact& fact : facts)
         if (fact.kind == kind && (fact.account == s.debit_account) == to_payer)
           give(fact.account, borne_by(fact.account, facts, kind) - part_of(fact.account, parts));

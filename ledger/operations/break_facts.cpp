@@ -138,10 +138,12 @@ Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Dif
       s.status == Status::ROLLED_BACK && !past.history.may_be_paid)
     return Refusal{Errc::illegal_transition, "path:id", say_try("debit_is_no_evidence", s.id.text()),
                    say_try("accept_its_file")};
-  if (!keeps_facts(open, s)) return difference;
-  if (auto refusal = beyond_what_is_owed(difference, past)) return std::move(*refusal);
+  const bool is_fact = keeps_facts(open, s);
+  if (!is_fact && open.kind != difference::amount_differs) return difference;
+  if (auto refusal = is_fact ? beyond_what_is_owed(difference, past) : std::nullopt)
+    return std::move(*refusal);
   if (can_come_back(s) && to_payer > charge_for(past)) return not_owed(s, charge_for(past), to_payer);
-  if (to_payer < 0) difference.fee = fee_given_back(s, past.history.facts);
+  if (is_fact && to_payer < 0) difference.fee = fee_given_back(s, past.history.facts);
   return difference;
 }
 

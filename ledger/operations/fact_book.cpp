@@ -81,8 +81,12 @@ void FactBook::set_aside(PastPayment& past, PaymentFact fact, const std::string&
 }
 
 std::int64_t FactBook::in_suspense(const PastPayment& past, const Posting& outside) {
-  return std::clamp(settled::set_aside(past.history.facts), std::min<std::int64_t>(0, outside.amount),
-                    std::max<std::int64_t>(0, outside.amount));
+  std::int64_t differed = 0;
+  if (past.position(Reliance::with_lines).is_exact)
+    for (const PaymentFact& fact : past.history.facts)
+      if (fact.kind == FactKind::differed && !fact.account) differed += fact.amount;
+  return std::clamp(settled::set_aside(past.history.facts) + std::min<std::int64_t>(0, differed),
+                    std::min<std::int64_t>(0, outside.amount), std::max<std::int64_t>(0, outside.amount));
 }
 
 std::optional<Refusal> FactBook::cannot_give_back(const Settlement& s, std::int64_t amount) const {

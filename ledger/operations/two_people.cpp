@@ -57,11 +57,14 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
   if (books_late ? elsewhere != 0 : elsewhere > 0)
     return Refusal{Errc::already_resolved, "path:id", say_try("given_to_another", s.id.text())};
   if (books_late) return charged_for_another(past.rivals, "path:id");
-  // No line of its own account has this debit: another bank has paid it, and a return comes there.
-  for (const PaymentFact& fact : past.history.facts)
+  for (const PaymentFact& fact : past.history.facts) {
+    if (fact.kind == FactKind::differed && fact.account && fact.amount > 0)
+      return Refusal{Errc::already_resolved, "path:id", say_try("given_to_another", s.id.text())};
+    // No line of its own account has this debit: another bank has paid it, and a return comes there.
     if (fact.kind == FactKind::debited && fact.channel == FactChannel::statement && fact.bank_id.empty())
       return Refusal{Errc::illegal_transition, "path:id", say_try("bank_paid_after_all", s.id.text()),
                      say_try("close_its_break")};
+  }
   const Position now = past.position(Reliance::with_lines);
   for (const UnnamedCredit& credit : past.unnamed_credits)
     if (!credit.closed && credit.amount == s.order.amount.minor && now.came_back == 0 &&

@@ -28,8 +28,9 @@ constexpr const char* facts_of_payments = R"(
           union all
             select id, item, posting, account_id, case kind when 'amount_differs' then 'differed' else 'set_aside' end, kind
             from breaks where settlement_id = s.id and state = 'closed' and account_id = s.credit_account
-              and (kind = 'amount_differs' or kind = 'unknown_to_us' and posting < 0 and posting <> -s.amount
+              and (kind = 'amount_differs' or kind = 'unknown_to_us' and posting <> -s.amount
                                               and (s.status <> 'COMPLETED' or opened_at < s.finalized_at))
+              and exists (select from bank_statement_lines where id = substring(item from '^line (\d+)$')::bigint and minor < 0)
            ) b(id, item, posting, account_id, fact, code),
         lateral (select * from journal_entries where caller = 'settled'
                    and idem_key in (b.item || ' of ' || type_id('brk', b.id), 'owner of ' || type_id('brk', b.id))
@@ -44,7 +45,10 @@ constexpr const char* facts_of_payments = R"(
       select case when said.minor > 0 or l.takes_back then 'returned' else 'debited' end,
              case when b.final or exists (select from bank_statement_repeats r join bank_statements t on t.id = r.statement_id
                                           where r.first = own.line and t.final offset 0) then 'statement' else 'advice' end,
-             case when said.minor > 0 or l.takes_back then said.minor
+             case when said.minor > s.amount  -- the bank may give back a debit with the charges that it has stated in it
+                  then said.minor - coalesce((select (l.charges * b.scale)::bigint from bank_statement_lines l
+                                              where {0} and l.minor = -said.minor and l.charges > 0 limit 1), 0)
+                  when said.minor > 0 or l.takes_back then said.minor
                   else -said.minor - case when said.is_part then 0 else least(coalesce(l.charges * b.scale, 0), -said.minor)::bigint end end,
              'line ' || own.line, '', left(said.reason, 35),
              raw.standing = 'evidence' and (said.minor < 0 or said.reason <> '' and exists (

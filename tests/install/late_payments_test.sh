@@ -127,6 +127,42 @@ test_a_return_of_a_smaller_late_debit_reaches_the_payer_when_it_is_charged() {
   books_agree_with_the_bank
 }
 
+test_a_late_debit_that_comes_back_and_is_made_again_is_a_late_payment_again() {
+  pay_late
+  bank_states
+  bank_books 100 "$(returned_for AC04)"
+  bank_states
+  breaks_are ''
+  bank_books -100 "$(of_last_slice)"
+  bank_states
+  breaks_are late_success:100
+}
+
+test_a_smaller_late_debit_that_is_made_and_returned_twice_leaves_nothing() {
+  pay_late
+  lines=() booked=0
+  for _ in first second; do
+    bank_books -60 "$(of_last_slice)"
+    bank_states
+    write_off
+    bank_books 60 "$(returned_for AC04)"
+    bank_states
+  done
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
+test_a_payer_that_was_not_charged_does_not_get_what_a_late_debit_lacks() {
+  pay_late
+  lines=() booked=0
+  bank_books -70 "$(of_last_slice)"
+  bank_states
+  write_off
+  compare
+  ends_with 65 settlectl breaks close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it was not debited'
+  said 'is owed 0'
+}
+
 test_what_is_left_of_debits_and_returns_that_nearly_cancel_is_a_break() {
   pay_late
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'

@@ -106,6 +106,64 @@ test_a_second_debit_in_two_lines_is_written_off_once() {
   ends_so 999900 0
 }
 
+test_one_debit_of_twice_the_amount_is_written_off_once() {
+  bank_debits 200
+  write_off_the_difference
+  bank_credits 40
+  ends_so 999900 -60
+}
+
+test_a_larger_second_debit_that_comes_back_gives_the_payer_nothing() {
+  bank_debits 100 150
+  bank_states
+  two_people_close "$(the_break paid_twice)"
+  compare
+  two_people_close "$(the_break amount_differs)"
+  bank_credits 150
+  ends_so 999900 0
+}
+
+test_the_stated_charges_of_a_second_debit_are_not_the_payers_when_they_come_back() {
+  bank_debits 100
+  bank_books -105 "$(of_last_slice '<Chrgs><Rcrd><Amt Ccy="XOF">5</Amt><CdtDbtInd>DBIT</CdtDbtInd></Rcrd></Chrgs>')"
+  bank_states
+  two_people_close "$(the_break paid_twice)"
+  bank_credits 105
+  ends_so 999900 0
+}
+
+test_a_wrong_debit_that_is_taken_back_and_made_again_costs_the_house_nothing() {
+  bank_debits 130
+  write_off_the_difference
+  bank_credits 130
+  ends_so 1000000 0
+  bank_books -100 "$(of_last_slice)"
+  bank_states
+  two_people_close "$(the_break paid_twice)"
+  ends_so 999900 0
+}
+
+test_the_house_recovers_a_difference_before_a_payer_that_was_charged_again() {
+  bank_debits 130
+  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  write_off_the_difference
+  compare
+  two_people_close "$(the_break not_at_bank)"
+  bank_credits 30
+  ends_so 999900 0
+}
+
+test_a_payer_that_has_got_what_was_not_debited_does_not_get_it_again() {
+  bank_debits 70
+  write_off_the_difference --book-to "$(<payer)"
+  ends_with 65 settlectl compensate "$(last_slice)" --reason 'the payee has nothing'
+  bank_books -30 "$(of_last_slice)"
+  write_off_the_difference
+  bank_credits 100
+  two_people_close "$(the_break returned)"
+  ends_so 1000000 0
+}
+
 test_a_return_that_is_larger_than_a_charge_is_all_the_payers() {
   bank_debits 100 7
   write_off_the_difference
