@@ -148,7 +148,8 @@ endforeach()
 # These start a server for each of many tests.
 set_tests_properties(install_archive install_evidence install_connectors install_vault install_cluster
                      install_cluster_guards install_patroni install_tries install_facts install_bank_word
-                     install_late_news install_late_payments drill_world PROPERTIES TIMEOUT ${sweep_time_limit})
+                     install_late_news install_late_payments install_odd_debits drill_world
+                     PROPERTIES TIMEOUT ${sweep_time_limit})
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")

@@ -134,7 +134,7 @@ class Explainer {
     const auto is_denied = [](const PaymentFact& fact) {
       return fact.kind == FactKind::debited && fact.amount < 0;
     };
-    return payment.settlement->status == Status::ROLLED_BACK && line.evidence &&
+    return payment.settlement->status == Status::ROLLED_BACK && line.evidence && line.line_amount < 0 &&
            set_aside(payment.facts) == 0 && set_aside(payment.facts, false) == 0 &&
            std::ranges::none_of(payment.facts, is_denied);
   }

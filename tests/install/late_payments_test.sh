@@ -140,6 +140,7 @@ test_a_late_debit_that_comes_back_and_is_made_again_is_a_late_payment_again() {
 
 test_a_smaller_late_debit_that_is_made_and_returned_twice_leaves_nothing() {
   pay_late
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
   lines=() booked=0
   for _ in first second; do
     bank_books -60 "$(of_last_slice)"
