@@ -45,6 +45,14 @@ std::int64_t fee_given_back(const Settlement& s, std::span<const PaymentFact> fa
   return s.compensated_by && can_come_back(s) && std::ranges::none_of(facts, charges_again) ? s.fee : 0;
 }
 
+bool may_be_passed_on(std::int64_t too_much, const Try& one) {
+  const Settlement& s = one.settlement;
+  if (final_status(s.status) && s.status != Status::COMPLETED) return false;
+  for (const PaymentFact& fact : one.history.facts)
+    if (fact.kind == FactKind::differed && fact.account == s.debit_account) too_much -= fact.amount;
+  return too_much < s.order.amount.minor;
+}
+
 bool is_debited(std::span<const PaymentFact> facts) {
   return std::ranges::any_of(facts, [](const PaymentFact& fact) {
     return fact.kind == FactKind::debited && fact.channel == FactChannel::statement;

@@ -14,6 +14,9 @@ std::int64_t given_in_vain(const Settlement& s, std::span<const PaymentFact> fac
 std::int64_t charge_for(const Try& one);
 /// The fee that a compensation has given back, until the payer is charged again: that booking takes it.
 std::int64_t fee_given_back(const Settlement& s, std::span<const PaymentFact> facts);
+/// A debit of too much may go to the payer as the bank's charge: not for a try that has ended unpaid, and
+/// never so much in all that it is a second payment.
+bool may_be_passed_on(std::int64_t too_much, const Try& one);
 /// True if a final statement has a debit of it, of whichever amount.
 bool is_debited(std::span<const PaymentFact> facts);
 /// What the tries leave uncharged of the amount of `one`. Nothing while a rival is open.

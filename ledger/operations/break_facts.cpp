@@ -38,6 +38,14 @@ bool is_stray_line(const OpenBreak& open, const Settlement& s) {
          open.subject.difference.account == s.credit_account;
 }
 
+/// A debit of too much that is no charge of the bank, such as one of which a part has come back.
+bool is_no_charge(const OpenBreak& open, std::int64_t too_much, const PastPayment& past) {
+  const Settlement& s = past.settlement;
+  if (open.kind != difference::amount_differs) return false;
+  return (final_status(s.status) && past.position(Reliance::all).is_exact) ||
+         (can_come_back(s) && !may_be_passed_on(too_much, past));
+}
+
 Refusal not_owed(const Settlement& s, std::int64_t owed, std::int64_t amount) {
   const Currency currency = s.order.amount.currency;
   return {Errc::illegal_transition, "/book_to",
@@ -130,9 +138,7 @@ Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Dif
   const auto to_payer = account == s.debit_account            ? -amount
                         : difference.other == s.debit_account ? amount
                                                               : 0;
-  const bool has_partly_come_back = open.kind == difference::amount_differs && final_status(s.status) &&
-                                    past.position(Reliance::all).is_exact;
-  if (to_payer < 0 && (is_stray_line(open, s) || has_partly_come_back)) return charged_once(s);
+  if (to_payer < 0 && (is_stray_line(open, s) || is_no_charge(open, -to_payer, past))) return charged_once(s);
   // As evidence it opens a break late_success, whose booking is a fact.
   if (account == s.credit_account && amount < 0 && is_stray_line(open, s) &&
       s.status == Status::ROLLED_BACK && !past.history.may_be_paid)

@@ -164,6 +164,17 @@ test_a_payer_that_was_not_charged_does_not_get_what_a_late_debit_lacks() {
   said 'is owed 0'
 }
 
+test_a_payer_that_was_not_charged_does_not_pay_what_a_late_debit_has_too_much() {
+  pay_late
+  lines=() booked=0
+  bank_books -130 "$(of_last_slice)"
+  bank_states
+  write_off
+  compare
+  ends_with 65 settlectl breaks close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it is a charge'
+  said 'only once'
+}
+
 test_what_is_left_of_debits_and_returns_that_nearly_cancel_is_a_break() {
   pay_late
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'

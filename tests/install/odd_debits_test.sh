@@ -170,3 +170,24 @@ test_a_return_that_is_larger_than_a_charge_is_all_the_payers() {
   bank_credits 93
   ends_so 999993 -7
 }
+
+test_a_debit_of_twice_the_amount_is_not_passed_on_to_the_payer() {
+  bank_debits 200
+  bank_states
+  difference=$(the_break amount_differs)
+  ends_with 65 settlectl breaks close "$difference" --book-to "$(<payer)" --reason 'it is a charge'
+  said 'only once'
+  two_people_close "$difference"
+  ends_with 65 settlectl breaks close "$difference" --book-to "$(<payer)" --reason 'it is a charge'
+  ends_so 999900 -100
+}
+
+test_the_charges_that_are_passed_on_never_add_up_to_a_second_payment() {
+  bank_debits 100 60
+  write_off_the_difference --book-to "$(<payer)"
+  bank_books -40 "$(of_last_slice)"
+  bank_states
+  ends_with 65 settlectl breaks close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it is a charge'
+  two_people_close "$(the_break amount_differs)"
+  ends_so 999840 -40
+}
