@@ -24,4 +24,5 @@ target_compile_options(settled_proto PRIVATE -ffile-prefix-map=${CMAKE_SOURCE_DI
 target_include_directories(settled_proto SYSTEM PUBLIC ${made})
 # The headers must agree with Debian's libraries, which are built without assertions.
 target_compile_definitions(settled_proto PUBLIC NDEBUG)
-target_link_libraries(settled_proto PUBLIC grpc++_reflection PkgConfig::GRPC)
+# By name, because pkg-config takes most of a minute to follow what gRPC needs of Abseil.
+target_link_libraries(settled_proto PUBLIC grpc++_reflection grpc++ grpc gpr absl_synchronization protobuf)
