@@ -26,7 +26,8 @@ if(SETTLED_SANITIZE STREQUAL "address")
   # access to a member, which takes a quarter of the compiler's time; ASan finds most of what they would find.
   target_compile_options(settled_options INTERFACE -O1 -fno-omit-frame-pointer
     -fsanitize=address,undefined -fno-sanitize=null,alignment,object-size,vptr -fno-sanitize-recover=undefined)
-  target_link_options(settled_options INTERFACE -fsanitize=address,undefined)
+  # At a fixed address the loader need not rewrite the sanitizers' tables, a fifth of each start of settlectl.
+  target_link_options(settled_options INTERFACE -fsanitize=address,undefined -no-pie)
 elseif(SETTLED_SANITIZE STREQUAL "thread")
   # Asio's fences are not seen by GCC's TSan; its queues have locks besides.
   target_compile_options(settled_options INTERFACE -O1 -fno-omit-frame-pointer -fsanitize=thread -Wno-tsan)

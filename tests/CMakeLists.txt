@@ -105,7 +105,7 @@ settled_tests(e2e LABELS e2e
 target_sources(e2e_tests PRIVATE e2e/process_fixture.cpp e2e/documented_answers.cpp e2e/load.cpp)
 # It starts the program anew for each failpoint.
 math(EXPR sweep_time_limit "3 * ${time_limit}")
-set_tests_properties(e2e_failpoint_sweep PROPERTIES TIMEOUT ${sweep_time_limit})
+set_tests_properties(e2e_failpoint_sweep PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
 
 set(bench ${CMAKE_SOURCE_DIR}/apps/tools/bench)
 settled_tests(bench LINK settled_domain nlohmann_json::nlohmann_json)
@@ -145,11 +145,11 @@ foreach(suite ${install_suites})
   set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} LABELS "e2e"
                        ENVIRONMENT "${test_environment}")
 endforeach()
-# These start a server for each of many tests.
+# These start a server for each of many tests. They begin first, so that no core waits for one of them at the end.
 set_tests_properties(install_archive install_evidence install_connectors install_vault install_cluster
                      install_cluster_guards install_patroni install_tries install_facts install_bank_word
                      install_late_news install_late_payments install_odd_debits drill_world
-                     PROPERTIES TIMEOUT ${sweep_time_limit})
+                     PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
