@@ -116,6 +116,23 @@ BOOST_FIXTURE_TEST_CASE(find_reads_few_of_many_accounts, DatabaseFixture) {
       few_rows);
 }
 
+BOOST_FIXTURE_TEST_CASE(the_start_of_a_day_is_found_in_few_entries_of_a_busy_account, DatabaseFixture) {
+  const auto session = pg_connect(url);
+  make_partitions_for(*session, wall_time() + micros(std::chrono::months(1)), true);
+  // The statistics know only accounts with one entry.
+  execute(R"(
+    insert into ledger_entries select gen_random_uuid(), 1, gen_random_uuid(), 1, 1, now() from generate_series(1, 5000);
+    analyze ledger_entries;
+    insert into accounts(id, kind, bank, currency, name, version) values (gen_random_uuid(), 'nostro', 'DAKRSNDA', 'XOF', '', 5000);
+    insert into ledger_entries select id, n, gen_random_uuid(), 1, n, now() from accounts, generate_series(1, version) n)");
+  pqxx::work tx(*session);
+  BOOST_TEST(tx.exec1("select version_before(id, current_date - 1) from accounts where version = 5000")[0]
+                 .as<int>() == 0);
+  BOOST_TEST(
+      tx.exec1(std::string(rows_read) + "pg_stat_xact_user_tables where relname like 'ledger_entries%'")[0]
+          .as<int>() < few_rows);
+}
+
 BOOST_FIXTURE_TEST_CASE(the_ledger_writer_reads_few_rows_of_a_large_table, ManySettlements) {
   const auto read_so_far = [&] {
     // A session reports what it has read before it leaves this list.
