@@ -54,22 +54,35 @@ BOOST_AUTO_TEST_CASE(a_check_that_is_spread_over_time_looks_at_every_rule) {
 }
 
 BOOST_AUTO_TEST_CASE(a_check_that_gets_no_time_behind_everybody_else_takes_it_among_them) {
+  struct Runs {
+    int behind, among;
+  };
   const auto runs_of_slow_rules = [](bool awaited, std::chrono::milliseconds stands_back_max) {
     House house(0ms, stands_back_max);
-    // The first rule is slow, whenever it is tried.
-    house.server.run(house.database,
-                     "create sequence runs; alter table ledger_entries rename to quick_entries; create view "
-                     "ledger_entries as select e.* from quick_entries e, "
-                     "(select case when nextval('runs') <= 2 then pg_sleep(0.2) end) slowly");
+    // A rule has a time limit only behind the others. There the first one is slow.
+    house.server.run(house.database, R"(
+      create sequence behind; create sequence among;
+      alter table ledger_entries rename to quick_entries;
+      create view ledger_entries as select e.* from quick_entries e,
+        (select case when current_setting('statement_timeout') = '0' then nextval('among')::text
+                     when nextval('behind') = 1 then pg_sleep(0.2)::text end) slowly)");
     const auto report = house.answer(house.ask(awaited));
     BOOST_TEST(report.ok);
     BOOST_TEST(report.invariants.size() == sql_checks().size());
     pqxx::connection db(house.server.url(house.database));
-    return pqxx::nontransaction(db).exec1("select last_value from runs")[0].as<int>();
+    const auto runs = [&](const std::string& where) {
+      return pqxx::nontransaction(db).exec1("select nextval('" + where + "') - 1")[0].as<int>();
+    };
+    return Runs{runs("behind"), runs("among")};
   };
-  // That took longer than it may behind the others, and was begun anew; nothing else was.
-  for (const bool awaited : {false, true})
-    BOOST_TEST(runs_of_slow_rules(awaited, 50ms) == runs_of_slow_rules(awaited, 120s) + 1);
+  for (const bool awaited : {false, true}) {
+    const auto patient = runs_of_slow_rules(awaited, 120s), hurried = runs_of_slow_rules(awaited, 50ms);
+    BOOST_TEST(patient.behind > 1);
+    BOOST_TEST(patient.among == 0);
+    // On a busy machine the first try's time may be over before it reads an entry.
+    BOOST_TEST(hurried.behind <= 1);
+    BOOST_TEST(hurried.among == patient.behind);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(whoever_waits_for_a_check_gets_one_that_begins_now_and_so_does_who_asked_before) {
