@@ -67,6 +67,16 @@ if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
   endif()
 endif()
 
+# The search for leaks is a third of a command's time, and only those of the server would harm anybody.
+if(SETTLED_SANITIZE STREQUAL "address")
+  add_library(settled_asan_of_server OBJECT ${CMAKE_SOURCE_DIR}/tests/asan_defaults.cpp)
+  add_library(settled_asan_of_tools OBJECT ${CMAKE_SOURCE_DIR}/tests/asan_defaults.cpp)
+  target_compile_definitions(settled_asan_of_tools PRIVATE SETTLED_MAY_LEAK)
+  target_link_libraries(settled PRIVATE settled_asan_of_server)
+  target_link_libraries(settlectl PRIVATE settled_asan_of_tools)
+  target_link_libraries(settled-sandbox PRIVATE settled_asan_of_tools)
+endif()
+
 # settled with its defects built in (tests/mutants): the folders that have hooks are compiled once more, and
 # the linker takes these objects and not those of the libraries. Built on request only.
 option(SETTLED_MUTANTS "offer the target settled-mutant" OFF)
