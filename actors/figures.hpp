@@ -10,6 +10,7 @@
 //              were.
 #pragma once
 #include "messages/actors.hpp"
+#include "messages/reader.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

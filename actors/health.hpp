@@ -6,6 +6,8 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/hub.hpp"
+#include "messages/reader.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,6 +1,6 @@
 #include "actors/scheduler.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -252,7 +252,7 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
           std::string names;
           for (const auto& [name, known] : self->state.jobs) names += (names.empty() ? "" : ", ") + name;
           return JobsReport{
-              {}, {Errc::not_found, "path:id", say("no_job", wish.name), verbatim(std::move(names))}};
+              {}, {Errc::not_found, "path:id", say_account("no_job", wish.name), verbatim(std::move(names))}};
         }
         auto promise = self->make_response_promise<JobsReport>();
         job->second.waiting.push_back(promise);

@@ -20,6 +20,7 @@
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/history.hpp"
+#include "messages/keeper.hpp"
 #include "messages/statements.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

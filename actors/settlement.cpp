@@ -4,7 +4,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/rails.hpp"
@@ -157,7 +157,7 @@ bool last_word(const SettlementState& state, const Attempt& attempt, Micros aske
 void expire(AdvanceSettlement& step, const Text& why) {
   step.path.push_back(Event::expire);
   step.failure_code = to_string(Errc::expired);
-  step.failure_detail = say("expired", why);
+  step.failure_detail = say_order("expired", why);
 }
 
 Text refusal_text(const RailAnswer& answer) {
@@ -181,9 +181,9 @@ Text refusal_text(const RailAnswer& answer) {
       break;
   }
   if (answer.detail.empty())
-    return answer.code.empty() ? say("bank_refused") : say("bank_refused_with", answer.code);
-  return answer.code.empty() ? say("bank_refused_because", answer.detail)
-                             : say("bank_refused_with_because", answer.code, answer.detail);
+    return answer.code.empty() ? say_order("bank_refused") : say_order("bank_refused_with", answer.code);
+  return answer.code.empty() ? say_order("bank_refused_because", answer.detail)
+                             : say_order("bank_refused_with_because", answer.code, answer.detail);
 }
 
 void reject(AdvanceSettlement& step, const SettlementState& state, const RailAnswer& refusal) {
@@ -529,9 +529,9 @@ void look_at_window(SettlementSelf self, Micros cut_off) {
             s.cut_off_seen = cut_off;
             if (s.context->clock() < cut_off) {
               if (goes_on) return stand_in_line(self, false);
-              return warn(self, say("will_miss_cut_off", clock_time(cut_off), connector));
+              return warn(self, say_order("will_miss_cut_off", clock_time(cut_off), connector));
             }
-            if (!goes_on) return give_up(self, say("cut_off_missed", connector, clock_time(cut_off)));
+            if (!goes_on) return give_up(self, say_order("cut_off_missed", connector, clock_time(cut_off)));
             s.held_back = true;  // back in line without a pause
             record(self, {.path = {Event::postpone},
                           .next_cut_off = next.next_cut_off * 1'000'000,
@@ -555,7 +555,7 @@ void wait_for_bank(SettlementSelf self) {
     return give_up(self, say_payment("customer_not_reached", connector, minutes_of(settings.approval_max)));
   if (hold.held()) return stand_in_line(self, false);
   if (state.refused_for >= most)
-    return give_up(self, say("turned_away", connector, state.refused_for / 1'000'000));
+    return give_up(self, say_order("turned_away", connector, state.refused_for / 1'000'000));
   const bool lost = state.absences >= settings.absences_max;
   const bool refused = state.refusals >= settings.refusals_max || attempts_spent(state, state.absences);
   // A bank may execute a send later than it has promised. So the money stays held until the time-out.
@@ -564,7 +564,7 @@ void wait_for_bank(SettlementSelf self) {
   if (lost) return give_up(self, say_rail("lost_too_often", connector, state.absences));
   if (refused) return give_up(self, say_rail("turned_away_too_often", connector, state.refusals));
   if (state.refused_for >= most / 2 && !std::exchange(state.warned, true))
-    return warn(self, say("will_be_turned_away", connector, (most - state.refused_for) / 1'000'000));
+    return warn(self, say_order("will_be_turned_away", connector, (most - state.refused_for) / 1'000'000));
   const Micros cut_off = cut_off_of(state, hold), now = state.context->clock();
   const Micros warned_from = cut_off - std::chrono::microseconds(settings.warns_before).count();
   if (cut_off != 0 && now >= (state.cut_off_seen == cut_off ? cut_off : warned_from))

@@ -1,5 +1,7 @@
 #include "api/accounts.hpp"
 
+#include "text/catalogue/accounts.hpp"
+
 namespace settled {
 
 void find_account(const Desk& desk, const RequesterPtr& requester, AccountId id,
@@ -7,7 +9,7 @@ void find_account(const Desk& desk, const RequesterPtr& requester, AccountId id,
   desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, requester,
                         [then, field](Requester& asker, const AccountPage& found) {
                           if (found.accounts.empty() || !sees(asker.viewer, found.accounts.front()))
-                            return asker.decline({Errc::not_found, field, say("no_such_account")});
+                            return asker.decline({Errc::not_found, field, say_account("no_such_account")});
                           then(found.accounts.front());
                         });
 }

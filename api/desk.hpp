@@ -1,7 +1,7 @@
 // The front actor as a use case sees it: how it asks the other actors.
 #pragma once
 #include "api/front_actor.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <chrono>
 #include <utility>
@@ -50,7 +50,7 @@ class Desk {
     });
   }
   static Refusal too_long(Text narrower) {
-    return {Errc::search_too_long, "", say("search_too_long"), std::move(narrower)};
+    return {Errc::search_too_long, "", say_request("search_too_long"), std::move(narrower)};
   }
 
   /// For an answer that takes long to make: `make(*asker)` runs on the answer maker's thread.

@@ -1,12 +1,13 @@
 #include "api/door.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 
 namespace settled {
 namespace {
 Problem service_is_full(MoneyState doubt) {
   auto problem = declined(
-      {Errc::overloaded, "", doubt == MoneyState::doubt ? say("busy_same_key") : say("busy")}, doubt);
+      {Errc::overloaded, "", doubt == MoneyState::doubt ? say_account("busy_same_key") : say_account("busy")},
+      doubt);
   problem.retry_after = 1;
   return problem;
 }
@@ -14,9 +15,9 @@ Problem service_is_full(MoneyState doubt) {
 
 std::optional<Problem> Door::closed_to(MoneyState doubt) const {
   if (draining)
-    return declined(
-        {Errc::shutting_down, "", doubt == MoneyState::doubt ? say("stopping_same_key") : say("stopping")},
-        doubt);
+    return declined({Errc::shutting_down, "",
+                     doubt == MoneyState::doubt ? say_account("stopping_same_key") : say_account("stopping")},
+                    doubt);
   if (*pending >= limits.tickets_max) return service_is_full(doubt);
   return std::nullopt;
 }

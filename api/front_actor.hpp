@@ -23,7 +23,9 @@
 #include "messages/connectors.hpp"
 #include "messages/nats.hpp"
 #include "messages/payouts.hpp"
+#include "messages/reader.hpp"
 #include "messages/statements.hpp"
+#include "messages/supervision.hpp"
 #include "messages/webhooks.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>

@@ -3,7 +3,7 @@
 #include "domain/access/identity.hpp"
 #include "security/digest.hpp"
 #include "security/hmac.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -119,16 +119,16 @@ KeyRing::Found KeyRing::find(const Digest& key, Micros now) const {
   const auto at = holders.find(key);
   if (at == holders.end()) {
     const auto session = sessions_->find(key, now);
-    if (!session) return {nullptr, say("api_key_unknown")};
+    if (!session) return {nullptr, say_request("api_key_unknown")};
     auto found = find(session->key, now);
     found.session_ends_at = session->ends_at;
     return found;
   }
   const Holder& holder = at->second;
-  if (holder.revoked_at != 0) return {nullptr, say("api_key_revoked")};
-  if (!holder.client) return {nullptr, say("api_key_without_client")};
+  if (holder.revoked_at != 0) return {nullptr, say_request("api_key_revoked")};
+  if (!holder.client) return {nullptr, say_request("api_key_without_client")};
   if (holder.expires_at != 0 && holder.expires_at <= now)
-    return {nullptr, say("api_key_expired", day(holder.expires_at))};
+    return {nullptr, say_request("api_key_expired", day(holder.expires_at))};
   // Once a minute, so that requests do not compete for the memory of a busy key.
   if (holder.last_use && holder.last_use->load(std::memory_order_relaxed) + minute <= now)
     holder.last_use->store(now, std::memory_order_relaxed);

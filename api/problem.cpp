@@ -1,9 +1,10 @@
 #include "api/problem.hpp"
 
 #include "api/idempotency.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/cluster.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/sentence.hpp"
 
 #include <algorithm>
@@ -20,11 +21,11 @@ Text money_text(MoneyState money) {
     case MoneyState::none:
       return {};
     case MoneyState::untouched:
-      return say("nothing_recorded");
+      return say_request("nothing_recorded");
     case MoneyState::doubt:
-      return say("order_in_doubt");
+      return say_request("order_in_doubt");
     case MoneyState::unsure:
-      return say("change_in_doubt");
+      return say_request("change_in_doubt");
   }
   return {};
 }
@@ -87,14 +88,15 @@ MoneyState money_after(const Refusal& refusal) {
 
 Problem problem_of(NoAnswer why, MoneyState doubt) {
   if (why == NoAnswer::not_recorded || why == NoAnswer::fault)
-    return problem_of(
-        {Errc::internal, "", why == NoAnswer::fault ? say("answer_fault") : say_control("not_recorded")},
-        doubt);
+    return problem_of({Errc::internal, "",
+                       why == NoAnswer::fault ? say_account("answer_fault") : say_control("not_recorded")},
+                      doubt);
   const bool busy = why == NoAnswer::busy;
-  auto problem = busy ? problem_of({Errc::overloaded, "", say("busy")}, MoneyState::none)
-                      : problem_of({Errc::database_unavailable, "",
-                                    why == NoAnswer::silent ? say("database_silent") : say("part_away")},
-                                   doubt);
+  auto problem =
+      busy ? problem_of({Errc::overloaded, "", say_account("busy")}, MoneyState::none)
+           : problem_of({Errc::database_unavailable, "",
+                         why == NoAnswer::silent ? say_account("database_silent") : say_account("part_away")},
+                        doubt);
   problem.retry_after = busy ? 1 : 2;
   return problem;
 }
@@ -133,9 +135,9 @@ std::string detail_of(const Problem& problem, Lang lang) {
         Errc::file_refused)  // a clerk reads it, and its field is only a parameter that would help
       text = sentences(error.detail, {}, lang);
     else
-      text = field.empty() ? error.detail.in(lang) : say("at_field", field, error.detail).in(lang);
+      text = field.empty() ? error.detail.in(lang) : say_request("at_field", field, error.detail).in(lang);
   } else {
-    text = say("errors_count", problem.errors.size()).in(lang);
+    text = say_request("errors_count", problem.errors.size()).in(lang);
   }
   if (!text.empty() && text.back() != '.' && text.back() != '?') text += '.';
   if (const auto money = money_text(problem.money); !money.empty()) text.append(" ").append(money.in(lang));

@@ -1,6 +1,8 @@
 #include "api/settlements.hpp"
 
 #include "domain/bank.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/requests.hpp"
 
 namespace settled {
 namespace {
@@ -10,8 +12,9 @@ bool is_payer(const Viewer& viewer, const Settlement& s) { return pays(viewer, s
 Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string key,
                                 const std::string& trace_id) {
   if (!client.bank.empty() && !one_bank(in.order.payer.bank, client.bank))
-    return Refusal{Errc::forbidden, "/from_bank", say("not_your_bank", client.id, in.order.payer.bank),
-                   client.bank == no_bank ? say("participant_no_bank") : verbatim(client.bank)};
+    return Refusal{Errc::forbidden, "/from_bank",
+                   say_request("not_your_bank", client.id, in.order.payer.bank),
+                   client.bank == no_bank ? say_request("participant_no_bank") : verbatim(client.bank)};
   const auto digest = order_digest(in);
   decltype(NewSettlement::digest_with) digest_with;
   if (has_several_members(in.order.metadata))
@@ -41,7 +44,7 @@ void find_settlement_if(Concerns concerns, Text otherwise, const Desk& desk, con
 
 void find_settlement(const Desk& desk, const RequesterPtr& requester, SettlementId id,
                      const WithSettlement& then) {
-  find_settlement_if(sees, say("no_such_settlement"), desk, requester, id, then);
+  find_settlement_if(sees, say_account("no_such_settlement"), desk, requester, id, then);
 }
 
 void await_settlement(const Desk& desk, const RequesterPtr& requester, const SettlementPtr& recorded,
@@ -74,7 +77,7 @@ void cancel_settlement(const Desk& desk, const RequesterPtr& requester, const Ca
                        const WithSettlement& then) {
   const auto cancel = [=](auto&&...) { cancel_unchecked(desk, requester, wish, then); };
   if (requester->viewer.of_the_house()) return cancel();
-  find_settlement_if(is_payer, say("not_paid_by_your_bank"), desk, requester, wish.id, cancel);
+  find_settlement_if(is_payer, say_request("not_paid_by_your_bank"), desk, requester, wish.id, cancel);
 }
 
 void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Caller& caller, SettlementId id,
@@ -90,7 +93,7 @@ void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Cal
     desk.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
                           [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
   };
-  find_settlement_if(is_payer, say("no_such_settlement"), desk, requester, id, send_again);
+  find_settlement_if(is_payer, say_account("no_such_settlement"), desk, requester, id, send_again);
 }
 
 }  // namespace settled

@@ -1,5 +1,6 @@
 #include "api/streams.hpp"
 
+#include "text/catalogue/accounts.hpp"
 #include "text/time.hpp"
 
 #include <caf/send.hpp>
@@ -9,7 +10,7 @@ namespace settled {
 std::shared_ptr<void> take_stream_place(const Desk& desk, Requester& requester) {
   const auto& streams = desk.self->state.streams;
   if (*streams >= desk.self->state.limits.streams_max) {
-    requester.decline({Errc::overloaded, "", say("no_stream_left")});
+    requester.decline({Errc::overloaded, "", say_account("no_stream_left")});
     return nullptr;
   }
   // Counted from now on: many may be asked for before the first has its answer.
@@ -48,8 +49,8 @@ void follow_events(const Desk& desk, const RequesterPtr& requester, const Events
         // from another server. There will be such an event one day, and it will be another one.
         if (wanted.after.value_or(0) > last)
           return asker.decline({Errc::invalid_value, wanted.after_from,
-                                say("event_to_come", event_id(0, *wanted.after), event_id(0, last)),
-                                say("events_up_to", event_id(0, last))});
+                                say_account("event_to_come", event_id(0, *wanted.after), event_id(0, last)),
+                                say_account("events_up_to", event_id(0, last))});
         const auto signals = keep_stream_place(desk, place);
         desk.self->state.feed->open(signals.reader, open(signals), wanted.after.value_or(last), last,
                                     wanted.kind, parties_of(asker.viewer),

@@ -3,6 +3,7 @@
 #include "api/idempotency.hpp"
 #include "api/settlements.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/payments.hpp"
 
 namespace settled {
@@ -16,7 +17,8 @@ void find_by_own_id(const Desk& desk, const RequesterPtr& requester, const ListS
   const auto choose = [=](Requester& asker, const SettlementPage& page) {
     const bool among_several = !question.caller.empty();
     if (page.settlements.empty())
-      return asker.decline(not_found(among_several ? say_payment("several_transfers") : say("no_transfer")));
+      return asker.decline(
+          not_found(among_several ? say_payment("several_transfers") : say_account("no_transfer")));
     if (!page.next || among_several) return then(page.settlements.front());
     auto own = question;
     own.caller = caller;
@@ -51,7 +53,7 @@ void find_transfer(const Desk& desk, const RequesterPtr& requester, const std::s
 
 void cancel_transfer(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
                      const WithTransfer& then) {
-  find_settlement_if(is_sender, say("no_transfer"), desk, requester, wish.id, [=](auto&&...) {
+  find_settlement_if(is_sender, say_account("no_transfer"), desk, requester, wish.id, [=](auto&&...) {
     cancel_unchecked(desk, requester, wish, [then](const Settlement& s, const Aftermath&) { then(s); });
   });
 }

@@ -1,6 +1,7 @@
 #include "domain/account.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/orders.hpp"
 
 #include <array>
 
@@ -36,8 +37,9 @@ std::int64_t available(std::int64_t balance, std::int64_t held, std::int64_t flo
 
 std::optional<Refusal> floor_above_zero(std::int64_t floor, Currency currency) {
   if (floor <= 0) return std::nullopt;
-  return Refusal{Errc::invalid_value, "/floor", say("floor_above_zero", format_for_people(floor, currency)),
-                 say("floor_form")};
+  return Refusal{Errc::invalid_value, "/floor",
+                 say_account("floor_above_zero", format_for_people(floor, currency)),
+                 say_account("floor_form")};
 }
 
 Refusal insufficient_funds(const Account& account, std::int64_t asked) {
@@ -45,7 +47,7 @@ Refusal insufficient_funds(const Account& account, std::int64_t asked) {
   auto holder = account.bank.empty() ? account.name : account.bank;
   if (holder.empty() && account.phone) holder = account.phone.masked();
   return {Errc::insufficient_funds, "/amount",
-          say("insufficient_funds", std::string(to_string(account.kind)) + ' ' + holder, show(asked),
-              show(available(account)), show(account.balance), show(account.held))};
+          say_order("insufficient_funds", std::string(to_string(account.kind)) + ' ' + holder, show(asked),
+                    show(available(account)), show(account.balance), show(account.held))};
 }
 }  // namespace settled

@@ -1,6 +1,6 @@
 #include "domain/bank.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ Result<std::string> bic_from(std::string_view text) {
   const auto alnum = [&](char c) { return upper(c) || (c >= '0' && c <= '9'); };
   const bool sized = text.size() == 8 || text.size() == 11;
   if (!sized || !std::all_of(text.begin(), text.end(), alnum) || !upper(text[4]) || !upper(text[5]))
-    return Refusal{Errc::invalid_value, "", say("not_a_bic", excerpt(text)), say("bic_form")};
+    return Refusal{Errc::invalid_value, "", say_order("not_a_bic", excerpt(text)), say_order("bic_form")};
   return std::string(text);
 }
 

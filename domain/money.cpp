@@ -1,5 +1,6 @@
 #include "domain/money.hpp"
 
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -139,7 +140,7 @@ std::string format_for_people(std::int64_t minor, Currency currency) {
 Result<std::int64_t> checked_add(std::int64_t a, std::int64_t b) {
   std::int64_t sum = 0;
   if (__builtin_add_overflow(a, b, &sum))
-    return Refusal{Errc::amount_overflow, "", say("this_balance_too_large")};
+    return Refusal{Errc::amount_overflow, "", say_account("this_balance_too_large")};
   return sum;
 }
 

@@ -1,6 +1,6 @@
 #include "formats/csv.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 
 #include <algorithm>
 #include <istream>
@@ -68,7 +68,7 @@ bool CsvReader::read_quoted(std::string& field, CsvRow& row, std::size_t& bytes)
   for (;;) {
     const int c = get();
     if (c == end_of_file) {
-      row.problem = say("csv_open_quote", opened);
+      row.problem = say_order_file("csv_open_quote", opened);
       row.took_the_rest = true;
       return false;
     }
@@ -77,9 +77,9 @@ bool CsvReader::read_quoted(std::string& field, CsvRow& row, std::size_t& bytes)
       get();
     }
     row.spans_lines = row.spans_lines || line_end(c);
-    if (c == 0 && row.problem.empty()) row.problem = say("csv_nul");
+    if (c == 0 && row.problem.empty()) row.problem = say_order_file("csv_nul");
     if (++bytes > limits_.row_bytes_max) {
-      if (row.problem.empty()) row.problem = say("csv_long_row", limits_.row_bytes_max);
+      if (row.problem.empty()) row.problem = say_order_file("csv_long_row", limits_.row_bytes_max);
       field.clear();
       continue;  // read on to the closing quote, but keep nothing
     }
@@ -104,17 +104,17 @@ void CsvReader::read_row(CsvRow& row) {
       }
       if (was_quoted || c == '"' || c == 0 || ++bytes > limits_.row_bytes_max) {
         if (row.problem.empty())
-          row.problem = c == 0       ? say("csv_nul")
-                        : was_quoted ? say("csv_after_quote")
-                        : c == '"'   ? say("csv_stray_quote")
-                                     : say("csv_long_row", limits_.row_bytes_max);
+          row.problem = c == 0       ? say_order_file("csv_nul")
+                        : was_quoted ? say_order_file("csv_after_quote")
+                        : c == '"'   ? say_order_file("csv_stray_quote")
+                                     : say_order_file("csv_long_row", limits_.row_bytes_max);
         return skip_rest_of_line();
       }
       field += static_cast<char>(c);
     }
     if (row.problem.empty()) row.fields.push_back(std::move(field));
     if (row.fields.size() > limits_.columns_max && row.problem.empty())
-      row.problem = say("csv_many_columns", limits_.columns_max);
+      row.problem = say_order_file("csv_many_columns", limits_.columns_max);
     if (c == delimiter_) continue;
     row.unfinished = c == end_of_file;
     return skip_line_end(c);

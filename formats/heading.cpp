@@ -3,7 +3,6 @@
 #include "formats/file_kind.hpp"
 #include "formats/workbook.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"

@@ -3,7 +3,6 @@
 #include "domain/settlements/order_fields.hpp"
 #include "formats/file_kind.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"

@@ -5,6 +5,7 @@
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
@@ -123,13 +124,15 @@ std::optional<Refusal> no_transfer(const pugi::xml_node& block, const pugi::xml_
     return refuse(Errc::invalid_value, "PmtMtd", say_file("pain_method", excerpt(method)),
                   verbatim("TRF, TRA"));
   if (count(transfer, "Amt") != 1)
-    return refuse(Errc::malformed_body, "Amt", say("pain_amounts", count(transfer, "Amt")),
-                  say("exactly_one"));
+    return refuse(Errc::malformed_body, "Amt", say_order_file("pain_amounts", count(transfer, "Amt")),
+                  say_order_file("exactly_one"));
   const auto amount = child(transfer, "Amt");
   if (child(amount, "EqvtAmt"))
-    return refuse(Errc::invalid_value, "EqvtAmt", say("pain_equivalent"), say("pain_instructed"));
+    return refuse(Errc::invalid_value, "EqvtAmt", say_order_file("pain_equivalent"),
+                  say_order_file("pain_instructed"));
   if (count(amount, "InstdAmt") != 1)
-    return refuse(Errc::missing_field, "InstdAmt", say("pain_no_amount"), say("exactly_one"));
+    return refuse(Errc::missing_field, "InstdAmt", say_order_file("pain_no_amount"),
+                  say_order_file("exactly_one"));
   if (const auto digits = text(amount, "InstdAmt"); !DecimalSum{}.add(digits))
     return refuse(Errc::invalid_value, "amount", say("not_an_amount", excerpt(digits)), say("amount_form"));
   return std::nullopt;
@@ -174,7 +177,8 @@ Agent agent_of(const pugi::xml_node& parent, const std::string& side, const Dire
       directories && !member.empty() && !country.empty())
     return listed_for(country, member, country + '/' + member);
   return refused("Agt", refuse(Errc::missing_field, "",
-                               side == "Dbtr" ? say("pain_no_debtor_bic") : say("pain_no_creditor_bic"),
+                               side == "Dbtr" ? say_order_file("pain_no_debtor_bic")
+                                              : say_order_file("pain_no_creditor_bic"),
                                verbatim(side + "Agt/FinInstnId/BICFI")));
 }
 
@@ -279,8 +283,8 @@ std::optional<Refusal> other_message(const pugi::xml_node& root) {
   const auto name = local_name(local_name(root) == "Document" ? root.find_child(is_element) : root);
   if (name == "CstmrCdtTrfInitn" && known_version(version) && elements(root) == 1) return std::nullopt;
   return refuse(Errc::invalid_value, "",
-                version.empty() ? say("pain_other", excerpt(name))
-                                : say("pain_other_version", excerpt(name), excerpt(version)),
+                version.empty() ? say_order_file("pain_other", excerpt(name))
+                                : say_order_file("pain_other_version", excerpt(name), excerpt(version)),
                 verbatim("pain.001.001.03 … .12 (CstmrCdtTrfInitn)"));
 }
 }  // namespace

@@ -5,7 +5,6 @@
 #include "formats/table.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"

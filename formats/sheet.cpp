@@ -4,7 +4,7 @@
 #include "formats/file_kind.hpp"
 #include "formats/pieces.hpp"
 #include "text/catalogue/bulk.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
 
@@ -26,7 +26,8 @@ class TextRows : public SheetRows {
                  .unfinished = read->unfinished,
                  .spans_lines = read->spans_lines};
     if (read->took_the_rest) {
-      refusal_ = file_refusal(say("csv_first_row", row.number, row.problem), say_bulk("bulk_close_quote"));
+      refusal_ = file_refusal(say_order_file("csv_first_row", row.number, row.problem),
+                              say_bulk("bulk_close_quote"));
       return std::nullopt;
     }
     row.cells.reserve(read->fields.size());

@@ -6,7 +6,7 @@
 #include "formats/xml_stream.hpp"
 #include "formats/zip_file.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 #include "text/words.hpp"
 
 #include <pugixml.hpp>
@@ -193,8 +193,9 @@ class WorkbookRows : public SheetRows {
     if ((sheet_bytes_ += cell.text.size()) > book_->limits.unpacked_bytes_max)
       return xml_.refuse(Book::too_large(book_->limits.unpacked_bytes_max));
     constexpr CsvLimits limits;
-    if (column >= limits.columns_max) row_.problem = say("csv_many_columns", limits.columns_max);
-    if (row_bytes_ > limits.row_bytes_max) row_.problem = say("csv_long_row", limits.row_bytes_max);
+    if (column >= limits.columns_max) row_.problem = say_order_file("csv_many_columns", limits.columns_max);
+    if (row_bytes_ > limits.row_bytes_max)
+      row_.problem = say_order_file("csv_long_row", limits.row_bytes_max);
     if (!row_.problem.empty()) return row_.cells.clear();
     row_.cells.resize(column);
     row_.cells.push_back(std::move(cell));

@@ -1,7 +1,7 @@
 #include "formats/xml_stream.hpp"
 
 #include "text/catalogue/bulk.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -64,7 +64,8 @@ Result<Pieces> xml_text(const FileBytes& whole) {
   if (among({"", "utf8", "usascii", "utf16"})) return utf8_pieces(content, Encoding::utf8);
   const bool latin9 = among({"iso885915", "latin9"});
   if (!latin9 && !among({"iso88591", "latin1", "windows1252", "cp1252"}))
-    return Refusal{Errc::malformed_body, "", say("xml_encoding", excerpt(declared_encoding(start))),
+    return Refusal{Errc::malformed_body, "",
+                   say_order_file("xml_encoding", excerpt(declared_encoding(start))),
                    verbatim("UTF-8, UTF-16, ISO-8859-1, ISO-8859-15, windows-1252")};
   // An editor saves a file as UTF-8 and leaves its declaration. Western text with accents is never UTF-8 by
   // chance.
@@ -108,7 +109,7 @@ struct XmlStream::Parser {
   static void begin_element(void* self, const xmlChar* name, const xmlChar*, const xmlChar* name_space, int,
                             const xmlChar**, int attribute_count, int, const xmlChar** attributes) {
     Parser& p = of(self);
-    if (p.kept_before.size() == depth_max) p.refuse(say("xml_too_deep", depth_max));
+    if (p.kept_before.size() == depth_max) p.refuse(say_order_file("xml_too_deep", depth_max));
     if (p.refusal) return;
     p.lines.at(p.kept_before.size()) = xmlSAX2GetLineNumber(p.context.get());
     p.kept_before.push_back(p.kept);
@@ -159,15 +160,15 @@ struct XmlStream::Parser {
 
   /// Stops before the parser reads any entity.
   static void refuse_doctype(void* self, const xmlChar*, const xmlChar*, const xmlChar*) {
-    of(self).refuse(say("xml_doctype", "<!DOCTYPE"));
+    of(self).refuse(say_order_file("xml_doctype", "<!DOCTYPE"));
     xmlStopParser(of(self).context.get());
   }
 
   void note_error(const xmlError& error) {
     if (error.level != XML_ERR_FATAL) return;
-    if (ended && !kept_before.empty()) return refuse(say("xml_open_element"));
+    if (ended && !kept_before.empty()) return refuse(say_order_file("xml_open_element"));
     const std::string_view message = error.message ? error.message : "";
-    refuse(say("xml_broken", excerpt(message.substr(0, message.find('\n'))), error.line));
+    refuse(say_order_file("xml_broken", excerpt(message.substr(0, message.find('\n'))), error.line));
   }
 };
 
@@ -195,11 +196,11 @@ bool XmlStream::read_on() {
   const auto piece = p.text();
   p.at += piece.size();
   p.ended = piece.empty();
-  if (piece.find('\0') != piece.npos) p.refuse(say("xml_not_utf8"));
+  if (piece.find('\0') != piece.npos) p.refuse(say_order_file("xml_not_utf8"));
   xmlParseChunk(p.context.get(), piece.data(), static_cast<int>(piece.size()), p.ended);
   if (p.thrown) std::rethrow_exception(p.thrown);
   if (p.at - p.last_element_at > kept_bytes_max || xmlDictSize(p.context->dict) > names_max) p.refuse_size();
-  if (p.ended && !p.kept_before.empty()) p.refuse(say("xml_open_element"));
+  if (p.ended && !p.kept_before.empty()) p.refuse(say_order_file("xml_open_element"));
   return !p.refusal;
 }
 

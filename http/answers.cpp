@@ -1,7 +1,6 @@
 #include "http/answers.hpp"
 
 #include "messages/operating.hpp"
-#include "text/catalogue/general.hpp"
 
 namespace settled {
 

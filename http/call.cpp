@@ -2,6 +2,9 @@
 
 #include "domain/bank.hpp"
 #include "domain/written/written_phone.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/time.hpp"
@@ -12,7 +15,7 @@ namespace settled {
 namespace {
 Refusal not_a_name(const Call& call, int n, Text detail) {
   return {Errc::invalid_value, "path:" + std::string(slot_name(call.route.pattern, n)), std::move(detail),
-          say("name_form")};
+          say_request("name_form")};
 }
 }  // namespace
 
@@ -26,7 +29,7 @@ std::string name_in_path(Call& call, int n) {
   const auto raw = call.slot(n);
   auto name = path_segment(raw).value_or("");
   if (!name.empty() && character_count(name) <= 64) return name;
-  call.errors.push_back(not_a_name(call, n, say("not_a_name", excerpt(raw))));
+  call.errors.push_back(not_a_name(call, n, say_request("not_a_name", excerpt(raw))));
   return {};
 }
 
@@ -61,7 +64,7 @@ Uuid cursor_of(Call& call, const Query& query) {
   const auto& value = query["cursor"];
   if (value.empty()) return {};
   const auto uuid = uuid_from_base32(value);
-  if (!uuid) call.errors.push_back(not_allowed("cursor", value, say("next_cursor")));
+  if (!uuid) call.errors.push_back(not_allowed("cursor", value, say_request("next_cursor")));
   return uuid.value_or(Uuid{});
 }
 
@@ -69,14 +72,15 @@ std::int64_t number_cursor_of(Call& call, const Query& query) {
   const auto& cursor = query["cursor"];
   if (cursor.empty()) return 0;
   const auto number = event_seq_from(cursor);
-  if (!number || *number < 1) call.errors.push_back(not_allowed("cursor", cursor, say("next_cursor")));
+  if (!number || *number < 1)
+    call.errors.push_back(not_allowed("cursor", cursor, say_request("next_cursor")));
   return number.value_or(0);
 }
 
 std::string bank_filter(Call& call, const Query& query, std::string_view name) {
   const auto& value = query[name];
   if (!value.empty() && !bank_or_operator_from(value))
-    call.errors.push_back(not_allowed(name, value, say("a_bic")));
+    call.errors.push_back(not_allowed(name, value, say_order("a_bic")));
   return value;
 }
 
@@ -85,7 +89,7 @@ std::int64_t time_filter(Call& call, const Query& query, std::string_view name, 
   const auto& value = query[name];
   if (value.empty()) return 0;
   const auto at = time_from(value);
-  if (!at) call.errors.push_back(not_allowed(name, value, say("day_or_time")));
+  if (!at) call.errors.push_back(not_allowed(name, value, say_request("day_or_time")));
   return at.value_or(0) + (at && to && value.size() == size_of_day ? one_day : 0);
 }
 
@@ -109,7 +113,7 @@ Lang lang_of(Call& call, const Query& query) {
 std::string currency_filter(Call& call, const Query& query) {
   const auto& value = query["currency"];
   if (!value.empty() && !currency_from(value))
-    call.errors.push_back(not_allowed("currency", value, say("a_currency")));
+    call.errors.push_back(not_allowed("currency", value, say_request("a_currency")));
   return value;
 }
 }  // namespace settled

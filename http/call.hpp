@@ -8,7 +8,7 @@
 #include "http/problem.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <cstdint>
@@ -48,9 +48,9 @@ std::optional<Id> id_in_path(Call& call) {
   if (!id)
     call.errors.push_back({Errc::not_found, "path:id",
                            std::is_same_v<Id, SettlementId>
-                               ? say("not_a_settlement_id", excerpt(text))
-                               : say("not_an_id", excerpt(text), Id{}.text().substr(0, 4)),
-                           say("id_form")});
+                               ? say_request("not_a_settlement_id", excerpt(text))
+                               : say_request("not_an_id", excerpt(text), Id{}.text().substr(0, 4)),
+                           say_request("id_form")});
   return id;
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 #include "api/desk.hpp"
 #include "http/answers.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <chrono>
 #include <utility>
@@ -30,7 +30,7 @@ Task ask_for_much(Handle FrontActors::*whom, Question question, Show show) {
 
 /// A list from the database.
 template <class Answer, class Question, class Show>
-Task search(Question question, Show show, Text narrower = say("also_settlement")) {
+Task search(Question question, Show show, Text narrower = say_request("also_settlement")) {
   return [=, question = std::move(question)](Desk desk, const TicketPtr& ticket) mutable {
     desk.search<Answer>(std::move(question), ticket, show, narrower);
   };

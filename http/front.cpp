@@ -9,7 +9,6 @@
 #include "port/server.hpp"
 #include "port/trace.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue/general.hpp"
 
 #include <boost/system/system_error.hpp>
 #include <caf/send.hpp>

@@ -4,7 +4,7 @@
 #include "http/query.hpp"
 #include "port/trace.hpp"
 #include "security/access_key.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>
@@ -42,12 +42,12 @@ std::optional<Problem> check_body_headers(const Request& request, bool needs_jso
   const auto* coding = request.header("content-encoding");
   if (coding && !same_ignoring_case(*coding, "identity"))
     return refusal(Errc::unsupported_media_type, "header:Content-Encoding",
-                   say("compressed_body", excerpt(*coding)), say("no_encoding"));
+                   say_request("compressed_body", excerpt(*coding)), say_request("no_encoding"));
   if (!needs_json) return std::nullopt;
   const auto* type = request.header("content-type");
   if (type && is_json(*type)) return std::nullopt;
   return refusal(Errc::unsupported_media_type, "header:Content-Type",
-                 type ? say("not_json_type", excerpt(*type)) : say("type_missing"),
+                 type ? say_request("not_json_type", excerpt(*type)) : say_request("type_missing"),
                  verbatim("application/json"));
 }
 }  // namespace
@@ -124,8 +124,8 @@ std::optional<Problem> refuse_foreign_page(const Request& request, const Route& 
       same_ignoring_case(std::string_view(*origin).substr(scheme_end + 3), *host))
     return std::nullopt;
   return refusal(Errc::forbidden, "header:Origin",
-                 say("foreign_origin", origin ? excerpt(*origin) : std::string("-")),
-                 say("own_origin", host ? excerpt(*host) : std::string("-")));
+                 say_request("foreign_origin", origin ? excerpt(*origin) : std::string("-")),
+                 say_request("own_origin", host ? excerpt(*host) : std::string("-")));
 }
 
 /// Finds the client of the request's key, and refuses it if the route is not for it.
@@ -147,11 +147,11 @@ std::optional<Problem> stopped(Request& request, const GateRules& rules, const K
 
   const auto match = match_route(request.method, request.path);
   if (!match.route && match.allow.empty())
-    return refusal(Errc::not_found, "path:" + request.path.substr(0, 80), say("nothing_here"),
-                   say("known_paths"));
+    return refusal(Errc::not_found, "path:" + request.path.substr(0, 80), say_request("nothing_here"),
+                   say_request("known_paths"));
   if (!match.route) {
     auto problem = refusal(Errc::method_not_allowed, "method:" + request.method,
-                           say("no_such_method", request.method), verbatim(match.allow));
+                           say_request("no_such_method", request.method), verbatim(match.allow));
     problem.allow = match.allow;
     return problem;
   }

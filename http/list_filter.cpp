@@ -1,5 +1,6 @@
 #include "http/list_filter.hpp"
 
+#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
 #include "text/words.hpp"
 

@@ -1,7 +1,8 @@
 #include "http/pages.hpp"
 
 #include "http/problem.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 #include <fstream>
@@ -98,7 +99,7 @@ std::optional<Response> Pages::answer(const Request& request) {
   if (!found) return std::nullopt;
   if (request.method != "GET" && request.method != "HEAD")
     return refusal(request, {.code = Errc::method_not_allowed, .allow = "GET, HEAD"},
-                   say("no_such_method", request.method));
+                   say_request("no_such_method", request.method));
   std::error_code missing;
   const auto* accepted = request.header("accept-encoding");
   const bool packed = accepted && (*accepted + ',').find("gzip,") != std::string::npos &&
@@ -106,7 +107,7 @@ std::optional<Response> Pages::answer(const Request& request) {
   const auto path = folder_ / (found->file + (packed ? ".gz" : ""));
   const auto bytes = std::filesystem::file_size(path, missing);
   if (!missing && !may_answer(bytes))
-    return refusal(request, {.code = Errc::overloaded, .retry_after = 10}, say("busy_pages"));
+    return refusal(request, {.code = Errc::overloaded, .retry_after = 10}, say_account("busy_pages"));
   Response response{.content_type = found->type, .headers = {{"Content-Security-Policy", found->policy}}};
   std::ostringstream text;
   if (std::ifstream file(path, std::ios::binary); !missing && file && text << file.rdbuf()) {

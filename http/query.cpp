@@ -3,6 +3,8 @@
 #include "api/requester.hpp"
 #include "http/json/json_in.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/closest_name.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
@@ -104,7 +106,8 @@ Result<int> Query::limit() const {
   if (text.empty()) return 50;
   const auto value = whole_number<int>(text);
   if (!value || *value < 1 || *value > 200)
-    return Refusal{Errc::invalid_value, "?limit", say("not_a_limit", excerpt(text)), say("from_to", 1, 200)};
+    return Refusal{Errc::invalid_value, "?limit", say_request("not_a_limit", excerpt(text)),
+                   say("from_to", 1, 200)};
   return *value;
 }
 
@@ -114,10 +117,11 @@ Result<std::string> idempotency_key_of(const Request& request) {
   constexpr std::string_view pointer = "header:Idempotency-Key";
   const auto* header = request.header("idempotency-key");
   if (!header || header->empty())
-    return Refusal{Errc::idempotency_key_missing, std::string(pointer), say("key_missing"), say("key_form")};
+    return Refusal{Errc::idempotency_key_missing, std::string(pointer), say_order("key_missing"),
+                   say_order("key_form")};
   const auto key = unquoted_key(*header);
   if (valid_idempotency_key(key)) return std::string(key);
-  return Refusal{Errc::invalid_value, std::string(pointer), say("not_a_key"), say("key_form")};
+  return Refusal{Errc::invalid_value, std::string(pointer), say_order("not_a_key"), say_order("key_form")};
 }
 
 bool prefers_async(const Request& request) {

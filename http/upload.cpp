@@ -2,6 +2,7 @@
 
 #include "http/multipart.hpp"
 #include "text/catalogue/bulk.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
 #include "text/encoding/plain_text.hpp"
 

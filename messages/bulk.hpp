@@ -5,7 +5,7 @@
 #include "domain/access/caller.hpp"
 #include "domain/bulk/bulk.hpp"
 #include "domain/bulk/file_bytes.hpp"
-#include "messages/hub.hpp"
+#include "messages/notes.hpp"
 #include "messages/operating.hpp"
 #include "messages/reading.hpp"
 

@@ -4,7 +4,10 @@
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "messages/local.hpp"
+#include "messages/operating.hpp"
 #include "messages/reading.hpp"
+
+#include <caf/typed_actor.hpp>
 
 #include <cstdint>
 #include <string>
@@ -65,22 +68,19 @@ struct KeepHubStep {
   HubStepTaken step;
 };
 
-/// Adds an event about something that is not in the ledger. Sent to ledger/commit/ledger_writer. Answered
-/// with EventNoted.
-struct NoteEvent {
-  std::string kind;     // "hub.settled"
-  std::string payload;  // a JSON object
-  /// A notice that contradicts an earlier one with the same reference. It opens a break.
-  std::optional<HubNotice> conflict = {};
-  Caller caller = {};  // none: the runtime
-  /// A bank's file, or lines in it, that cannot be used. Each fault opens a break.
-  struct FaultyFile {
-    BankFileId id;
-    std::string connector, bank;
-    std::vector<std::string> faults;
-  };
-  std::optional<FaultyFile> faulty_file = {};
-};
-struct EventNoted {};
+/// actors/hub/hub_settlement: one for each settlement of the hub that is open or asked for. It takes the
+/// notices of its participants, and closes it at the hub when enough of them have settled.
+using HubSettlementActor = caf::typed_actor<caf::replies_to<SubmitHubNotice>::with<HubNoticeAnswered>,
+                                            caf::replies_to<ReadHubCase>::with<HubCasesFound>>;
+
+/// actors/hub/hub_desk: finds or starts the actor of a settlement, and looks for new ones at the hub.
+using HubDeskActor = HubSettlementActor::extend<caf::replies_to<ListHubCases>::with<HubCasesFound>,
+                                                caf::replies_to<ReadHealth>::with<HealthReport>>;
+
+/// storage/hub/pg_hub: keeps what is known of the hub's settlements.
+using HubBooksActor = caf::typed_actor<
+    caf::replies_to<ReadHubCase>::with<HubCasesFound>, caf::replies_to<ListHubCases>::with<HubCasesFound>,
+    caf::replies_to<KeepHubCase>::with<HubCaseKept>, caf::replies_to<KeepHubNotices>::with<HubNoticesKept>,
+    caf::replies_to<KeepHubStep>::with<HubCaseKept>>;
 
 }  // namespace settled

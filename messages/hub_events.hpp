@@ -1,7 +1,7 @@
 // The events of the hub's settlements, on their way from storage/hub/pg_hub into the hash chain.
 #pragma once
-#include "messages/actors.hpp"
 #include "messages/hub.hpp"
+#include "messages/notes.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -1,6 +1,7 @@
 // The questions of the back office. storage/read/pg_reader answers them, unless another is named.
 #pragma once
 #include "domain/liquidity.hpp"
+#include "messages/previews.hpp"
 #include "messages/reading.hpp"
 
 namespace settled {
@@ -64,14 +65,6 @@ struct LiquidityFound {
   std::vector<LiquidityFacts> accounts;
 };
 
-/// Asks actors/intake/intake for the sessions of the coming week.
-struct ReadSessions {  // answer: SessionsFound
-  std::vector<Currency> currencies;
-};
-struct SessionsFound {
-  std::map<Currency, std::vector<WindowAnswer>> sessions;
-};
-
 inline ReadSessions sessions_for(const LiquidityFound& found) {
   ReadSessions question;
   for (const LiquidityFacts& one : found.accounts) question.currencies.push_back(one.account.currency);
@@ -87,18 +80,4 @@ inline std::vector<LiquidityOutlook> foresee_all(const LiquidityFound& found, Se
   return all;
 }
 
-/// Asks ledger/commit/ledger_writer how a payment over operators or a payout would go now. Nothing is
-/// recorded.
-struct PreviewOrder {  // answer: OrderPreview
-  SettlementOrder order;
-};
-struct OrderPreview {
-  struct Step {
-    std::string connector, bank;
-    std::int64_t amount = 0;
-  };
-  Refusal refusal;
-
-  std::vector<Step> route = {};
-};
 }  // namespace settled

@@ -5,6 +5,8 @@
 #include "messages/local.hpp"
 #include "text/time.hpp"
 
+#include <caf/typed_actor.hpp>
+
 #include <string>
 #include <vector>
 
@@ -39,5 +41,10 @@ struct ActorsFound {
 
 /// To an actor that supervises others: make one of them fail. See KillActor.
 struct KillOneChild {};
+
+/// runtime/actor_tree: the root of the supervision.
+using SupervisorActor = caf::typed_actor<caf::replies_to<ReadActors>::with<ActorsFound>,
+                                         caf::replies_to<RestartActor>::with<ActorsFound>,
+                                         caf::replies_to<KillActor>::with<ActorsFound>>;
 
 }  // namespace settled

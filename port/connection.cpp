@@ -12,7 +12,7 @@
 #include "port/trace.hpp"
 #include "port/wire.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -99,7 +99,7 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
     sink_ = std::move(sink);
     settle(std::move(head));
   }
-  void lost() override { settle(refused(500, say("http_lost"))); }
+  void lost() override { settle(refused(500, say_request("http_lost"))); }
   void wake() override { wake_.cancel(); }
   void end() override { close(); }
   void stop(bool now) override {
@@ -194,7 +194,7 @@ PortTask<std::size_t> Connection::wait_for_head(std::optional<HeadRefusal>& refu
     const auto end = scanner.end_of_head(bytes().substr(0, limits_.head_bytes), refusal);
     if (end > 0 || refusal) co_return end;
     if (buffer_.size() >= limits_.head_bytes) {
-      refusal = HeadRefusal{431, say("http_head_size", limits_.head_bytes)};
+      refusal = HeadRefusal{431, say_request("http_head_size", limits_.head_bytes)};
       co_return 0;
     }
     if (!co_await read_more(8192)) co_return 0;
@@ -255,7 +255,7 @@ void Connection::ask_for_answer(const std::function<void(Responder)>& ask) {
   try {
     ask(Responder(exchange));
   } catch (const std::exception&) {
-    exchange->answer(refused(500, say("http_fault")));
+    exchange->answer(refused(500, say_request("http_fault")));
   }
 }
 
@@ -337,7 +337,7 @@ PortTask<bool> Connection::serve_one() {
     const auto announced = parser.is_header_done() ? parser.content_length() : boost::none;
     if ((ec && ec != http::error::need_more) || used != head_size || !parser.is_header_done() ||
         parser.chunked() != head.chunked || announced.value_or(0) != head.content_length.value_or(0))
-      refusal = HeadRefusal{400, say("http_head")};
+      refusal = HeadRefusal{400, say_request("http_head")};
   }
   if (refusal) {
     const auto client = language_of(bytes().substr(0, limits_.head_bytes));
@@ -360,7 +360,7 @@ PortTask<bool> Connection::serve_one() {
   const auto most = settings.body_max ? settings.body_max(request) : limits_.body_bytes;
   auto screened = settings.screen ? settings.screen(request) : std::nullopt;
   answer_headers_ = std::move(request.answer_headers);
-  const auto too_large = [&] { return refused(413, say("http_body_size", most), &request); };
+  const auto too_large = [&] { return refused(413, say_request("http_body_size", most), &request); };
   if (!screened && length > most) screened = refused(413, say_file("body_size", most, length), &request);
   if (!screened) {
     was_let_in_ = true;
@@ -392,7 +392,7 @@ PortTask<bool> Connection::serve_one() {
     parser.body_limit(!screened ? most : length > 0 ? length : limits_.discard_undeclared_bytes);
     const auto outcome = co_await read_body(parser);
     if (outcome == Body::gone) co_return false;
-    if (outcome == Body::unreadable) screened = refused(400, say("http_chunks"), &request);
+    if (outcome == Body::unreadable) screened = refused(400, say_request("http_chunks"), &request);
     if (outcome == Body::too_large && !screened) screened = too_large();
     if (outcome != Body::read) {
       co_await write_last(std::move(*screened), with_body);
@@ -462,10 +462,10 @@ PortTask<bool> Connection::let_in(bool has_room) {
     const auto handshake = co_await wire_.begin_tls(context);
     idle_ = false;
     if (handshake == Wire::Handshake::failed) co_return false;
-    if (handshake == Wire::Handshake::plain_http) refusal = refused(400, say("http_wants_tls"));
+    if (handshake == Wire::Handshake::plain_http) refusal = refused(400, say_request("http_wants_tls"));
   }
-  if (!has_room) refusal = refused(503, say("http_full"));
-  if (access.admits && !access.admits(peer_)) refusal = refused(403, say("http_not_a_proxy", peer_));
+  if (!has_room) refusal = refused(503, say_request("http_full"));
+  if (access.admits && !access.admits(peer_)) refusal = refused(403, say_request("http_not_a_proxy", peer_));
   if (!refusal) co_return true;
   request_id_ = make_request_id();
   co_await write_last(std::move(*refusal), true);

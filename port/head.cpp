@@ -1,6 +1,6 @@
 #include "port/head.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 #include <array>
@@ -42,27 +42,27 @@ HeadRefusal bad(Text detail, int status = 400) { return {status, std::move(detai
 std::optional<HeadRefusal> read_request_line(std::string_view line, Head& head) {
   const auto first = line.find(' ');
   const auto last = line.rfind(' ');
-  if (first == std::string_view::npos || first == last) return bad(say("http_request_line"));
+  if (first == std::string_view::npos || first == last) return bad(say_request("http_request_line"));
   const auto method = line.substr(0, first);
   auto target = line.substr(first + 1, last - first - 1);
   const auto version = line.substr(last + 1);
   if (version != "HTTP/1.1" && version != "HTTP/1.0") {
     const bool http = version.starts_with("HTTP/");
-    return bad(say("http_version"), http ? 505 : 400);
+    return bad(say_request("http_version"), http ? 505 : 400);
   }
   head.keep_alive = head.reads_chunks = version == "HTTP/1.1";
   if (method.empty() || method.size() > 32 || !std::all_of(method.begin(), method.end(), name_char))
-    return bad(say("http_method"));
+    return bad(say_request("http_method"));
   const auto visible = [](char c) { return c > 0x20 && c < 0x7f; };
   if (target.empty() || !std::all_of(target.begin(), target.end(), visible) ||
       target.find('#') != std::string_view::npos)
-    return bad(say("http_target"));
+    return bad(say_request("http_target"));
   if (target.starts_with("http://") || target.starts_with("https://")) {
     target.remove_prefix(target.find("//") + 2);
     const auto slash = target.find('/');
     target = slash == std::string_view::npos ? std::string_view("/") : target.substr(slash);
   }
-  if (!target.starts_with('/') && target != "*") return bad(say("http_path"));
+  if (!target.starts_with('/') && target != "*") return bad(say_request("http_path"));
   const auto mark = target.find('?');
   head.request.method = method;
   head.request.path = target.substr(0, mark);
@@ -71,13 +71,13 @@ std::optional<HeadRefusal> read_request_line(std::string_view line, Head& head) 
 }
 
 std::optional<HeadRefusal> read_header_line(std::string_view line, Head& head) {
-  if (line.front() == ' ' || line.front() == '\t') return bad(say("http_folded_header"));
+  if (line.front() == ' ' || line.front() == '\t') return bad(say_request("http_folded_header"));
   const auto colon = line.find(':');
-  if (colon == std::string_view::npos || colon == 0) return bad(say("http_header_line"));
+  if (colon == std::string_view::npos || colon == 0) return bad(say_request("http_header_line"));
   const auto name = line.substr(0, colon);
-  if (!std::all_of(name.begin(), name.end(), name_char)) return bad(say("http_header_name"));
+  if (!std::all_of(name.begin(), name.end(), name_char)) return bad(say_request("http_header_name"));
   const auto value = trim(line.substr(colon + 1));
-  if (!clean_value(value)) return bad(say("http_header_value"));
+  if (!clean_value(value)) return bad(say_request("http_header_value"));
   head.request.headers.push_back({std::string(name), std::string(value)});
   return std::nullopt;
 }
@@ -85,9 +85,9 @@ std::optional<HeadRefusal> read_header_line(std::string_view line, Head& head) {
 std::optional<HeadRefusal> read_content_length(const std::string& text, Head& head) {
   std::uint64_t length = 0;
   // 18 digits always fit into the number, and no body is longer.
-  if (text.empty() || text.size() > 18) return bad(say("http_length"));
+  if (text.empty() || text.size() > 18) return bad(say_request("http_length"));
   for (const char c : text) {
-    if (c < '0' || c > '9') return bad(say("http_length"));
+    if (c < '0' || c > '9') return bad(say_request("http_length"));
     length = length * 10 + static_cast<std::uint64_t>(c - '0');
   }
   head.content_length = length;
@@ -99,23 +99,23 @@ std::optional<HeadRefusal> read_framing(Head& head) {
   for (const auto name : single) {
     const auto count = std::count_if(r.headers.begin(), r.headers.end(),
                                      [&](const auto& h) { return same_ignoring_case(h.name, name); });
-    if (count > 1) return bad(say("http_header_twice", name, count));
+    if (count > 1) return bad(say_request("http_header_twice", name, count));
   }
   const auto* length = r.header("content-length");
   const auto* coding = r.header("transfer-encoding");
-  if (length && coding) return bad(say("http_two_lengths"));
+  if (length && coding) return bad(say_request("http_two_lengths"));
   if (coding) {
-    if (!same_ignoring_case(*coding, "chunked")) return bad(say("http_coding"));
-    if (!head.keep_alive) return bad(say("http_coding_version"));
+    if (!same_ignoring_case(*coding, "chunked")) return bad(say_request("http_coding"));
+    if (!head.keep_alive) return bad(say_request("http_coding_version"));
     head.chunked = true;
   }
   if (length)
     if (auto refusal = read_content_length(*length, head)) return refusal;
   if (const auto* expect = r.header("expect")) {
-    if (!same_ignoring_case(*expect, "100-continue")) return bad(say("http_expect"), 417);
+    if (!same_ignoring_case(*expect, "100-continue")) return bad(say_request("http_expect"), 417);
     head.expects_continue = head.keep_alive;
   }
-  if (head.keep_alive && !r.header("host")) return bad(say("http_host"));
+  if (head.keep_alive && !r.header("host")) return bad(say_request("http_host"));
   for (const auto& h : r.headers) {
     if (!same_ignoring_case(h.name, "connection")) continue;
     for (std::string_view rest = h.value; !rest.empty();) {
@@ -139,16 +139,16 @@ std::size_t HeadScanner::end_of_head(std::string_view bytes, std::optional<HeadR
     const char c = bytes[seen_];
     const char before = seen_ == 0 ? '\0' : bytes[seen_ - 1];
     if (c == '\0') {
-      refusal = bad(say("http_nul"));
+      refusal = bad(say_request("http_nul"));
       return 0;
     }
     if ((c == '\n') != (before == '\r')) {
-      refusal = bad(say("http_line_end"));
+      refusal = bad(say_request("http_line_end"));
       return 0;
     }
     if (c != '\n') continue;
     if (seen_ == 1) {
-      refusal = bad(say("http_empty_line"));
+      refusal = bad(say_request("http_empty_line"));
       return 0;
     }
     if (seen_ >= 3 && bytes[seen_ - 2] == '\n') return ++seen_;
@@ -187,7 +187,7 @@ std::optional<HeadRefusal> read_head(std::string_view bytes, const HttpLimits& l
       continue;
     }
     if (head.request.headers.size() == limits.headers)
-      return bad(say("http_headers_count", limits.headers), 431);
+      return bad(say_request("http_headers_count", limits.headers), 431);
     if (auto refusal = read_header_line(line, head)) return refusal;
   }
   return read_framing(head);

@@ -3,7 +3,8 @@
 #include "domain/wallets/operators.hpp"
 #include "rpc/call.hpp"
 #include "text/catalogue/access.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
 
 namespace settled::rpc {
 namespace {
@@ -35,11 +36,11 @@ Task get_balances(AccountKind kind, Call& call, const Request& sent) {
                         .after = uuid_from_base32(request.cursor()).value_or(Uuid{}),
                         .limit = 200};
   if (!question.bank.empty() && !bank_or_operator_from(question.bank))
-    call.errors.push_back(not_allowed("/bank", question.bank, say("a_bic")));
+    call.errors.push_back(not_allowed("/bank", question.bank, say_order("a_bic")));
   if (!question.currency.empty() && !currency_from(question.currency))
-    call.errors.push_back(not_allowed("/currency", question.currency, say("a_currency")));
+    call.errors.push_back(not_allowed("/currency", question.currency, say_request("a_currency")));
   if (!request.cursor().empty() && !question.after)
-    call.errors.push_back(not_allowed("/cursor", request.cursor(), say("next_cursor")));
+    call.errors.push_back(not_allowed("/cursor", request.cursor(), say_request("next_cursor")));
   only_own(call.viewer, question);
   return [question](const Desk& desk, const CallPtr& asker) {
     desk.search<AccountPage>(question, asker, answer_balances, Text());
@@ -83,7 +84,7 @@ Task reconcile(Call& call, const Request& sent) {
   const Reconcile wish{call.client().acting, AccountId::from(request.account_id()).value_or(AccountId{}),
                        request.fetch()};
   if (!request.account_id().empty() && !wish.account)
-    call.errors.push_back(not_allowed("/account_id", request.account_id(), say("account_id")));
+    call.errors.push_back(not_allowed("/account_id", request.account_id(), say_request("account_id")));
   return [wish](const Desk& desk, const CallPtr& asker) {
     desk.ask<ReportsFound>(&FrontActors::reconciler, wish, asker, answer_reports,
                            &FrontLimits::statement_max);

@@ -3,7 +3,8 @@
 #include "api/streams.hpp"
 #include "rpc/call.hpp"
 #include "text/catalogue/access.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/orders.hpp"
 
 namespace settled::rpc {
 namespace {
@@ -39,9 +40,9 @@ Task stream_events(Call& call, const Request& sent) {
   const EventsWanted wanted{event_seq_from(request.after()), "/after", request.kind(),
                             call.head.who.credential};
   if (!request.after().empty() && !wanted.after)
-    call.errors.push_back(not_allowed("/after", request.after(), say("event_form")));
+    call.errors.push_back(not_allowed("/after", request.after(), say_account("event_form")));
   if (wanted.kind.size() > kinds_max)
-    call.errors.push_back(not_allowed("/kind", wanted.kind, say("at_most_bytes", kinds_max)));
+    call.errors.push_back(not_allowed("/kind", wanted.kind, say_order("at_most_bytes", kinds_max)));
   return [wanted](const Desk& desk, const CallPtr& asker) {
     follow_events(desk, asker, wanted, [asker](const StreamSignals& signals) {
       asker->seen(200);

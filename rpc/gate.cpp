@@ -5,7 +5,6 @@
 #include "rpc/call.hpp"
 #include "security/access_key.hpp"
 #include "text/catalogue/access.hpp"
-#include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
 

@@ -6,6 +6,7 @@
 #include "rpc/gate.hpp"
 #include "rpc/tls.hpp"
 #include "telemetry/log.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <caf/send.hpp>
 
@@ -112,7 +113,8 @@ class Server::Impl {
       if (!settings_.admits || settings_.admits(request.peer))
         return settings_.handle(std::move(request), responder);
       responder(answer_of(
-          declined({Errc::forbidden, "", say("http_not_a_proxy", request.peer)}, method.doubt), lang, ""));
+          declined({Errc::forbidden, "", say_request("http_not_a_proxy", request.peer)}, method.doubt), lang,
+          ""));
     });
     auto* const queue = loop_->queue();
     if (!streams)

@@ -6,7 +6,10 @@
 #include "domain/settlements/payment_outcome.hpp"
 #include "rpc/call.hpp"
 #include "text/catalogue/access.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/json/json_tree.hpp"
 
 #include <google/protobuf/wire_format_lite.h>
@@ -63,8 +66,9 @@ std::string compact_object(std::string text, std::string_view name, std::vector<
     append_json(compact, *tree, 0);
   else
     errors.push_back({Errc::invalid_value, '/' + std::string(name),
-                      tree ? say("wrong_type", say("json_array"), say("json_object")) : fault.detail,
-                      say("own_object")});
+                      tree ? say_request("wrong_type", say_request("json_array"), say_request("json_object"))
+                           : fault.detail,
+                      say_request("own_object")});
   return compact;
 }
 
@@ -93,10 +97,11 @@ std::string key_of(Call& call, const Request& sent, const std::string& in_messag
 
 void check_key(const std::string& key, std::vector<Refusal>& errors) {
   if (key.empty())
-    errors.push_back(
-        {Errc::idempotency_key_missing, "/idempotency_key", say_access("rpc_key_missing"), say("key_form")});
+    errors.push_back({Errc::idempotency_key_missing, "/idempotency_key", say_access("rpc_key_missing"),
+                      say_order("key_form")});
   else if (!valid_idempotency_key(key))
-    errors.push_back({Errc::invalid_value, "/idempotency_key", say("not_a_key"), say("key_form")});
+    errors.push_back(
+        {Errc::invalid_value, "/idempotency_key", say_order("not_a_key"), say_order("key_form")});
 }
 
 /// Before they are parsed: two bytes can make an order that takes hundreds in memory.
@@ -196,16 +201,16 @@ Task execute_settlement(Call& call, const Request& sent) {
 Task execute_batch(Call& call, const Request& sent) {
   const auto wrong_count = [&](Text why) {
     call.errors.push_back(
-        {Errc::invalid_value, "/orders", std::move(why), say("orders_count", batch_orders_max)});
+        {Errc::invalid_value, "/orders", std::move(why), say_request("orders_count", batch_orders_max)});
     return Task();
   };
-  if (has_too_many_orders(sent.body)) return wrong_count(say("too_many_orders"));
+  if (has_too_many_orders(sent.body)) return wrong_count(say_request("too_many_orders"));
   google::protobuf::Arena arena;
   auto& request = *google::protobuf::Arena::CreateMessage<pb::SettlementBatchRequest>(&arena);
   if (!call.read(sent, request)) return {};
   const auto batch_key = key_of(call, sent, request.idempotency_key());
   check_key(batch_key, call.errors);
-  if (request.orders().empty()) return wrong_count(say("no_orders"));
+  if (request.orders().empty()) return wrong_count(say_request("no_orders"));
   if (!call.errors.empty()) return {};
 
   Orders orders(call);
@@ -215,7 +220,8 @@ Task execute_batch(Call& call, const Request& sent) {
     auto& errors = malformed.emplace_back();
     if (auto unknown = unknown_field_in(one)) errors.push_back(std::move(*unknown));
     if (one.wait_seconds() != 0)
-      errors.push_back(not_allowed("/wait_seconds", std::to_string(one.wait_seconds()), say("leave_it_out")));
+      errors.push_back(
+          not_allowed("/wait_seconds", std::to_string(one.wait_seconds()), say_decision("leave_it_out")));
     const std::string& own_key = one.idempotency_key();
     if (!own_key.empty()) check_key(own_key, errors);
     orders.add(one, own_key.empty() ? key_in_batch(batch_key, index) : own_key, errors);

@@ -4,6 +4,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/supervision.hpp"
 
 #include <caf/actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,6 +1,6 @@
 // How a text is made of a catalogue and values:
 //
-//   say("bank_suspended", bic)
+//   say_order("bank_suspended", bic)
 //
 // The compiler refuses an id that the catalogue does not have, and a wrong number of values. The values come
 // in the order in which the English words name the slots. ⚠ So if you change that order, change the calls. A
@@ -24,15 +24,6 @@ constexpr std::vector<std::string_view> slots_of(std::string_view words) {
     if (std::find(slots.begin(), slots.end(), slot) == slots.end()) slots.push_back(slot);
   }
   return slots;
-}
-
-/// One catalogue of several lists of phrases.
-template <std::size_t... sizes>
-consteval auto joined(const std::array<Phrase, sizes>&... lists) {
-  std::array<Phrase, (sizes + ...)> all{};
-  auto end = all.begin();
-  ((end = std::copy(lists.begin(), lists.end(), end)), ...);
-  return all;
 }
 
 /// The id of a phrase of this catalogue with this number of slots. The compiler looks it up.

@@ -15,6 +15,7 @@
 #include "actors/bulk/bulk_reader.hpp"
 #include "actors/bulk/bulk_recorder.hpp"
 #include "actors/bulk/bulk_stop.hpp"
+#include "messages/supervision.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -2,8 +2,8 @@
 
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/office.hpp"
+#include "text/catalogue/order_files.hpp"
 
 #include <caf/send.hpp>
 
@@ -139,8 +139,9 @@ void read_on(ReaderSelf self) {
     auto cells = state.file->next();
     if (!cells) break;
     if (++state.rows_read > state.settings.rows_max)
-      return refuse(self, {Errc::file_refused, "file",
-                           say_file("many_rows", state.settings.rows_max, cells->number), say("split_file")});
+      return refuse(
+          self, {Errc::file_refused, "file", say_file("many_rows", state.settings.rows_max, cells->number),
+                 say_order_file("split_file")});
     rows.push_back(state.check->read(std::move(*cells)));
   }
   if (state.file->refusal()) return refuse(self, *state.file->refusal());

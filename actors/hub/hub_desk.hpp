@@ -6,6 +6,7 @@
 // On failure   it is restarted. Its settlements end with it, and are started again from storage/hub/pg_hub.
 #pragma once
 #include "actors/hub/hub_settlement.hpp"
+#include "messages/supervision.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

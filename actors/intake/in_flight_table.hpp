@@ -1,6 +1,7 @@
 // The settlements in flight as the intake knows them: each once, with its actor, its phase and the failures
 // of its actors. All counts follow from the entries.
 #pragma once
+#include "domain/supervision.hpp"
 #include "messages/actors.hpp"
 
 #include <array>

@@ -1,8 +1,8 @@
 #include "actors/intake/intake_parts.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/card_numbers.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
 
@@ -11,8 +11,8 @@ namespace {
 Refusal bank_is_full(const IntakeState& state, std::size_t rail) {
   const auto& rules = state.settings.rules;
   return {Errc::overloaded, "",
-          say("bank_full", state.in_flight.load()[rail],
-              rail < rules.size() ? verbatim(rules[rail].connector) : say("the_ledger"))};
+          say_account("bank_full", state.in_flight.load()[rail],
+                      rail < rules.size() ? verbatim(rules[rail].connector) : say_account("the_ledger"))};
 }
 
 /// The ledger will choose the way of a payment over operators, and of a payout. Until then it takes a place

@@ -24,6 +24,7 @@
 #include "actors/intake/recovery.hpp"
 #include "actors/settlement.hpp"
 #include "domain/rails/routing.hpp"
+#include "messages/supervision.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

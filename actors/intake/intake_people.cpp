@@ -2,7 +2,7 @@
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/tries.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 
 #include <algorithm>
 
@@ -30,7 +30,7 @@ void withdraw(IntakeSelf self, const CancelSettlement& request, const ActionAnsw
   constexpr std::chrono::seconds patience{5};
   const auto context = context_of(self->state, refused.settlement);
   const auto actor = self->state.in_flight.actor_of(request.id);
-  const Refusal why{Errc::cancelled, "", say("cancelled_by", request.caller.client, request.reason)};
+  const Refusal why{Errc::cancelled, "", say_order("cancelled_by", request.caller.client, request.reason)};
   if (!context || !actor || context->quarantined() || !context->withdraw(refused.settlement, why)) {
     promise.deliver(refused);
     return;

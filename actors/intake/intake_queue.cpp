@@ -1,5 +1,6 @@
 #include "actors/intake/intake_parts.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/windows.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -43,8 +44,8 @@ std::vector<Refusal> wrong_with(const IntakeState& state, const ChangeRules& req
   const Calendar* calendar = find_calendar(state.rules.calendars, request.calendar);
   if (!request.put_holiday || !calendar) return {};
   if (const auto known = holiday_on(*calendar, *request.put_holiday->date))
-    return {{Errc::invalid_value, "/date", say("holiday_exists", to_string(known->date), known->name),
-             say("another_day")}};
+    return {{Errc::invalid_value, "/date", say_window("holiday_exists", to_string(known->date), known->name),
+             say_window("another_day")}};
   Calendar with = *calendar;
   with.rules.push_back(*request.put_holiday);
   return problems(with);
@@ -154,7 +155,7 @@ Refusal blocked_in(const BlockedList& blocked, const std::vector<Obligation>& ob
       const auto hits = blocked.screen(*bank);
       if (hits && !hits->empty())
         return {Errc::blocked_party, "/obligations/" + std::to_string(i) + '/' + side + "_bank",
-                say("blocked_bank", *bank, hits->front().why), say("unblocked_bank")};
+                say_decision("blocked_bank", *bank, hits->front().why), say_decision("unblocked_bank")};
       passed.insert(*bank);
     }
   return {};
@@ -171,8 +172,8 @@ caf::result<NettingBooked> book_netting(IntakeSelf self, BookNetting& request) {
   // time.
   if (std::any_of(state.settings.rails.begin(), state.settings.rails.end(),
                   [](const auto& rail) { return rail && rail->quarantined(); }))
-    return NettingBooked{
-        .refusal = {Errc::illegal_transition, "", say("no_netting_in_quarantine"), say("after_quarantine")}};
+    return NettingBooked{.refusal = {Errc::illegal_transition, "", say_decision("no_netting_in_quarantine"),
+                                     say_decision("after_quarantine")}};
   auto promise = self->make_response_promise<NettingBooked>();
   self->request(state.settings.ledger, caf::infinite, request)
       .then(

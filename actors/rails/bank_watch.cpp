@@ -1,7 +1,7 @@
 #include "actors/rails/bank_watch.hpp"
 
 #include "actors/rails/rail_condition.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/rails.hpp"
 
 #include <algorithm>
@@ -31,11 +31,11 @@ RailCondition condition_with(const Connection& c, const ConnectorHold& hold) {
   auto condition = condition_of(c.rail.value_or(RailStatus{}));
   if (!hold.held()) return condition;
   const auto since = clock_time(hold.at);
-  const auto held = say("bank_held", hold.by, since, hold.reason);
+  const auto held = say_decision("bank_held", hold.by, since, hold.reason);
   if (!condition.outage())
     condition.text = held;
   else if (condition.state == ConnectorState::silent)
-    condition.text = say("bank_held_silent", hold.by, since, hold.reason);
+    condition.text = say_decision("bank_held_silent", hold.by, since, hold.reason);
   else
     condition.text = say_rail("bank_held_and", held, condition.cause);
   condition.state = ConnectorState::held;
@@ -237,9 +237,10 @@ std::optional<std::size_t> find(BankWatchState& state, const std::string& name,
     if (state.connections[n].of.name == name) return n;
     known += (known.empty() ? "" : ", ") + state.connections[n].of.name;
   }
-  promise.deliver(ConnectorsFound{
-      .connectors = {},
-      .refusal = {Errc::not_found, "path:name", say("no_such_connector", name), verbatim(std::move(known))}});
+  promise.deliver(
+      ConnectorsFound{.connectors = {},
+                      .refusal = {Errc::not_found, "path:name", say_decision("no_such_connector", name),
+                                  verbatim(std::move(known))}});
   return std::nullopt;
 }
 
@@ -256,7 +257,8 @@ void change_hold(WatchSelf self, const HoldConnector& request,
             if (answer.refusals.empty()) return read(self, change.name, std::move(promise));
             Refusal refusal = std::move(answer.refusals.front());
             if (refusal.code == Errc::not_found)
-              refusal = {Errc::not_held, "", say("not_held_now", change.name), say("a_held_connector")};
+              refusal = {Errc::not_held, "", say_decision("not_held_now", change.name),
+                         say_decision("a_held_connector")};
             refusal.field = "path:name";
             promise.deliver(ConnectorsFound{.connectors = {}, .refusal = std::move(refusal)});
           },

@@ -13,6 +13,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/reader.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/rails/rail_condition.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/rails.hpp"
 
 namespace settled {
@@ -26,7 +26,7 @@ RailCondition condition_of(const RailStatus& rail) {
   }
   if (rail.breaker == BreakerState::OPEN)
     return {silent, rail.since, say_rail("cause_silent", rail.failure),
-            say("bank_silent", clock_time(rail.since), clock_time(rail.next_check_at))};
+            say_decision("bank_silent", clock_time(rail.since), clock_time(rail.next_check_at))};
   if (rail.unreached_since != 0) {
     const auto failure =
         rail.failed_at >= rail.unreached_since ? verbatim(rail.failure) : say_rail("still_waiting");
@@ -36,7 +36,7 @@ RailCondition condition_of(const RailStatus& rail) {
             say_rail("bank_unreached", clock_time(rail.unreached_since), failure)};
   }
   if (rail.breaker == BreakerState::HALF_OPEN)
-    return {recovering, rail.since, {}, say("bank_recovering", clock_time(rail.since))};
+    return {recovering, rail.since, {}, say_decision("bank_recovering", clock_time(rail.since))};
   return {working, rail.since, {}, {}};
 }
 }  // namespace settled

@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/statements/account_number.hpp"
 #include "formats/statements/statement_file.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/reconciliation.hpp"
@@ -90,9 +91,10 @@ class Import {
     auto found =
         !request.mapping.empty() ? mapping(request.mapping) : mapping(named ? named->bank : request.of_bank);
     if (!found && !request.mapping.empty())
-      throw FileRefused({Errc::not_found, "mapping",
-                         say("no_such_record", statement_mapping_type.name, excerpt(request.mapping)),
-                         say("name_of_record", statement_mapping_type.name)});
+      throw FileRefused(
+          {Errc::not_found, "mapping",
+           say_decision("no_such_record", statement_mapping_type.name, excerpt(request.mapping)),
+           say_decision("name_of_record", statement_mapping_type.name)});
     if (!found && named) found = mapping(other_spelling(named->bank));
     StatementChoices choices{found.value_or(FileChoices{})};
     const FileChoices& said = request.choices;

@@ -2,9 +2,9 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/titles.hpp"
 
@@ -204,9 +204,11 @@ int account_statement(const Context& context, const StatementOptions& o) {
   print_line(text(account, "kind") + ' ' + text(account, "msisdn") + text(account, "bank") + ' ' +
              text(account, "currency") + "  " + moment(statement, "from") + " - " + moment(statement, "to") +
              " UTC");
-  Table table({say("column_time"), say("column_counterparty"), say("column_obligation"),
-               right(say("column_debit")), right(say("column_credit")), right(say("column_balance"))});
-  table.add({"", say("opening_balance").in(own), "", "", "", grouped(text(statement, "opening_balance"))});
+  Table table({say_account("column_time"), say_account("column_counterparty"),
+               say_account("column_obligation"), right(say_account("column_debit")),
+               right(say_account("column_credit")), right(say_account("column_balance"))});
+  table.add(
+      {"", say_account("opening_balance").in(own), "", "", "", grouped(text(statement, "opening_balance"))});
   for (const auto& e : statement.at("entries")) {
     const bool debit = text(e, "direction") == "debit";
     const auto amount = grouped(text(e, "amount"));
@@ -215,7 +217,8 @@ int account_statement(const Context& context, const StatementOptions& o) {
                what.empty() ? text(e, "reference") : what, debit ? amount : "", debit ? "" : amount,
                grouped(text(e, "balance_after"))});
   }
-  table.add({"", say("closing_balance").in(own), "", "", "", grouped(text(statement, "closing_balance"))});
+  table.add(
+      {"", say_account("closing_balance").in(own), "", "", "", grouped(text(statement, "closing_balance"))});
   table.print();
   return exit_ok;
 }

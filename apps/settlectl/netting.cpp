@@ -10,7 +10,7 @@
 #include "security/digest.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>
@@ -36,8 +36,8 @@ json obligations_of(const std::string& path, const FileBytes& content, const Rea
   std::string wrong;
   for (std::size_t count = 1; const auto row = sheet.next(); ++count) {
     if (count > netting_obligations_max)
-      refuse_file(
-          path, file_refusal(say_file("many_rows", netting_obligations_max, row->number), say("split_file")));
+      refuse_file(path, file_refusal(say_file("many_rows", netting_obligations_max, row->number),
+                                     say_order_file("split_file")));
     if (row->refusal) {
       wrong +=
           "\n  " + in_own(say_ctl("ctl_row_field", row->number, row->refusal->field, row->refusal->detail));

@@ -11,7 +11,7 @@
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
@@ -103,8 +103,8 @@ class Rows {
     std::size_t count = 0;
     for (auto reader = open_again(); const auto row = reader.next();)
       if (++count > file_rows_max)
-        refuse_file(path,
-                    file_refusal(say_file("many_rows", file_rows_max, number_of(*row)), say("split_file")));
+        refuse_file(path, file_refusal(say_file("many_rows", file_rows_max, number_of(*row)),
+                                       say_order_file("split_file")));
     rows_.reserve(count);
   }
 

@@ -6,9 +6,9 @@
 #include "apps/settlectl/settle_run.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "formats/order_sheet.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <nlohmann/json.hpp>
@@ -118,7 +118,7 @@ void print_preview(const OrderFile& file) {
     ++payments;
     auto& sum = sums[std::string(row.amount.currency.code())];
     if (__builtin_add_overflow(sum, row.amount.minor, &sum))
-      throw Stop(exit_data, say("this_balance_too_large").in(own));
+      throw Stop(exit_data, say_account("this_balance_too_large").in(own));
   }
   std::string amounts;
   for (const auto& [code, minor] : sums)

@@ -3,7 +3,7 @@
 #include "domain/access/participant_reader.hpp"
 #include "domain/bank.hpp"
 #include "domain/records/record_fields.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/hub.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
@@ -39,10 +39,12 @@ void check_id(const RecordCheck& check) {
   };
   if (!std::all_of(check.name.begin(), check.name.end(), fits))
     check.problems.push_back({Errc::invalid_value, "path:name",
-                              say("record_name_characters", excerpt(check.name)), verbatim("a-z 0-9 - _ .")});
+                              say_decision("record_name_characters", excerpt(check.name)),
+                              verbatim("a-z 0-9 - _ .")});
   if (check.name == house || is_built_in(check.name))
     check.problems.push_back({Errc::invalid_value, "path:name",
-                              say("record_name_built_in", excerpt(check.name)), say("another_name")});
+                              say_decision("record_name_built_in", excerpt(check.name)),
+                              say_decision("another_name")});
 }
 
 /// The participant's name at the hub: the field `dfsp`, or the name of its record.
@@ -79,7 +81,8 @@ void check_participant(const RecordCheck& check) {
     const auto value = json_value_from(other->value);
     const JsonValue* theirs = value ? value->member("bic") : nullptr;
     if (other->name != check.name && theirs && one_bank(theirs->text, bic))
-      fields.refuse("bic", Errc::invalid_value, say("bic_taken", other->name), say("one_participant"));
+      fields.refuse("bic", Errc::invalid_value, say_decision("bic_taken", other->name),
+                    say_decision("one_participant"));
   }
 }
 
@@ -87,7 +90,7 @@ void check_scopes(RecordFields& fields, Role role, bool in_house) {
   const JsonValue* list = fields.find("scopes", false, JsonValue::Kind::array);
   if (!list) return;
   if (list->below.empty())
-    fields.refuse("scopes", Errc::invalid_value, say("empty_list"), say("all_of_the_role"));
+    fields.refuse("scopes", Errc::invalid_value, say_decision("empty_list"), say_decision("all_of_the_role"));
   for (std::size_t i = 0; i < list->below.size(); ++i) {
     const auto& word = list->below[i].text;
     const auto scope = scope_from(word);
@@ -95,7 +98,7 @@ void check_scopes(RecordFields& fields, Role role, bool in_house) {
       fields.refuse_word("scopes/" + std::to_string(i), word, verbatim(scopes_of(in_house)));
     else if (!role_has(role, *scope))
       fields.refuse("scopes/" + std::to_string(i), Errc::invalid_value,
-                    say("scope_not_of_role", to_string(role), word), say("scope_of_role"));
+                    say_decision("scope_not_of_role", to_string(role), word), say_decision("scope_of_role"));
   }
 }
 
@@ -107,16 +110,16 @@ void check_client(const RecordCheck& check) {
   const auto participant = fields.text("participant", true);
   if (!participant.empty() && participant != house &&
       !check.records.in_force(participant_type.name, participant, check.now))
-    fields.refuse("participant", Errc::invalid_value, say("no_participant", excerpt(participant)),
-                  say("participant_form"));
+    fields.refuse("participant", Errc::invalid_value, say_decision("no_participant", excerpt(participant)),
+                  say_decision("participant_form"));
   // The client's orders, idempotency keys and answers belong to its participant for ever.
   for (const Record& before : check.records.history(client_type.name, check.name)) {
     const auto value = json_value_from(before.value);
     const JsonValue* first = value ? value->member("participant") : nullptr;
     if (before.state != RecordState::in_force) continue;
     if (!first || participant.empty() || first->text == participant) continue;
-    fields.refuse("participant", Errc::invalid_value, say("client_stays", first->text),
-                  say("another_client"));
+    fields.refuse("participant", Errc::invalid_value, say_decision("client_stays", first->text),
+                  say_decision("another_client"));
     break;
   }
   const auto word = fields.text("role", true);

@@ -3,7 +3,8 @@
 #include "domain/access/access.hpp"
 #include "domain/records/record_fields.hpp"
 #include "text/catalogue/access.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
@@ -50,12 +51,12 @@ void check_key(const RecordCheck& check) {
   const auto before = access_key_from(check.records, check.name);
   const JsonValue* digest = check.value.member("digest");
   if (before && !before->proposed && digest && digest->text != hex_of(before->digest))
-    check.problems.push_back({Errc::invalid_value, "", say("key_id_taken")});
+    check.problems.push_back({Errc::invalid_value, "", say_request("key_id_taken")});
   const auto client = fields.text("client", true);
   if (client.empty() || is_built_in(client) || check.records.in_force(client_type.name, client, check.now))
     return;
-  fields.refuse("client", Errc::invalid_value, say("no_client", excerpt(client)),
-                say("name_of_record", client_type.name));
+  fields.refuse("client", Errc::invalid_value, say_request("no_client", excerpt(client)),
+                say_decision("name_of_record", client_type.name));
 }
 }  // namespace
 

@@ -4,7 +4,8 @@
 #include "domain/access/access_key.hpp"
 #include "domain/records/record_fields.hpp"
 #include "text/catalogue/access.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <limits>
@@ -26,8 +27,8 @@ void check_identity(const RecordCheck& check) {
   if (client.empty()) return;
   const Record* holder = check.records.in_force(client_type.name, client, check.now);
   if (!holder)
-    fields.refuse("client", Errc::invalid_value, say("no_client", excerpt(client)),
-                  say("name_of_record", client_type.name));
+    fields.refuse("client", Errc::invalid_value, say_request("no_client", excerpt(client)),
+                  say_decision("name_of_record", client_type.name));
   else if (issuer == shared_secret_issuer && is_person(*holder))
     fields.refuse("client", Errc::invalid_value, say_access("secret_is_no_person", client),
                   say_access("a_system_client"));

@@ -4,7 +4,8 @@
 #include "domain/records/record_fields.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/written/written_amount.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
@@ -34,8 +35,8 @@ FundingLimits sums_of(const Record* mandate) {
 
 void check_mandate(const RecordCheck& check) {
   if (!is_built_in(check.name) && !check.records.in_force(client_type.name, check.name, check.now))
-    check.problems.push_back({Errc::invalid_value, "path:name", say("no_client", excerpt(check.name)),
-                              say("name_of_record", client_type.name)});
+    check.problems.push_back({Errc::invalid_value, "path:name", say_request("no_client", excerpt(check.name)),
+                              say_decision("name_of_record", client_type.name)});
   read_mandate(check.value, check.problems);
 }
 

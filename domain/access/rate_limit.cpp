@@ -3,7 +3,7 @@
 #include "domain/access/access.hpp"
 #include "domain/records/record_fields.hpp"
 #include "text/catalogue/access.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <limits>
@@ -21,8 +21,8 @@ RequestRate read_request_rate(const JsonValue& value, std::vector<Refusal>& prob
 void check_rate_limit(const RecordCheck& check) {
   if (check.name != for_all_clients && check.name != for_failed_sign_ins && !is_built_in(check.name) &&
       !check.records.in_force(client_type.name, check.name, check.now))
-    check.problems.push_back(
-        {Errc::invalid_value, "", say("no_client", excerpt(check.name)), say_access("rate_limit_names")});
+    check.problems.push_back({Errc::invalid_value, "", say_request("no_client", excerpt(check.name)),
+                              say_access("rate_limit_names")});
   read_request_rate(check.value, check.problems);
 }
 }  // namespace

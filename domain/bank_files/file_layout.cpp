@@ -3,7 +3,6 @@
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/records/record_fields.hpp"
 #include "text/catalogue/bank_files.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
 #include "text/words.hpp"
 

@@ -6,9 +6,11 @@
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/card_numbers.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/order_files.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/encoding/plain_text.hpp"
@@ -75,7 +77,8 @@ void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
   const std::string& cell = cells.payee;
   if (cell.empty() && !cells.bank_account.empty()) return read_bank_account(cells.bank_account, cells, row);
   if (cell.empty())
-    return refuse(row, "msisdn", "", {Errc::missing_field, "", say_file("cell_empty"), say("phone_form")});
+    return refuse(row, "msisdn", "",
+                  {Errc::missing_field, "", say_file("cell_empty"), say_account("phone_form")});
   // Our own result names a party with its type.
   PartyId named = cells.id_type ? PartyId{} : recorded_party_id(cell);
   if (cells.id_type) {
@@ -104,7 +107,8 @@ void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
   if (facts_.country.empty() &&
       std::ranges::count(facts_.plans, facts_.currency.code(), &NumberPlan::currency) == 0 &&
       std::ranges::any_of(facts_.plans, readable_in))
-    phone = Refusal{Errc::invalid_value, "", say("phone_country", excerpt(cell)), say_file("choose_country")};
+    phone = Refusal{Errc::invalid_value, "", say_account("phone_country", excerpt(cell)),
+                    say_file("choose_country")};
   refuse(row, "msisdn", cell, phone.refusal());
 }
 
@@ -197,7 +201,7 @@ const Operator* BulkCheck::operator_of_number(BulkRow& row) const {
   if (!chosen)
     refuse(row, "msisdn", row.payee.text(),
            {Errc::no_operator, "", say_bulk("bulk_not_reached", row.payee.text(), facts_.currency.code()),
-            names.empty() ? say("number_with_wallet") : say_bulk("bulk_wallet_or_operator", names)});
+            names.empty() ? say_account("number_with_wallet") : say_bulk("bulk_wallet_or_operator", names)});
   return chosen;
 }
 
@@ -233,7 +237,7 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
   check_payer_tier(row);
   if (row.payee && payee.wallet == PayeeWallet::payer) {
     refuse(row, "msisdn", row.payee.text(),
-           {Errc::same_bank, "", say("same_wallet", row.payee.text()), say("two_numbers")});
+           {Errc::same_bank, "", say_account("same_wallet", row.payee.text()), say_account("two_numbers")});
   } else if (row.payee && payee.wallet == PayeeWallet::here) {
     row.operator_code = in_house;
     check_payee_tier(row, payee);
@@ -269,8 +273,9 @@ void BulkCheck::add(BulkRow& row) {
   const auto fee = fee_on_top(inside ? facts_.in_house_fees : facts_.payout_fees, row.amount);
   // The payer could not have so much money.
   if (fee > largest_balance - row.amount || row.amount + fee > largest_balance - sum_)
-    return refuse(row, "amount", format_amount(row.amount, facts_.currency),
-                  {Errc::amount_overflow, "", say("this_balance_too_large"), say("split_file")});
+    return refuse(
+        row, "amount", format_amount(row.amount, facts_.currency),
+        {Errc::amount_overflow, "", say_account("this_balance_too_large"), say_order_file("split_file")});
   sum_ += row.amount + fee;
   auto total = std::find_if(totals_.begin(), totals_.end(),
                             [&](const BulkTotal& one) { return one.operator_code == row.operator_code; });

@@ -1,7 +1,7 @@
 #include "domain/bulk/bulk_limits.hpp"
 
 #include "domain/records/record_fields.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 
 namespace settled {
 namespace {
@@ -19,7 +19,7 @@ void check_limits(const RecordCheck& check) {
     limit_from(*currency, check.value, check.problems);
   else
     check.problems.push_back(
-        {currency.refusal().code, "path:name", currency.refusal().detail, say("schedule_currency")});
+        {currency.refusal().code, "path:name", currency.refusal().detail, say_account("schedule_currency")});
 }
 }  // namespace
 

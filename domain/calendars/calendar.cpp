@@ -1,6 +1,8 @@
 #include "domain/calendars/calendar.hpp"
 
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/windows.hpp"
 
 #include <algorithm>
 #include <array>
@@ -200,9 +202,9 @@ std::vector<Refusal> problems(const Calendar& calendar) {
   const auto wrong = [&out](std::string field, Text detail, Text allowed = {}) {
     out.push_back({Errc::invalid_value, std::move(field), std::move(detail), std::move(allowed)});
   };
-  if (calendar.name.empty()) out.push_back({Errc::missing_field, "/name", say("calendar_nameless")});
+  if (calendar.name.empty()) out.push_back({Errc::missing_field, "/name", say_window("calendar_nameless")});
   if (calendar.rules.size() > calendar_rules_max)
-    wrong("/rules", say("too_many_rules"), say("rules_count", calendar_rules_max));
+    wrong("/rules", say_window("too_many_rules"), say_window("rules_count", calendar_rules_max));
   for (std::size_t i = 0; i < calendar.rules.size(); ++i) {
     const HolidayRule& rule = calendar.rules[i];
     const auto at = [i](std::string_view field) {
@@ -213,7 +215,7 @@ std::vector<Refusal> problems(const Calendar& calendar) {
       wrong(at(field), say("out_of_range", value), say("from_to", least, most));
       return false;
     };
-    if (rule.name.empty()) out.push_back({Errc::missing_field, at("/name"), say("holiday_nameless")});
+    if (rule.name.empty()) out.push_back({Errc::missing_field, at("/name"), say_window("holiday_nameless")});
     switch (rule.kind) {
       case HolidayKind::fixed:
         if (in_range("/month", rule.month, 1, 12) && in_range("/day", rule.day, 1, 31)) {
@@ -221,7 +223,7 @@ std::vector<Refusal> problems(const Calendar& calendar) {
           const year_month_day ymd{std::chrono::year{2024},
                                    std::chrono::month{static_cast<unsigned>(rule.month)},
                                    std::chrono::day{static_cast<unsigned>(rule.day)}};
-          if (!ymd.ok()) wrong(at("/day"), say("no_such_day", rule.day));
+          if (!ymd.ok()) wrong(at("/day"), say_window("no_such_day", rule.day));
         }
         break;
       case HolidayKind::easter:
@@ -236,11 +238,12 @@ std::vector<Refusal> problems(const Calendar& calendar) {
         break;
       case HolidayKind::single:
         if (!rule.date)
-          out.push_back({Errc::missing_field, at("/date"), say("holiday_dateless"), say("day_form")});
+          out.push_back(
+              {Errc::missing_field, at("/date"), say_window("holiday_dateless"), say_order("day_form")});
         break;
     }
     if (rule.first_year != 0 && rule.last_year != 0 && rule.first_year > rule.last_year)
-      wrong(at("/last_year"), say("years_crossed"));
+      wrong(at("/last_year"), say_window("years_crossed"));
   }
   return out;
 }

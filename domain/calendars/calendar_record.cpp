@@ -1,7 +1,7 @@
 // A holiday calendar as JSON, in both directions.
 #include "domain/records/record_fields.hpp"
 #include "domain/rules/rule_records.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -123,8 +123,8 @@ Calendar read_calendar(const JsonValue& object, std::string name, std::vector<Re
   const JsonValue* list = fields.find("rules", true, JsonValue::Kind::array);
   if (!list) return calendar;
   if (list->below.size() > calendar_rules_max) {
-    fields.refuse("rules", Errc::invalid_value, say("too_many_rules"),
-                  say("rules_count", calendar_rules_max));
+    fields.refuse("rules", Errc::invalid_value, say_window("too_many_rules"),
+                  say_window("rules_count", calendar_rules_max));
     return calendar;
   }
   for (std::size_t i = 0; i < list->below.size(); ++i)

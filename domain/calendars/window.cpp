@@ -1,6 +1,7 @@
 #include "domain/calendars/window.hpp"
 
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>
@@ -47,15 +48,15 @@ void session_problems(const WindowDefinition& window, std::vector<Refusal>& out)
     const Session& s = window.sessions[i];
     const auto before = out.size();
     if (s.opens < -day_minutes || s.opens >= day_minutes)
-      wrong(at(i, "/opens"), say("opens_too_far"), say("opens_range"));
+      wrong(at(i, "/opens"), say_window("opens_too_far"), say_window("opens_range"));
     else if (s.closes <= s.opens)
-      wrong(at(i, "/closes"), say("empty_session", clock_text(s.closes), clock_text(s.opens)),
-            say("closes_later"));
+      wrong(at(i, "/closes"), say_window("empty_session", clock_text(s.closes), clock_text(s.opens)),
+            say_window("closes_later"));
     else if (s.closes - s.opens > day_minutes)
-      wrong(at(i, "/closes"), say("long_session"));
+      wrong(at(i, "/closes"), say_window("long_session"));
     else if (s.cut_off <= s.opens || s.cut_off > s.closes)
-      wrong(at(i, "/cut_off"), say("cut_off_outside", clock_text(s.cut_off)),
-            say("cut_off_range", clock_text(s.opens), clock_text(s.closes)));
+      wrong(at(i, "/cut_off"), say_window("cut_off_outside", clock_text(s.cut_off)),
+            say_window("cut_off_range", clock_text(s.opens), clock_text(s.closes)));
     sound = sound && out.size() == before;
   }
   if (!sound) return;
@@ -73,9 +74,10 @@ void session_problems(const WindowDefinition& window, std::vector<Refusal>& out)
         const int shift = apart * day_minutes;
         if (!both_days || a.closes <= b.opens + shift || b.closes + shift <= a.opens) continue;
         wrong(at(j, "/opens"),
-              apart == 0 ? say("sessions_overlap", clock_text(a.closes), clock_text(b.opens))
-                         : say("sessions_overlap_later", clock_text(a.closes), apart, clock_text(b.opens)),
-              say("sessions_in_turn"));
+              apart == 0
+                  ? say_window("sessions_overlap", clock_text(a.closes), clock_text(b.opens))
+                  : say_window("sessions_overlap_later", clock_text(a.closes), apart, clock_text(b.opens)),
+              say_window("sessions_in_turn"));
       }
 }
 }  // namespace
@@ -100,7 +102,9 @@ Text clock_text(int minutes) {
   const int of_day = before ? minutes + day_minutes : after ? minutes - day_minutes : minutes;
   const auto two = [](int n) { return (n < 10 ? "0" : "") + std::to_string(n); };
   auto time = two(of_day / 60) + ':' + two(of_day % 60);
-  return before ? say("day_before", time) : after ? say("day_after", time) : verbatim(std::move(time));
+  return before  ? say_window("day_before", time)
+         : after ? say_window("day_after", time)
+                 : verbatim(std::move(time));
 }
 
 WindowDefinition always_open() {
@@ -146,24 +150,25 @@ std::vector<Refusal> problems(const WindowDefinition& window, const std::vector<
   const auto wrong = [&out](std::string field, Text detail, Text allowed = {}) {
     out.push_back({Errc::invalid_value, std::move(field), std::move(detail), std::move(allowed)});
   };
-  if (window.name.empty()) missing("/name", say("window_nameless"));
+  if (window.name.empty()) missing("/name", say_window("window_nameless"));
   if (window.zone.empty())
-    missing("/zone", say("window_zoneless"), say("zone_form"));
+    missing("/zone", say_window("window_zoneless"), say_window("zone_form"));
   else if (!zone_offset(window.zone, 0))
-    wrong("/zone", say("unknown_zone", excerpt(window.zone)), say("zone_form"));
+    wrong("/zone", say_window("unknown_zone", excerpt(window.zone)), say_window("zone_form"));
   if (!window.calendar.empty() && find_calendar(calendars, window.calendar) == nullptr)
-    wrong("/calendar", say("no_calendar", excerpt(window.calendar)), say("a_calendar"));
+    wrong("/calendar", say_window("no_calendar", excerpt(window.calendar)), say_window("a_calendar"));
   if (window.effective_from && window.effective_to && *window.effective_to < *window.effective_from)
-    wrong("/effective_to", say("window_ends_early"), say("or_later", to_string(*window.effective_from)));
-  if (window.weekdays.empty()) missing("/weekdays", say("no_weekday"), say("weekdays_form"));
+    wrong("/effective_to", say_window("window_ends_early"),
+          say("or_later", to_string(*window.effective_from)));
+  if (window.weekdays.empty()) missing("/weekdays", say_window("no_weekday"), say_window("weekdays_form"));
   for (std::size_t i = 0; i < window.weekdays.size(); ++i) {
     const auto at = window.weekdays.begin() + static_cast<std::ptrdiff_t>(i);
     if (*at < 1 || *at > 7)
-      wrong("/weekdays/" + std::to_string(i), say("not_a_weekday", *at), say("weekdays_form"));
+      wrong("/weekdays/" + std::to_string(i), say_window("not_a_weekday", *at), say_window("weekdays_form"));
     else if (std::find(window.weekdays.begin(), at, *at) != at)
-      wrong("/weekdays/" + std::to_string(i), say("weekday_twice", *at), say("weekdays_form"));
+      wrong("/weekdays/" + std::to_string(i), say_window("weekday_twice", *at), say_window("weekdays_form"));
   }
-  if (window.sessions.empty()) missing("/sessions", say("no_session"));
+  if (window.sessions.empty()) missing("/sessions", say_window("no_session"));
   session_problems(window, out);
   return out;
 }
@@ -176,15 +181,15 @@ Timetable::Candidates Timetable::candidates_for(const WindowQuestion& q) const {
 }
 
 Text Timetable::day_off(const WindowDefinition& window, Date date) {
-  if (!on_weekday(window, date)) return say("not_this_weekday", window.name);
+  if (!on_weekday(window, date)) return say_window("not_this_weekday", window.name);
   if (window.calendar.empty()) return {};
   const Calendar* calendar = find_calendar(calendars_, window.calendar);
   // Without the calendar we do not know the holidays, so the window stays closed.
-  if (calendar == nullptr) return say("calendar_gone", window.name, window.calendar);
+  if (calendar == nullptr) return say_window("calendar_gone", window.name, window.calendar);
   const auto* holiday = holidays_.on(*calendar, date);
   if (holiday == nullptr) return {};
-  return holiday->provisional ? say("provisional_holiday", window.name, to_string(date), holiday->name)
-                              : say("holiday", window.name, to_string(date), holiday->name);
+  return holiday->provisional ? say_window("provisional_holiday", window.name, to_string(date), holiday->name)
+                              : say_window("holiday", window.name, to_string(date), holiday->name);
 }
 
 std::vector<Timetable::BusinessDay>& Timetable::business_days(const Candidates& candidates, Date first) {
@@ -226,25 +231,25 @@ const std::vector<Timetable::Opening>& Timetable::openings_of(BusinessDay& day) 
 
 Text Timetable::why_never(const Candidates& candidates, const WindowQuestion& q) {
   const auto currency = q.currency.code(), method = to_string(q.method);
-  if (candidates.empty()) return say("window_undefined", currency, method);
+  if (candidates.empty()) return say_window("window_undefined", currency, method);
   Text why;
   for (const auto& c : candidates) {
     const auto& window = windows_[c.window];
     // We cannot read the clock of this window, so it stays closed. A less specific window must not decide in
     // its place.
-    if (!zone_offset_(window.zone, q.now)) return say("zone_gone", window.name, window.zone);
+    if (!zone_offset_(window.zone, q.now)) return say_window("zone_gone", window.name, window.zone);
     if (!window.calendar.empty() && find_calendar(calendars_, window.calendar) == nullptr)
-      return say("calendar_gone", window.name, window.calendar);
+      return say_window("calendar_gone", window.name, window.calendar);
     const Date today = local_date(q.now, *zone_offset_(window.zone, q.now));
     if (window.effective_to && *window.effective_to < today)
-      why = say("window_over", window.name, to_string(*window.effective_to));
+      why = say_window("window_over", window.name, to_string(*window.effective_to));
     else if (window.effective_from && today < *window.effective_from)
-      why = say("window_to_come", window.name, to_string(*window.effective_from));
+      why = say_window("window_to_come", window.name, to_string(*window.effective_from));
     else if (auto off = day_off(window, today); !off.empty())
       why = std::move(off);
   }
-  return why.empty() ? say("never_opens", currency, method)
-                     : say("never_opens_why", currency, method, std::move(why));
+  return why.empty() ? say_window("never_opens", currency, method)
+                     : say_window("never_opens_why", currency, method, std::move(why));
 }
 
 Text Timetable::why_closed(const WindowAnswer& next, const WindowDefinition& window,
@@ -252,10 +257,10 @@ Text Timetable::why_closed(const WindowAnswer& next, const WindowDefinition& win
   const auto offset = zone_offset_(window.zone, q.now).value_or(std::chrono::seconds{0});
   const Date today = local_date(q.now, offset);
   if (q.not_before && next.value_date >= *q.not_before && *q.not_before > today)
-    return say("dated_order", to_string(*q.not_before));
+    return say_window("dated_order", to_string(*q.not_before));
   if (auto off = day_off(window, today); !off.empty()) return off;
-  if (local_date(next.opens_at, offset) == today) return say("not_open_yet", window.name);
-  return say("closed_today", window.name);
+  if (local_date(next.opens_at, offset) == today) return say_window("not_open_yet", window.name);
+  return say_window("closed_today", window.name);
 }
 
 WindowAnswer Timetable::decide(const WindowQuestion& q) {
@@ -266,7 +271,7 @@ WindowAnswer Timetable::decide(const WindowQuestion& q) {
   const auto look_at = [&](BusinessDay& day) {
     for (const Opening& opening : openings_of(day)) {
       if (opening.opens <= q.now && q.now < opening.closes && opening.cut_off <= q.now)
-        after_cut_off = say("cut_off_passed", day.window->name);
+        after_cut_off = say_window("cut_off_passed", day.window->name);
       if (opening.cut_off <= q.now || (q.not_before && day.date < *q.not_before)) continue;
       // Take the session that opens first. If several are open, take the one with the latest cut-off.
       const auto order = [&q](const Opening& o) {

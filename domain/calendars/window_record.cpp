@@ -1,7 +1,7 @@
 // A settlement window as JSON, in both directions.
 #include "domain/records/record_fields.hpp"
 #include "domain/rules/rule_records.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
@@ -21,8 +21,8 @@ int read_time(RecordFields& fields, std::string_view name, std::string_view day_
   if (!time) return 0;
   const auto minutes = minutes_from(time->text);
   if (!minutes)
-    fields.refuse(name, Errc::invalid_value, say("not_a_time", excerpt(time->text)),
-                  say("time_form", last_day > 0 ? day_name : "closes_day"));
+    fields.refuse(name, Errc::invalid_value, say_window("not_a_time", excerpt(time->text)),
+                  say_window("time_form", last_day > 0 ? day_name : "closes_day"));
   return minutes.value_or(0) + day * minutes_of_day;
 }
 
@@ -31,8 +31,8 @@ std::vector<Session> read_sessions(RecordFields& window, std::vector<Refusal>& p
   if (!list) return {};
   if (list->below.empty() || list->below.size() > sessions_max) {
     window.refuse("sessions", Errc::invalid_value,
-                  list->below.empty() ? say("no_session") : say("too_many_sessions"),
-                  say("sessions_count", sessions_max));
+                  list->below.empty() ? say_window("no_session") : say_window("too_many_sessions"),
+                  say_window("sessions_count", sessions_max));
     return {};
   }
   std::vector<Session> sessions;
@@ -52,14 +52,15 @@ std::vector<int> read_weekdays(RecordFields& fields) {
   const JsonValue* list = fields.find("weekdays", true, JsonValue::Kind::array);
   if (!list) return {};
   if (list->below.empty())
-    fields.refuse("weekdays", Errc::invalid_value, say("no_weekday"), say("weekdays_form"));
+    fields.refuse("weekdays", Errc::invalid_value, say_window("no_weekday"), say_window("weekdays_form"));
   std::vector<int> days;
   for (std::size_t i = 0; i < list->below.size() && i < 8; ++i) {
     const auto place = "weekdays/" + std::to_string(i);
     const auto day = fields.whole(list->below[i], place, 1, 7);
     if (!day) continue;
     if (std::find(days.begin(), days.end(), *day) != days.end())
-      fields.refuse(place, Errc::invalid_value, say("weekday_twice", *day), say("weekdays_form"));
+      fields.refuse(place, Errc::invalid_value, say_window("weekday_twice", *day),
+                    say_window("weekdays_form"));
     days.push_back(*day);
   }
   return days;

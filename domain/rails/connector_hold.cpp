@@ -1,7 +1,7 @@
 #include "domain/rails/connector_hold.hpp"
 
 #include "domain/records/record_fields.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 
 namespace settled {
 namespace {
@@ -9,7 +9,8 @@ void check_hold(const RecordCheck& check) {
   RecordFields(check.value, "", {}, check.problems);
   if (const auto hold = connector_hold(check.records, check.name); hold.held())
     check.problems.push_back(
-        {Errc::already_held, "", say("held_already", check.name, hold.by, clock_time(hold.at), hold.reason)});
+        {Errc::already_held, "",
+         say_decision("held_already", check.name, hold.by, clock_time(hold.at), hold.reason)});
 }
 }  // namespace
 

@@ -2,8 +2,8 @@
 
 #include "domain/records/record_fields.hpp"
 #include "domain/statements/bank_amount.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {
@@ -23,8 +23,9 @@ ReconciliationRule rule_from(const JsonValue& value, std::vector<Refusal>& probl
 
 void check_rule(const RecordCheck& check) {
   if (!AccountId::from(check.name))
-    check.problems.push_back(
-        {Errc::invalid_value, "path:name", say("not_an_id", excerpt(check.name), "acc_"), say("account_id")});
+    check.problems.push_back({Errc::invalid_value, "path:name",
+                              say_request("not_an_id", excerpt(check.name), "acc_"),
+                              say_request("account_id")});
   rule_from(check.value, check.problems);
 }
 

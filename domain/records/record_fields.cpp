@@ -2,6 +2,9 @@
 
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/closest_name.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -13,17 +16,17 @@ namespace {
 Text words_of(JsonValue::Kind kind) {
   switch (kind) {
     case JsonValue::Kind::null:
-      return say("json_null");
+      return say_request("json_null");
     case JsonValue::Kind::boolean:
-      return say("json_boolean");
+      return say_request("json_boolean");
     case JsonValue::Kind::number:
-      return say("json_number");
+      return say_request("json_number");
     case JsonValue::Kind::text:
-      return say("json_string");
+      return say_request("json_string");
     case JsonValue::Kind::array:
-      return say("json_array");
+      return say_request("json_array");
     case JsonValue::Kind::object:
-      return say("json_object");
+      return say_request("json_object");
   }
   return {};
 }
@@ -55,7 +58,8 @@ const JsonValue* RecordFields::find(std::string_view name, bool required, JsonVa
 
 bool RecordFields::is(const JsonValue& value, std::string_view place, JsonValue::Kind kind) {
   if (value.kind != kind)
-    refuse(place, Errc::wrong_type, say("wrong_type", words_of(value.kind), words_of(kind)), words_of(kind));
+    refuse(place, Errc::wrong_type, say_request("wrong_type", words_of(value.kind), words_of(kind)),
+           words_of(kind));
   return value.kind == kind;
 }
 
@@ -76,7 +80,7 @@ std::optional<int> RecordFields::whole(const JsonValue& item, std::string_view p
   const auto [end, error] = std::from_chars(item.text.data(), last, value);
   if (error == std::errc{} && end == last && value >= least && value <= most) return value;
   refuse(place, Errc::invalid_value, say("out_of_range", excerpt(item.text)),
-         say("whole_from_to", least, most));
+         say_request("whole_from_to", least, most));
   return std::nullopt;
 }
 
@@ -84,13 +88,14 @@ std::optional<Date> RecordFields::date(std::string_view name, bool required) {
   const JsonValue* found = find(name, required, JsonValue::Kind::text);
   if (!found) return std::nullopt;
   const auto day = date_from(found->text);
-  if (!day) refuse(name, Errc::invalid_value, say("not_a_day", excerpt(found->text)), say("day_form"));
+  if (!day)
+    refuse(name, Errc::invalid_value, say_order("not_a_day", excerpt(found->text)), say_order("day_form"));
   return day;
 }
 
 void RecordFields::expect_name(const std::string& name) {
   if (const JsonValue* own = find("name", false, JsonValue::Kind::text); own && own->text != name)
-    refuse("name", Errc::invalid_value, say("not_the_name", excerpt(own->text)), verbatim(name));
+    refuse("name", Errc::invalid_value, say_window("not_the_name", excerpt(own->text)), verbatim(name));
 }
 
 std::string RecordFields::text(std::string_view name, bool required, std::size_t most) {

@@ -3,7 +3,8 @@
 #include "domain/calendars/calendar.hpp"
 #include "domain/records/record_fields.hpp"
 #include "domain/written/written_amount.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
@@ -18,8 +19,8 @@ Funding read(const JsonValue& value, std::vector<Refusal>& problems) {
   if (const auto id = AccountId::from(account))
     funding.account = *id;
   else if (!account.empty())
-    fields.refuse("account", Errc::invalid_value, say("not_an_id", excerpt(account), "acc_"),
-                  say("account_id"));
+    fields.refuse("account", Errc::invalid_value, say_request("not_an_id", excerpt(account), "acc_"),
+                  say_request("account_id"));
   const auto code = fields.text("currency", true), amount = fields.text("amount", true);
   if (const auto currency = currency_from(code)) {
     if (auto money = positive_amount(amount, *currency))
@@ -32,8 +33,8 @@ Funding read(const JsonValue& value, std::vector<Refusal>& problems) {
   funding.reference = fields.text("reference", true, funding_reference_max);
   funding.value_date = fields.text("value_date", false);
   if (!funding.value_date.empty() && !date_from(funding.value_date))
-    fields.refuse("value_date", Errc::invalid_value, say("not_a_day", excerpt(funding.value_date)),
-                  say("day_form"));
+    fields.refuse("value_date", Errc::invalid_value, say_order("not_a_day", excerpt(funding.value_date)),
+                  say_order("day_form"));
   return funding;
 }
 

@@ -3,6 +3,7 @@
 #include "domain/rules/risk.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/catalogue/risk.hpp"
 
 #include <algorithm>
@@ -79,7 +80,7 @@ class RuleReader {
     const char* last = found->text.data() + found->text.size();
     const auto [end, error] = std::from_chars(found->text.data(), last, value);
     if (error == std::errc{} && end == last && value >= least && value <= most) return value;
-    fields_.refuse_word(name, found->text, say("whole_from_to", least, most));
+    fields_.refuse_word(name, found->text, say_request("whole_from_to", least, most));
     return 0;
   }
 

@@ -6,6 +6,8 @@
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/connectors.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/closest_name.hpp"
 #include "text/time.hpp"
 
@@ -51,7 +53,7 @@ std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedLi
 }
 
 Text words_of(const ScreeningHit& hit) {
-  return say("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason);
+  return say_order("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason);
 }
 }  // namespace
 
@@ -77,16 +79,16 @@ std::vector<Refusal> problems(const Rules& rules, const WindowDefinition& window
                               const ZoneOffset& zone_offset) {
   auto out = problems(window, rules.calendars, zone_offset);
   if (one_too_many(rules.windows, window.name, windows_max))
-    out.push_back({Errc::invalid_value, "path:name", say("too_many_windows", rules.windows.size()),
-                   say("windows_max", windows_max)});
+    out.push_back({Errc::invalid_value, "path:name", say_window("too_many_windows", rules.windows.size()),
+                   say_window("windows_max", windows_max)});
   return out;
 }
 
 std::vector<Refusal> problems(const Rules& rules, const Calendar& calendar) {
   auto out = problems(calendar);
   if (one_too_many(rules.calendars, calendar.name, calendars_max))
-    out.push_back({Errc::invalid_value, "path:name", say("too_many_calendars", rules.calendars.size()),
-                   say("calendars_max", calendars_max)});
+    out.push_back({Errc::invalid_value, "path:name", say_window("too_many_calendars", rules.calendars.size()),
+                   say_window("calendars_max", calendars_max)});
   return out;
 }
 
@@ -108,7 +110,7 @@ const BankProfile* profile_of(const Rules& rules, const std::string& bic) {
 std::optional<Refusal> check_banks(const SettlementOrder& order, const Rules& rules) {
   for (const auto& [bic, field] : {std::pair{order.payer.bank, "/from_bank"}, {order.payee.bank, "/to_bank"}})
     if (suspended(rules, bic))
-      return Refusal{Errc::bank_suspended, field, say("bank_suspended", bic), say("active_bank")};
+      return Refusal{Errc::bank_suspended, field, say_order("bank_suspended", bic), say_order("active_bank")};
   const BankProfile* payee = profile_of(rules, order.payee.bank);
   if (!payee) return std::nullopt;
   for (const auto& [field, value, taken] :
@@ -139,15 +141,15 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
   const auto asked_date = date_from(order.settlement_date);
   if (asked_date && *asked_date < today)
     return refuse({Errc::date_past, "/settlement_date",
-                   say("date_past", order.settlement_date, to_string(today)),
+                   say_order("date_past", order.settlement_date, to_string(today)),
                    say("or_later", to_string(today))});
   const Date last = today + std::chrono::days{settlement_days_ahead};
   if (asked_date && *asked_date > last)
     return refuse({Errc::invalid_value, "/settlement_date",
-                   say("date_far", order.settlement_date, settlement_days_ahead),
+                   say_order("date_far", order.settlement_date, settlement_days_ahead),
                    say("from_to", to_string(today), to_string(last))});
   if (window.state == WindowState::none)
-    return refuse({Errc::window_closed, "/currency", window.reason, say("kind_with_window")});
+    return refuse({Errc::window_closed, "/currency", window.reason, say_window("kind_with_window")});
   a.next_cut_off = window.next_cut_off * one_second;
   a.value_date = to_string(window.value_date);
   const auto wish =
@@ -155,7 +157,7 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
   if (window.state != WindowState::open) {
     if (wish == Otherwise::refuse)
       return refuse(
-          {Errc::window_closed, "/outside_window", window.reason, say("queue_instead", a.value_date)});
+          {Errc::window_closed, "/outside_window", window.reason, say_window("queue_instead", a.value_date)});
     a.waiting = Waiting::window;
     a.waiting_detail = window.reason;
     a.release_at = window.opens_at * one_second;

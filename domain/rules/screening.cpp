@@ -1,6 +1,7 @@
 #include "domain/rules/screening.hpp"
 
 #include "domain/bank.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
@@ -66,13 +67,13 @@ Text why_of(MatchKind kind, std::string_view name, const BlockedParty& entry, co
   for (const auto& word : normal.words) words += (words.empty() ? "" : " ") + word;
   switch (kind) {
     case MatchKind::exact:
-      return say("match_exact", name, entry.name, entry.line, words);
+      return say_decision("match_exact", name, entry.name, entry.line, words);
     case MatchKind::joined:
-      return say("match_joined", name, entry.name, entry.line, words);
+      return say_decision("match_joined", name, entry.name, entry.line, words);
     case MatchKind::contains:
-      return say("match_contains", name, entry.name, entry.line, words);
+      return say_decision("match_contains", name, entry.name, entry.line, words);
     case MatchKind::contained_in:
-      return say("match_contained", name, entry.name, entry.line, words);
+      return say_decision("match_contained", name, entry.name, entry.line, words);
   }
   return {};
 }

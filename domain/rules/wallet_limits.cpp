@@ -2,6 +2,7 @@
 
 #include "domain/records/record_fields.hpp"
 #include "domain/written/written_amount.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
 
 namespace settled {
@@ -28,7 +29,8 @@ void check_wallet_limits(const RecordCheck& check) {
   const bool has_tier =
       check.name.size() == 5 && check.name[3] == '-' && check.name[4] >= '0' && check.name[4] <= '9';
   if (!currency || !has_tier)
-    check.problems.push_back({Errc::invalid_value, "path:name", say("not_a_tier"), say("tier_form")});
+    check.problems.push_back(
+        {Errc::invalid_value, "path:name", say_account("not_a_tier"), say_account("tier_form")});
   else
     limits_from(*currency, check.value, check.problems);
 }
@@ -52,7 +54,7 @@ WalletLimits wallet_limits(const Records& records, Currency currency, std::int16
 std::optional<Refusal> sends_too_much(const WalletLimits& limits, std::int16_t tier, const Money& amount) {
   if (amount.minor <= limits.transfer_max) return std::nullopt;
   return Refusal{Errc::amount_above_max, "/amount",
-                 say("tier_sends_less", format_for_people(amount.minor, amount.currency), tier),
+                 say_account("tier_sends_less", format_for_people(amount.minor, amount.currency), tier),
                  say("at_most", format_amount(limits.transfer_max, amount.currency))};
 }
 
@@ -62,6 +64,7 @@ __extension__ std::optional<Refusal> holds_too_much(const WalletLimits& limits, 
 }
 
 Refusal wallet_is_full(std::int16_t tier) {
-  return {Errc::amount_above_max, "", say("tier_holds_less", tier), say("smaller_amount_or_tier")};
+  return {Errc::amount_above_max, "", say_account("tier_holds_less", tier),
+          say_account("smaller_amount_or_tier")};
 }
 }  // namespace settled

@@ -2,7 +2,8 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -16,16 +17,16 @@ bool has_aftermath(const Settlement& s) {
 std::optional<Refusal> cannot_cancel(const Settlement& s) {
   const auto id = [&] { return s.id.text(); };
   if (final_status(s.status))
-    return Refusal{Errc::already_resolved, "path:id", say("settlement_ended", id())};
+    return Refusal{Errc::already_resolved, "path:id", say_decision("settlement_ended", id())};
   if (reverses(s.order))
-    return Refusal{Errc::illegal_transition, "path:id", say("reversal_stays", id()),
-                   say("order_of_a_client")};
+    return Refusal{Errc::illegal_transition, "path:id", say_order("reversal_stays", id()),
+                   say_order("order_of_a_client")};
   // In FUNDS_LOCKED each send has provably paid nothing.
   if (holds_nothing(s.status) || (s.accepted_at == 0 && next(s.status, Event::cancel))) return std::nullopt;
   return Refusal{Errc::illegal_transition, "path:id",
-                 s.status == Status::FUNDS_LOCKED ? say("cancel_locked", id())
-                                                  : say("cancel_sent", id(), to_string(s.status)),
-                 is_slice(s.order) ? say_payout("recall_instead") : say("cancellable")};
+                 s.status == Status::FUNDS_LOCKED ? say_decision("cancel_locked", id())
+                                                  : say_decision("cancel_sent", id(), to_string(s.status)),
+                 is_slice(s.order) ? say_payout("recall_instead") : say_decision("cancellable")};
 }
 
 std::optional<Refusal> cannot_retry(const Settlement& s) {
@@ -38,14 +39,14 @@ std::optional<Refusal> cannot_retry(const Settlement& s) {
   // Not what failed at an operator: another one may have taken it since.
   if (pays_obligation(s.order) && (s.status == Status::FAILED || s.status == Status::ROLLED_BACK))
     return std::nullopt;
-  return Refusal{Errc::illegal_transition, "path:id", say("no_retry", s.id.text(), to_string(s.status)),
-                 say("ended_unpaid")};
+  return Refusal{Errc::illegal_transition, "path:id", say_order("no_retry", s.id.text(), to_string(s.status)),
+                 say_order("ended_unpaid")};
 }
 
 std::optional<Refusal> given_back_before(const Settlement& s, bool rest_will_do) {
   if (s.compensated_by)
     return Refusal{Errc::already_resolved, "path:id",
-                   say("compensated_already", s.id.text(), s.compensated_by.text())};
+                   say_decision("compensated_already", s.id.text(), s.compensated_by.text())};
   if (s.returned == 0 || (rest_will_do && !came_back_whole(s))) return std::nullopt;
   return Refusal{
       Errc::already_resolved, "path:id",
@@ -60,24 +61,26 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
     case ActionKind::resolve:
       if (next(s.status, Event::book) && after.may_be_paid) {
         if (verdict == "executed") return std::nullopt;
-        return Refusal{Errc::illegal_transition, "/verdict", say("bank_says_paid", id, status),
-                       say("executed_or_close")};
+        return Refusal{Errc::illegal_transition, "/verdict", say_decision("bank_says_paid", id, status),
+                       say_decision("executed_or_close")};
       }
       if (final_status(s.status))
-        return Refusal{Errc::already_resolved, "path:id", say("settlement_is", id, status)};
+        return Refusal{Errc::already_resolved, "path:id", say_decision("settlement_is", id, status)};
       if (s.status != Status::CONFIRMING)
-        return Refusal{Errc::illegal_transition, "path:id", say("no_doubt", id, status), say("one_in_doubt")};
+        return Refusal{Errc::illegal_transition, "path:id", say_decision("no_doubt", id, status),
+                       say_decision("one_in_doubt")};
       return std::nullopt;
     case ActionKind::compensate:
       // These have a refund instead, unless their operator says that it has moved no money.
       if (stays_inside(s.order) ||
           ((collects(s.order) || s.order.flow == Flow::repayment) && !after.may_be_unpaid))
         return Refusal{Errc::illegal_transition, "path:id",
-                       say("not_for_kind", id, to_string(s.order.kind())), say("refund_of_transfer")};
+                       say_decision("not_for_kind", id, to_string(s.order.kind())),
+                       say_decision("refund_of_transfer")};
       if (auto refusal = given_back_before(s)) return refusal;
       if (s.status != Status::COMPLETED)
-        return Refusal{Errc::illegal_transition, "path:id", say("not_paid", id, status),
-                       say("a_completed_one")};
+        return Refusal{Errc::illegal_transition, "path:id", say_decision("not_paid", id, status),
+                       say_decision("a_completed_one")};
       if ((collects(s.order) || s.order.flow == Flow::operator_payout) &&
           (into_transit(s.order) || s.refunded != 0 || after.goes_on))
         return Refusal{Errc::illegal_transition, "path:id", say_control("money_has_moved_on", id),
@@ -90,9 +93,10 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
                      say_payout("a_sent_payment")};
     case ActionKind::decide:
       if (final_status(s.status))
-        return Refusal{Errc::already_resolved, "path:id", say("settlement_is", id, status)};
+        return Refusal{Errc::already_resolved, "path:id", say_decision("settlement_is", id, status)};
       if (s.waiting != Waiting::compliance)
-        return Refusal{Errc::illegal_transition, "path:id", say("not_held", id, status), say("one_held")};
+        return Refusal{Errc::illegal_transition, "path:id", say_decision("not_held", id, status),
+                       say_decision("one_held")};
       return std::nullopt;
   }
   return std::nullopt;

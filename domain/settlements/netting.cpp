@@ -2,6 +2,8 @@
 
 #include "domain/bank.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/windows.hpp"
 
 #include <algorithm>
 #include <map>
@@ -23,13 +25,15 @@ std::optional<Refusal> first_problem(const std::vector<Obligation>& obligations)
     const Obligation& o = obligations[i];
     for (const auto& [field, value] :
          {std::pair{"/id", &o.id}, std::pair{"/from", &o.from}, std::pair{"/to", &o.to}})
-      if (value->empty()) return refused(Errc::missing_field, i, field, say("obligation_incomplete"));
+      if (value->empty()) return refused(Errc::missing_field, i, field, say_window("obligation_incomplete"));
     if (!ids.insert(o.id).second)
-      return refused(Errc::invalid_value, i, "/id", say("obligation_twice", o.id), say("obligation_once"));
+      return refused(Errc::invalid_value, i, "/id", say_window("obligation_twice", o.id),
+                     say_window("obligation_once"));
     if (one_bank(o.from, o.to))
-      return refused(Errc::same_bank, i, "/to", say("same_bank", o.from), say("two_banks"));
+      return refused(Errc::same_bank, i, "/to", say_order("same_bank", o.from), say_order("two_banks"));
     if (o.amount.minor <= 0)
-      return refused(Errc::amount_not_positive, i, "/amount", say("obligation_zero"), say("more_than_zero"));
+      return refused(Errc::amount_not_positive, i, "/amount", say_window("obligation_zero"),
+                     say("more_than_zero"));
   }
   return std::nullopt;
 }
@@ -132,10 +136,11 @@ Result<std::map<MeansKey, const Means*>> means_by_key(const std::vector<Means>& 
     const Means& m = means[i];
     const auto field = "/means/" + std::to_string(i);
     if (!out.emplace(MeansKey{m.participant, m.currency}, &m).second)
-      return Refusal{Errc::invalid_value, field, say("means_twice", m.participant, m.currency.code()),
-                     say("means_once")};
+      return Refusal{Errc::invalid_value, field, say_window("means_twice", m.participant, m.currency.code()),
+                     say_window("means_once")};
     if (m.net_debit_cap && *m.net_debit_cap < 0)
-      return Refusal{Errc::invalid_value, field + "/net_debit_cap", say("negative_cap"), say("zero_or_more")};
+      return Refusal{Errc::invalid_value, field + "/net_debit_cap", say_window("negative_cap"),
+                     say_window("zero_or_more")};
   }
   return out;
 }
@@ -208,7 +213,7 @@ Result<Netting> net_as_spelt(const std::vector<Obligation>& obligations) {
     const auto gross = checked_add(book.total.gross, o.amount.minor);
     if (!gross)
       return refused(Errc::amount_overflow, i, "/amount",
-                     say("obligations_too_large", o.amount.currency.code()));
+                     say_window("obligations_too_large", o.amount.currency.code()));
     book.total.gross = *gross;
     enter(book, o);
   }

@@ -4,6 +4,8 @@
 #include "domain/settlements/kinds.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -80,7 +82,7 @@ Wrong read_currency(Order& order, std::string_view text) {
 Wrong read_date(Order& order, std::string_view text) {
   order.settlement_date = text;
   if (valid_date(text)) return std::nullopt;
-  return Refusal{Errc::invalid_value, "", say("not_a_day", excerpt(text)), say("day_form")};
+  return Refusal{Errc::invalid_value, "", say_order("not_a_day", excerpt(text)), say_order("day_form")};
 }
 
 /// Spreadsheets write TRUE, and those in French VRAI.
@@ -91,14 +93,14 @@ Wrong read_repeat(Order& order, std::string_view text) {
       no{"false", "no", "faux", "non"};
   order.allow_repeat = std::ranges::find(yes, word) != yes.end();
   if (order.allow_repeat || std::ranges::find(no, word) != no.end()) return std::nullopt;
-  return Refusal{Errc::invalid_value, "", say("not_allowed", excerpt(text)), say("yes_or_no")};
+  return Refusal{Errc::invalid_value, "", say("not_allowed", excerpt(text)), say_request("yes_or_no")};
 }
 
 /// REQUIRES: `text` is a JSON object.
 Wrong read_metadata(Order& order, std::string_view text) {
   if (text.size() > metadata_bytes_max)
-    return Refusal{Errc::invalid_value, "", say("metadata_size", text.size()),
-                   say("at_most_bytes", metadata_bytes_max)};
+    return Refusal{Errc::invalid_value, "", say_order("metadata_size", text.size()),
+                   say_order("at_most_bytes", metadata_bytes_max)};
   if (text != "{}") order.metadata = text;
   return std::nullopt;
 }
@@ -236,7 +238,7 @@ Text order_difference(const SettlementOrder& recorded, const SettlementOrder& as
     if (compared(field, recorded) != compared(field, asked))
       names.append(names.empty() ? "" : ", ").append(field.name);
   }
-  return names.empty() ? say("date_or_wishes") : verbatim(std::move(names));
+  return names.empty() ? say_order("date_or_wishes") : verbatim(std::move(names));
 }
 
 std::optional<Refusal> check_line(std::string_view text, std::size_t least, std::size_t most) {

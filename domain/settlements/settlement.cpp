@@ -1,7 +1,7 @@
 #include "domain/settlements/settlement.hpp"
 
 #include "domain/bank.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 
 #include <algorithm>
 
@@ -55,7 +55,8 @@ std::optional<Status> status_from(std::string_view text) { return find<Status>(s
 
 std::optional<Refusal> check_order(const SettlementOrder& order) {
   if (one_bank(order.payer.bank, order.payee.bank))
-    return Refusal{Errc::same_bank, "/to_bank", say("same_bank", order.payee.bank), say("two_banks")};
+    return Refusal{Errc::same_bank, "/to_bank", say_order("same_bank", order.payee.bank),
+                   say_order("two_banks")};
   return std::nullopt;
 }
 

@@ -1,6 +1,7 @@
 #include "domain/account.hpp"
 #include "domain/records/record_fields.hpp"
 #include "domain/wallets/fees.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 
@@ -36,10 +37,11 @@ FeeBand band_from(const JsonValue& value, const std::string& pointer, Currency c
     if (const auto share = per_million_from(percent))
       band.per_million = *share;
     else
-      fields.refuse("percent", Errc::invalid_value, say("not_a_percentage", percent), say("percentage_form"));
+      fields.refuse("percent", Errc::invalid_value, say_account("not_a_percentage", percent),
+                    say_account("percentage_form"));
   }
   if (band.max && *band.max < band.min)
-    fields.refuse("max", Errc::invalid_value, say("fee_max_below_min"), say("at_least_min"));
+    fields.refuse("max", Errc::invalid_value, say_account("fee_max_below_min"), say_account("at_least_min"));
   return band;
 }
 
@@ -54,8 +56,8 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
   const JsonValue* bands = fields.find("bands", true, JsonValue::Kind::array);
   if (!bands) return schedule;
   if (bands->below.empty() || bands->below.size() > bands_max)
-    fields.refuse("bands", Errc::invalid_value, say("band_count", bands->below.size()),
-                  say("band_limit", bands_max));
+    fields.refuse("bands", Errc::invalid_value, say_account("band_count", bands->below.size()),
+                  say_account("band_limit", bands_max));
   for (std::size_t i = 0; i < bands->below.size(); ++i) {
     const auto name = "bands/" + std::to_string(i);
     schedule.bands.push_back(band_from(bands->below[i], '/' + name, currency, problems));
@@ -63,7 +65,7 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
     const auto& before = schedule.bands[i - 1].up_to;
     const auto& here = schedule.bands[i].up_to;
     if (!before || (here && *here <= *before))
-      fields.refuse(name, Errc::invalid_value, say("bands_unordered"), say("bands_form"));
+      fields.refuse(name, Errc::invalid_value, say_account("bands_unordered"), say_account("bands_form"));
   }
   return schedule;
 }
@@ -78,7 +80,7 @@ void check_schedule(const RecordCheck& check) {
   const auto currency = currency_from(std::string_view(check.name).substr(0, hyphen));
   if (!currency)
     return check.problems.push_back(
-        {currency.refusal().code, "path:name", currency.refusal().detail, say("schedule_currency")});
+        {currency.refusal().code, "path:name", currency.refusal().detail, say_account("schedule_currency")});
   if (std::find(name_endings.begin(), name_endings.end(), ending) == name_endings.end())
     return check.problems.push_back({Errc::invalid_value, "path:name", say("not_allowed", check.name),
                                      say_payment("schedule_names", currency->code())});
@@ -136,8 +138,8 @@ Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Cha
   const Fee fee{fee_of(*schedule, amount.minor), schedule->payee_pays};
   if (fee.payee_pays && fee.minor >= amount.minor)
     return Refusal{Errc::amount_below_min, "/amount",
-                   say("fee_takes_all", format_for_people(fee.minor, currency)),
-                   say("more_than", format_amount(fee.minor, currency))};
+                   say_account("fee_takes_all", format_for_people(fee.minor, currency)),
+                   say_account("more_than", format_amount(fee.minor, currency))};
   return fee;
 }
 }  // namespace settled

@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/records/record_fields.hpp"
 #include "domain/wallets/fees.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/time.hpp"
@@ -85,7 +86,7 @@ Operator operator_from(std::string_view code, const JsonValue& value, std::vecto
     if (const auto share = per_million_from(percent))
       one.per_million_cost = *share;
     else
-      fields.refuse_word("percent_cost", percent, say("percentage_form"));
+      fields.refuse_word("percent_cost", percent, say_account("percentage_form"));
   }
   if (value.member("cut_off") || value.member("opens")) {
     one.cut_off = time_of_day(fields, "cut_off");

@@ -1,6 +1,7 @@
 #include "domain/written/written_phone.hpp"
 
 #include "domain/written/written_amount.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/closest_name.hpp"
@@ -19,7 +20,7 @@ bool is_test_number(std::string_view digits) {
   return digits.size() == first.size() && digits >= first && digits <= last;
 }
 
-Refusal wrong_phone(Text detail, Text allowed = say("phone_form")) {
+Refusal wrong_phone(Text detail, Text allowed = say_account("phone_form")) {
   return {Errc::invalid_value, "", std::move(detail), std::move(allowed)};
 }
 
@@ -106,7 +107,8 @@ Refusal wrong_length(std::string_view text, const NumberPlan& plan, std::string_
   Text lengths = as_value(plan.lengths.front());
   for (std::size_t i = 1; i < plan.lengths.size(); ++i)
     lengths = say_file("one_or_other", lengths, plan.lengths[i]);
-  auto refusal = wrong_phone(say("phone_length", excerpt(text), national.size(), plan.country, lengths));
+  auto refusal =
+      wrong_phone(say_account("phone_length", excerpt(text), national.size(), plan.country, lengths));
   if (const auto front = lacking_in_front(plan, national); !front.empty())
     refusal.allowed = say_file("put_in_front", front, '+' + plan.code + ' ' + front + std::string(national));
   return refusal;
@@ -131,7 +133,7 @@ Result<PhoneNumber> with_country_code(std::string_view text, std::string_view di
                                       const NumberPlans& plans) {
   if (is_test_number(digits)) return PhoneNumber(std::stoull(std::string(digits)));
   const NumberPlan* plan = plan_of(digits, plans);
-  if (!plan) return wrong_phone(say("phone_country", excerpt(text)));
+  if (!plan) return wrong_phone(say_account("phone_country", excerpt(text)));
   const auto national = without_trunk_zero(*plan, digits.substr(plan->code.size()));
   if (!has_length(*plan, national)) return wrong_length(text, *plan, national);
   return number_of(*plan, national);
@@ -150,7 +152,7 @@ Result<PhoneNumber> phone_from(std::string_view text, const NumberPlans& plans, 
   const auto number = dialled(text);
   if (!number)
     return shortened_number(text) ? wrong_phone(say("amount_shortened", excerpt(text)), say("number_format"))
-                                  : wrong_phone(say("not_a_phone", excerpt(text)));
+                                  : wrong_phone(say_account("not_a_phone", excerpt(text)));
   auto international = with_country_code(text, number->digits, plans);
   const NumberPlan* plan = plan_at(home, plans);
   // With a few digits missing, an international number must not become another person's national one.

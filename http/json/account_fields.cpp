@@ -2,6 +2,7 @@
 
 #include "domain/access/access.hpp"
 #include "http/json/json_values.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/json/json_text.hpp"
 
@@ -16,7 +17,8 @@ void read_number(In in, Name name) {
   const bool wallet = in.account.kind == AccountKind::wallet;
   in.account.phone = read_phone(in.fields, name, wallet, in.plans);
   if (in.account.phone && !wallet)
-    in.fields.refuse(name, {Errc::invalid_value, "", say("phone_of_a_wallet"), say("a_wallet")});
+    in.fields.refuse(name,
+                     {Errc::invalid_value, "", say_account("phone_of_a_wallet"), say_account("a_wallet")});
 }
 
 void read_owner(In in, Name name) {
@@ -24,13 +26,15 @@ void read_owner(In in, Name name) {
   if (!owner || *owner == house) return;
   in.account.owner = *owner;
   if (in.account.kind != AccountKind::wallet)
-    in.fields.refuse(name, {Errc::invalid_value, "", say_payment("owner_of_a_wallet"), say("a_wallet")});
+    in.fields.refuse(name,
+                     {Errc::invalid_value, "", say_payment("owner_of_a_wallet"), say_account("a_wallet")});
 }
 
 void read_default(In in, Name name) {
   in.account.is_default = in.fields.boolean(name).value_or(false);
   if (in.account.is_default && in.account.kind != AccountKind::nostro)
-    in.fields.refuse(name, {Errc::invalid_value, "", say("not_a_default"), say("default_of_nostro")});
+    in.fields.refuse(
+        name, {Errc::invalid_value, "", say_account("not_a_default"), say_account("default_of_nostro")});
 }
 
 void read_floor(In in, Name name) {

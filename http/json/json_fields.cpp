@@ -4,6 +4,7 @@
 #include "http/json/json_in.hpp"
 #include "text/card_numbers.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/closest_name.hpp"
 
 #include <algorithm>
@@ -13,17 +14,17 @@ namespace settled {
 Text name_of(JsonKind kind) {
   switch (kind) {
     case JsonKind::null:
-      return say("json_null");
+      return say_request("json_null");
     case JsonKind::boolean:
-      return say("json_boolean");
+      return say_request("json_boolean");
     case JsonKind::number:
-      return say("json_number");
+      return say_request("json_number");
     case JsonKind::text:
-      return say("json_string");
+      return say_request("json_string");
     case JsonKind::array:
-      return say("json_array");
+      return say_request("json_array");
     case JsonKind::object:
-      return say("json_object");
+      return say_request("json_object");
   }
   return {};
 }
@@ -65,8 +66,9 @@ std::optional<std::string_view> JsonFields::text(std::string_view name, bool req
   const auto at = find(name, required);
   if (!at) return std::nullopt;
   if (tree_[*at].kind == JsonKind::text) return tree_[*at].text;
-  refuse(name, {Errc::wrong_type, "", say("wrong_type", name_of(tree_[*at].kind), say("json_string")),
-                say("json_string")});
+  refuse(name, {Errc::wrong_type, "",
+                say_request("wrong_type", name_of(tree_[*at].kind), say_request("json_string")),
+                say_request("json_string")});
   return std::nullopt;
 }
 
@@ -75,8 +77,9 @@ std::optional<std::string_view> JsonFields::digits(std::string_view name, bool r
   if (!at) return std::nullopt;
   const JsonNode& found = tree_[*at];
   if (found.kind == JsonKind::text || found.kind == JsonKind::number) return found.text;
-  refuse(name, {Errc::wrong_type, "", say("wrong_type", name_of(found.kind), say("json_amount")),
-                say("amount_form")});
+  refuse(name,
+         {Errc::wrong_type, "", say_request("wrong_type", name_of(found.kind), say_request("json_amount")),
+          say("amount_form")});
   return std::nullopt;
 }
 
@@ -84,8 +87,9 @@ std::optional<bool> JsonFields::boolean(std::string_view name) {
   const auto at = find(name, false);
   if (!at) return std::nullopt;
   if (tree_[*at].kind == JsonKind::boolean) return tree_[*at].truth;
-  refuse(name, {Errc::wrong_type, "", say("wrong_type", name_of(tree_[*at].kind), say("json_boolean")),
-                say("true_or_false")});
+  refuse(name, {Errc::wrong_type, "",
+                say_request("wrong_type", name_of(tree_[*at].kind), say_request("json_boolean")),
+                say_request("true_or_false")});
   return std::nullopt;
 }
 

@@ -3,7 +3,8 @@
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "http/json/json_values.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 
@@ -40,9 +41,9 @@ std::optional<std::string> text_of(JsonFields& fields, const JsonTree& tree, con
       append_json(text, tree, *at);
       return text;
     }
-    fields.refuse(field.name,
-                  {Errc::wrong_type, "", say("wrong_type", name_of(tree[*at].kind), say("json_object")),
-                   say("own_object")});
+    fields.refuse(field.name, {Errc::wrong_type, "",
+                               say_request("wrong_type", name_of(tree[*at].kind), say_request("json_object")),
+                               say_request("own_object")});
     return std::nullopt;
   }
   if (field.form == OrderField::Form::flag) {
@@ -77,7 +78,7 @@ void read_order(JsonFields& fields, const JsonTree& tree, SettlementOrder& order
 std::string read_key(JsonFields& fields, std::string_view name) {
   const auto key = fields.text(name, false);
   if (key && !valid_idempotency_key(*key))
-    fields.refuse(name, {Errc::invalid_value, "", say("not_a_key"), say("key_form")});
+    fields.refuse(name, {Errc::invalid_value, "", say_order("not_a_key"), say_order("key_form")});
   return std::string(key.value_or(""));
 }
 
@@ -134,24 +135,24 @@ Parsed<BatchIn> parse_batch(std::string& body, std::string_view today) {
     const auto at = fields.find("orders", true);
     pointer = "/orders";
     if (at && tree[*at].kind != JsonKind::array)
-      fields.refuse("orders",
-                    {Errc::wrong_type, "", say("wrong_type", name_of(tree[*at].kind), say("json_array")),
-                     say("array_of_orders")});
+      fields.refuse("orders", {Errc::wrong_type, "",
+                               say_request("wrong_type", name_of(tree[*at].kind), say_request("json_array")),
+                               say_request("array_of_orders")});
     if (!parsed.errors.empty()) return parsed;
     list = *at;
   }
   BatchIn batch;
   for (auto i = list + 1; i < tree[list].end; i = tree[i].end) {
     if (batch.orders.size() == batch_orders_max) {
-      parsed.errors.push_back(
-          {Errc::invalid_value, pointer, say("too_many_orders"), say("orders_count", batch_orders_max)});
+      parsed.errors.push_back({Errc::invalid_value, pointer, say_request("too_many_orders"),
+                               say_request("orders_count", batch_orders_max)});
       return parsed;
     }
     batch.orders.push_back(order_at(tree, i, order_pointer(batch.orders.size()), true, today));
   }
   if (batch.orders.empty()) {
-    parsed.errors.push_back(
-        {Errc::invalid_value, pointer, say("no_orders"), say("orders_count", batch_orders_max)});
+    parsed.errors.push_back({Errc::invalid_value, pointer, say_request("no_orders"),
+                             say_request("orders_count", batch_orders_max)});
     return parsed;
   }
   parsed.value = std::move(batch);

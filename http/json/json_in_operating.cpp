@@ -3,7 +3,12 @@
 #include "domain/bank.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/json/json_values.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/requests.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/encoding/plain_text.hpp"
 
 #include <unordered_set>
@@ -40,7 +45,7 @@ std::optional<Obligation> obligation_at(const JsonTree& tree, std::uint32_t inde
   o.to = read_bic(fields, "to_bank", true);
   if (const auto money = read_amount(fields, read_currency(fields))) o.amount = *money;
   if (!o.from.empty() && one_bank(o.from, o.to))
-    fields.refuse("to_bank", {Errc::same_bank, "", say("same_bank", o.to), say("two_banks")});
+    fields.refuse("to_bank", {Errc::same_bank, "", say_order("same_bank", o.to), say_order("two_banks")});
   if (errors.size() > before) return std::nullopt;
   return o;
 }
@@ -56,12 +61,12 @@ void read_obligations(const JsonTree& tree, std::uint32_t list, NettingIn& in, s
     if (!obligation) continue;
     if (!ids.emplace(without_outer_blanks(obligation->id)).second)
       errors.push_back({Errc::invalid_value, pointer + "/obligation_id",
-                        say("obligation_twice", obligation->id), say("obligation_once")});
+                        say_window("obligation_twice", obligation->id), say_window("obligation_once")});
     in.obligations.push_back(std::move(*obligation));
   }
   if (place == 0)
-    errors.push_back({Errc::invalid_value, "/obligations", say("nothing_to_net"),
-                      say("obligations_count", netting_obligations_max)});
+    errors.push_back({Errc::invalid_value, "/obligations", say_window("nothing_to_net"),
+                      say_window("obligations_count", netting_obligations_max)});
 }
 
 /// Texts that are BICs, each once; what is wrong is noted and ends it.
@@ -73,7 +78,8 @@ std::vector<std::string> bics_of(const JsonTree& tree, std::uint32_t list, const
     const auto pointer = name + '/' + std::to_string(bics.size());
     if (tree[i].kind != JsonKind::text) {
       errors.push_back({Errc::wrong_type, pointer,
-                        say("wrong_type", name_of(tree[i].kind), say("json_string")), say("a_bic")});
+                        say_request("wrong_type", name_of(tree[i].kind), say_request("json_string")),
+                        say_order("a_bic")});
       return bics;
     }
     auto bic = bic_from(tree[i].text);
@@ -82,7 +88,8 @@ std::vector<std::string> bics_of(const JsonTree& tree, std::uint32_t list, const
       return bics;
     }
     if (!named.insert(short_bic(tree[i].text)).second) {
-      errors.push_back({Errc::invalid_value, pointer, say("bank_twice", *bic), say("bank_once")});
+      errors.push_back(
+          {Errc::invalid_value, pointer, say_window("bank_twice", *bic), say_window("bank_once")});
       return bics;
     }
     bics.push_back(std::move(*bic));
@@ -102,33 +109,37 @@ NettingWindow read_netting_window(const JsonTree& tree, std::uint32_t index, std
   if (const auto date = read_date(fields, "value_date", false)) window.value_date = to_string(*date);
   window.one_method = fields.find("method", false).has_value();
   read_choice(fields, "method", false, method_from, "SWIFT, SEPA, LOCAL_ACH, MOCK", window.method);
-  const auto list = read_array(fields, "banks", false, say("array_of_bics"));
+  const auto list = read_array(fields, "banks", false, say_request("array_of_bics"));
   if (!list) return window;
   const auto before = errors.size();
   window.banks = bics_of(tree, *list, "/window/banks", errors);
   if (errors.size() == before && (window.banks.size() < 2 || window.banks.size() > netting_banks_max))
-    fields.refuse("banks", {Errc::invalid_value, "", say("one_bank"), say("banks_count", netting_banks_max)});
+    fields.refuse("banks", {Errc::invalid_value, "", say_window("one_bank"),
+                            say_window("banks_count", netting_banks_max)});
   return window;
 }
 
 void read_what_to_net(const JsonTree& tree, JsonFields& fields, NettingIn& in, std::vector<Refusal>& errors) {
   const auto window = fields.find("window", false), obligations = fields.find("obligations", false);
   if (window && obligations) {
-    fields.refuse("window", {Errc::invalid_value, "", say("two_nettings"), say("obligations_or_window")});
+    fields.refuse("window",
+                  {Errc::invalid_value, "", say_window("two_nettings"), say_window("obligations_or_window")});
   } else if (window) {
     in.window = read_netting_window(tree, *window, errors);
   } else if (!obligations) {
-    fields.refuse("obligations", {Errc::missing_field, "", say("no_netting"), say("obligations_or_window")});
-  } else if (const auto list = read_array(fields, "obligations", true, say("array_of_obligations"))) {
+    fields.refuse("obligations",
+                  {Errc::missing_field, "", say_window("no_netting"), say_window("obligations_or_window")});
+  } else if (const auto list = read_array(fields, "obligations", true, say_request("array_of_obligations"))) {
     read_obligations(tree, *list, in, errors);
   }
 }
 
 void read_without(const JsonTree& tree, JsonFields& fields, NettingIn& in, std::vector<Refusal>& errors) {
-  const auto list = read_array(fields, "without", false, say("array_of_bics"));
+  const auto list = read_array(fields, "without", false, say_request("array_of_bics"));
   if (!list || tree[*list].end == *list + 1) return;
   if (!in.dry_run) {
-    fields.refuse("without", {Errc::invalid_value, "", say("without_is_dry"), say("dry_or_fewer")});
+    fields.refuse("without",
+                  {Errc::invalid_value, "", say_window("without_is_dry"), say_window("dry_or_fewer")});
     return;
   }
   // Who takes part in a window shows when it is looked at.
@@ -142,12 +153,13 @@ void read_without(const JsonTree& tree, JsonFields& fields, NettingIn& in, std::
     const auto pointer = "/without/" + std::to_string(in.without.size());
     if (tree[i].kind != JsonKind::text) {
       errors.push_back({Errc::wrong_type, pointer,
-                        say("wrong_type", name_of(tree[i].kind), say("json_string")), say("a_bic")});
+                        say_request("wrong_type", name_of(tree[i].kind), say_request("json_string")),
+                        say_order("a_bic")});
       return;
     }
     if (!there.contains(tree[i].text)) {
-      errors.push_back({Errc::invalid_value, pointer, say("takes_no_part", excerpt(tree[i].text)),
-                        say("bank_of_obligations")});
+      errors.push_back({Errc::invalid_value, pointer, say_window("takes_no_part", excerpt(tree[i].text)),
+                        say_window("bank_of_obligations")});
       return;
     }
     in.without.emplace_back(tree[i].text);
@@ -167,8 +179,8 @@ Parsed<ProposalIn> parse_proposal(std::string& body, ActionKind kind) {
     if (kind != ActionKind::resolve) return in;
     in.bank_reference = fields.line("bank_reference", false, 1, 64).value_or("");
     if (!in.bank_reference.empty() && in.verdict == "not_executed")
-      fields.refuse("bank_reference",
-                    {Errc::invalid_value, "", say("reference_of_nothing"), say("reference_or_executed")});
+      fields.refuse("bank_reference", {Errc::invalid_value, "", say_decision("reference_of_nothing"),
+                                       say_decision("reference_or_executed")});
     return in;
   });
 }
@@ -197,7 +209,8 @@ Parsed<Digest> parse_approval(std::string& body) {
     const auto text = fields.text("digest", true);
     const auto digest = text ? digest_from(*text) : std::nullopt;
     if (text && !digest)
-      fields.refuse("digest", {Errc::invalid_value, "", say("not_a_digest"), say("digest_form")});
+      fields.refuse("digest",
+                    {Errc::invalid_value, "", say_decision("not_a_digest"), say_decision("digest_form")});
     return digest.value_or(Digest{});
   });
 }
@@ -223,7 +236,7 @@ Parsed<AccountChangeIn> parse_account_change(std::string& body) {
           in.external_id = fields.line("external_id", false, 1, external_id_max).value_or("");
         if (errors.empty() && in.status.empty() && !in.external_id && !in.tier && !in.floor &&
             !in.low_given && !in.high_given)
-          errors.push_back({Errc::missing_field, "", say("nothing_to_change"),
+          errors.push_back({Errc::missing_field, "", say_account("nothing_to_change"),
                             verbatim("status, tier, floor, low_threshold, high_threshold, external_id")});
         return in;
       });
@@ -261,8 +274,8 @@ Parsed<Calendar> parse_calendar(std::string& body, std::string name) {
   auto parsed = parse_rule(body, std::move(name), read_calendar);
   if (parsed.value && parsed.value->rules.empty()) {
     parsed.value.reset();
-    parsed.errors.push_back(
-        {Errc::invalid_value, "/rules", say("no_rule"), say("rules_count", calendar_rules_max)});
+    parsed.errors.push_back({Errc::invalid_value, "/rules", say_window("no_rule"),
+                             say_window("rules_count", calendar_rules_max)});
   }
   return parsed;
 }

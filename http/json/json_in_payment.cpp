@@ -6,9 +6,12 @@
 #include "domain/written/written_phone.hpp"
 #include "http/json/json_values.hpp"
 #include "text/card_numbers.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -49,8 +52,8 @@ const Type* read_type(JsonFields& fields) {
 bool takes_part(JsonFields& fields, std::string_view name, const Type* type, bool part) {
   if (!type || part) return true;
   if (fields.find(name, false))
-    fields.refuse(
-        name, {Errc::invalid_value, "", say_payment("not_of_this_type", type->name), say("leave_it_out")});
+    fields.refuse(name, {Errc::invalid_value, "", say_payment("not_of_this_type", type->name),
+                         say_decision("leave_it_out")});
   return false;
 }
 
@@ -66,8 +69,8 @@ std::string read_operator(JsonFields& fields, std::string_view name) {
 std::string_view payee_field(JsonFields& fields) {
   if (!fields.find("recipient_phone", false)) return "payee_msisdn";
   if (fields.find("payee_msisdn", false))
-    fields.refuse("payee_msisdn",
-                  {Errc::invalid_value, "", say_file("same_field", "recipient_phone"), say("leave_it_out")});
+    fields.refuse("payee_msisdn", {Errc::invalid_value, "", say_file("same_field", "recipient_phone"),
+                                   say_decision("leave_it_out")});
   return "recipient_phone";
 }
 
@@ -89,16 +92,17 @@ void read_metadata(JsonFields& fields, const JsonTree& tree, SettlementOrder& or
   if (const auto at = fields.find("metadata", false)) {
     const JsonNode& own = tree[*at];
     if (own.kind != JsonKind::object)
-      return fields.refuse("metadata",
-                           {Errc::wrong_type, "", say("wrong_type", name_of(own.kind), say("json_object")),
-                            say("own_object")});
+      return fields.refuse(
+          "metadata",
+          {Errc::wrong_type, "", say_request("wrong_type", name_of(own.kind), say_request("json_object")),
+           say_request("own_object")});
     for (auto i = *at + 1; i < own.end; i = tree[i].end) {
       if (tree[i].key == "device")
         errors.push_back({Errc::invalid_value, "/metadata/device", say_payment("device_has_a_field"),
                           say_payment("device_beside_metadata")});
       if ((tree[i].key == "recipient_name" || tree[i].key == "user_id") && fields.find(tree[i].key, false))
         errors.push_back({Errc::invalid_value, pointer_below("/metadata", tree[i].key),
-                          say_file("same_field", tree[i].key), say("leave_it_out")});
+                          say_file("same_field", tree[i].key), say_decision("leave_it_out")});
       append_json_name(text, tree[i].key);
       append_json(text, tree, i);
     }
@@ -125,8 +129,8 @@ SettlementOrder read_payment(const NumberPlans& plans, JsonFields& fields, const
   if (takes_part(fields, "account", type, type && type->account))
     (collects(order) ? order.payee : order.payer).account = read_account(fields, type != nullptr);
   if (order.payer.phone && order.payer.phone == order.payee.phone)
-    fields.refuse(payee,
-                  {Errc::same_bank, "", say("same_wallet", order.payee.phone.text()), say("two_numbers")});
+    fields.refuse(payee, {Errc::same_bank, "", say_account("same_wallet", order.payee.phone.text()),
+                          say_account("two_numbers")});
   order.obligation_id = fields.line("reference", false, 1, 64).value_or("");
   order.purpose = fields.line("description", false, 1, 140).value_or("");
   read_metadata(fields, tree, order, errors);
@@ -139,7 +143,8 @@ std::vector<SettlementOrder> read_payments(const NumberPlans& plans, const JsonT
   const auto list = read_array(all, "payments", false, allowed);
   if (!list) return {};
   if (all.find("last", false))
-    all.refuse("last", {Errc::invalid_value, "", say_payment("last_or_payments"), say("leave_it_out")});
+    all.refuse("last",
+               {Errc::invalid_value, "", say_payment("last_or_payments"), say_decision("leave_it_out")});
   std::vector<SettlementOrder> payments;
   std::size_t count = 0;
   for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end, ++count) {

@@ -4,7 +4,9 @@
 #include "domain/written/written_amount.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <charconv>
@@ -12,8 +14,9 @@
 namespace settled {
 
 Refusal not_an_object(JsonKind kind, std::string pointer) {
-  return {Errc::wrong_type, std::move(pointer), say("wrong_type", name_of(kind), say("json_object")),
-          say("json_object_form")};
+  return {Errc::wrong_type, std::move(pointer),
+          say_request("wrong_type", name_of(kind), say_request("json_object")),
+          say_request("json_object_form")};
 }
 
 const JsonTree* object_of(std::string& body, std::vector<Refusal>& errors) {
@@ -82,7 +85,7 @@ AccountId read_account_id(JsonFields& fields, std::string_view name, bool requir
   const auto text = fields.text(name, required);
   const auto id = text ? AccountId::from(*text) : std::nullopt;
   if (text && !id)
-    fields.refuse(name, {Errc::invalid_value, "", say("not_an_id", excerpt(*text), "acc_"),
+    fields.refuse(name, {Errc::invalid_value, "", say_request("not_an_id", excerpt(*text), "acc_"),
                          say_payment("an_account_id")});
   return id.value_or(AccountId{});
 }
@@ -92,16 +95,17 @@ std::optional<Date> read_date(JsonFields& fields, std::string_view name, bool re
   if (!text) return std::nullopt;
   const auto date = date_from(*text);
   if (!date)
-    fields.refuse(name, {Errc::invalid_value, "", say("not_a_day", excerpt(*text)), say("day_form")});
+    fields.refuse(name,
+                  {Errc::invalid_value, "", say_order("not_a_day", excerpt(*text)), say_order("day_form")});
   return date;
 }
 
 std::optional<int> whole_of(const JsonNode& node, const std::string& pointer, int least, int most,
                             std::vector<Refusal>& errors) {
-  const auto allowed = [&] { return say("whole_from_to", least, most); };
+  const auto allowed = [&] { return say_request("whole_from_to", least, most); };
   if (node.kind != JsonKind::number) {
-    errors.push_back(
-        {Errc::wrong_type, pointer, say("wrong_type", name_of(node.kind), say("json_number")), allowed()});
+    errors.push_back({Errc::wrong_type, pointer,
+                      say_request("wrong_type", name_of(node.kind), say_request("json_number")), allowed()});
     return std::nullopt;
   }
   int value = 0;
@@ -127,8 +131,9 @@ std::optional<std::uint32_t> read_array(JsonFields& fields, std::string_view nam
   if (!at) return std::nullopt;
   const auto kind = fields.node(*at).kind;
   if (kind == JsonKind::array) return at;
-  fields.refuse(
-      name, {Errc::wrong_type, "", say("wrong_type", name_of(kind), say("json_array")), std::move(allowed)});
+  fields.refuse(name,
+                {Errc::wrong_type, "", say_request("wrong_type", name_of(kind), say_request("json_array")),
+                 std::move(allowed)});
   return std::nullopt;
 }
 }  // namespace settled

@@ -1,6 +1,7 @@
 #include "ledger/checks/account_checks.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/orders.hpp"
 
 namespace settled {
 
@@ -12,18 +13,18 @@ Result<AccountId> payer_vostro(const LedgerCore& core, const SettlementOrder& or
       elsewhere += (elsewhere.empty() ? "" : ", ") + std::string(currency.code());
   if (!elsewhere.empty())
     return Refusal{Errc::currency_mismatch, "/currency",
-                   say("no_vostro_in", order.payer.bank, order.amount.currency.code()),
+                   say_account("no_vostro_in", order.payer.bank, order.amount.currency.code()),
                    verbatim(std::move(elsewhere))};
-  return Refusal{Errc::unknown_bank, "/from_bank", say("no_vostro", order.payer.bank),
-                 say("bank_with_vostro")};
+  return Refusal{Errc::unknown_bank, "/from_bank", say_account("no_vostro", order.payer.bank),
+                 say_account("bank_with_vostro")};
 }
 
 Result<AccountId> payee_vostro(const LedgerCore& core, const SettlementOrder& order) {
   const auto* payee = core.accounts().vostro(order.payee.bank, order.amount.currency);
   if (!payee)
     return Refusal{Errc::unknown_bank, "/to_bank",
-                   say("no_vostro_in", order.payee.bank, order.amount.currency.code()),
-                   say("bank_with_vostro")};
+                   say_account("no_vostro_in", order.payee.bank, order.amount.currency.code()),
+                   say_account("bank_with_vostro")};
   return payee->id;
 }
 
@@ -36,8 +37,8 @@ Result<AccountId> nostro_at(const LedgerCore& core, const std::string& bank, std
       return id;
   if (!nostros.empty()) return nostros.front();
   if (const auto fallback = core.default_nostro(wanted.currency)) return *fallback;
-  return Refusal{Errc::unknown_bank, std::string(field), say("no_nostro", bank, wanted.currency.code()),
-                 say("bank_with_nostro")};
+  return Refusal{Errc::unknown_bank, std::string(field),
+                 say_account("no_nostro", bank, wanted.currency.code()), say_account("bank_with_nostro")};
 }
 
 bool on_us(const LedgerCore& core, const Settlement& s) {
@@ -48,20 +49,20 @@ bool on_us(const LedgerCore& core, const Settlement& s) {
 std::optional<Refusal> too_much_for(const AccountRow& account, const Money& amount) {
   const auto balance = checked_add(account.balance, amount.minor);
   if (balance && *balance <= largest_balance) return std::nullopt;
-  return Refusal{Errc::amount_overflow, "/amount", say("balance_too_large", account.holder_name()),
-                 say("balances_up_to", format_amount(largest_balance, amount.currency))};
+  return Refusal{Errc::amount_overflow, "/amount", say_account("balance_too_large", account.holder_name()),
+                 say_account("balances_up_to", format_amount(largest_balance, amount.currency))};
 }
 
 std::optional<Refusal> closed_while_waiting(const LedgerCore& core, const Settlement& s) {
   for (const AccountId id : {s.debit_account, s.credit_account})
     if (const AccountRow& a = core.accounts().at(id); a.status != AccountStatus::open)
       return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
-                     say("closed_while_waiting", id.text(), a.holder_name())};
+                     say_account("closed_while_waiting", id.text(), a.holder_name())};
   return std::nullopt;
 }
 
 Refusal no_connector(const SettlementOrder& order) {
-  return {Errc::no_rail, "/to_bank", say("no_connector", order.payee.bank, to_string(order.method)),
-          say("another_connector")};
+  return {Errc::no_rail, "/to_bank", say_order("no_connector", order.payee.bank, to_string(order.method)),
+          say_order("another_connector")};
 }
 }  // namespace settled

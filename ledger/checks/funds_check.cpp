@@ -4,7 +4,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 
 #include <algorithm>
 
@@ -42,7 +42,7 @@ const AccountRow* FundsCheck::account_to_wait_for(const Settlement& s, const Awa
 }
 
 Text FundsCheck::why_to_wait_for(const AccountRow& account, const Settlement& s) const {
-  return short_account(s) == &account ? insufficient(account, s).detail : say("waits_behind_others");
+  return short_account(s) == &account ? insufficient(account, s).detail : say_order("waits_behind_others");
 }
 
 Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s) const {

@@ -6,7 +6,7 @@
 #include "ledger/state/daily_sums.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/record_book.hpp"
-#include "messages/hub.hpp"
+#include "messages/notes.hpp"
 
 namespace settled {
 

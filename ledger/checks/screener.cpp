@@ -2,7 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 
 namespace settled {
 
@@ -62,8 +62,8 @@ std::optional<Refusal> Screener::suspended_party(const Settlement& s) const {
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))
     if (suspended(rules_, party.bank))
-      return Refusal{Errc::bank_suspended, party.field, say("bank_suspended", party.bank),
-                     say("active_bank")};
+      return Refusal{Errc::bank_suspended, party.field, say_order("bank_suspended", party.bank),
+                     say_order("active_bank")};
   return std::nullopt;
 }
 

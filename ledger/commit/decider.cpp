@@ -6,11 +6,14 @@
 #include "domain/settlements/order_fields.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/card_numbers.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/tries.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/json/json_tree.hpp"
 #include "text/time.hpp"
@@ -52,11 +55,11 @@ Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_di
   auto why =
       payout || (at_operators(order.order) && at_operators(s.order))
           ? say_payment("key_of_payment", date, time, amount, payout ? s.order.payout.id.text() : s.id.text())
-          : say("key_of_order", date, time, s.id.text(), amount, bank_field(s.order, s.order.payer),
-                bank_field(s.order, s.order.payee), order_difference(s.order, order.order));
+          : say_order("key_of_order", date, time, s.id.text(), amount, bank_field(s.order, s.order.payer),
+                      bank_field(s.order, s.order.payee), order_difference(s.order, order.order));
   return {.kind = Submission::Kind::refused,
           .settlement = first,
-          .refusal = {Errc::idempotency_mismatch, "", std::move(why), say("same_order")}};
+          .refusal = {Errc::idempotency_mismatch, "", std::move(why), say_order("same_order")}};
 }
 
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
@@ -227,7 +230,7 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
       return same_transfer_or_not(*first, item.order.order);
   }
   if (item.order.order.parent && !original->id)
-    return {.refusal = {Errc::not_found, "path:id", say("no_transfer")}};
+    return {.refusal = {Errc::not_found, "path:id", say_account("no_transfer")}};
   const auto place = batch_.rows.opened.size();
   auto result =
       mutant("no_unique_idempotency") ? record(caller, item, original) : open_try(caller, item, original);
@@ -378,14 +381,14 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
     for (std::size_t i = 0; i < rows->size(); ++i)
       if (!(*rows)[i]->id)
         return ActionAnswered{.refusal = {Errc::not_found, "/settlements/" + std::to_string(i),
-                                          say("no_settlement", request.settlements[i].text())}};
+                                          say_decision("no_settlement", request.settlements[i].text())}};
     return book_.people.propose_list({new_id_()}, request, *rows, batch_.rows);
   }
   if (!may_step(request.settlement)) return std::nullopt;
   const auto s = recorded(request.settlement);
   if (!s)
     return ActionAnswered{
-        .refusal = {Errc::not_found, "path:id", say("no_settlement", request.settlement.text())}};
+        .refusal = {Errc::not_found, "path:id", say_decision("no_settlement", request.settlement.text())}};
   return book_.people.propose({new_id_()}, request, past_for(request.kind, *s), batch_.rows);
 }
 
@@ -393,8 +396,9 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   const auto* action = book_.people.pending_action(request);
   if (!action) {
     const auto name = request.action ? request.action.text() : request.settlement.text();
-    return ActionAnswered{.refusal = {Errc::already_resolved, "path:id", say("nothing_to_approve", name),
-                                      say("a_pending_action")}};
+    return ActionAnswered{.refusal = {Errc::already_resolved, "path:id",
+                                      say_decision("nothing_to_approve", name),
+                                      say_decision("a_pending_action")}};
   }
   if (!action->settlements.empty()) {
     const auto rows = recorded(action->settlements);
@@ -516,8 +520,8 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
     AccountChanged answer{.journal = known->journal, .replayed = true};
     if (auto a = book_.accounts.account(request.account)) answer.account = std::move(*a);
     if (known->request_digest != request.request_digest)
-      answer.refusal = {Errc::idempotency_mismatch, "", say("key_of_funding", answer.journal.text()),
-                        say("same_funding")};
+      answer.refusal = {Errc::idempotency_mismatch, "", say_order("key_of_funding", answer.journal.text()),
+                        say_order("same_funding")};
     return answer;
   }
   if (auto refusal = funded_before(request.account, request.reference))
@@ -536,8 +540,8 @@ std::optional<Refusal> Decider::funded_before(AccountId account, const std::stri
     if (const auto known = store_.find_funding(account, reference)) journal = known->journal;
   if (!journal) return std::nullopt;
   return Refusal{Errc::reference_exists, "/reference",
-                 say("reference_exists", account.text(), reference, journal.text()),
-                 say("another_reference")};
+                 say_order("reference_exists", account.text(), reference, journal.text()),
+                 say_order("another_reference")};
 }
 
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {
@@ -559,8 +563,8 @@ std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {
     NettingBooked answer{
         .journal = known->journal, .replayed = true, .refusal = {}, .obligations = known->obligations};
     if (known->request_digest != request.request_digest)
-      answer.refusal = {Errc::idempotency_mismatch, "", say("key_of_netting", answer.journal.text()),
-                        say("same_netting")};
+      answer.refusal = {Errc::idempotency_mismatch, "", say_order("key_of_netting", answer.journal.text()),
+                        say_order("same_netting")};
     return answer;
   }
   if (auto refusal = netted_before(request); refusal.code != Errc::ok)
@@ -577,7 +581,8 @@ Refusal Decider::netted_before(const BookNetting& request) {
   const auto refuse = [&](std::size_t i, JournalId journal) {
     const auto& o = request.obligations[i];
     return Refusal{Errc::already_resolved, "/obligations/" + std::to_string(i) + "/obligation_id",
-                   say("netted_before", o.id, o.from, o.to, journal.text()), say("not_netted_before")};
+                   say_window("netted_before", o.id, o.from, o.to, journal.text()),
+                   say_window("not_netted_before")};
   };
   for (const NettingRow& row : batch_.rows.nettings) {
     std::set<std::array<std::string_view, 3>> owed;

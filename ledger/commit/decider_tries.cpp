@@ -2,8 +2,9 @@
 #include "domain/payouts/payout.hpp"
 #include "ledger/bank_reference.hpp"
 #include "ledger/commit/decider.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/time.hpp"
@@ -19,14 +20,15 @@ Submission paid_before(const SettlementPtr& first) {
     return {
         .refusal = {Errc::obligation_exists, "/obligation_id",
                     say_history("obligation_of_archived", order.obligation_id, order.payer.bank, s.id.text()),
-                    say("or_allow_repeat")}};
+                    say_order("or_allow_repeat")}};
   return {.kind = Submission::Kind::refused,
           .settlement = first,
-          .refusal = {Errc::obligation_exists, "/obligation_id",
-                      say("obligation_exists", order.obligation_id, order.payer.bank, s.id.text(),
-                          rfc3339(s.created_at).substr(0, 10),
-                          format_for_people(order.amount.minor, order.amount.currency), to_string(s.status)),
-                      say("or_allow_repeat")}};
+          .refusal = {
+              Errc::obligation_exists, "/obligation_id",
+              say_order("obligation_exists", order.obligation_id, order.payer.bank, s.id.text(),
+                        rfc3339(s.created_at).substr(0, 10),
+                        format_for_people(order.amount.minor, order.amount.currency), to_string(s.status)),
+              say_order("or_allow_repeat")}};
 }
 
 bool ended_unpaid(const Settlement& s) {
@@ -209,7 +211,8 @@ Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& it
 
 ActionAnswered Decider::dismiss(const CancelSettlement& request) {
   const auto dead = recorded(request.id);
-  if (!dead) return {.refusal = {Errc::not_found, "path:id", say("no_settlement", request.id.text())}};
+  if (!dead)
+    return {.refusal = {Errc::not_found, "path:id", say_decision("no_settlement", request.id.text())}};
   const auto key = successor_key(*dead);
   const std::string_view keys[] = {key};
   if (const auto next = store_.find_keys((*dead)->caller, keys); !next.empty())

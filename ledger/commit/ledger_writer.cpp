@@ -4,7 +4,7 @@
 #include "ledger/commit/in_halves.hpp"
 #include "ledger/commit/pending_operation.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 
 #include <caf/send.hpp>
 
@@ -181,7 +181,7 @@ bool write_orders(Self self, OpenSettlements& request, bool refused, Submissions
     std::vector<Item> one;
     one.push_back(std::move(item));
     if (together(one)) return true;
-    answers.results.push_back({.refusal = {Errc::internal, "", say("order_fault")}});
+    answers.results.push_back({.refusal = {Errc::internal, "", say_account("order_fault")}});
     return false;
   };
   return write_in_halves(std::move(request.items), refused, together, alone);

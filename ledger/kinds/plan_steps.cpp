@@ -3,6 +3,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "domain/wallets/fees.hpp"
 #include "ledger/checks/account_checks.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
@@ -43,7 +44,7 @@ Objection claim_refund(SettlementOrder& order, const Settlement& paid, const std
   if (claim(order, holder)) return std::nullopt;
   if (order.owner == paid.order.owner)
     return Refusal{Errc::forbidden, "path:id", say_payment("receiver_refunds")};
-  return Refusal{Errc::not_found, "path:id", say("no_transfer")};
+  return Refusal{Errc::not_found, "path:id", say_account("no_transfer")};
 }
 
 Result<AccountId> usable_named_account(const PlanFacts& facts, const SettlementOrder& order) {
@@ -60,7 +61,7 @@ Result<AccountId> usable_named_account(const PlanFacts& facts, const SettlementO
                    say_payment("payment_account_currency", own->currency.code()),
                    verbatim(std::string(own->currency.code()))};
   if (own->status != AccountStatus::open)
-    return Refusal{Errc::account_closed, "/account", say("this_account_closed", id.text())};
+    return Refusal{Errc::account_closed, "/account", say_account("this_account_closed", id.text())};
   return id;
 }
 
@@ -77,17 +78,18 @@ Objection charge(const PlanFacts& facts, Settlement& s, Charged what) {
 Objection take_refund_amount(SettlementOrder& order, const Settlement& paid) {
   const auto left = paid.order.amount.minor - paid.refunded;
   const Currency currency = paid.order.amount.currency;
-  if (left == 0) return Refusal{Errc::already_resolved, "path:id", say("refunded_in_full", paid.id.text())};
+  if (left == 0)
+    return Refusal{Errc::already_resolved, "path:id", say_account("refunded_in_full", paid.id.text())};
   Money& amount = order.amount;
   if (amount.minor == 0) amount = {left, currency};
   if (amount.currency != currency)
-    return Refusal{Errc::currency_mismatch, "/currency", say("transfer_currency", currency.code()),
+    return Refusal{Errc::currency_mismatch, "/currency", say_account("transfer_currency", currency.code()),
                    verbatim(std::string(currency.code()))};
   if (amount.minor > left)
-    return Refusal{
-        Errc::amount_above_max, "/amount",
-        say("refund_too_large", format_for_people(amount.minor, currency), format_for_people(left, currency)),
-        say("at_most", format_amount(left, currency))};
+    return Refusal{Errc::amount_above_max, "/amount",
+                   say_account("refund_too_large", format_for_people(amount.minor, currency),
+                               format_for_people(left, currency)),
+                   say("at_most", format_amount(left, currency))};
   return std::nullopt;
 }
 

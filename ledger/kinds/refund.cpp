@@ -1,7 +1,7 @@
 // The accounts of a transfer, swapped. The fee goes back in proportion.
 #include "domain/wallets/fees.hpp"
 #include "ledger/kinds/plan_steps.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 
 namespace settled {
 
@@ -9,13 +9,14 @@ Objection plan_refund(const PlanFacts&, Draft& draft) {
   Settlement& s = draft.s;
   const Settlement& paid = draft.original;
   if (at_operators(paid.order) && !claim_refund(s.order, paid, paid.order.owner))
-    return Refusal{Errc::illegal_transition, "path:id", say("no_transfer"),
+    return Refusal{Errc::illegal_transition, "path:id", say_account("no_transfer"),
                    verbatim("POST /api/v1/refunds, settlectl pay refund")};
   if (auto refusal = claim_refund(s.order, paid, paid.order.payee_owner)) return refusal;
   if (paid.order.flow != Flow::transfer || paid.status != Status::COMPLETED)
-    return Refusal{Errc::illegal_transition, "path:id",
-                   say("no_refund", paid.id.text(), to_string(paid.order.kind()), to_string(paid.status)),
-                   say("completed_transfer")};
+    return Refusal{
+        Errc::illegal_transition, "path:id",
+        say_account("no_refund", paid.id.text(), to_string(paid.order.kind()), to_string(paid.status)),
+        say_account("completed_transfer")};
   if (auto refusal = take_refund_amount(s.order, paid)) return refusal;
   s.order.parent = paid.id;
   s.order.payer.phone = paid.order.payee.phone;

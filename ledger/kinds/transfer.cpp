@@ -1,6 +1,6 @@
 // Debits the sender's wallet, or the account that pays a file. Credits the receiver's wallet and the fee.
 #include "ledger/kinds/plan_steps.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 
 namespace settled {
 namespace {
@@ -8,10 +8,11 @@ Result<AccountId> open_wallet(const PlanFacts& facts, PhoneNumber phone, Currenc
                               const char* field) {
   const AccountRow* wallet = facts.core.accounts().wallet(phone, currency);
   if (!wallet)
-    return Refusal{Errc::unknown_account, field, say("no_wallet", phone.text(), currency.code()),
-                   say("number_with_wallet")};
+    return Refusal{Errc::unknown_account, field, say_account("no_wallet", phone.text(), currency.code()),
+                   say_account("number_with_wallet")};
   if (wallet->status != AccountStatus::open)
-    return Refusal{Errc::account_closed, field, say("wallet_closed", phone.text()), say("open_wallet")};
+    return Refusal{Errc::account_closed, field, say_account("wallet_closed", phone.text()),
+                   say_account("open_wallet")};
   return wallet->id;
 }
 

@@ -2,7 +2,10 @@
 
 #include "domain/access/access.hpp"
 #include "security/digest.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -26,22 +29,23 @@ AccountChanged AccountDesk::open_account(AccountId id, const OpenAccount& reques
   };
   if (a.kind == AccountKind::vostro)
     if (const auto* own = core_.accounts().vostro(a.bank, a.currency))
-      return exists(own->id, say("vostro_exists", a.bank, a.currency.code(), own->id.text()));
+      return exists(own->id, say_account("vostro_exists", a.bank, a.currency.code(), own->id.text()));
   if (a.kind == AccountKind::nostro && a.is_default)
     if (const auto other = core_.default_nostro(a.currency))
-      return exists(*other, say("default_nostro_exists", a.currency.code(), other->text()));
+      return exists(*other, say_account("default_nostro_exists", a.currency.code(), other->text()));
   if (a.kind == AccountKind::clearing && a.bank.empty())
     if (const auto other = core_.house_account(AccountKind::clearing, a.currency))
-      return exists(*other, say("clearing_exists", a.currency.code(), other->text()));
+      return exists(*other, say_account("clearing_exists", a.currency.code(), other->text()));
   if (a.kind == AccountKind::transit)
-    return {.account = {},
-            .refusal = {Errc::invalid_value, "/kind", say("transit_by_ledger"), say("another_kind")}};
+    return {
+        .account = {},
+        .refusal = {Errc::invalid_value, "/kind", say_order("transit_by_ledger"), say_order("another_kind")}};
   if (a.kind == AccountKind::wallet)
     if (const auto* own = core_.accounts().wallet(a.phone, a.currency))
-      return exists(own->id, say("wallet_exists", a.phone.text(), a.currency.code(), own->id.text()));
+      return exists(own->id, say_account("wallet_exists", a.phone.text(), a.currency.code(), own->id.text()));
   if (!a.owner.empty() && !records_.records().in_force(participant_type.name, a.owner, settings_.clock()))
-    return {
-        .refusal = {Errc::invalid_value, "/owner", say("no_participant", a.owner), say("participant_form")}};
+    return {.refusal = {Errc::invalid_value, "/owner", say_decision("no_participant", a.owner),
+                        say_decision("participant_form")}};
   if (auto refusal = wrong_external_id(a)) return {.refusal = std::move(*refusal)};
   a.id = id;
   a.status = AccountStatus::open;
@@ -51,7 +55,7 @@ AccountChanged AccountDesk::open_account(AccountId id, const OpenAccount& reques
   if (a.floor < -largest_balance && a.floor != no_floor)
     return {.account = {},
             .refusal = {Errc::invalid_value, "/floor",
-                        say("floor_too_low", format_for_people(a.floor, a.currency)),
+                        say_account("floor_too_low", format_for_people(a.floor, a.currency)),
                         say("at_least", format_amount(-largest_balance, a.currency))}};
   if (auto refusal = floor_above_zero(a.floor, a.currency)) return {.refusal = std::move(*refusal)};
   const auto terms = hold_back(a, {});
@@ -67,31 +71,36 @@ std::optional<Refusal> AccountDesk::cannot_fund(const FundAccount& request) cons
   const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
     return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
   };
-  if (!target) return refuse(Errc::unknown_account, "path:id", say("no_account", request.account.text()));
+  if (!target)
+    return refuse(Errc::unknown_account, "path:id", say_account("no_account", request.account.text()));
   if (target->status != AccountStatus::open)
-    return refuse(Errc::account_closed, "path:id", say("this_account_closed", request.account.text()));
+    return refuse(Errc::account_closed, "path:id",
+                  say_account("this_account_closed", request.account.text()));
   if (target->currency != request.amount.currency)
     return refuse(Errc::currency_mismatch, "/currency",
-                  say("another_currency", target->currency.code(), request.amount.currency.code()),
+                  say_account("another_currency", target->currency.code(), request.amount.currency.code()),
                   verbatim(std::string(target->currency.code())));
   if (target->kind == AccountKind::transit)
-    return refuse(Errc::invalid_value, "path:id", say("funding_of_transit"), say("another_account"));
+    return refuse(Errc::invalid_value, "path:id", say_order("funding_of_transit"),
+                  say_account("another_account"));
   const auto clearing = core_.house_account(AccountKind::clearing, request.amount.currency);
   if (clearing == request.account)
-    return refuse(Errc::invalid_value, "path:id", say("funding_of_clearing"), say("another_account"));
+    return refuse(Errc::invalid_value, "path:id", say_account("funding_of_clearing"),
+                  say_account("another_account"));
   const std::int64_t clearing_balance = clearing ? core_.accounts().at(*clearing).balance : 0;
   const auto fits = [](const Result<std::int64_t>& sum) {
     return sum && *sum <= largest_balance && *sum >= -largest_balance;
   };
   if (!fits(checked_add(target->balance, request.amount.minor)) ||
       !fits(checked_add(clearing_balance, -debit_of(request, *target))))
-    return refuse(Errc::amount_overflow, "/amount", say("this_balance_too_large"),
-                  say("balances_up_to", format_amount(largest_balance, target->currency)));
+    return refuse(Errc::amount_overflow, "/amount", say_account("this_balance_too_large"),
+                  say_account("balances_up_to", format_amount(largest_balance, target->currency)));
   if (auto refusal = funds_.beyond_receivers_tier(
           {.order = {.amount = request.amount}, .credit_account = target->id}, "/amount"))
     return refusal;
   if (request.reference.empty() && (settings_.funding_needs_reference || needs_second_person(request)))
-    return refuse(Errc::missing_field, "/reference", say("funding_reference_missing"), say("a_reference"));
+    return refuse(Errc::missing_field, "/reference", say_order("funding_reference_missing"),
+                  say_order("a_reference"));
   return std::nullopt;
 }
 
@@ -156,9 +165,10 @@ AccountChanged AccountDesk::propose_funding(const FundAccount& request, LedgerBa
     const auto other = funding_from(*open);
     if (other == funding) return waits(*open, true);
     if (other.account == funding.account && same_reference(other.reference, funding.reference))
-      return {.refusal = {Errc::reference_exists, "/reference",
-                          say("reference_exists", request.account.text(), request.reference, open->name),
-                          say("another_reference")}};
+      return {
+          .refusal = {Errc::reference_exists, "/reference",
+                      say_order("reference_exists", request.account.text(), request.reference, open->name),
+                      say_order("another_reference")}};
   }
   // The record has the name of its reference, and a number if another one has the same.
   std::string name = request.reference;

@@ -5,8 +5,10 @@
 #include "domain/settlements/kinds.hpp"
 #include "domain/statements/account_number.hpp"
 #include "ledger/operations/account_desk.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/reconciliation.hpp"
 #include "text/json/json_text.hpp"
 
@@ -45,7 +47,7 @@ Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
   const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
     return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
   };
-  if (!row) return refuse(Errc::unknown_account, "path:id", say("no_account", request.id.text()));
+  if (!row) return refuse(Errc::unknown_account, "path:id", say_account("no_account", request.id.text()));
   Account a = core_.accounts().whole(*row);
   const auto show = [&](std::int64_t minor) { return format_for_people(minor, a.currency); };
   a.status = account_status_from(request.status).value_or(a.status);
@@ -58,8 +60,9 @@ Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
                   say_control("thresholds_only"));
   if (closes) {
     if (a.balance != 0 || a.held != 0)
-      return refuse(Errc::invalid_value, "/status", say("account_in_use", show(a.balance), show(a.held)),
-                    say("empty_account"));
+      return refuse(Errc::invalid_value, "/status",
+                    say_account("account_in_use", show(a.balance), show(a.held)),
+                    say_account("empty_account"));
     // Money that comes in holds nothing before it is there.
     const auto open = std::find_if(open_.all().begin(), open_.all().end(), [&](const auto& one) {
       const Settlement& s = one.second;
@@ -67,19 +70,19 @@ Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
       return s.debit_account == a.id || s.credit_account == a.id || s.fee_account == a.id;
     });
     if (open != open_.all().end())
-      return refuse(Errc::invalid_value, "/status", say("account_awaits", open->first.text()),
-                    say("account_at_rest"));
+      return refuse(Errc::invalid_value, "/status", say_order("account_awaits", open->first.text()),
+                    say_order("account_at_rest"));
   }
   if (request.tier) {
     if (a.kind != AccountKind::wallet)
-      return refuse(Errc::invalid_value, "/tier", say("only_wallets"), say("a_wallet"));
+      return refuse(Errc::invalid_value, "/tier", say_account("only_wallets"), say_account("a_wallet"));
     a.tier = static_cast<std::int16_t>(*request.tier);
   }
   if (request.set_floor) {
     if (auto refusal = floor_above_zero(request.floor, a.currency)) return std::move(*refusal);
     if (request.floor < -largest_balance || request.floor > a.balance - a.held)
       return refuse(Errc::invalid_value, "/floor",
-                    say("floor_above_funds", show(request.floor), show(a.balance), show(a.held)),
+                    say_account("floor_above_funds", show(request.floor), show(a.balance), show(a.held)),
                     say("at_most", show(a.balance - a.held)));
     a.floor = request.floor;
   }
@@ -91,7 +94,7 @@ Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
   if (request.set_high) a.high_threshold = request.high;
   if (a.low_threshold != no_threshold && a.high_threshold != no_threshold &&
       a.low_threshold > a.high_threshold)
-    return refuse(Errc::invalid_value, "/low_threshold", say("thresholds_crossed"),
+    return refuse(Errc::invalid_value, "/low_threshold", say_account("thresholds_crossed"),
                   say("at_most", show(a.high_threshold)));
   return a;
 }

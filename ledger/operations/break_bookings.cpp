@@ -1,7 +1,9 @@
 // The booking that ends a break about money.
 #include "domain/records/decisions.hpp"
 #include "ledger/operations/break_desk.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/reconciliation.hpp"
 #include "text/catalogue/tries.hpp"
@@ -56,7 +58,7 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak
   const auto& proposed = open.subject.difference;
   const AccountRow& ours = core_.accounts().at(proposed.account);
   if (ours.status != AccountStatus::open)
-    return Refusal{Errc::account_closed, "path:id", say("this_account_closed", ours.id.text())};
+    return Refusal{Errc::account_closed, "path:id", say_account("this_account_closed", ours.id.text())};
   if (known.may_be_booked)
     return Refusal{Errc::illegal_transition, "path:id",
                    say_try("may_be_a_booked_return", format_for_people(proposed.posting, ours.currency)),
@@ -233,7 +235,7 @@ RecordsFound BreakDesk::approve_closing(const DecideRecord& request, const Recor
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.records = {}, .refusals = {std::move(difference.refusal())}};
   if (closing_value(*open, book_to, *difference, known.payment.settlement) != proposal.value)
-    return {.records = {}, .refusals = {{Errc::digest_mismatch, "/digest", say("changed_since")}}};
+    return {.records = {}, .refusals = {{Errc::digest_mismatch, "/digest", say_decision("changed_since")}}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
   if (decided.refusals.empty())
     close_with(*open, *difference, request.caller.client, proposal.reason, known, batch);

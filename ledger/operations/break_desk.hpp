@@ -23,7 +23,7 @@
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/record_book.hpp"
 #include "ledger/state/transit.hpp"
-#include "messages/hub.hpp"
+#include "messages/notes.hpp"
 
 namespace settled {
 

@@ -3,7 +3,7 @@
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/records/decisions.hpp"
 #include "ledger/checks/account_checks.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -93,7 +93,7 @@ std::optional<Refusal> FactBook::cannot_give_back(const Settlement& s, std::int6
   for (const AccountId id : {s.debit_account, s.credit_account}) {
     const AccountRow& account = core_.accounts().at(id);
     if (account.status != AccountStatus::open)
-      return Refusal{Errc::account_closed, "", say("this_account_closed", id.text())};
+      return Refusal{Errc::account_closed, "", say_account("this_account_closed", id.text())};
     if (auto refusal = amount > 0 ? too_much_for(account, {amount, account.currency}) : std::nullopt)
       return refusal;
   }

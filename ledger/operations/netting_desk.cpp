@@ -3,8 +3,11 @@
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
@@ -38,8 +41,8 @@ std::vector<Obligation> obligations_of(const std::vector<Settlement>& orders) {
 }
 
 Refusal nothing_to_net(const NettingWindow& window) {
-  return {Errc::nothing_to_net, "/window", say("nothing_waits", window.currency.code()),
-          say("nettable_orders")};
+  return {Errc::nothing_to_net, "/window", say_window("nothing_waits", window.currency.code()),
+          say_window("nettable_orders")};
 }
 }  // namespace
 
@@ -107,7 +110,7 @@ std::optional<Refusal> NettingDesk::barred(const BookNetting& request) const {
     for (const auto& [bank, side] : {std::pair(&o.from, "from"), {&o.to, "to"}})
       if (suspended(rules_, *bank))
         return Refusal{Errc::bank_suspended, "/obligations/" + std::to_string(i) + '/' + side + "_bank",
-                       say("bank_suspended", *bank), say("active_bank")};
+                       say_order("bank_suspended", *bank), say_order("active_bank")};
   }
   if (request.barred.code != Errc::ok) return request.barred;
   std::unordered_set<std::string_view> screened;
@@ -116,7 +119,7 @@ std::optional<Refusal> NettingDesk::barred(const BookNetting& request) const {
       if (settings_.listed && screened.insert(*bank).second)
         if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
             !why.empty())
-          return Refusal{Errc::blocked_party, "/obligations", std::move(why), say("unblocked_bank")};
+          return Refusal{Errc::blocked_party, "/obligations", std::move(why), say_decision("unblocked_bank")};
   return std::nullopt;
 }
 
@@ -135,23 +138,25 @@ std::optional<Refusal> NettingDesk::why_infeasible(const DryRun& plan, bool by_w
   for (const DryRunLine& line : plan.lines) {
     const auto* own = core_.accounts().vostro(line.participant, line.currency);
     if (!own)
-      return Refusal{Errc::unknown_bank, field, say("no_vostro_in", line.participant, line.currency.code()),
-                     say("bank_with_vostro")};
+      return Refusal{Errc::unknown_bank, field,
+                     say_account("no_vostro_in", line.participant, line.currency.code()),
+                     say_account("bank_with_vostro")};
     if (own->status != AccountStatus::open)
-      return Refusal{Errc::account_closed, field, say("account_closed", own->id.text(), own->bank())};
+      return Refusal{Errc::account_closed, field, say_account("account_closed", own->id.text(), own->bank())};
     if (line.breaks())
-      return Refusal{Errc::netting_infeasible, field,
-                     say("netting_short", line.participant, format_for_people(line.pays, line.currency),
-                         format_for_people(line.available, line.currency)),
-                     say("see_dry_run")};
+      return Refusal{
+          Errc::netting_infeasible, field,
+          say_window("netting_short", line.participant, format_for_people(line.pays, line.currency),
+                     format_for_people(line.available, line.currency)),
+          say_window("see_dry_run")};
   }
   for (const auto& position : plan.netting.multilateral) {
     const AccountRow& a = vostro_of(position.participant, position.currency);
     // By window each order has its own entries, all credits before all debits.
     const auto highest = checked_add(a.balance, by_window ? position.in.sum : position.net);
     if (!highest || *highest > largest_balance)
-      return Refusal{Errc::amount_overflow, field, say("balance_too_large", position.participant),
-                     say("balances_up_to", format_amount(largest_balance, position.currency))};
+      return Refusal{Errc::amount_overflow, field, say_account("balance_too_large", position.participant),
+                     say_account("balances_up_to", format_amount(largest_balance, position.currency))};
   }
   return std::nullopt;
 }

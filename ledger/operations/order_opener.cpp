@@ -4,8 +4,9 @@
 #include "ledger/bank_reference.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -53,7 +54,7 @@ std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& 
   for (const AccountId id : {s.debit_account, s.credit_account})
     if (const auto* a = accounts.find(id); a && a->status != AccountStatus::open)
       return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
-                     say("account_closed", id.text(), a->holder_name())};
+                     say_account("account_closed", id.text(), a->holder_name())};
   return std::nullopt;
 }
 
@@ -112,7 +113,8 @@ std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us,
     // A participant must not read our balances and lists.
     if (!s.order.owner.empty())
       why = verbatim(std::string(to_string(lacking ? Waiting::liquidity : waiting)));
-    return Refusal{Errc::illegal_transition, "", say("refund_would_wait", why), say("refund_later")};
+    return Refusal{Errc::illegal_transition, "", say_decision("refund_would_wait", why),
+                   say_decision("refund_later")};
   }
   if (found.waits || is_slice(s.order)) return open_.waiting().no_room_for(s.caller);
   return on_us && !lacking && !(found.risk && found.risk->refusal) ? funds_.cannot_receive(s) : std::nullopt;

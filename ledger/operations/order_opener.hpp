@@ -11,7 +11,7 @@
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/risk_book.hpp"
-#include "messages/office.hpp"
+#include "messages/previews.hpp"
 
 namespace settled {
 

@@ -5,7 +5,8 @@
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/catalogue/tries.hpp"
@@ -81,7 +82,8 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
     if (!quarantined && waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 &&
         now >= waits->next_cut_off && !held(waits->connector)) {
       out.ended.push_back(steps_.fail_waiting(
-          waits, {Errc::insufficient_funds, "", say("not_funded_in_time", clock_time(waits->next_cut_off))},
+          waits,
+          {Errc::insufficient_funds, "", say_order("not_funded_in_time", clock_time(waits->next_cut_off))},
           batch));
       continue;
     }
@@ -153,7 +155,7 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   if (auto refusal = on_us(core_, s) ? funds_.cannot_receive(s) : std::nullopt)
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   if (bank_is_full && !on_us(core_, s))
-    return {.next = Next::wait, .waiting = Waiting::bank, .why = say("waits_for_room", s.connector)};
+    return {.next = Next::wait, .waiting = Waiting::bank, .why = say_order("waits_for_room", s.connector)};
   return {.next = Next::go};
 }
 
@@ -219,7 +221,8 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     s.next_cut_off = gate->next_cut_off;
     s.value_date = gate->value_date;
     if (s.waiting == Waiting::window)
-      set_waiting_detail(s, gate->open ? say("windows_changed") : say("windows_changed_why", gate->reason));
+      set_waiting_detail(
+          s, gate->open ? say_order("windows_changed") : say_order("windows_changed_why", gate->reason));
     core_.event(batch, now, "settlement.waiting", s.id.uuid, waiting_payload(s));
     const auto status = s.status;
     const SettlementPtr row(std::move(s));
@@ -272,13 +275,14 @@ void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
 ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& batch) {
   const SettlementPtr* found = open_.find(request.id);
   if (!found)
-    return {.refusal = {Errc::already_resolved, "path:id", say("settlement_ended", request.id.text())}};
+    return {
+        .refusal = {Errc::already_resolved, "path:id", say_decision("settlement_ended", request.id.text())}};
   const SettlementPtr s = *found;
   if (auto refusal = steps_.ends_blindly()) return {.settlement = s, .refusal = std::move(*refusal)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
-  const auto why = say("cancelled_by", request.caller.client, request.reason);
+  const auto why = say_order("cancelled_by", request.caller.client, request.reason);
   if (holds_nothing(s->status))
     return {.settlement = steps_.fail_waiting(s, {Errc::cancelled, "", why}, batch)};
   auto ended = steps_.advance({.id = s->id,

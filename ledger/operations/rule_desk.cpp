@@ -4,7 +4,7 @@
 #include "domain/rails/connector_record.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "text/catalogue/connectors.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/windows.hpp"
 
 #include <algorithm>
 
@@ -20,7 +20,8 @@ struct RuleChange {
 Result<RuleChange> change_holiday(const Rules& rules, const Records& records, const ChangeRules& request) {
   const Calendar* current = find_calendar(rules.calendars, request.calendar);
   if (!current)
-    return Refusal{Errc::not_found, "path:id", say("no_calendar", request.calendar), say("a_calendar")};
+    return Refusal{Errc::not_found, "path:id", say_window("no_calendar", request.calendar),
+                   say_window("a_calendar")};
   // A person may change several days before the second person looks at them.
   const Record* proposal = records.proposed(calendar_type.name, request.calendar);
   const bool goes_on = proposal && proposal->changed_by == request.caller.client;
@@ -28,7 +29,8 @@ Result<RuleChange> change_holiday(const Rules& rules, const Records& records, co
   std::string reason = goes_on ? proposal->reason + "; " : "";
   const auto day = request.put_holiday ? request.put_holiday->date : request.drop_holiday;
   const auto removed = std::erase_if(calendar.rules, [&](const auto& rule) { return rule.date == day; });
-  if (!request.put_holiday && removed == 0) return Refusal{Errc::not_found, "/date", say("no_such_holiday")};
+  if (!request.put_holiday && removed == 0)
+    return Refusal{Errc::not_found, "/date", say_window("no_such_holiday")};
   if (request.put_holiday) calendar.rules.push_back(*request.put_holiday);
   reason += (request.put_holiday ? "add " : "remove ") + to_string(*day);
   return RuleChange{calendar_type.name, calendar.name, value_of(calendar),
@@ -50,7 +52,7 @@ Result<RuleChange> change_of(const Rules& rules, const Records& records, const C
   if (const auto& name = request.drop_window; !name.empty()) {
     if (std::none_of(rules.windows.begin(), rules.windows.end(),
                      [&](const auto& w) { return w.name == name; }))
-      return Refusal{Errc::not_found, "path:id", say("no_window", name), say("a_window")};
+      return Refusal{Errc::not_found, "path:id", say_window("no_window", name), say_window("a_window")};
     return RuleChange{window_type.name, name, "", "rules.window_dropped"};
   }
   if (const auto& calendar = request.put_calendar)

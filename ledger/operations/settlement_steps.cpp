@@ -5,7 +5,8 @@
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -20,8 +21,8 @@ void wait_no_more(Settlement& s) {
 /// The payment did not leave, so it waits for its bank. If not one byte left us, this send does not count.
 void take_back_send(Settlement& s, const RailAnswer& answer) {
   s.waiting = Waiting::bank;
-  set_waiting_detail(
-      s, answer.detail.empty() ? say("not_taken_yet", s.connector) : say("not_sent_yet", answer.detail));
+  set_waiting_detail(s, answer.detail.empty() ? say_order("not_taken_yet", s.connector)
+                                              : say_order("not_sent_yet", answer.detail));
   if (answer.reached > Reached::nowhere) return;
   --s.attempts;
   if (s.sent_at == s.last_sent_at) s.sent_at = s.last_sent_at = 0;
@@ -194,7 +195,7 @@ void SettlementSteps::send_or_queue_slice(Settlement& s, LedgerBatch& batch) {
   if (!load.has_line(s.connector) && !load.is_full(s, settings_.terms_of(s.connector)->payouts))
     return lock_and_send(s, s.created_at, batch);
   s.waiting = Waiting::bank;
-  set_waiting_detail(s, say("waits_for_room", s.connector));
+  set_waiting_detail(s, say_order("waits_for_room", s.connector));
 }
 
 // No other bank takes part, so there is no intent to record before and no outcome to wait for. The money
@@ -226,7 +227,8 @@ void SettlementSteps::open_house_accounts(Settlement& s, LedgerBatch& batch) {
 
 std::optional<Refusal> SettlementSteps::ends_blindly() const {
   if (!settings_.quarantined()) return std::nullopt;
-  return Refusal{Errc::illegal_transition, "", say("no_cancel_in_quarantine"), say("after_quarantine")};
+  return Refusal{Errc::illegal_transition, "", say_decision("no_cancel_in_quarantine"),
+                 say_decision("after_quarantine")};
 }
 
 SettlementPtr SettlementSteps::fail_waiting(const Settlement& waiting, const Refusal& refusal,

@@ -4,7 +4,7 @@
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/settlement_events.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/json/json_text.hpp"
 
@@ -101,7 +101,8 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
     lock_and_send(s, now, batch);
   } else if (s.queue_if_short || settings_.quarantined()) {  // its bank may have it already
     s.waiting = Waiting::bank;
-    set_waiting_detail(s, refusal ? refusal->detail : say("money_not_taken_back", ended->failure_detail));
+    set_waiting_detail(s,
+                       refusal ? refusal->detail : say_order("money_not_taken_back", ended->failure_detail));
     // The first refusal may be a mishap. After that, a bank does not change its mind in seconds.
     s.release_at = now + (ended->release_at == 0 ? first_reversal_pause : reversal_pause);
   } else {

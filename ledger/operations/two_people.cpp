@@ -7,8 +7,11 @@
 #include "ledger/operations/break_desk.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/json/json_text.hpp"
@@ -158,7 +161,8 @@ ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, con
 std::optional<Refusal> TwoPeople::cannot_approve(const ApproveAction& request, const OperatorAction& a) {
   if (auto refusal = cannot_be_second(request.caller, a.requested_by, a.requested_at)) return refusal;
   if (request.digest != a.digest)
-    return Refusal{Errc::digest_mismatch, "/digest", say("another_digest"), say("digest_of_action")};
+    return Refusal{Errc::digest_mismatch, "/digest", say_decision("another_digest"),
+                   say_decision("digest_of_action")};
   return std::nullopt;
 }
 
@@ -172,7 +176,7 @@ ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& reques
   if (auto refusal = does_not_fit(a, past)) return refused(a, settlement, std::move(*refusal));
   if (cannot) return refused(a, settlement, std::move(*cannot));
   if (shown_text(a, s) != a.shown)
-    return refused(a, settlement, {Errc::digest_mismatch, "/digest", say("changed_since")});
+    return refused(a, settlement, {Errc::digest_mismatch, "/digest", say_decision("changed_since")});
   switch (a.kind) {
     case ActionKind::compensate:
       return compensate(journal, a, request.caller.client, past, batch);
@@ -192,8 +196,8 @@ ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& reques
 std::optional<Refusal> TwoPeople::closed_account_of(const Settlement& s) const {
   for (const AccountId id : {s.debit_account, s.credit_account})
     if (const AccountRow& a = core_.accounts().at(id); a.status != AccountStatus::open)
-      return Refusal{Errc::account_closed, "", say("account_closed", id.text(), a.bank()),
-                     say("reopen_account", id.text())};
+      return Refusal{Errc::account_closed, "", say_account("account_closed", id.text(), a.bank()),
+                     say_account("reopen_account", id.text())};
   return std::nullopt;
 }
 
@@ -271,7 +275,7 @@ ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& a
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
   const bool on_behalf = s->phrase.starts_with(R"({"phrase":"beyond_daily_sum")");
   const auto code = held_by_rule(s) || on_behalf ? Errc::risk_refused : Errc::blocked_party;
-  const Refusal rejected{code, "", say("rejected_for_compliance", std::move(why), a.reason)};
+  const Refusal rejected{code, "", say_order("rejected_for_compliance", std::move(why), a.reason)};
   auto all = open_.reviewed_with(s);
   for (SettlementPtr& one : all) one = steps_.fail_waiting(one, rejected, batch);
   return {.action = std::move(a), .settlement = all.front()};
@@ -298,7 +302,7 @@ SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s
   released.status = *next(s->status, Event::postpone);
   released.waiting = Waiting::window;
   if (held_by_rule(s)) released.next_cut_off = 0;
-  set_waiting_detail(released, say("released_by", a.requested_by, a.approved_by, a.reason));
+  set_waiting_detail(released, say_order("released_by", a.requested_by, a.approved_by, a.reason));
   SettlementPtr row(std::move(released));
   core_.event(batch, a.approved_at, event_kind(row->status), row->id.uuid,
               JsonObject{}.text("status", to_string(row->status)).raw("steps", R"(["PENDING"])").done());
@@ -339,7 +343,7 @@ SettlementPtr TwoPeople::end_as_decided(const OperatorAction& a, const Settlemen
     step.attempt.answer.bank_reference = a.bank_reference;
   } else {
     step.failure_code = to_string(Errc::resolved_not_executed);
-    step.failure_detail = say("decided_not_executed", a.requested_by, a.approved_by, a.reason);
+    step.failure_detail = say_order("decided_not_executed", a.requested_by, a.approved_by, a.reason);
   }
   auto moved = steps_.advance(step, batch);
   ensure(moved && moved->advanced, "a doubt can be resolved");
@@ -363,7 +367,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
     next_try = open_.opened_after(s.id);
     if (!next_try->id || !holds_nothing(next_try->status))
       return refused(a, settlement,
-                     {Errc::illegal_transition, "path:id", say("money_went_back", s.id.text()),
+                     {Errc::illegal_transition, "path:id", say_decision("money_went_back", s.id.text()),
                       say_control("close_with_difference")});
   }
   if (auto refusal = cannot_post(postings(s), past)) return refused(a, settlement, std::move(*refusal));
@@ -379,7 +383,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
   paid.failure_code.clear();
   set_failure_detail(paid, {});
   if (next_try->id) {
-    steps_.end_waiting(next_try, {Errc::cancelled, "", say("paid_after_all", s.id.text())}, batch);
+    steps_.end_waiting(next_try, {Errc::cancelled, "", say_decision("paid_after_all", s.id.text())}, batch);
     steps_.end_transit(next_try->id, batch);
   }
   post_after_suspense(postings(s), s.id.uuid, "booking", past, batch);
@@ -405,8 +409,9 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
 ActionAnswered TwoPeople::reject_action(const RejectAction& request, LedgerBatch& batch) {
   const OperatorAction* pending = actions_.find({.action = request.action});
   if (!pending)
-    return {.refusal = {Errc::already_resolved, "path:id", say("nothing_to_approve", request.action.text()),
-                        say("a_pending_action")}};
+    return {.refusal = {Errc::already_resolved, "path:id",
+                        say_decision("nothing_to_approve", request.action.text()),
+                        say_decision("a_pending_action")}};
 
   // From here on it cannot fail.
   OperatorAction rejected = *pending;

@@ -2,7 +2,7 @@
 // that both have seen. A payment that has changed since then is left out.
 #include "ledger/operations/two_people.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 
 namespace settled {
 namespace {
@@ -38,8 +38,10 @@ std::optional<Refusal> no_doubt(const Settlement& s) {
   if (s.status == Status::CONFIRMING) return std::nullopt;
   const auto id = s.id.text();
   const auto status = to_string(s.status);
-  if (final_status(s.status)) return Refusal{Errc::already_resolved, "", say("settlement_is", id, status)};
-  return Refusal{Errc::illegal_transition, "", say("no_doubt", id, status), say("one_in_doubt")};
+  if (final_status(s.status))
+    return Refusal{Errc::already_resolved, "", say_decision("settlement_is", id, status)};
+  return Refusal{Errc::illegal_transition, "", say_decision("no_doubt", id, status),
+                 say_decision("one_in_doubt")};
 }
 }  // namespace
 
@@ -87,13 +89,13 @@ ActionAnswered TwoPeople::approve_list(const ApproveAction& request, const std::
   for (const SettlementPtr& s : rows) {
     Refusal refusal = no_doubt(s).value_or(Refusal{});
     if (refusal.code == Errc::ok && a.shown.find('\n' + line_of(s)) == std::string::npos)
-      refusal = {Errc::digest_mismatch, "", say("list_changed", s->id.text())};
+      refusal = {Errc::digest_mismatch, "", say_decision("list_changed", s->id.text())};
     any = any || refusal.code == Errc::ok;
     answer.parts.push_back({s, std::move(refusal)});
   }
   if (!any) {
     answer.action = std::move(a);
-    answer.refusal = {Errc::already_resolved, "", say("list_is_over")};
+    answer.refusal = {Errc::already_resolved, "", say_decision("list_is_over")};
     return answer;
   }
 

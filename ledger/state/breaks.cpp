@@ -1,6 +1,6 @@
 #include "ledger/state/breaks.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -8,7 +8,8 @@
 namespace settled {
 
 Refusal Breaks::not_open(BreakId id) {
-  return {Errc::already_resolved, "path:id", say("no_open_break", id.text()), say("a_break")};
+  return {Errc::already_resolved, "path:id", say_decision("no_open_break", id.text()),
+          say_decision("a_break")};
 }
 
 Breaks::Open::const_iterator Breaks::place_of(BreakId id) const {

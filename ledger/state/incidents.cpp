@@ -1,6 +1,6 @@
 #include "ledger/state/incidents.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -63,9 +63,10 @@ IncidentFound Incidents::change(const ChangeIncident& request, Micros now, Ledge
   const auto found = std::find_if(open_.begin(), open_.end(),
                                   [&](const auto& one) { return one.second.incident.id == request.id; });
   if (found == open_.end())
-    return {.incident = {},
-            .refusal = {Errc::already_resolved, "path:id", say("no_open_incident", request.id.text()),
-                        say("an_open_incident")}};
+    return {
+        .incident = {},
+        .refusal = {Errc::already_resolved, "path:id", say_decision("no_open_incident", request.id.text()),
+                    say_decision("an_open_incident")}};
 
   // From here on it cannot fail.
   Incident& incident = found->second.incident;

@@ -6,8 +6,9 @@
 #include "domain/records/decisions.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/office.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
@@ -40,16 +41,18 @@ std::vector<Refusal> problems_of(const RecordType& type, const Record& change, c
   std::vector<Refusal> problems;
   if (change.removed()) {
     if (!records.in_force(change.kind, change.name, now))
-      problems.push_back({Errc::not_found, "path:name", say("no_such_record", change.kind, change.name),
-                          say("name_of_record", change.kind)});
+      problems.push_back({Errc::not_found, "path:name",
+                          say_decision("no_such_record", change.kind, change.name),
+                          say_decision("name_of_record", change.kind)});
     return problems;
   }
   if (type.at_once && change.valid_from > now)
-    problems.push_back(
-        {Errc::invalid_value, "/valid_from", say("record_at_once", change.kind), say("leave_it_out")});
+    problems.push_back({Errc::invalid_value, "/valid_from", say_decision("record_at_once", change.kind),
+                        say_decision("leave_it_out")});
   const auto value = json_value_from(change.value);
   if (!value || value->kind != JsonValue::Kind::object) {
-    problems.push_back({Errc::wrong_type, "/value", say("record_is_object"), say("json_object_form")});
+    problems.push_back(
+        {Errc::wrong_type, "/value", say_decision("record_is_object"), say_request("json_object_form")});
     return problems;
   }
   const auto before = problems.size();
@@ -61,7 +64,8 @@ std::vector<Refusal> problems_of(const RecordType& type, const Record& change, c
 }  // namespace
 
 Refusal not_a_person(const Caller& caller) {
-  return {Errc::forbidden, "header:X-API-Key", say("not_a_person", caller.client), say("key_of_a_person")};
+  return {Errc::forbidden, "header:X-API-Key", say_decision("not_a_person", caller.client),
+          say_decision("key_of_a_person")};
 }
 
 const RecordType* RecordBook::type(std::string_view name) const {
@@ -93,7 +97,8 @@ void RecordBook::add(Record record, std::string_view event, LedgerCore& core, Le
 RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerCore& core,
                                 LedgerBatch& batch) {
   const RecordType* type = this->type(request.kind);
-  if (!type) return refused({Errc::not_found, "path:kind", say("no_kind_of_record", excerpt(request.kind))});
+  if (!type)
+    return refused({Errc::not_found, "path:kind", say_decision("no_kind_of_record", excerpt(request.kind))});
   if (const auto versions = records_.history(request.kind, request.name);
       request.based_on && *request.based_on < std::ssize(versions)) {
     const Record& newest = versions.back();
@@ -170,14 +175,15 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
                                 LedgerBatch& batch) {
   const Record* proposal = records_.proposed(request.kind, request.name);
   if (!proposal)
-    return refused({Errc::already_resolved, "path:name", say("no_proposal", request.kind, request.name)});
+    return refused(
+        {Errc::already_resolved, "path:name", say_decision("no_proposal", request.kind, request.name)});
   if (!request.caller.person) return refused(not_a_person(request.caller));
   if (auto refusal = cannot_be_second(request.caller, proposal->changed_by, proposal->at);
       refusal && request.approve)
     return refused(std::move(*refusal));
   if ((request.approve || request.digest != Digest{}) &&
       request.digest != sha256(shown_text(*proposal, records_)))
-    return refused({Errc::digest_mismatch, "/digest", say("another_record_digest"),
+    return refused({Errc::digest_mismatch, "/digest", say_decision("another_record_digest"),
                     verbatim("GET /api/v1/records/" + request.kind + '/' + request.name)});
   Record decided = *proposal;
   ++decided.version;

@@ -1,6 +1,6 @@
 #include "ledger/state/waiting_orders.hpp"
 
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 
 namespace settled {
 
@@ -29,8 +29,9 @@ std::vector<SettlementId> WaitingOrders::in_turn() const {
 std::optional<Refusal> WaitingOrders::no_room_for(const std::string& client) const {
   const auto of = of_client_.find(client);
   if (of != of_client_.end() && of->second >= limits_.of_one_client)
-    return Refusal{Errc::overloaded, "", say("too_many_wait_of_client", limits_.of_one_client)};
-  if (size() >= limits_.in_all) return Refusal{Errc::overloaded, "", say("too_many_wait", limits_.in_all)};
+    return Refusal{Errc::overloaded, "", say_order("too_many_wait_of_client", limits_.of_one_client)};
+  if (size() >= limits_.in_all)
+    return Refusal{Errc::overloaded, "", say_order("too_many_wait", limits_.in_all)};
   return std::nullopt;
 }
 }  // namespace settled

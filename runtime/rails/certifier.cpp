@@ -8,7 +8,7 @@
 #include "storage/connectors/connector_registry.hpp"
 #include "text/catalogue/bank_files.hpp"
 #include "text/catalogue/connectors.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 
 #include <caf/send.hpp>
 
@@ -16,7 +16,8 @@ namespace settled {
 namespace {
 std::optional<Refusal> why_not_certified(const CertifierSettings& settings, const std::string& name,
                                          const RailPtr& rail) {
-  if (!rail || rail->removed) return Refusal{Errc::not_found, "path:name", say("no_such_connector", name)};
+  if (!rail || rail->removed)
+    return Refusal{Errc::not_found, "path:name", say_decision("no_such_connector", name)};
   if (!rail->connector)
     return Refusal{Errc::illegal_transition, "path:name", say_connector("nothing_to_certify", name)};
   if (rail->capability.takes_files)

@@ -5,7 +5,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "runtime/rails/rail_yard.hpp"
 #include "text/catalogue/connectors.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
@@ -39,7 +39,7 @@ bool only_drains(const Rail& rail, const MadeRail& change) {
 }
 
 Refusal unknown_connector(const std::string& name) {
-  return {Errc::not_found, "path:name", say("no_such_connector", name)};
+  return {Errc::not_found, "path:name", say_decision("no_such_connector", name)};
 }
 
 RailYardWithTimer::behavior_type rail_yard(RailYardWithTimer::pointer self,

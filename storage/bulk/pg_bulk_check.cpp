@@ -7,10 +7,11 @@
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <pqxx/pqxx>
 
@@ -22,7 +23,7 @@ Result<AccountId> wallet_of_sender(pqxx::transaction_base& tx, PhoneNumber sende
   if (wallets.size() == 1) return AccountId{uuid_from(wallets[0][0].c_str()).value()};
   if (wallets.empty())
     return Refusal{Errc::unknown_account, "sender_msisdn", say_file("no_paying_wallet", sender.text()),
-                   say("number_with_wallet")};
+                   say_account("number_with_wallet")};
   return Refusal{Errc::invalid_value, "sender_msisdn", say_file("paying_wallets", sender.text()),
                  say_file("account_or_sender")};
 }
@@ -31,13 +32,13 @@ Result<Account> payer_of(pqxx::transaction_base& tx, const BulkJob& job) {
   const auto payer = read_paying_account(tx, job);
   if (!payer)
     return Refusal{Errc::unknown_account, "account",
-                   say_payment("no_such_payment_account", job.account.text()), say("account_id")};
+                   say_payment("no_such_payment_account", job.account.text()), say_request("account_id")};
   if (payer->kind != AccountKind::wallet && payer->kind != AccountKind::vostro)
     return Refusal{Errc::invalid_value, "account",
                    say_payment("not_for_payments", job.account.text(), to_string(payer->kind)),
                    say_payment("wallet_or_vostro")};
   if (payer->status != AccountStatus::open)
-    return Refusal{Errc::account_closed, "account", say("this_account_closed", job.account.text())};
+    return Refusal{Errc::account_closed, "account", say_account("this_account_closed", job.account.text())};
   return *payer;
 }
 

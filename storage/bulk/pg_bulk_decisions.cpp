@@ -6,7 +6,6 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/pqxx>

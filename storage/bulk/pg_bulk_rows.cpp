@@ -3,7 +3,7 @@
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
 #include "text/json/json_value.hpp"
@@ -251,7 +251,8 @@ std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool
 
 BulkFound bulk_refused(Refusal why) { return {.found = {}, .refusals = {std::move(why)}}; }
 BulkFound no_bulk_job(BulkId id) {
-  return bulk_refused({Errc::not_found, "path:id", say_bulk("bulk_no_job", id.text()), say("id_form")});
+  return bulk_refused(
+      {Errc::not_found, "path:id", say_bulk("bulk_no_job", id.text()), say_request("id_form")});
 }
 
 std::optional<Account> read_paying_account(pqxx::transaction_base& tx, const BulkJob& job) {

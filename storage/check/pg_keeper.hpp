@@ -11,6 +11,7 @@
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/actors.hpp"
+#include "messages/keeper.hpp"
 #include "storage/check/pg_books_check.hpp"
 #include "storage/database_url.hpp"
 

@@ -1,7 +1,7 @@
 #include "storage/connectors/pg_exchanges.hpp"
 
 #include "storage/pg/pg_copy.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 
 namespace settled {
 namespace {
@@ -58,7 +58,7 @@ std::size_t purge_exchanges(pqxx::transaction_base& tx, std::chrono::days older_
 
 ExchangePage read_exchanges(pqxx::transaction_base& tx, const ListExchanges& q) {
   if (tx.exec_params("select from bank_connectors_registry where name = $1", q.connector).empty())
-    return {.refusal = {Errc::not_found, "path:name", say("no_such_connector", q.connector)}};
+    return {.refusal = {Errc::not_found, "path:name", say_decision("no_such_connector", q.connector)}};
   ExchangePage page{
       exchanges_in(tx.exec_params("select * from bank_connector_logs where connector = $1 and ($2::bigint = "
                                   "0 or id < $2) order by id desc limit $3",

@@ -7,6 +7,7 @@
 // On failure   answers the question with an error and goes on. It does not wait for a database that is away.
 #pragma once
 #include "messages/actors.hpp"
+#include "messages/reader.hpp"
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

@@ -3,7 +3,6 @@
 
 #include "domain/written/written_phone.hpp"
 #include "tests/sim/virtual_actors.hpp"
-#include "text/catalogue/general.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,5 +1,6 @@
 // Connections to banks and their outages, as the API shows and changes them.
 #include "tests/http/house_impl.hpp"
+#include "text/catalogue/decisions.hpp"
 
 namespace settled {
 BOOST_AUTO_TEST_SUITE(connectors_test)
@@ -14,7 +15,7 @@ const std::string reason = R"({"reason":"new servers"})";
 
 BOOST_FIXTURE_TEST_CASE(a_connector_is_shown_with_its_money_and_in_the_readers_language, Duty) {
   books->connector.state = ConnectorState::silent;
-  books->connector.text = say("bank_silent", "06:20", "06:27");
+  books->connector.text = say_decision("bank_silent", "06:20", "06:27");
   books->connector.rail.answer_times = RailStatus::AnswerTimes{40, 120};
   books->connector.money.in_doubt = {.amounts = {{Currency{}, 58'425'175, 209}}};
   const auto all = Json::parse(http->Get("/api/v1/connectors", {{"Accept-Language", "fr"}})->body);

@@ -3,7 +3,10 @@
 #pragma once
 #include "domain/settlements/kinds.hpp"
 #include "messages/actors.hpp"
+#include "messages/reader.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/windows.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>
@@ -284,7 +287,7 @@ inline IntakeActor::behavior_type fake_intake(IntakeActor::stateful_pointer<Fake
             if (q.method == Method::SWIFT) return {};
             const auto at = books->now / 1'000'000;
             return {{WindowState::after_cut_off, "STAR-UEMOA", "Africa/Abidjan", at, at + 60, at + 30,
-                     *date_from("2026-11-23"), say("cut_off_passed", "STAR-UEMOA")}};
+                     *date_from("2026-11-23"), say_window("cut_off_passed", "STAR-UEMOA")}};
           },
           [](const RetryParked&) { return Count{}; },
           [](const LookAfterLocks&) { return Count{}; },
@@ -383,7 +386,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
         const std::lock_guard lock(books->mutex);
         auto waiting = FakeBooks::waiting_in(q.window);
         if (!waiting.empty()) return {std::move(waiting), books->means, {}};
-        return {{}, {}, {Errc::nothing_to_net, "/window", say("nothing_waits", "GHS")}};
+        return {{}, {}, {Errc::nothing_to_net, "/window", say_window("nothing_waits", "GHS")}};
       },
       [=](const ReadRules&) -> RulesFound {
         const std::lock_guard lock(books->mutex);
@@ -401,7 +404,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [=](const DecideRecord& q) -> RecordsFound {
         const std::lock_guard lock(books->mutex);
         if (q.digest == Digest{} && q.approve)
-          return {{}, {{Errc::digest_mismatch, "/digest", say("another_record_digest")}}};
+          return {{}, {{Errc::digest_mismatch, "/digest", say_decision("another_record_digest")}}};
         return {books->records, {}};
       },
       [](const ReportConnector&) { return IncidentFound{}; },
@@ -635,7 +638,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
 inline BankWatchActor::behavior_type fake_bank_watch(BankWatchActor::pointer, const Books& books) {
   const auto show = [books](const std::string& name) -> ConnectorsFound {
     if (name.empty() || name == books->connector.name) return {{books->connector}, {}};
-    return {{}, {Errc::not_found, "path:name", say("no_such_connector", name), verbatim("DAKAR")}};
+    return {{}, {Errc::not_found, "path:name", say_decision("no_such_connector", name), verbatim("DAKAR")}};
   };
   return {[=](const ReadConnectors& q) {
             const std::lock_guard lock(books->mutex);

@@ -4,7 +4,9 @@
 #include "domain/account.hpp"
 #include "domain/rules/limits.hpp"
 #include "http/json/json_out.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/windows.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
@@ -47,7 +49,7 @@ BOOST_AUTO_TEST_CASE(a_refusal_is_one_sentence_behind_its_field_in_each_language
   BOOST_TEST(error.at("reason") == "50 XOF est inférieur au minimum de 100 XOF");
   BOOST_TEST(error.at("allowed") == "au moins 100 XOF");
   // Without a field, and with its own full stop.
-  BOOST_TEST(detail({Errc::overloaded, "", say("busy")}, Lang::fr, MoneyState::none) ==
+  BOOST_TEST(detail({Errc::overloaded, "", say_account("busy")}, Lang::fr, MoneyState::none) ==
              "Le service est occupé. Réessayez dans 1 s.");
 }
 
@@ -100,7 +102,7 @@ BOOST_AUTO_TEST_CASE(a_recorded_detail_is_shown_in_the_readers_language) {
 
   s = {};
   s.waiting = Waiting::window;
-  set_waiting_detail(s, say("closed_today", "STAR-UEMOA"));
+  set_waiting_detail(s, say_window("closed_today", "STAR-UEMOA"));
   std::string out;
   append_settlement(out, s, Viewer(Lang::fr));
   BOOST_TEST(nlohmann::json::parse(out).at("waiting").at("detail") ==
@@ -108,7 +110,7 @@ BOOST_AUTO_TEST_CASE(a_recorded_detail_is_shown_in_the_readers_language) {
 }
 
 BOOST_AUTO_TEST_CASE(the_end_of_a_sentence_tells_what_became_of_the_money) {
-  const Refusal away{Errc::database_unavailable, "", say("database_silent")};
+  const Refusal away{Errc::database_unavailable, "", say_account("database_silent")};
   BOOST_TEST(detail(away, Lang::en, MoneyState::doubt).ends_with("It is never paid twice."));
   BOOST_TEST(detail(away, Lang::en, MoneyState::unsure).ends_with("look before you ask again."));
   BOOST_TEST(detail(away, Lang::fr, MoneyState::unsure).ends_with("regardez avant de redemander."));

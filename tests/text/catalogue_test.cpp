@@ -1,6 +1,8 @@
 // Every row of the catalogues, in all languages.
 #include "text/catalogue/all.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/windows.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -60,10 +62,10 @@ BOOST_AUTO_TEST_CASE(french_is_written_as_french) {
 }
 
 BOOST_AUTO_TEST_CASE(a_text_is_a_sentence_in_each_language) {
-  const auto text = say("holiday", "STAR", "2026-05-14", "Ascension");
+  const auto text = say_window("holiday", "STAR", "2026-05-14", "Ascension");
   BOOST_TEST(text.in(Lang::en) == "STAR is closed on 2026-05-14: Ascension");
   BOOST_TEST(text.in(Lang::fr) == "STAR est fermée le 2026-05-14 : Ascension");
-  const auto around = say("windows_changed_why", text);
+  const auto around = say_order("windows_changed_why", text);
   BOOST_TEST(around.in(Lang::fr) == "les fenêtres ont changé : STAR est fermée le 2026-05-14 : Ascension");
   BOOST_TEST(say("from_to", 1, 200).in(Lang::fr) == "de 1 à 200");
   BOOST_TEST(verbatim("AC04 {bank}").in(Lang::fr) == "AC04 {bank}");
@@ -73,13 +75,14 @@ BOOST_AUTO_TEST_CASE(a_text_is_a_sentence_in_each_language) {
 
 BOOST_AUTO_TEST_CASE(a_stored_text_comes_back_with_its_values) {
   const std::string odd = "A \"b\" \\ {c}\n\x01 é «»";
-  for (const Text& text : {say("bank_suspended", odd), say("windows_changed_why", say("not_open_yet", odd)),
-                           say("windows_changed"), say("expired", say("cut_off_missed", "b", "16:00"))}) {
+  for (const Text& text :
+       {say_order("bank_suspended", odd), say_order("windows_changed_why", say_window("not_open_yet", odd)),
+        say_order("windows_changed"), say_order("expired", say_order("cut_off_missed", "b", "16:00"))}) {
     const auto back = Text::from_stored(text.stored());
     BOOST_REQUIRE_MESSAGE(back, text.stored());
     for (const Lang lang : {Lang::en, Lang::fr}) BOOST_TEST(back->in(lang) == text.in(lang));
   }
-  BOOST_TEST(say("bank_suspended", "DAKRSNDA").stored() ==
+  BOOST_TEST(say_order("bank_suspended", "DAKRSNDA").stored() ==
              R"({"phrase":"bank_suspended","bank":"DAKRSNDA"})");
   BOOST_TEST(verbatim("closed account").stored() == "");
 }

@@ -1,6 +1,7 @@
 #include "text/catalogue/all.hpp"
 
 #include "text/catalogue/access.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/bank_files.hpp"
 #include "text/catalogue/bank_reasons.hpp"
 #include "text/catalogue/beneficiaries.hpp"
@@ -9,53 +10,41 @@
 #include "text/catalogue/connectors.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/hub.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/office.hpp"
+#include "text/catalogue/order_files.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/proof.hpp"
 #include "text/catalogue/rails.hpp"
 #include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/catalogue/secrets.hpp"
 #include "text/catalogue/statements.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/catalogue/webhooks.hpp"
+#include "text/catalogue/windows.hpp"
 
 namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
-  static constexpr std::array<std::span<const Phrase>, 26> all{catalogue,
-                                                               cluster_catalogue,
-                                                               payment_catalogue,
-                                                               risk_catalogue,
-                                                               bulk_catalogue,
-                                                               hub_catalogue,
-                                                               ctl_catalogue,
-                                                               title_catalogue,
-                                                               control_catalogue,
-                                                               rail_catalogue,
-                                                               file_catalogue,
-                                                               install_catalogue,
-                                                               statement_catalogue,
-                                                               reconciliation_catalogue,
-                                                               proof_catalogue,
-                                                               secret_catalogue,
-                                                               beneficiary_catalogue,
-                                                               connector_catalogue,
-                                                               payout_catalogue,
-                                                               bank_file_catalogue,
-                                                               reason_catalogue,
-                                                               access_catalogue,
-                                                               webhook_catalogue,
-                                                               history_catalogue,
-                                                               office_catalogue,
-                                                               try_catalogue};
+  static constexpr auto all = std::to_array<std::span<const Phrase>>(
+      {catalogue,         account_catalogue,   decision_catalogue,    order_file_catalogue,
+       order_catalogue,   request_catalogue,   window_catalogue,      cluster_catalogue,
+       payment_catalogue, risk_catalogue,      bulk_catalogue,        hub_catalogue,
+       ctl_catalogue,     title_catalogue,     control_catalogue,     rail_catalogue,
+       file_catalogue,    install_catalogue,   statement_catalogue,   reconciliation_catalogue,
+       proof_catalogue,   secret_catalogue,    beneficiary_catalogue, connector_catalogue,
+       payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
+       webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue});
   return all;
 }
 

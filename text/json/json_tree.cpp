@@ -1,6 +1,7 @@
 #include "text/json/json_tree.hpp"
 
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 #include "text/words.hpp"
@@ -77,7 +78,7 @@ class TreeReader {
   }
 
   JsonFault fault() {
-    JsonFault r = error_ ? std::move(*error_) : malformed(say("not_json"));
+    JsonFault r = error_ ? std::move(*error_) : malformed(say_request("not_json"));
     for (auto step = path_.rbegin(); step != path_.rend(); ++step)
       r.pointer = pointer_below(r.pointer, *step);
     return r;
@@ -85,30 +86,30 @@ class TreeReader {
 
  private:
   static JsonFault malformed(Text detail) {
-    return {JsonFault::Kind::malformed, std::move(detail), say("json_form")};
+    return {JsonFault::Kind::malformed, std::move(detail), say_request("json_form")};
   }
   bool fail(JsonFault fault) {
     if (!error_) error_ = std::move(fault);
     return false;
   }
   bool fail(simdjson::error_code code) {
-    return fail(
-        malformed(code == simdjson::UTF8_ERROR ? say("body_not_utf8") : say("not_json_because", what(code))));
+    return fail(malformed(code == simdjson::UTF8_ERROR ? say_request("body_not_utf8")
+                                                       : say_request("not_json_because", what(code))));
   }
   static Text what(simdjson::error_code code) {
     switch (code) {
       case simdjson::STRING_ERROR:
-        return say("json_bad_escape");
+        return say_request("json_bad_escape");
       case simdjson::UNESCAPED_CHARS:
-        return say("json_raw_control");
+        return say_request("json_raw_control");
       case simdjson::UNCLOSED_STRING:
-        return say("json_open_string");
+        return say_request("json_open_string");
       case simdjson::EMPTY:
-        return say("body_empty");
+        return say_request("body_empty");
       case simdjson::INCOMPLETE_ARRAY_OR_OBJECT:
-        return say("json_open_object");
+        return say_request("json_open_object");
       default:
-        return say("json_misplaced");
+        return say_request("json_misplaced");
     }
   }
   // What stands in the way of `name` is known only when an error comes up through it.
@@ -117,7 +118,7 @@ class TreeReader {
     return ok;
   }
   bool deeper(int depth) {
-    return depth <= json_depth_max || fail(malformed(say("json_too_deep", json_depth_max)));
+    return depth <= json_depth_max || fail(malformed(say_request("json_too_deep", json_depth_max)));
   }
 
   bool object(od::value value, std::uint32_t index, int depth) {
@@ -154,7 +155,7 @@ class TreeReader {
     return true;
   }
 
-  static JsonFault too_many() { return malformed(say("json_too_many", json_elements_max)); }
+  static JsonFault too_many() { return malformed(say_request("json_too_many", json_elements_max)); }
 
   bool first_of_its_name(std::string_view key, std::uint32_t index, std::size_t count,
                          std::unordered_set<std::string_view>& many) {
@@ -167,7 +168,7 @@ class TreeReader {
         for (auto i = index + 1; i < tree_.size(); i = tree_[i].end) many.insert(tree_[i].key);
       fresh = many.insert(key).second;
     }
-    return fresh || fail(malformed(say("json_key_twice")));
+    return fresh || fail(malformed(say_request("json_key_twice")));
   }
 
   bool without_nul(std::string_view s) {
@@ -197,8 +198,8 @@ class TreeReader {
   }
   bool scalar_garbage(od::value value) { return not_a_value(trimmed(value.raw_json_token())); }
   bool not_a_value(std::string_view token) {
-    if (token.empty()) return fail(malformed(say("body_cut")));
-    return fail(malformed(say("not_a_json_value", excerpt(token))));
+    if (token.empty()) return fail(malformed(say_request("body_cut")));
+    return fail(malformed(say_request("not_a_json_value", excerpt(token))));
   }
 
   JsonTree& tree_;
@@ -208,12 +209,13 @@ class TreeReader {
 };
 
 JsonFault not_json(simdjson::error_code code) {
-  auto detail = code == simdjson::EMPTY             ? say("body_empty")
-                : code == simdjson::UTF8_ERROR      ? say("body_not_utf8")
-                : code == simdjson::UNCLOSED_STRING ? say("not_json_because", say("json_open_string"))
-                : code == simdjson::UNESCAPED_CHARS ? say("not_json_because", say("json_raw_control"))
-                                                    : say("not_json_because", say("json_open_or_more"));
-  return {JsonFault::Kind::malformed, std::move(detail), say("json_form")};
+  auto detail =
+      code == simdjson::EMPTY             ? say_request("body_empty")
+      : code == simdjson::UTF8_ERROR      ? say_request("body_not_utf8")
+      : code == simdjson::UNCLOSED_STRING ? say_request("not_json_because", say_request("json_open_string"))
+      : code == simdjson::UNESCAPED_CHARS ? say_request("not_json_because", say_request("json_raw_control"))
+                                          : say_request("not_json_because", say_request("json_open_or_more"));
+  return {JsonFault::Kind::malformed, std::move(detail), say_request("json_form")};
 }
 }  // namespace
 
@@ -229,14 +231,16 @@ JsonRead read_json(std::string& text, JsonOrigin origin) {
   bool is_scalar = false;
   if (const auto error = document.is_scalar().get(is_scalar)) return {nullptr, not_json(error)};
   if (is_scalar)
-    return {nullptr, JsonFault{JsonFault::Kind::scalar, say("body_scalar"), say("json_object_form")}};
+    return {nullptr,
+            JsonFault{JsonFault::Kind::scalar, say_request("body_scalar"), say_request("json_object_form")}};
   od::value root;
   if (const auto error = document.get_value().get(root)) return {nullptr, not_json(error)};
   TreeReader reader(tree, origin);
   if (!reader.read(root, {}, 1)) return {nullptr, reader.fault()};
   const char* rest = nullptr;
   if (document.current_location().get(rest) == simdjson::SUCCESS)
-    return {nullptr, JsonFault{JsonFault::Kind::malformed, say("body_goes_on"), say("one_document")}};
+    return {nullptr,
+            JsonFault{JsonFault::Kind::malformed, say_request("body_goes_on"), say_request("one_document")}};
   return {&tree};
 }
 

@@ -14,6 +14,7 @@
 #include "http/resources/bulk/bulk_upload.hpp"
 #include "http/resources/resources.hpp"
 #include "http/server_sent_events.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 
 #include <caf/send.hpp>
@@ -102,7 +103,8 @@ ChangeBulk read_file_approval(JsonFields& fields, const JsonTree& tree, std::vec
     if (const auto digest = digest_from(*text))
       wish.digest = *digest;
     else
-      fields.refuse("digest", {Errc::invalid_value, "", say("not_a_digest"), say_bulk("bulk_digest_form")});
+      fields.refuse("digest",
+                    {Errc::invalid_value, "", say_decision("not_a_digest"), say_bulk("bulk_digest_form")});
   }
   wish.allow_repeat = fields.boolean("allow_repeat").value_or(false);
   wish.repeat_of = read_repeat_of(fields, tree);

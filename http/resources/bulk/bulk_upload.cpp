@@ -10,6 +10,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 #include <map>
@@ -68,7 +69,7 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, Ca
     if (const auto id = AccountId::from(value))
       upload.account = *id;
     else
-      refuse(say("account_id"));
+      refuse(say_request("account_id"));
   } else if (name == "sender_msisdn") {
     if (const auto phone = phone_from(value, call.plans, {upload.choices.country}))
       upload.sender = *phone;

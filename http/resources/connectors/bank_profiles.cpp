@@ -6,6 +6,7 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "text/catalogue/decisions.hpp"
 
 namespace settled {
 namespace {
@@ -45,7 +46,8 @@ Task show_profiles(Call& call) {
               });
             const BankProfile* bank = profile_of(found.rules, bic);
             if (!bank)
-              return t.decline({Errc::not_found, "path:bic", say("no_such_record", bank_type.name, bic)});
+              return t.decline(
+                  {Errc::not_found, "path:bic", say_decision("no_such_record", bank_type.name, bic)});
             answer_json(t, 200, [&](std::string& out) { append_profile(out, *bank, running.connectors); });
           });
     });

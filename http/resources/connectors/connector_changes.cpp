@@ -7,6 +7,7 @@
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "text/catalogue/windows.hpp"
 
 namespace settled {
 namespace {
@@ -33,8 +34,8 @@ Task set_connector(Call& call) {
   const auto read = [&](JsonFields& fields, const JsonTree& tree, auto&) {
     ChangeRecord change{.name = fields.line("name", wish == Wish::add, 1, 64).value_or(in_path)};
     if (wish != Wish::add && change.name != in_path)
-      fields.refuse("name",
-                    {Errc::invalid_value, "", say("not_the_name", excerpt(change.name)), verbatim(in_path)});
+      fields.refuse("name", {Errc::invalid_value, "", say_window("not_the_name", excerpt(change.name)),
+                             verbatim(in_path)});
     std::string settings;
     if (const auto given = fields.find("settings", true)) append_json(settings, tree, *given);
     change.value =

@@ -11,7 +11,6 @@
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/encoding/hex.hpp"
 
 namespace settled {

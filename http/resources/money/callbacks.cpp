@@ -7,7 +7,7 @@
 #include "http/desk.hpp"
 #include "http/resources/resources.hpp"
 #include "security/hmac.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/json/json_value.hpp"
 
 #include <string>
@@ -50,14 +50,14 @@ Task receive(Call& call) {
     // Anybody can call this. So only a few at a time may ask the reader, which others need, too.
     const auto& under_way = desk.self->state.callbacks;
     if (*under_way >= desk.self->state.limits.callbacks_max)
-      return ticket->refuse(problem_of({Errc::overloaded, "", say("busy")}, MoneyState::none));
+      return ticket->refuse(problem_of({Errc::overloaded, "", say_account("busy")}, MoneyState::none));
     ++*under_way;
     const std::shared_ptr<void> place(nullptr, [under_way](void*) { --*under_way; });
     desk.ask<SettlementFound>(
         &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
           const Settlement& s = found.settlement;
           if (!found.found || !equal_in_constant_time(proof, s.reference))
-            return t.refuse(nothing_here(say("no_such_settlement")));
+            return t.refuse(nothing_here(say_account("no_such_settlement")));
           const auto finding = finding_of(s, claimed);
           if (settled_for_good(s)) return thank(t, finding);
           desk.ask<Count>(&FrontActors::intake, WatchEnded{{s}}, ticket,

@@ -6,7 +6,6 @@
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
 
 #include <fmt/format.h>
 

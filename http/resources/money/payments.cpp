@@ -13,7 +13,6 @@
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
 
 namespace settled {
 namespace {

@@ -8,6 +8,7 @@
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/requests.hpp"
 
 namespace settled {
 namespace {
@@ -62,7 +63,8 @@ RefundWish read_refund_wish(JsonFields& fields, const JsonTree&, std::vector<Ref
   if (const auto id = fields.text("payment", true)) {
     wish.payment = SettlementId::from(*id).value_or(SettlementId{});
     if (!wish.payment)
-      fields.refuse("payment", {Errc::invalid_value, "", say_payment("no_such_payment"), say("id_form")});
+      fields.refuse("payment",
+                    {Errc::invalid_value, "", say_payment("no_such_payment"), say_request("id_form")});
   }
   wish.currency = read_currency(fields, false);
   // A client that has lost its amount must not give all back.

@@ -5,7 +5,6 @@
 #include "http/desk.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 
 #include <map>

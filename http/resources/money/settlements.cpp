@@ -8,6 +8,7 @@
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -57,7 +58,7 @@ ListSettlements read_filters(Call& call, const Query& query) {
     call.errors.push_back(not_allowed("obligation_id", question.obligation_id, say("characters", 1, 64)));
   question.failure_code = query["failure_code"];
   if (!question.failure_code.empty() && !errc_from(question.failure_code))
-    call.errors.push_back(not_allowed("failure_code", question.failure_code, say("a_failure_code")));
+    call.errors.push_back(not_allowed("failure_code", question.failure_code, say_request("a_failure_code")));
   add_filter(
       call, query, [](Flow flow) { return to_string(row_of(flow).kind); }, question);
   question.finalized = {time_filter(call, query, "finalized_from"),
@@ -87,7 +88,7 @@ Task list_settlements(Call& call) {
                                         after == page.aftermaths.end() ? Aftermath{} : after->second);
                     });
       },
-      say("also_obligation"));
+      say_request("also_obligation"));
 }
 
 Task sum_up_settlements(Call& call) {
@@ -111,7 +112,7 @@ Task sum_up_settlements(Call& call) {
           out += '}';
         });
       },
-      say("also_obligation"));
+      say_request("also_obligation"));
 }
 
 WithSettlement show_to(const TicketPtr& ticket) {

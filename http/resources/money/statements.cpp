@@ -7,7 +7,8 @@
 #include "http/desk.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -75,13 +76,15 @@ std::string csv_of(const Account& account, const ReadStatement& period, const St
   };
   if (period.rest.empty()) {
     text << "\xEF\xBB\xBF";  // so that spreadsheets read it as UTF-8
-    for (const Text& title : {say("column_time"), say("column_value_date"), say("column_kind"),
-                              say("column_counterparty"), say("column_obligation"), say("column_reference"),
-                              say("column_bank_reference"), say("column_purpose"), say("column_debit"),
-                              say("column_credit"), say("column_balance"), say("column_journal")})
+    for (const Text& title :
+         {say_account("column_time"), say_account("column_value_date"), say_account("column_kind"),
+          say_account("column_counterparty"), say_account("column_obligation"),
+          say_account("column_reference"), say_account("column_bank_reference"),
+          say_account("column_purpose"), say_account("column_debit"), say_account("column_credit"),
+          say_account("column_balance"), say_account("column_journal")})
       csv.text(title.in(lang));
     csv.end_row();
-    balance(period.from, say("opening_balance"), found.opening);
+    balance(period.from, say_account("opening_balance"), found.opening);
   }
   for (const StatementLine& line : found.lines) {
     csv.text(rfc3339(line.entry.at)).text(line.value_date).text(line.kind).text(counterparty(line, account));
@@ -93,7 +96,7 @@ std::string csv_of(const Account& account, const ReadStatement& period, const St
     csv.text(line.entry.journal);
     csv.end_row();
   }
-  if (found.rest.empty()) balance(period.to, say("closing_balance"), found.closing);
+  if (found.rest.empty()) balance(period.to, say_account("closing_balance"), found.closing);
   return std::move(text).str();
 }
 
@@ -135,7 +138,7 @@ Task read_entries(Account account, StatementAsked asked) {
             one.answer(std::move(response));
           });
         },
-        say("from_and_to"));
+        say_request("from_and_to"));
   };
 }
 
@@ -145,14 +148,15 @@ ReadStatement period_of(Call& call, const Query& query) {
       .account = {}, .from = time_filter(call, query, "from"), .to = time_filter(call, query, "to", true)};
   const auto date = time_filter(call, query, "date");
   if (date != 0 && (period.from != 0 || period.to != 0))
-    call.errors.push_back(not_allowed("date", query["date"], say("date_or_times")));
+    call.errors.push_back(not_allowed("date", query["date"], say_request("date_or_times")));
   if (period.from == 0 && period.to == 0) {
     period.from = (date != 0 ? date : call.now) / one_day * one_day;
     period.to = period.from + one_day;
   }
   if (period.to == 0) period.to = call.now;
   if (period.from >= period.to && call.errors.empty())
-    call.errors.push_back(not_allowed("from", rfc3339(period.from), say("before_time", rfc3339(period.to))));
+    call.errors.push_back(
+        not_allowed("from", rfc3339(period.from), say_request("before_time", rfc3339(period.to))));
   return period;
 }
 

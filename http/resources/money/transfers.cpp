@@ -11,7 +11,8 @@
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {
@@ -83,28 +84,31 @@ void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder o
 }
 
 void send(Call& call, NewOrders& orders) {
-  auto in = body_of(
-      call, parse_object<SettlementOrder>(
-                call.request.body,
-                {"transfer_id", "sender_msisdn", "receiver_msisdn", "amount", "currency", "purpose"},
-                [&](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
-                  SettlementOrder order{.flow = Flow::transfer};
-                  if (const auto id = fields.text("transfer_id", false)) {
-                    if (const auto uuid = uuid_from(*id))
-                      order.obligation_id = to_string(*uuid);
-                    else
-                      fields.refuse("transfer_id", {Errc::invalid_value, "", say("not_a_uuid", excerpt(*id)),
-                                                    say("uuid_form")});
-                  }
-                  order.payer.phone = read_wallet_number(fields, "sender_msisdn", true, call.plans);
-                  order.payee.phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans);
-                  if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
-                  order.purpose = fields.line("purpose", false, 1, 140).value_or("");
-                  if (order.payee.phone && order.payer.phone == order.payee.phone)
-                    errors.push_back({Errc::same_bank, "/receiver_msisdn",
-                                      say("same_wallet", order.payee.phone.text()), say("two_numbers")});
-                  return order;
-                }));
+  auto in =
+      body_of(call, parse_object<SettlementOrder>(
+                        call.request.body,
+                        {"transfer_id", "sender_msisdn", "receiver_msisdn", "amount", "currency", "purpose"},
+                        [&](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
+                          SettlementOrder order{.flow = Flow::transfer};
+                          if (const auto id = fields.text("transfer_id", false)) {
+                            if (const auto uuid = uuid_from(*id))
+                              order.obligation_id = to_string(*uuid);
+                            else
+                              fields.refuse("transfer_id",
+                                            {Errc::invalid_value, "", say_account("not_a_uuid", excerpt(*id)),
+                                             say_account("uuid_form")});
+                          }
+                          order.payer.phone = read_wallet_number(fields, "sender_msisdn", true, call.plans);
+                          order.payee.phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans);
+                          if (const auto money = read_amount(fields, read_currency(fields)))
+                            order.amount = *money;
+                          order.purpose = fields.line("purpose", false, 1, 140).value_or("");
+                          if (order.payee.phone && order.payer.phone == order.payee.phone)
+                            errors.push_back({Errc::same_bank, "/receiver_msisdn",
+                                              say_account("same_wallet", order.payee.phone.text()),
+                                              say_account("two_numbers")});
+                          return order;
+                        }));
   if (!in) return;
   std::string key = in->obligation_id;
   if (key.empty() || call.request.header("idempotency-key")) {
@@ -184,7 +188,7 @@ Task list_transfers(Call& call) {
             ticket, page.settlements, page.next ? base32(page.next) : "",
             [&](std::string& out, const Settlement& s) { append_transfer_now(out, s, ticket.viewer); });
       },
-      say("also_number"));
+      say_request("also_number"));
 }
 
 }  // namespace

@@ -7,6 +7,9 @@
 #include "http/json/json_values.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
+#include "text/catalogue/decisions.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <unordered_set>
 
@@ -86,15 +89,15 @@ std::vector<SettlementId> read_list(const JsonTree& tree, std::uint32_t list, st
     const auto pointer = "/settlements/" + std::to_string(ids.size());
     const auto id = tree[i].kind == JsonKind::text ? SettlementId::from(tree[i].text) : std::nullopt;
     if (!id)
-      errors.push_back(
-          {Errc::invalid_value, pointer, say("not_a_settlement_id", excerpt(tree[i].text)), say("id_form")});
+      errors.push_back({Errc::invalid_value, pointer,
+                        say_request("not_a_settlement_id", excerpt(tree[i].text)), say_request("id_form")});
     else if (!named.insert(*id).second)
-      errors.push_back({Errc::invalid_value, pointer, say("list_twice", id->text()), say("once")});
+      errors.push_back({Errc::invalid_value, pointer, say_decision("list_twice", id->text()), say("once")});
     ids.push_back(id.value_or(SettlementId{}));
   }
   if (ids.empty() || ids.size() > list_max)
-    errors.push_back({Errc::invalid_value, "/settlements", say("list_length", ids.size()),
-                      say("list_of_ids", 1, list_max)});
+    errors.push_back({Errc::invalid_value, "/settlements", say_decision("list_length", ids.size()),
+                      say_decision("list_of_ids", 1, list_max)});
   return ids;
 }
 
@@ -113,7 +116,7 @@ Task propose_list(Call& call) {
     one_of("operation", to_string(ActionKind::resolve), operation);
     one_of("outcome", allowed_verdicts(ActionKind::resolve), in.verdict);
     in.reason = fields.line("reason", true, 1, 500).value_or("");
-    if (const auto list = read_array(fields, "settlements", true, say("list_of_ids", 1, list_max)))
+    if (const auto list = read_array(fields, "settlements", true, say_decision("list_of_ids", 1, list_max)))
       in.settlements = read_list(tree, *list, errors);
     return in;
   };
@@ -171,8 +174,8 @@ Task reject_action(Call& call) {
   const Scopes scopes = call.client().scopes;
   if (!scopes.has(Scope::approve) && !scopes.has(Scope::operations_write)) {
     call.errors.push_back({Errc::forbidden, "header:X-API-Key",
-                           say("no_scope", call.caller(), to_string(Scope::approve)),
-                           say("client_with_scope")});
+                           say_request("no_scope", call.caller(), to_string(Scope::approve)),
+                           say_request("client_with_scope")});
     return {};
   }
   const auto id = id_in_path<ActionId>(call);

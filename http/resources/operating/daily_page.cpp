@@ -1,7 +1,6 @@
 #include "http/resources/operating/daily_page.hpp"
 
 #include "http/report_page.hpp"
-#include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/payment_words.hpp"
 

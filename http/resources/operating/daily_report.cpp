@@ -5,8 +5,9 @@
 #include "http/report_page.hpp"
 #include "http/resources/operating/daily_page.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/windows.hpp"
 
 namespace settled {
 namespace {
@@ -56,7 +57,8 @@ void append_report(std::string& out, const ReadDay& day, const DayReport& report
 
 void answer(Ticket& ticket, const Asked& asked, const DayReport& report) {
   if (!report.known_zone) {
-    refused(ticket, {Errc::invalid_value, "?zone", say("unknown_zone", asked.day.zone), say("zone_form")});
+    refused(ticket, {Errc::invalid_value, "?zone", say_window("unknown_zone", asked.day.zone),
+                     say_window("zone_form")});
     return;
   }
   if (report.from > asked.now) {
@@ -78,8 +80,8 @@ Task report(Call& call) {
   if (!query) return {};
   Asked asked{.day = {std::string(call.slot()), (*query)["zone"]}, .now = call.now};
   if (!date_from(asked.day.date))
-    call.errors.push_back(
-        {Errc::invalid_value, "path:date", say("not_a_day", excerpt(asked.day.date)), say("day_form")});
+    call.errors.push_back({Errc::invalid_value, "path:date", say_order("not_a_day", excerpt(asked.day.date)),
+                           say_order("day_form")});
   if (asked.day.zone.empty()) asked.day.zone = "UTC";
   asked.form = report_form_of(call, *query);
   return search<DayReport>(

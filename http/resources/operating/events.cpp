@@ -10,7 +10,8 @@
 #include "http/resources/resources.hpp"
 #include "http/server_sent_events.hpp"
 #include "text/catalogue/access.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {
@@ -28,8 +29,8 @@ Task stream(Call& call) {
     wanted.after = event_seq_from(text);
     wanted.after_from = header && !header->empty() ? "header:Last-Event-ID" : "?after";
     if (!wanted.after)
-      call.errors.push_back(
-          {Errc::invalid_value, wanted.after_from, say("not_an_event", excerpt(text)), say("event_form")});
+      call.errors.push_back({Errc::invalid_value, wanted.after_from,
+                             say_account("not_an_event", excerpt(text)), say_account("event_form")});
   }
   return [wanted = std::move(wanted)](Desk desk, const TicketPtr& ticket) {
     follow_events(desk, ticket, wanted,
@@ -41,7 +42,8 @@ ResendEvents read_resending(JsonFields& fields, const JsonTree&, std::vector<Ref
   const auto text = fields.digits("from", true).value_or("1");
   const auto from = event_seq_from(text);
   if (!from)
-    fields.refuse("from", {Errc::invalid_value, "", say("not_an_event", excerpt(text)), say("event_form")});
+    fields.refuse("from", {Errc::invalid_value, "", say_account("not_an_event", excerpt(text)),
+                           say_account("event_form")});
   return {from.value_or(1)};
 }
 
@@ -83,7 +85,7 @@ Task ask_timeline(Call& call, const Query& query, Uuid subject) {
   question.with_exchanges = from_start && call.viewer().sees_exchanges();
   return ask<EventPage>(&FrontActors::reader, question, [from_start](Ticket& ticket, const EventPage& page) {
     // Everything that exists began with an event.
-    if (page.events.empty() && from_start) return ticket.refuse(nothing_here(say("nothing_with_id")));
+    if (page.events.empty() && from_start) return ticket.refuse(nothing_here(say_request("nothing_with_id")));
     answer_timeline(ticket, page);
   });
 }

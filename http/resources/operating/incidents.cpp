@@ -4,6 +4,7 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
+#include "text/catalogue/decisions.hpp"
 
 namespace settled {
 namespace {
@@ -58,7 +59,7 @@ Task list_incidents(Call& call) {
 }
 
 void show_one(Ticket& ticket, const IncidentPage& page, IncidentId id) {
-  if (page.incidents.empty()) return ticket.refuse(nothing_here(say("no_incident", id.text())));
+  if (page.incidents.empty()) return ticket.refuse(nothing_here(say_decision("no_incident", id.text())));
   answer_json(ticket, 200,
               [&](std::string& out) { append_incident(out, page.incidents.front(), ticket.lang); });
 }

@@ -3,7 +3,7 @@
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 
 #include <fmt/format.h>
 
@@ -43,7 +43,7 @@ Task run(Call& call) {
     const auto job = std::find_if(report.jobs.begin(), report.jobs.end(),
                                   [&](const JobView& each) { return each.name == name; });
     if (job == report.jobs.end()) {
-      refused(ticket, {Errc::not_found, "path:id", say("no_job", name), say("a_job")});
+      refused(ticket, {Errc::not_found, "path:id", say_account("no_job", name), say_account("a_job")});
       return;
     }
     answer_json(ticket, 200, [&](std::string& out) { append_job(out, *job); });

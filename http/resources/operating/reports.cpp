@@ -6,6 +6,7 @@
 #include "http/json/sums.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 #include "text/words.hpp"
@@ -49,7 +50,7 @@ Task find(Call& call) {
       [](Ticket& ticket, const FoundThings& found) {
         answer_json(ticket, 200, [&](std::string& out) { append_found(out, found); });
       },
-      say("whole_id"));
+      say_request("whole_id"));
 }
 
 constexpr std::array<std::string_view, 6> groups{"completed", "failed",   "expired",
@@ -135,13 +136,14 @@ Task report_shift(Call& call) {
   if (period.to == 0) period.to = call.now;
   if (period.from == 0) period.from = period.to - shift;
   if (period.from >= period.to)
-    call.errors.push_back(not_allowed("since", rfc3339(period.from), say("before_time", rfc3339(period.to))));
+    call.errors.push_back(
+        not_allowed("since", rfc3339(period.from), say_request("before_time", rfc3339(period.to))));
   return search<ShiftReport>(
       period,
       [period](Ticket& ticket, const ShiftReport& found) {
         answer_json(ticket, 200, [&](std::string& out) { append_report(out, period, found); });
       },
-      say("shorter_period"));
+      say_request("shorter_period"));
 }
 
 Task note_shift(Call& call) {

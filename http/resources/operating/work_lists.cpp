@@ -4,7 +4,7 @@
 #include "http/desk.hpp"
 #include "http/json/sums.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 
@@ -36,10 +36,10 @@ std::optional<ListRecords> read_filters(Call& call, const WorkList& list, bool p
   ListRecords question;
   question.kind = list.kind;
   question.state = state_of(call, *query, list.states);
-  question.subject = id_in_query<SettlementId>(call, *query, "settlement", say("settlement_id"));
-  const auto account = id_in_query<AccountId>(call, *query, "account", say("account_id"));
+  question.subject = id_in_query<SettlementId>(call, *query, "settlement", say_request("settlement_id"));
+  const auto account = id_in_query<AccountId>(call, *query, "account", say_request("account_id"));
   if (account && question.subject)
-    call.errors.push_back(not_allowed("account", (*query)["account"], say("settlement_or_account")));
+    call.errors.push_back(not_allowed("account", (*query)["account"], say_request("settlement_or_account")));
   question.by_account = static_cast<bool>(account);
   if (account) question.subject = account;
   question.connector = (*query)["connector"];
@@ -53,7 +53,7 @@ const WorkList locks{.kind = RecordKind::fund_locks,
                      .states = {"held", "posted", "released", "expired"},
                      .by_account = true,
                      .by_connector = true,
-                     .narrower = say("settlement_or_held")};
+                     .narrower = say_request("settlement_or_held")};
 const WorkList unknowns{.kind = RecordKind::unknowns, .by_connector = true};
 const WorkList held{.kind = RecordKind::held_orders, .by_connector = true};
 const WorkList compensations{.kind = RecordKind::compensations};

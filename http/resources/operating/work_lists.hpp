@@ -2,7 +2,7 @@
 #pragma once
 #include "http/routes.hpp"
 #include "messages/operating.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <string_view>
 #include <vector>
@@ -17,7 +17,7 @@ struct WorkList {
   bool by_account = false;
   bool by_connector = false;  // and by bank
   int limit_max = 200;
-  Text narrower = say("also_settlement");  // what helps if the list reads too much
+  Text narrower = say_request("also_settlement");  // what helps if the list reads too much
 };
 Task list_records(Call& call, const WorkList& list);
 /// How many items of the list match, and their amounts.

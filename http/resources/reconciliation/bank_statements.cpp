@@ -9,6 +9,7 @@
 #include "http/upload.hpp"
 #include "text/catalogue/proof.hpp"
 #include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/whole_number.hpp"
 
@@ -32,7 +33,7 @@ const std::vector<std::string_view>& import_settings() {
 void set_for_import(ImportStatement& wish, std::string_view name, const std::string& value, Call& call) {
   if (name == "account") {
     wish.account = AccountId::from(value).value_or(AccountId{});
-    if (!wish.account) refuse_setting(call, name, value, say("account_id"));
+    if (!wish.account) refuse_setting(call, name, value, say_request("account_id"));
   } else if (name == "mapping") {
     wish.mapping = value;
   } else if (name == "read_by_bank") {
@@ -152,9 +153,10 @@ Task accept_file(Call& call) {
 Task list_statement_files(Call& call) {
   const auto query = query_of(call, {"account", "limit", "cursor"});
   if (!query) return {};
-  const ListStatementFiles question{{id_in_query<AccountId>(call, *query, "account", say("account_id"))},
-                                    cursor_of(call, *query),
-                                    limit_of(call, *query)};
+  const ListStatementFiles question{
+      {id_in_query<AccountId>(call, *query, "account", say_request("account_id"))},
+      cursor_of(call, *query),
+      limit_of(call, *query)};
   return ask_for_much<StatementFilesFound>(
       &FrontActors::statements, question, [](Ticket& ticket, const StatementFilesFound& found) {
         answer_page(ticket, found.files, found.next ? base32(found.next) : "",

@@ -4,14 +4,17 @@
 #include "http/resources/reconciliation/proof_page.hpp"
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 #include "http/resources/resources.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 #include "text/catalogue/proof.hpp"
 #include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/whole_number.hpp"
 
 namespace settled {
 namespace {
 AccountId account_filter(Call& call, const Query& query) {
-  return {id_in_query<AccountId>(call, query, "account", say("account_id"))};
+  return {id_in_query<AccountId>(call, query, "account", say_request("account_id"))};
 }
 
 std::string cursor_text(std::int64_t next) { return next == 0 ? "" : std::to_string(next); }
@@ -52,7 +55,7 @@ Task show_proof(Call& call) {
   const auto id = id_in_path<AccountId>(call);
   if (!query || !id) return {};
   const auto& day = (*query)["date"];
-  if (!day.empty() && !date_from(day)) call.errors.push_back(not_allowed("date", day, say("day_form")));
+  if (!day.empty() && !date_from(day)) call.errors.push_back(not_allowed("date", day, say_order("day_form")));
   return ask_for_much<ProofFound>(
       &FrontActors::statements, ReadProof{*id, day},
       [form = report_form_of(call, *query), now = call.now](Ticket& ticket, const ProofFound& found) {

@@ -2,7 +2,7 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/rule_changes.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/orders.hpp"
 
 namespace settled {
 namespace {
@@ -64,7 +64,7 @@ Task drop_holiday(Call& call) {
   const auto query = query_of(call, {"date"});
   if (!query) return {};
   const auto date = date_from((*query)["date"]);
-  if (!date) call.errors.push_back(not_allowed("date", (*query)["date"], say("day_form")));
+  if (!date) call.errors.push_back(not_allowed("date", (*query)["date"], say_order("day_form")));
   return change_rules(call, calendar_type, name, {.calendar = name, .drop_holiday = date}, show_gone);
 }
 }  // namespace

@@ -2,7 +2,7 @@
 #include "http/openapi/openapi.hpp"
 #include "http/problem.hpp"
 #include "http/resources/resources.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -34,7 +34,7 @@ std::optional<Response> problem_page(const Request& request, const FrontStatus&)
   if (!code || *code == Errc::ok) {
     Problem problem;
     problem.code = Errc::not_found;
-    problem.errors.push_back({problem.code, "path:id", say("no_such_problem")});
+    problem.errors.push_back({problem.code, "path:id", say_account("no_such_problem")});
     return problem_response(problem, {lang_from(request), request.trace_id});
   }
   Response response;

@@ -10,7 +10,7 @@
 #include "security/digest.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/controls.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <tuple>
@@ -138,15 +138,16 @@ Task with_key(const Caller& caller, const std::string& id, Next next) {
           const auto seen = keys_seen_by(caller, found.records);
           const auto key = std::ranges::find(seen, id, &AccessKey::id);
           if (key == seen.end())
-            return t.refuse(
-                problem_of({Errc::not_found, "path:name", say("no_key", excerpt(id)), say("id_of_a_key")},
-                           MoneyState::untouched));
+            return t.refuse(problem_of({Errc::not_found, "path:name", say_request("no_key", excerpt(id)),
+                                        say_request("id_of_a_key")},
+                                       MoneyState::untouched));
           if (key->proposed)
             return t.refuse(problem_of({Errc::illegal_transition, "path:name", say_control("key_waits", id)},
                                        MoneyState::untouched));
           if (key->revoked_at != 0)
-            return t.refuse(problem_of({Errc::already_resolved, "path:name", say("key_was_revoked", id)},
-                                       MoneyState::untouched));
+            return t.refuse(
+                problem_of({Errc::already_resolved, "path:name", say_request("key_was_revoked", id)},
+                           MoneyState::untouched));
           if (auto refusal = caller.participant.empty() ? std::nullopt : cannot_change_own_keys(caller, seen))
             return t.decline(std::move(*refusal));
           next(*key, seen)(desk, ticket);

@@ -14,8 +14,10 @@
 #include "http/resources/resources.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/office.hpp"
+#include "text/catalogue/requests.hpp"
+#include "text/catalogue/windows.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {
@@ -74,8 +76,8 @@ const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
   std::string known;
   for (const RecordType& one : record_types())
     if (!one.own_routes) known.append(known.empty() ? "" : ", ").append(one.name);
-  call.errors.push_back(
-      {Errc::not_found, "path:kind", say("no_kind_of_record", excerpt(name)), verbatim(std::move(known))});
+  call.errors.push_back({Errc::not_found, "path:kind", say_decision("no_kind_of_record", excerpt(name)),
+                         verbatim(std::move(known))});
   return nullptr;
 }
 
@@ -107,18 +109,19 @@ Task show_record(Call& call) {
   const RecordType* type = type_in_path(call, true);
   const auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
-  return ask<RecordsFound>(
-      &FrontActors::ledger, ReadRecords{std::string(type->name), name},
-      [kind = type->name, only_proposal = type->own_routes, name, now = call.now](Ticket& ticket,
-                                                                                  const RecordsFound& found) {
-        if (found.records.history(kind, name).empty() ||
-            (only_proposal && !found.records.proposed(kind, name)))
-          return ticket.refuse(problem_of(
-              {Errc::not_found, "path:name", say("no_such_record", kind, name), say("name_of_record", kind)},
-              MoneyState::none));
-        answer_json(ticket, 200,
-                    [&](std::string& out) { append_story(out, found.records, kind, name, now); });
-      });
+  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(type->name), name},
+                           [kind = type->name, only_proposal = type->own_routes, name, now = call.now](
+                               Ticket& ticket, const RecordsFound& found) {
+                             if (found.records.history(kind, name).empty() ||
+                                 (only_proposal && !found.records.proposed(kind, name)))
+                               return ticket.refuse(problem_of(
+                                   {Errc::not_found, "path:name", say_decision("no_such_record", kind, name),
+                                    say_decision("name_of_record", kind)},
+                                   MoneyState::none));
+                             answer_json(ticket, 200, [&](std::string& out) {
+                               append_story(out, found.records, kind, name, now);
+                             });
+                           });
 }
 
 template <class Actor, class Question>
@@ -137,10 +140,10 @@ const RecordType* type_to_change(Call& call) {
   const RecordType* type = type_in_path(call);
   if (type && !call.client().scopes.has(type->changed_with))
     call.errors.push_back({Errc::forbidden, "header:X-API-Key",
-                           say("no_scope", call.caller(), to_string(type->changed_with)),
-                           say("client_with_scope")});
+                           say_request("no_scope", call.caller(), to_string(type->changed_with)),
+                           say_request("client_with_scope")});
   if (type && !type->changed_at.empty())
-    call.errors.push_back({Errc::invalid_value, "path:kind", say("record_has_route", type->name),
+    call.errors.push_back({Errc::invalid_value, "path:kind", say_window("record_has_route", type->name),
                            verbatim(std::string(type->changed_at))});
   return type;
 }
@@ -157,8 +160,8 @@ Task put_record(Call& call) {
       using namespace std::chrono;
       change.valid_from = duration_cast<microseconds>(sys_days(*day).time_since_epoch()).count();
       if (change.valid_from <= call.now)
-        fields.refuse("valid_from",
-                      {Errc::invalid_value, "", say("day_begun", to_string(*day)), say("later_day")});
+        fields.refuse("valid_from", {Errc::invalid_value, "", say_decision("day_begun", to_string(*day)),
+                                     say_decision("later_day")});
     }
     return change;
   };
@@ -289,7 +292,8 @@ Task withdraw_proposal(Call& call) {
     const auto end_if_own = [=](Ticket& t, const RecordsFound& found) {
       const Record* proposal = found.records.proposed(wish.kind, wish.name);
       if (!proposal)
-        return t.decline({Errc::already_resolved, "path:name", say("no_proposal", wish.kind, wish.name)});
+        return t.decline(
+            {Errc::already_resolved, "path:name", say_decision("no_proposal", wish.kind, wish.name)});
       if (proposal->changed_by != wish.caller.client)
         return t.decline(
             {Errc::forbidden, "path:name", say_office("not_your_proposal", proposal->changed_by)});

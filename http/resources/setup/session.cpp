@@ -6,7 +6,7 @@
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "security/access_key.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 #include <algorithm>
 #include <array>
@@ -18,7 +18,7 @@ Response refuse(const Request& request, const Problem& problem) {
 }
 
 Response not_signed_in(const Request& request, Text why) {
-  return refuse(request, problem_of({Errc::unauthorized, "", std::move(why), say("sign_in_with_key")},
+  return refuse(request, problem_of({Errc::unauthorized, "", std::move(why), say_request("sign_in_with_key")},
                                     MoneyState::none));
 }
 
@@ -69,7 +69,8 @@ Response holder_of_token(Request request, const FrontStatus& status) {
 
 std::optional<Response> who(const Request& request, const FrontStatus& status) {
   const auto proof = key_of(request);
-  auto found = proof ? status.keys.find(*proof, status.now) : KeyRing::Found{nullptr, say("not_signed_in")};
+  auto found =
+      proof ? status.keys.find(*proof, status.now) : KeyRing::Found{nullptr, say_request("not_signed_in")};
   if (found.client) return shown(*found.client, found.session_ends_at, status);
   if (looks_like_token(presented_key(request).value_or(""))) return holder_of_token(request, status);
   if (status.gate.development && request.from_loopback && asked_as_local(request))

@@ -2,7 +2,7 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/rule_changes.hpp"
-#include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 
 namespace settled {
 namespace {
@@ -38,7 +38,7 @@ Task next(Call& call) {
   if (const auto currency = currency_from(code))
     question.currency = *currency;
   else
-    call.errors.push_back(not_allowed("currency", code, say("a_currency")));
+    call.errors.push_back(not_allowed("currency", code, say_request("a_currency")));
   if (const auto& text = (*query)["method"]; !text.empty()) {
     const auto method = method_from(text);
     if (!method) call.errors.push_back(not_allowed("method", text, verbatim("SWIFT, SEPA, LOCAL_ACH, MOCK")));

@@ -7,7 +7,9 @@
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/webhooks/webhook_json.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/requests.hpp"
 #include "text/catalogue/webhooks.hpp"
 #include "text/whole_number.hpp"
 
@@ -44,7 +46,7 @@ std::optional<std::vector<std::string>> read_event_types(JsonFields& fields, con
     if (std::ranges::count(types, tree[i].text) == 0) types.emplace_back(tree[i].text);
   }
   if (types.empty())
-    fields.refuse("types", {Errc::invalid_value, "", say("empty_list"), known_event_types()});
+    fields.refuse("types", {Errc::invalid_value, "", say_decision("empty_list"), known_event_types()});
   return types;
 }
 
@@ -181,7 +183,7 @@ Task list_client_events(Call& call) {
   if (!std::ranges::all_of(question.choice.types, is_event_pattern))
     call.errors.push_back(not_allowed("types", types, known_event_types()));
   if (!cursor.empty() && !question.after)
-    call.errors.push_back(not_allowed("cursor", cursor, say("next_cursor")));
+    call.errors.push_back(not_allowed("cursor", cursor, say_request("next_cursor")));
   Client reader = call.client();
   reader.scopes = {};  // so that each event is as in a webhook
   return ask_for_much<ClientEventPage>(

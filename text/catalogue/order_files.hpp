@@ -4,7 +4,7 @@
 
 namespace settled {
 
-inline constexpr auto order_file_phrases = std::to_array<Phrase>({
+inline constexpr auto order_file_catalogue = std::to_array<Phrase>({
     // Files of orders: CSV.
     {"csv_first_row", "row {row} {problem}", "la ligne {row} {problem}"},
     {"csv_columns", "has {count} columns; the first row names {named}",
@@ -47,5 +47,8 @@ inline constexpr auto order_file_phrases = std::to_array<Phrase>({
     {"pain_no_debtor_bic", "the debtor's agent has no BIC", "la banque du débiteur n'a pas de BIC"},
     {"pain_no_creditor_bic", "the creditor's agent has no BIC", "la banque du créancier n'a pas de BIC"},
 });
+
+/// say_order_file("id", values…)
+inline constexpr Says<order_file_catalogue> say_order_file{};
 
 }  // namespace settled

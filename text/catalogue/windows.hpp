@@ -4,7 +4,7 @@
 
 namespace settled {
 
-inline constexpr auto window_phrases = std::to_array<Phrase>({
+inline constexpr auto window_catalogue = std::to_array<Phrase>({
     // Netting.
     {"nothing_waits", "no order in {currency} that fits is waiting for its window or for funds.",
      "aucun ordre en {currency} qui corresponde n'attend sa fenêtre ou des fonds."},
@@ -156,5 +156,8 @@ inline constexpr auto window_phrases = std::to_array<Phrase>({
     {"no_such_day", "the month has no day {day}", "le mois n'a pas de jour {day}"},
     {"years_crossed", "the last year is before the first", "la dernière année est avant la première"},
 });
+
+/// say_window("id", values…)
+inline constexpr Says<window_catalogue> say_window{};
 
 }  // namespace settled

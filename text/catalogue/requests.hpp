@@ -4,7 +4,7 @@
 
 namespace settled {
 
-inline constexpr auto request_phrases = std::to_array<Phrase>({
+inline constexpr auto request_catalogue = std::to_array<Phrase>({
     // Paths, headers and the service itself.
     {"nothing_here", "there is nothing at this path", "il n'y a rien à cette adresse"},
     {"known_paths", "the paths of /openapi.json", "les chemins de /openapi.json"},
@@ -200,5 +200,8 @@ inline constexpr auto request_phrases = std::to_array<Phrase>({
      "une nouvelle clé a l'identifiant d'une ancienne ; réessayez"},
     {"no_client", "there is no client \"{name}\"", "il n'y a pas de client « {name} »"},
 });
+
+/// say_request("id", values…)
+inline constexpr Says<request_catalogue> say_request{};
 
 }  // namespace settled

@@ -4,7 +4,7 @@
 
 namespace settled {
 
-inline constexpr auto decision_phrases = std::to_array<Phrase>({
+inline constexpr auto decision_catalogue = std::to_array<Phrase>({
     // Settlements, and what people decide about them.
     {"no_settlement", "there is no settlement {settlement}.", "il n'y a pas de règlement {settlement}."},
     {"settlement_ended", "{settlement} has ended already.", "{settlement} est déjà terminé."},
@@ -179,5 +179,8 @@ inline constexpr auto decision_phrases = std::to_array<Phrase>({
     {"another_record_digest", "this is not the digest of what is shown now",
      "ce n'est pas l'empreinte de ce qui est affiché maintenant"},
 });
+
+/// say_decision("id", values…)
+inline constexpr Says<decision_catalogue> say_decision{};
 
 }  // namespace settled

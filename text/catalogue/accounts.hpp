@@ -4,7 +4,7 @@
 
 namespace settled {
 
-inline constexpr auto account_phrases = std::to_array<Phrase>({
+inline constexpr auto account_catalogue = std::to_array<Phrase>({
     // Accounts.
     {"no_account", "there is no account {account}.", "il n'y a pas de compte {account}."},
     {"account_closed", "account {account} of {bank} is closed.", "le compte {account} de {bank} est clos."},
@@ -170,5 +170,8 @@ inline constexpr auto account_phrases = std::to_array<Phrase>({
     {"tier_form", "a currency, a hyphen and a tier from 0 to 9, such as XOF-1",
      "une devise, un tiret et un niveau de 0 à 9, tel que XOF-1"},
 });
+
+/// say_account("id", values…)
+inline constexpr Says<account_catalogue> say_account{};
 
 }  // namespace settled

@@ -4,7 +4,7 @@
 
 namespace settled {
 
-inline constexpr auto order_phrases = std::to_array<Phrase>({
+inline constexpr auto order_catalogue = std::to_array<Phrase>({
     // Orders.
     {"not_a_bic", "\"{value}\" is not a BIC", "« {value} » n'est pas un BIC"},
     {"bic_form", "8 or 11 capital letters and digits such as ABIDCIAB (ISO 9362)",
@@ -145,5 +145,8 @@ inline constexpr auto order_phrases = std::to_array<Phrase>({
      "{id} rend de l'argent qui n'a pas pu être transmis. Il ne peut pas être annulé."},
     {"order_of_a_client", "an order that a client has sent", "un ordre envoyé par un client"},
 });
+
+/// say_order("id", values…)
+inline constexpr Says<order_catalogue> say_order{};
 
 }  // namespace settled
