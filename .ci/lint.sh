@@ -56,15 +56,28 @@ format() {
 
 # Reads one file, and judges it with its own header. A pass is remembered until one of the two changes.
 tidy() { # the file, then those of the two that are judged
+  run_tidy "$(sha256sum "$@")" "$1" -p build/lint "--header-filter=/${2:-none}\$"
+}
+
+# Reads the files of a unit together, as the compiler does, and judges what build/lint-units/judged names.
+tidy_together() { # the unit
+  local sources
+  mapfile -t sources < <(sed -n 's/^#include "\(.*\)"$/\1/p' "$1")
+  [[ $1 == */Unity/* ]] || sources=("$1")
+  run_tidy "$(sha256sum build/lint-units/{judged,headers} "${sources[@]}")" "$1" -p build/lint-units \
+    --header-filter=. "--line-filter=$(<build/lint-units/judged)"
+}
+
+run_tidy() { # the sums of the files that a pass is remembered for, the file to read, more arguments
   local program=(clang-tidy) memo
   # Version 14 does not know the standard's coroutines. The solver of this check has no limit in version 16.
-  ! grep -qE '\bco_(await|return|yield)\b|<coroutine>' "$1" ||
+  ! cut -c 67- <<<"$1" | xargs grep -qE '\bco_(await|return|yield)\b|<coroutine>' ||
     program=(clang-tidy-16 --checks=-bugprone-unchecked-optional-access)
-  memo=build/lint/passed/$(sha256sum .clang-tidy "$@" | sha256sum | cut -c -64)
+  memo=build/lint/passed/$({ sha256sum .clang-tidy && echo "$1"; } | sha256sum | cut -c -64)
   [[ ! -e $memo ]] || return 0
   # Warnings are g++'s business, whose names for them clang does not know (-w).
-  "${program[@]}" -p build/lint --quiet --extra-arg=-w "--header-filter=/${2:-none}\$" "$1" 2>/dev/null || {
-    echo "clang-tidy has not passed $1." >&2
+  "${program[@]}" --quiet --extra-arg=-w "${@:2}" 2>/dev/null || {
+    echo "clang-tidy has not passed $2." >&2
     return 1
   }
   touch "$memo"
@@ -91,9 +104,22 @@ lint_cpp() { # how many files at most
   # A build folder of its own, never built: here each file stands alone, which also finds a missing #include.
   cmake --preset dev -B build/lint -DCMAKE_UNITY_BUILD=OFF >/dev/null || return
   mkdir -p build/lint/passed
-  export -f tidy
+  export -f tidy run_tidy
   printf '%s\n' "${units[@]:0:$1}" | xargs -L 1 -P "$(jobs_for_memory)" bash -c 'tidy "$@"' _ || return
   ((${#units[@]} <= $1)) || say "clang-tidy has read the $1 newest of ${#units[@]} files. --since COMMIT and --all read more."
+}
+
+# Most of a file's time goes to the headers of libraries, which a unit reads once.
+lint_all_cpp() {
+  local work=build/lint-units
+  install_missing "${needed_for_coroutines[@]:?}"
+  cmake --preset dev -B "$work" >/dev/null || return
+  mkdir -p build/lint/passed
+  printf '%s\n' "${cpp[@]}" | sort | sed 's|.*|{"name":"/&"}|' | paste -sd , | sed 's/.*/[&]/' >"$work/judged"
+  printf '%s\n' "${cpp[@]}" | sort | grep '\.hpp$' | xargs sha256sum >"$work/headers"
+  export -f tidy_together run_tidy
+  sed -nE 's/^ *"file": "(.*\.(cpp|cxx))",?$/\1/p' "$work/compile_commands.json" | sort -u |
+    xargs -L 1 -P "$(jobs_for_memory)" bash -c 'tidy_together "$@"' _
 }
 
 # The console's types of the API are made of the document that the server makes.
@@ -111,7 +137,7 @@ lint() { # --since COMMIT, or --all
   local since=$before_the_checks most=1000000 failed=0
   case $#:${1:-} in
     0:) most=$tidy_newest ;;
-    1:--all) ;;
+    1:--all) most=all ;;
     2:--since) since=$2 ;;
     *) die 64 "lint takes --since COMMIT or --all, not $*" ;;
   esac
@@ -120,7 +146,7 @@ lint() { # --since COMMIT, or --all
   ((${#scripts[@]} == 0)) || shellcheck -x "${scripts[@]}" || failed=1
   ((${#python[@]} == 0)) || pyflakes3 "${python[@]}" || failed=1
   ((${#typescript[@]} == 0)) || biome lint --error-on-warnings "${typescript[@]}" || failed=1
-  lint_cpp "$most" || failed=1
+  if [[ $most == all ]]; then lint_all_cpp; else lint_cpp "$most"; fi || failed=1
   # Last, because it needs the compiler.
   ((failed)) || check_types || failed=1
   ((failed == 0)) || die 1 "lint: see above."
