@@ -114,6 +114,12 @@ class Explainer {
            });
   }
 
+  /// A return may come in parts, so a line with one of them does not show that the others are missing.
+  bool compensation_has_time(const Settlement& s) const {
+    const std::chrono::milliseconds at(unix_ms_of(s.compensated_by.uuid));
+    return s.compensated_by && at / std::chrono::days(1) > left_.last_due;
+  }
+
   static bool is_advised(const LeftPayment& payment, const LeftItem& line) {
     return line.evidence && std::ranges::any_of(payment.facts, [&](const PaymentFact& fact) {
              return fact.channel == FactChannel::advice && fact.kind == FactKind::debited &&
@@ -162,6 +168,8 @@ class Explainer {
       if (!waits) explain_rest(payment, way);
       return;
     }
+
+    if (now.open() < 0 && now.surplus == 0 && compensation_has_time(s)) return;
 
     const auto first_of =
         [](std::initializer_list<const std::vector<const LeftItem*>*> lists) -> const LeftItem* {

@@ -162,6 +162,32 @@ test_a_compensation_that_the_statement_belies_is_taken_back_from_the_payer() {
   said "\"repeats\":\"$first\""
 }
 
+compensate_and_see_a_part() { # how the bank shows it
+  begin_with_a_bank
+  pay_out 100
+  bank_states
+  two_people compensate "$(last_slice)" --reason 'it has come back in two parts'
+  bank_books 30 "$(returned_for AC04)"
+  "$1"
+  breaks_are ''
+}
+
+test_an_advised_part_of_a_compensated_payment_makes_no_loss_of_the_rest() {
+  compensate_and_see_a_part bank_advises
+  bank_books 30 "$(returned_for AC04)"
+  bank_books 70 "$(returned_for AC04)"
+  bank_states
+  payer_has 1000000
+  books_agree_with_the_bank
+}
+
+test_the_rest_of_a_compensated_payment_is_missing_only_when_it_is_due() {
+  compensate_and_see_a_part bank_states
+  agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
+  compare
+  breaks_are not_at_bank:70
+}
+
 compensate_a_payout_with_a_fee() {
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
