@@ -165,6 +165,11 @@ void Courier::publish(BankFile& file, const std::string& bytes, bool is_new_copy
   leaving.address = channel_->address;
   if (store_->has_ended_payment(file.id)) return take_apart(file);
   move(file, std::move(leaving));
+  // People may have stopped a payment between the question and the mark.
+  if (store_->has_ended_payment(file.id)) {
+    move(file, before);
+    return take_apart(file);
+  }
   failpoint("before_file_publish");
   polling_.hurry();
   try {

@@ -305,3 +305,21 @@ test_a_funding_keeps_the_largest_balance_of_a_wallet() {
   payer_has 4000
   books_are_right
 }
+
+test_a_payment_that_is_recalled_while_its_file_is_marked_as_leaving_does_not_leave() {
+  begin_with_a_bank
+  sql "create table gate as select false as open;
+    create function wait_at_the_gate() returns trigger language plpgsql as \$\$
+    begin while not (select open from gate) loop perform pg_sleep(0.05); end loop; return new; end \$\$;
+    grant select on gate to public;
+    create trigger waits before update on bank_files for each row when (new.state = 'in_doubt')
+    execute function wait_at_the_gate()" "$(database)"
+  payout 100 >said
+  eventually counts 1 "pg_stat_activity where wait_event = 'PgSleep'"
+  two_people recall "$(last_slice)" --code FRAD --reason 'the order is forged'
+  sql 'update gate set open = true' "$(database)"
+  eventually counts 1 "bank_files where payments > 0 and state in ('withdrawn', 'delivered')"
+  counts 1 "bank_files where state = 'withdrawn' and uploads = 0"
+  eventually payer_has 1000000
+  books_are_right FILASNDA
+}
