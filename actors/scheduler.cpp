@@ -53,6 +53,21 @@ void ask(SchedulerSelf self, const std::string& name, const Whom& whom, Question
             [=](const caf::error& why) { ended(self, name, false, self->system().render(why)); });
 }
 
+void watch_ended(SchedulerSelf self, WatchEnded over, std::int64_t parked) {
+  const auto& settings = self->state.settings;
+  EscalateUnknowns for_people{.without_verdict = std::move(over.overdue), .debts = std::move(over.debts)};
+  const auto ask_banks = [=] {
+    ask<Count>(self, "retry", self->state.settings.intake, over, [=](const Count& asked) {
+      return std::to_string(parked) + " parked settlements taken up, " + std::to_string(asked.value) +
+             " ended ones asked about";
+    });
+  };
+  if (for_people.without_verdict.empty() && for_people.debts.empty()) return ask_banks();
+  // If this is lost, the next run finds them again.
+  self->request(settings.ledger, settings.answer_max, std::move(for_people))
+      .then([=](const Count&) { ask_banks(); }, [=](const caf::error&) { ask_banks(); });
+}
+
 void retry(SchedulerSelf self) {
   const auto& settings = self->state.settings;
   self->request(settings.intake, settings.answer_max, RetryParked{})
@@ -61,18 +76,7 @@ void retry(SchedulerSelf self) {
             const auto& s = self->state.settings;
             self->request(s.keeper, s.keeper_max, ReadEnded{s.clock() - micros(s.watch_ended)})
                 .then(
-                    [=](WatchEnded& over) {
-                      // If this is lost, the next run finds them again.
-                      if (!over.overdue.empty())
-                        self->request(self->state.settings.ledger, caf::infinite,
-                                      EscalateUnknowns{.without_verdict = std::move(over.overdue)})
-                            .then([](const Count&) {}, [](const caf::error&) {});
-                      ask<Count>(self, "retry", self->state.settings.intake, std::move(over),
-                                 [parked = parked.value](const Count& asked) {
-                                   return std::to_string(parked) + " parked settlements taken up, " +
-                                          std::to_string(asked.value) + " ended ones asked about";
-                                 });
-                    },
+                    [=](WatchEnded& over) { watch_ended(self, std::move(over), parked.value); },
                     [=](const caf::error& why) { ended(self, "retry", false, self->system().render(why)); });
           },
           [=](const caf::error& why) { ended(self, "retry", false, self->system().render(why)); });
@@ -200,7 +204,9 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   state.settings = std::move(settings);
   const auto& s = state.settings;
   state.checked_at = s.steady();
-  add(self, "retry", "take up parked settlements; ask banks again about orders that ended unpaid",
+  add(self, "retry",
+      "take up parked settlements; ask banks again about orders that ended unpaid; find losses that payers "
+      "owe",
       s.retry_every, [=] { retry(self); });
   add(self, "cleanup", "move ended fund locks to the archive", s.cleanup_every, [=] {
     const auto& at = self->state.settings;

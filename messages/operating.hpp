@@ -108,6 +108,12 @@ struct Released {
   std::vector<SettlementPtr> successors = {};
 };
 
+/// A loss in suspense that its payer owes by now, because another try of its obligation charges less.
+struct PayersDebt {
+  SettlementPtr payment;
+  std::int64_t amount = 0;  // 0: it owes nothing any more
+  std::string detail = {};  // of its break payer_owes
+};
 /// Opens a break for each payment that has been in doubt since before `unknown_before`. Does the same for
 /// each payment that was sent before then, was accepted by the bank and has not ended. A payment gets no
 /// second break, and none while its connector has an open incident. Also opens one for money that has been in
@@ -117,6 +123,7 @@ struct EscalateUnknowns {
   Micros unknown_before = 0;
   /// Collections that we gave up, and about which their operators have said nothing for too long.
   std::vector<SettlementPtr> without_verdict = {};
+  std::vector<PayersDebt> debts = {};
 };
 /// Closes a break, and posts its difference. A break that a statement has opened needs a second person, and
 /// in production each one about money does. Answered with ActionAnswered. It has an action if the booking is
@@ -265,6 +272,7 @@ struct WatchEnded {
   std::set<SettlementId> need_verdict = {};
   /// Those of them that are past the time of the watch, and have no break for it yet.
   std::vector<SettlementPtr> overdue = {};
+  std::vector<PayersDebt> debts = {};  // that differ from their breaks
 };
 
 /// Asks for the jobs and their last runs. Answered by actors/scheduler with JobsReport.

@@ -144,6 +144,11 @@ export const payoutTexts = {
     "No money has come back. Read what the bank says, call it, and tell the payer. Then close the break.",
     "Aucun argent n'est revenu. Lisez ce que dit la banque, appelez-la, et prévenez le payeur. Clôturez ensuite l'écart.",
   ],
+  break_payer_owes: ["A payer owes what was written off", "Un payeur doit ce qui a été passé en perte"],
+  advice_payer_owes: [
+    "Its other try has come back. Charge the payer as the break says. If you close this break instead, the house keeps the loss.",
+    "Son autre tentative est revenue. Débitez le payeur comme l'écart l'indique. Si vous clôturez plutôt cet écart, la maison garde la perte.",
+  ],
   break_faulty_file: ["A bank's file cannot be used", "Un fichier de banque est inutilisable"],
   advice_faulty_file: [
     "Ask the bank for a correct file. To have this one read again, move it back into the inbox.",

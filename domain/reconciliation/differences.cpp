@@ -106,18 +106,20 @@ class Explainer {
                           left_.returned_in_flight.end());
   }
 
+  /// False while the statement that must show a booking of that time may still come.
+  bool is_due(Micros booked) const { return booked / micros(std::chrono::days(1)) <= left_.last_due; }
+
   bool report_has_time(const LeftPayment& payment) const {
     return only_reported(payment.facts) > 0 &&
            std::ranges::any_of(payment.facts, [&](const PaymentFact& fact) {
              return fact.kind == FactKind::returned && fact.channel == FactChannel::report &&
-                    fact.at / micros(std::chrono::days(1)) > left_.last_due;
+                    !is_due(fact.at);
            });
   }
 
   /// A return may come in parts, so a line with one of them does not show that the others are missing.
   bool compensation_has_time(const Settlement& s) const {
-    const std::chrono::milliseconds at(unix_ms_of(s.compensated_by.uuid));
-    return s.compensated_by && at / std::chrono::days(1) > left_.last_due;
+    return s.compensated_by && !is_due(micros(std::chrono::milliseconds(unix_ms_of(s.compensated_by.uuid))));
   }
 
   static bool is_advised(const LeftPayment& payment, const LeftItem& line) {
@@ -200,7 +202,7 @@ class Explainer {
     const LeftItem* line = !way.credits.empty()          ? way.credits.back()
                            : differs != way.debits.end() ? *differs
                                                          : nullptr;
-    if (!line || way.shares_a_line || booked / micros(std::chrono::days(1)) > left_.last_due) return;
+    if (!line || way.shares_a_line || !is_due(booked)) return;
     std::int64_t rest = 0;
     for (const LeftItem* item : way.all) {
       if (!explained_.contains(item)) return;
@@ -250,10 +252,9 @@ class Explainer {
             : money(amount) + " of the return of " + name + " is in our books, and no statement has it.";
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
     if (payer_owes && payment.charged_for)
-      words +=
-          " Its payer is charged for " + payment.charged_for.text() +
-          ", another try. Recall that one before you write this off. If some of it comes back, give this "
-          "item to the payer.";
+      words += " Its payer is charged for " + payment.charged_for.text() +
+               ", another try. Recall that one before you write this off. If some of it comes back, a break "
+               "asks you to give this item to the payer.";
     else if (payer_owes)
       words += " Its payer has got " + money(amount) + " that it is not owed.";
     if (const auto fee = fee_given_back(s, payment.facts); payer_owes && fee > 0)

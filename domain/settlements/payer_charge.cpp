@@ -59,6 +59,18 @@ bool is_debited(std::span<const PaymentFact> facts) {
   });
 }
 
+std::int64_t kept_for_free(const Try& one) {
+  const Settlement& s = one.settlement;
+  if (s.status == Status::COMPLETED) return given_in_vain(s, one.history.facts, Reliance::with_lines);
+  const Position now = position_of(s, one.history.facts, Reliance::with_lines);
+  return now.surplus - now.came_back - charge_for(one);
+}
+
+bool is_charged_by_resolving(const Try& one, std::span<const Try> rivals) {
+  return one.settlement->status != Status::COMPLETED && charge_for(one) == 0 &&
+         !charged_for_another(rivals, "");
+}
+
 std::int64_t uncharged(const Try& one, std::span<const Try> rivals) {
   auto rest = one.settlement->order.amount.minor - charge_for(one);
   for (const Try& rival : rivals) {

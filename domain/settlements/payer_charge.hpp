@@ -19,6 +19,10 @@ std::int64_t fee_given_back(const Settlement& s, std::span<const PaymentFact> fa
 bool may_be_passed_on(std::int64_t too_much, const Try& one);
 /// True if a final statement has a debit of it, of whichever amount.
 bool is_debited(std::span<const PaymentFact> facts);
+/// What its payee has of it, and its payer does not pay for.
+std::int64_t kept_for_free(const Try& one);
+/// A late payment is charged by resolving it as executed, unless that would charge too much.
+bool is_charged_by_resolving(const Try& one, std::span<const Try> rivals);
 /// What the tries leave uncharged of the amount of `one`. Nothing while a rival is open.
 std::int64_t uncharged(const Try& one, std::span<const Try> rivals);
 /// A payer pays once for an obligation. So no try may charge it in full while a rival charges it, or is open.

@@ -504,6 +504,7 @@ std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& asked) {
   std::erase_if(request.without_verdict, [&](const SettlementPtr& s) {
     return !may_step(s->id) || !abandoned(recorded(s->id).value());
   });
+  std::erase_if(request.debts, [&](const PayersDebt& debt) { return !recorded(debt.payment->id); });
   return Count{book_.break_desk.escalate_unknowns(
       request, [&] { return BreakId{new_id_()}; }, batch_.rows)};
 }

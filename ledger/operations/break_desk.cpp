@@ -143,7 +143,17 @@ void BreakDesk::end_watch(const Settlement& s, const Attempt& attempt, LedgerBat
 std::int64_t BreakDesk::escalate_unknowns(const EscalateUnknowns& request,
                                           const std::function<BreakId()>& next_id, LedgerBatch& batch) {
   const Micros now = settings_.clock();
+  for (const PayersDebt& debt : request.debts)
+    steps_.end_break(Breaks::payer_owes, debt.payment->id.uuid, std::string(runtime_client),
+                     debt.amount == 0 ? "the payer owes nothing any more" : "the payer owes another sum",
+                     batch);
   const auto before = breaks_.size();
+  for (const PayersDebt& debt : request.debts) {
+    BreakSubject subject = subject_of(debt.payment);
+    subject.amount.minor = debt.amount;
+    if (debt.amount > 0)
+      breaks_.open(next_id(), Breaks::payer_owes, std::move(subject), debt.detail, now, core_, batch);
+  }
   // A payment in doubt counts from the first missing answer. One that the bank has accepted counts from its
   // send.
   const auto since = [](const Settlement& s) {

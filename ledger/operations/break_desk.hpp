@@ -6,6 +6,7 @@
 //   stuck_in_transit  collected, and arrives nowhere      close, and say where the money goes
 //   no_verdict        given up here, no answer there      book the payment, or close
 //   returned          a report that is not certain        close, or give it to the payer
+//   payer_owes        written off, and no try is charged  give the loss to the payer, or close
 //
 // A break that a statement has opened is closed with its proposed booking, or with one that people choose
 // (ledger/operations/statement_desk.hpp). The others move no money when they are closed: a doubt ends by its

@@ -69,11 +69,7 @@ std::int64_t may_be_taken_from_payer(const PastPayment& past) {
 Result<std::int64_t> owed_by_payer(const PastPayment& past) {
   const Settlement& s = past.settlement;
   auto other = charged_for_another(past.rivals, "/book_to");
-  const Position now = past.position(Reliance::with_lines);
-  // A late payment is charged by resolving it, unless that would charge too much.
-  const auto kept = s.status == Status::COMPLETED ? given_in_vain(s, past.history.facts, Reliance::with_lines)
-                    : other || charge_for(past) > 0 ? now.surplus - now.came_back - charge_for(past)
-                                                    : 0;
+  const auto kept = is_charged_by_resolving(past, past.rivals) ? 0 : kept_for_free(past);
   if (!can_come_back(s) || kept <= 0) return charged_once(s);
   const auto owed = std::min(kept, uncharged(past, past.rivals));
   if (owed == 0 && other) return std::move(*other);
@@ -331,6 +327,7 @@ void BreakDesk::give_to_owner(const OpenBreak& closed, const Difference& differe
   if (!keeps_facts(closed, past.settlement)) return;
 
   const SettlementPtr s = past.settlement;
+  steps_.end_break(Breaks::payer_owes, s->id.uuid, std::string(runtime_client), "its loss was booked", batch);
   PaymentFact booking = by_people(FactKind::set_aside, -amount);
   booking.journal = journal;
   facts_.add(past, booking, batch);

@@ -398,8 +398,8 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
                   .done());
   SettlementPtr row(std::move(paid));
   batch.changed.push_back({row, s.status});
-  steps_.end_break(Breaks::late_success, s.id.uuid, a.approved_by,
-                   "booked by " + a.id.text() + ": " + a.reason, batch);
+  for (const char* kind : {Breaks::late_success, Breaks::payer_owes})
+    steps_.end_break(kind, s.id.uuid, a.approved_by, "booked by " + a.id.text() + ": " + a.reason, batch);
   steps_.open_successor(row, batch, true);
   past.settlement = row;
   fact_desk_.settle(past, batch);

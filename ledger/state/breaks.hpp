@@ -29,7 +29,8 @@ class Breaks {
 
   static constexpr const char* faulty_file = "faulty_file";  // a bank's file, or a line of it, cannot be used
   static constexpr const char* bank_notice = "bank_notice";  // it has frozen a payment, or refused our recall
-  static constexpr std::array<std::string_view, 18> kinds{unknown_outcome,
+  static constexpr const char* payer_owes = "payer_owes";  // a loss in suspense, since another try came back
+  static constexpr std::array<std::string_view, 19> kinds{unknown_outcome,
                                                           late_success,
                                                           late_refusal,
                                                           failure_ahead,
@@ -46,11 +47,12 @@ class Breaks {
                                                           difference::bank_charge,
                                                           difference::opening_differs,
                                                           difference::unexplained,
-                                                          bank_notice};
+                                                          bank_notice,
+                                                          payer_owes};
   /// True if closing it decides who has the money, or who bears a loss.
   static bool about_money(std::string_view kind) {
     return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict ||
-           kind == difference::returned;
+           kind == difference::returned || kind == payer_owes;
   }
 
   /// For a request about a break that is closed, or never was.

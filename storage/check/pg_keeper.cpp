@@ -1,5 +1,6 @@
 #include "storage/check/pg_keeper.hpp"
 
+#include "storage/check/pg_debts.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_daily.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -99,6 +100,7 @@ WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
                                abandoned + no_verdict + " and finalized_at < " + time_of(q.since) +
                                " and not" + its_break + ")" + some(watched_at_once));
   for (const auto& row : overdue) ended.overdue.emplace_back(settlement_from_row(row));
+  ended.debts = read_changed_debts(tx);
   tx.commit();
   return ended;
 }

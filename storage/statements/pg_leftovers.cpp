@@ -223,14 +223,8 @@ void split_sums(StatementWork& work, const std::string& account, const std::stri
 }
 
 SettlementId other_charged_try(StatementWork& work, const Settlement& s) {
-  std::vector<Try> tries;
-  for (SettlementPtr& one : read_tries(work.transaction(), first_try_of(s)))
-    tries.push_back({std::move(one)});
-  for (Try& rival : rivals_of(s, std::move(tries))) {
-    const SettlementId id = rival.settlement->id;
-    rival.history.facts = read_facts(work.transaction(), std::vector{id})[id];
-    if (charge_for(rival) > 0) return id;
-  }
+  for (const Try& rival : read_rivals(work.transaction(), s))
+    if (charge_for(rival) > 0) return rival.settlement->id;
   return {};
 }
 

@@ -2,6 +2,7 @@
 
 #include "domain/reconciliation/open_items.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -192,6 +193,17 @@ std::vector<SettlementPtr> read_tries(pqxx::transaction_base& tx, SettlementId f
                                         to_string(first.uuid)))
     tries.emplace_back(settlement_from_row(row));
   return tries;
+}
+
+std::vector<Try> read_rivals(pqxx::transaction_base& tx, const Settlement& s) {
+  std::vector<Try> tries;
+  for (SettlementPtr& one : read_tries(tx, first_try_of(s))) tries.push_back({std::move(one)});
+  auto rivals = rivals_of(s, std::move(tries));
+  for (Try& rival : rivals) {
+    const SettlementId id = rival.settlement->id;
+    rival.history.facts = read_facts(tx, {&id, 1})[id];
+  }
+  return rivals;
 }
 
 std::vector<KnownPayment> read_known_payments(pqxx::transaction_base& tx, const NameFilter* filter,

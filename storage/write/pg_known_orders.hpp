@@ -19,6 +19,8 @@ std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const 
 std::optional<SettlementPtr> read_payout_since(pqxx::transaction_base& tx, const Settlement& dead,
                                                const PartyId& corrected);
 std::vector<SettlementPtr> read_tries(pqxx::transaction_base& tx, SettlementId first);
+/// With their facts.
+std::vector<Try> read_rivals(pqxx::transaction_base& tx, const Settlement& s);
 std::vector<KnownPayment> read_known_payments(pqxx::transaction_base& tx, const NameFilter* filter,
                                               std::span<const ObligationKey> obligations);
 std::vector<SettlementPtr> read_known_transfers(pqxx::transaction_base& tx, const NameFilter* filter,

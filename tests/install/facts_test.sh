@@ -282,6 +282,7 @@ test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
   ends_with 65 settlectl breaks close "$(the_break not_at_bank)" --book-to "$(<payer)" --reason 'nothing has come back'
   said 'another try'
   two_people_close "$(the_break not_at_bank)"
+  look_for_debts
   payer_has 999700
   accounts_have suspense -300
   books_agree_with_the_bank
@@ -300,6 +301,40 @@ test_a_written_off_return_is_charged_to_its_payer_once_the_other_try_has_come_ba
   two_people_close "$loss" --book-to "$(<payer)"
   payer_has 999700
   accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
+test_people_are_called_to_a_written_off_return_with_each_part_of_the_other_try_that_comes_back() {
+  a_return_lapses_after_its_replay
+  local loss
+  loss=$(the_break not_at_bank)
+  two_people_close "$loss"
+  bank_books 120 "$(returned_for FOCR)"
+  bank_states
+  look_for_debts
+  breaks_are payer_owes:120
+  said_of_break payer_owes "Close $loss again"
+  bank_books 180 "$(returned_for FOCR)"
+  bank_states
+  look_for_debts
+  breaks_are payer_owes:300
+  two_people_close "$loss" --book-to "$(<payer)"
+  breaks_are ''
+  look_for_debts
+  payer_has 999700
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
+test_a_debt_that_people_leave_with_the_house_does_not_call_them_again() {
+  a_return_lapses_after_its_replay
+  two_people_close "$(the_break not_at_bank)"
+  bank_books 300 "$(returned_for AC04)"
+  bank_states
+  look_for_debts
+  ends_with 0 settlectl breaks close "$(the_break payer_owes)" --reason 'the payer is insolvent'
+  look_for_debts
+  accounts_have suspense -300
   books_agree_with_the_bank
 }
 

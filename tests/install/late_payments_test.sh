@@ -302,6 +302,27 @@ test_a_payment_that_is_charged_after_its_write_off_can_come_back() {
   books_agree_with_the_bank
 }
 
+test_people_are_called_to_a_written_off_late_payment_when_its_replay_has_come_back() {
+  pay_late
+  local late
+  late=$(last_slice)
+  heal FILASNDA
+  ends_with 0 settlectl payout replay "$late" --wait
+  bank_books -100 "$(of_last_slice)"
+  bank_states
+  write_off
+  bank_books 100 "$(returned_for FOCR)"
+  bank_states
+  look_for_debts
+  breaks_are payer_owes:100
+  said_of_break payer_owes 'Resolve it as executed'
+  two_people unknowns resolve "$late" --verdict executed --reason 'its replay has come back'
+  breaks_are ''
+  payer_has 999900
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
 test_a_payer_pays_the_rest_of_a_late_payment_if_its_replay_comes_back_less_charges() {
   pay_late
   local late loss

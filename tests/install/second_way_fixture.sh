@@ -27,6 +27,8 @@ two_people_close() {                                                            
   ends_with 0 approve break_closing "$1"
 }
 
+look_for_debts() { ends_with 0 settlectl jobs run retry; }
+
 bank_sends() { # a document; returns when it was read
   local name=message-$((++messages)).xml
   echo "<Document>$1</Document>" >"$name"

@@ -245,6 +245,7 @@ const places: Record<string, Place[]> = {
   late_refusal: ["suspense", "nothing"],
   stuck_in_transit: ["suspense", "account"],
   no_verdict: [],
+  payer_owes: [],
 };
 
 const placesOfStatement: Place[] = ["proposed", "suspense", "account", "nothing"];

@@ -34,6 +34,7 @@ struct Obligation {
   std::set<std::string> given_up = {};  // references that the staff has resolved as not executed
   bool recalled = false;
   std::vector<std::int64_t> write_offs = {};
+  std::set<std::string> written_off = {};  // references
   std::vector<std::string> story = {}, findings = {};
 
   /// Null if no bank has it.

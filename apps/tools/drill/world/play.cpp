@@ -42,6 +42,8 @@ class Play {
     for (const Scene::Branch& branch : scene_.branches)
       for (const std::string& account : branch.accounts)
         house_.insist("/reconciliations", {{"account", account}});
+    // The first may join a run that another seed has begun earlier.
+    for (int n = 0; n < 2; ++n) house_.post("/jobs/retry/run");
   }
 
  private:

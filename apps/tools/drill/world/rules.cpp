@@ -24,7 +24,7 @@ std::int64_t judge_end(Obligation& obligation, const Booked& booked) {
     return booked.charged.contains(one->order.reference) &&
            one->fate.phantom == sandbox::Fate::Phantom::returned &&
            std::ranges::any_of(obligation.transfers, [&](const Transfer* other) {
-             return other != one && other->out() > 0 && booked.charged.contains(other->order.reference);
+             return other != one && booked.charged.contains(other->order.reference);
            });
   };
   std::int64_t out = 0, due = 0, planted = 0;
@@ -33,19 +33,15 @@ std::int64_t judge_end(Obligation& obligation, const Booked& booked) {
     const bool charged = booked.charged.contains(reference),
                given_up = obligation.given_up.contains(reference);
     out += transfer->out();
+    if (is_charged_in_vain(transfer)) planted += amount;
     // What comes back cancels a second debit first.
-    if (is_charged_in_vain(transfer))
-      planted += amount;
-    else if (charged)
-      due += std::min(amount, transfer->out());
+    if (charged || obligation.written_off.contains(reference)) due += std::min(amount, transfer->out());
     if (!charged && !given_up && transfer->out() > 0)
       find(fmt::format("the bank has paid {}, and the ledger has ended it unpaid by itself", reference));
     planted += given_up ? transfer->debited : std::max<std::int64_t>(0, transfer->debited - amount);
   }
   // What stays of a second debit beside another charged try is a loss, and not the payer's.
   due = std::min(due, amount);
-  // If each try looked returned and none was, the payer still pays for one of them.
-  if (due == 0 && std::ranges::count_if(obligation.transfers, is_charged_in_vain) > 1) due = amount;
   if (booked.charge_max > amount)
     find(fmt::format("the payer was charged {} for an obligation of {}", booked.charge_max, amount));
   else if (booked.charge != due)

@@ -47,6 +47,7 @@ class Staff {
   bool work_on_breaks();
   bool accept_matches();
   void close(const json& open, Obligation* obligation);
+  void charge_payer(const json& debt, Obligation& obligation);
 
   Scene& scene_;
   House& house_;

@@ -35,7 +35,20 @@ void Staff::close(const json& open, Obligation* obligation) {
     return;
   }
   scene_.note(*obligation, words);
-  if (written_off != 0) obligation->write_offs.push_back(written_off);
+  if (written_off == 0) return;
+  obligation->write_offs.push_back(written_off);
+  for (const Attempt& one : scene_.tries_of(*obligation))
+    if (one.id == text_in(open, "settlement")) obligation->written_off.insert(one.reference);
+}
+
+void Staff::charge_payer(const json& debt, Obligation& obligation) {
+  const auto detail = text_in(debt, "detail");
+  const auto name = detail.find("brk_");
+  // Otherwise it asks to resolve the payment as executed, which the staff does when it follows the books.
+  if (name == detail.npos) return;
+  const auto closed =
+      house_.close_break(detail.substr(name, detail.find(' ', name) - name), obligation.payer);
+  scene_.note(obligation, fmt::format("two people follow a break payer_owes ({}); {}", detail, closed.words));
 }
 
 bool Staff::work_on_breaks() {
@@ -48,7 +61,11 @@ bool Staff::work_on_breaks() {
     if (is_loss && obligation && !obligation->writes_off && text_in(open, "book_to_account").empty())
       continue;
     busy = true;
-    if (gets_to_it(2)) close(open, obligation);
+    if (!gets_to_it(2)) continue;
+    if (kind == "payer_owes" && obligation)
+      charge_payer(open, *obligation);
+    else
+      close(open, obligation);
   }
   return busy;
 }
