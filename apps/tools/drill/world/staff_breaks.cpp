@@ -35,8 +35,9 @@ void Staff::close(const json& open, Obligation* obligation) {
     return;
   }
   scene_.note(*obligation, words);
-  if (written_off == 0) return;
-  obligation->write_offs.push_back(written_off);
+  if (written_off != 0) obligation->write_offs.push_back(written_off);
+  // In development one person closes a late_success, and the answer shows no booking.
+  if (written_off == 0 && !(closed.done && kind == "late_success")) return;
   for (const Attempt& one : scene_.tries_of(*obligation))
     if (one.id == text_in(open, "settlement")) obligation->written_off.insert(one.reference);
 }
