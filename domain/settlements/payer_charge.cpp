@@ -16,6 +16,18 @@ std::int64_t borne_by(AccountId account, std::span<const PaymentFact> facts,
   return std::max<std::int64_t>(0, sum);
 }
 
+/// What breaks have given to the payer for debits of too little, less what it has paid for those of too much.
+std::int64_t differences_to_payer(const Try& one) {
+  std::int64_t sum = 0;
+  for (const PaymentFact& fact : one.history.facts)
+    if (fact.kind == FactKind::differed && fact.account == one.settlement->debit_account) sum += fact.amount;
+  return sum;
+}
+
+std::int64_t net_charge_for(const Try& one) {
+  return std::max<std::int64_t>(0, charge_for(one) - std::max<std::int64_t>(0, differences_to_payer(one)));
+}
+
 std::int64_t part_of(AccountId account, std::span<const Posting> parts) {
   const auto part = std::ranges::find(parts, account, &Posting::account);
   return part == parts.end() ? 0 : part->amount;
@@ -48,15 +60,22 @@ std::int64_t fee_given_back(const Settlement& s, std::span<const PaymentFact> fa
 bool may_be_passed_on(std::int64_t too_much, const Try& one) {
   const Settlement& s = one.settlement;
   if (final_status(s.status) && s.status != Status::COMPLETED) return false;
-  for (const PaymentFact& fact : one.history.facts)
-    if (fact.kind == FactKind::differed && fact.account == s.debit_account) too_much -= fact.amount;
-  return too_much < s.order.amount.minor;
+  return too_much - differences_to_payer(one) < s.order.amount.minor;
 }
 
 bool is_debited(std::span<const PaymentFact> facts) {
   return std::ranges::any_of(facts, [](const PaymentFact& fact) {
     return fact.kind == FactKind::debited && fact.channel == FactChannel::statement;
   });
+}
+
+std::int64_t never_debited(const Try& one) {
+  auto rest = one.settlement->order.amount.minor;
+  for (const PaymentFact& fact : one.history.facts)
+    if (fact.kind == FactKind::debited && fact.channel == FactChannel::statement) rest -= fact.amount;
+  return is_debited(one.history.facts) && rest > 0
+             ? std::max<std::int64_t>(0, rest - differences_to_payer(one))
+             : 0;
 }
 
 std::int64_t kept_for_free(const Try& one) {
@@ -72,10 +91,10 @@ bool is_charged_by_resolving(const Try& one, std::span<const Try> rivals) {
 }
 
 std::int64_t uncharged(const Try& one, std::span<const Try> rivals) {
-  auto rest = one.settlement->order.amount.minor - charge_for(one);
+  auto rest = one.settlement->order.amount.minor - net_charge_for(one);
   for (const Try& rival : rivals) {
     if (!final_status(rival.settlement->status)) return 0;
-    rest -= charge_for(rival);
+    rest -= net_charge_for(rival);
   }
   return std::max<std::int64_t>(0, rest);
 }

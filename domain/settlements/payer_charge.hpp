@@ -19,7 +19,9 @@ std::int64_t fee_given_back(const Settlement& s, std::span<const PaymentFact> fa
 bool may_be_passed_on(std::int64_t too_much, const Try& one);
 /// True if a final statement has a debit of it, of whichever amount.
 bool is_debited(std::span<const PaymentFact> facts);
-/// What its payee has of it, and its payer does not pay for.
+/// What final statements have debited too little, until its payer has got that difference.
+std::int64_t never_debited(const Try& one);
+/// What its payee has of it, and its payer does not pay for. A debit of too little counts in full.
 std::int64_t kept_for_free(const Try& one);
 /// A late payment is charged by resolving it as executed, unless that would charge too much.
 bool is_charged_by_resolving(const Try& one, std::span<const Try> rivals);

@@ -31,17 +31,25 @@ PayersDebt debt_for(pqxx::transaction_base& tx, const SettlementPtr& s, const Wr
            std::ranges::any_of(rival.history.facts,
                                [](const PaymentFact& fact) { return bool(fact.journal); });
   };
-  const auto owed = std::min({loss, kept_for_free(one), uncharged(one, rivals)});
-  if (owed <= 0 || std::ranges::none_of(rivals, stood_in_the_way)) return {s};
-  return {s, owed,
-          fmt::format(
-              "the payee has the money of {}, which was written off. No other try charges its payer for {} "
-              "of that. {}",
-              s->id.text(), format_for_people(owed, s->order.amount.currency),
-              is_charged_by_resolving(one, rivals)
-                  ? "Resolve it as executed."
-                  : fmt::format("Close {} again, and book it to the payer's account {}.", off.closed.text(),
-                                s->debit_account.text()))};
+  const auto kept = kept_for_free(one), too_little = never_debited(one);
+  const auto owed = std::min({loss, kept, uncharged(one, rivals)});
+  if (owed <= 0 || kept <= too_little || std::ranges::none_of(rivals, stood_in_the_way)) return {s};
+
+  const auto money = [&](std::int64_t minor) { return format_for_people(minor, s->order.amount.currency); };
+  auto words = fmt::format(
+      "the payee has the money of {}, which was written off. No other try charges its payer for {} of that. ",
+      s->id.text(), money(owed));
+  if (const auto since = is_slice(s->order) ? read_payout_since(tx, s, s->order.payee.id) : std::nullopt)
+    words += fmt::format("It has since ordered the equal payout {}: go on only if it owes both. ",
+                         (*since)->order.payout.id.text());
+  words += is_charged_by_resolving(one, rivals)
+               ? "Resolve it as executed."
+               : fmt::format("Close {} again, and book it to the payer's account {}.", off.closed.text(),
+                             s->debit_account.text());
+  if (owed > kept - too_little)
+    words +=
+        fmt::format(" Then give the payer the {} that the bank has debited too little.", money(too_little));
+  return {s, owed, std::move(words)};
 }
 
 bool is_news(pqxx::transaction_base& tx, const PayersDebt& debt) {

@@ -3,13 +3,13 @@
 # shellcheck source=tests/install/second_way_fixture.sh
 source "$SETTLED_SOURCE/tests/install/second_way_fixture.sh"
 
-pay_late() {
+pay_late() { # what the bank debits (100)
   begin_with_a_bank
   fault FILASNDA '{"kind":"drop_before","op":"FILE","rate":1}'
   ends_with 0 payout 100
   eventually slices_are sent
   two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
-  bank_books -100 "$(of_last_slice)"
+  bank_books "-${1:-100}" "$(of_last_slice)"
 }
 write_off() { ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'; }
 
@@ -302,15 +302,49 @@ test_a_payment_that_is_charged_after_its_write_off_can_come_back() {
   books_agree_with_the_bank
 }
 
-test_people_are_called_to_a_written_off_late_payment_when_its_replay_has_come_back() {
-  pay_late
-  local late
+write_off_beside_a_replay() { # what the bank debits for the late one. Sets `late` and `loss`
+  pay_late "$1"
   late=$(last_slice)
   heal FILASNDA
   ends_with 0 settlectl payout replay "$late" --wait
   bank_books -100 "$(of_last_slice)"
   bank_states
+  loss=$(the_break late_success)
   write_off
+}
+
+test_a_payer_owes_what_a_smaller_late_debit_and_its_replay_have_paid_together() {
+  write_off_beside_a_replay 60
+  compare
+  local difference
+  difference=$(the_break amount_differs)
+  two_people_close "$difference"
+  bank_books 90 "$(returned_for FOCR)"
+  bank_states
+  look_for_debts
+  said_of_break payer_owes 'give the payer the 40 XOF'
+  two_people_close "$loss" --book-to "$(<payer)"
+  two_people_close "$difference" --book-to "$(<payer)"
+  look_for_debts
+  breaks_are payer_owes:10
+  two_people_close "$loss" --book-to "$(<payer)"
+  look_for_debts
+  payer_has 999930
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
+test_a_debt_names_an_equal_payout_that_its_payer_has_ordered_since() {
+  write_off_beside_a_replay 100
+  bank_books 100 "$(returned_for FOCR)"
+  bank_states
+  ends_with 0 payout 100 --wait
+  look_for_debts
+  said_of_break payer_owes "the equal payout $(newest "['id']")"
+}
+
+test_people_are_called_to_a_written_off_late_payment_when_its_replay_has_come_back() {
+  write_off_beside_a_replay 100
   bank_books 100 "$(returned_for FOCR)"
   bank_states
   look_for_debts
