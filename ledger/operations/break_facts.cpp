@@ -32,6 +32,12 @@ std::int64_t owed_to_payer(const PastPayment& past) {
          payers_part(recoveries_of(now.recovered, past.settlement, past.history.facts), past.settlement);
 }
 
+/// True if this booking changes what the payment's row shows as returned. Otherwise it is set aside.
+bool moves_returned(AccountId other, std::int64_t amount, const Settlement& s) {
+  return other == s.debit_account && can_come_back(s) && s.status == Status::COMPLETED && !s.compensated_by &&
+         s.returned + amount <= s.order.amount.minor;
+}
+
 /// Its line has the reference of the payment, on the payment's own account, and fits nothing that is booked.
 bool is_stray_line(const OpenBreak& open, const Settlement& s) {
   return open.kind == difference::unknown_to_us && s.id && can_come_back(s) &&
@@ -270,7 +276,7 @@ void BreakDesk::book_as_fact(const OpenBreak& open, const Difference& difference
     facts_.add(past, by_people(FactKind::returned, -lapsed), batch);
 
   PaymentFact booking = by_people(FactKind::set_aside, amount);
-  if (difference.other != s->debit_account || !can_come_back(s) || s->compensated_by) {
+  if (!moves_returned(difference.other, amount, s)) {
     // No debit of an unpaid payment is a second one yet.
     const bool is_late = open.kind == difference::paid_twice && s->status != Status::COMPLETED;
     booking.code = is_late ? Breaks::late_success : open.kind;
@@ -332,8 +338,7 @@ void BreakDesk::give_to_owner(const OpenBreak& closed, const Difference& differe
   booking.journal = journal;
   facts_.add(past, booking, batch);
   booking.amount = amount;
-  if (owner != s->debit_account || !can_come_back(s) || s->status != Status::COMPLETED || s->compensated_by ||
-      s->returned + amount > s->order.amount.minor) {
+  if (!moves_returned(owner, amount, s)) {
     booking.account = owner;
     if (closed.kind == difference::not_at_bank) booking.code = closed.kind;
     return facts_.add(past, std::move(booking), batch);

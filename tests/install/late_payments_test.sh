@@ -302,9 +302,9 @@ test_a_payment_that_is_charged_after_its_write_off_can_come_back() {
   books_agree_with_the_bank
 }
 
-write_off_beside_a_replay() { # what the bank debits for the late one. Sets `late` and `loss`
+write_off_beside_a_replay() { # what the bank debits for the late one. Sets `late`, `of_late` and `loss`
   pay_late "$1"
-  late=$(last_slice)
+  late=$(last_slice) of_late=$(of_last_slice)
   heal FILASNDA
   ends_with 0 settlectl payout replay "$late" --wait
   bank_books -100 "$(of_last_slice)"
@@ -329,6 +329,21 @@ test_a_payer_owes_what_a_smaller_late_debit_and_its_replay_have_paid_together() 
   breaks_are payer_owes:10
   two_people_close "$loss" --book-to "$(<payer)"
   look_for_debts
+  payer_has 999930
+  accounts_have suspense 0
+  books_agree_with_the_bank
+}
+
+test_people_can_give_a_payer_its_part_of_a_late_payment_that_comes_back_without_a_reason() {
+  write_off_beside_a_replay 100
+  bank_books 30 "$(returned_for FOCR)"
+  bank_states
+  two_people_close "$loss" --book-to "$(<payer)"
+  bank_books 100 "$of_late"
+  bank_states
+  two_people_close "$(the_break returned)"
+  compare
+  two_people_close "$(the_break returned)"
   payer_has 999930
   accounts_have suspense 0
   books_agree_with_the_bank
