@@ -161,9 +161,10 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
   if (auto problems = problems_of(*type(request.kind), change, records_, now); !problems.empty())
     return refused(std::move(problems));
   // The same value again is no change. A decision that the ledger carries out may be needed again.
+  const bool is_decision = request.kind == account_terms_type.name || request.kind == break_closing_type.name;
   if (const Record* same = records_.in_force(request.kind, request.name, now);
-      same && same == &versions.back() && request.kind != account_terms_type.name &&
-      same->value == change.value && request.valid_from <= now)
+      same && same == &versions.back() && !is_decision && same->value == change.value &&
+      request.valid_from <= now)
     return found(records_, request.kind, request.name);
 
   // From here on it cannot fail.

@@ -349,6 +349,18 @@ test_people_can_give_a_payer_its_part_of_a_late_payment_that_comes_back_without_
   books_agree_with_the_bank
 }
 
+test_a_loss_is_charged_to_its_payer_in_equal_parts() {
+  write_off_beside_a_replay 100
+  for _ in 1 2; do
+    bank_books 30 "$(returned_for FOCR)"
+    bank_states
+    two_people_close "$loss" --book-to "$(<payer)"
+    payer_has 999900
+  done
+  accounts_have suspense -40
+  books_agree_with_the_bank
+}
+
 test_a_debt_names_an_equal_payout_that_its_payer_has_ordered_since() {
   write_off_beside_a_replay 100
   bank_books 100 "$(returned_for FOCR)"
