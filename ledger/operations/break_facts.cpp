@@ -88,6 +88,20 @@ bool ends_a_loss(std::int64_t returned, const PastPayment& past) {
   return returned > told.to_payer && returned <= told.recovered - known.recovered + known.lost - told.lost;
 }
 
+/// True if the payer is owed this reported return, also beside other parts that have lines of their own.
+bool is_owed(std::int64_t reported, const PastPayment& past) {
+  if (reported <= past.position(Reliance::all).to_payer) return true;
+  std::int64_t shown = 0;
+  for (const PaymentFact& fact : past.history.facts) {
+    if (fact.kind != FactKind::returned || fact.channel != FactChannel::statement) continue;
+    if (fact.amount == reported) return false;
+    shown += fact.amount;
+  }
+  auto facts = past.history.facts;
+  facts.push_back({.channel = FactChannel::statement, .amount = reported});
+  return shown != reported && reported <= position_of(past.settlement, facts, Reliance::all).to_payer;
+}
+
 /// Where such a credit belongs. A loss that is not booked yet goes to suspense first.
 std::vector<Posting> bearers_of(const UnnamedCredit& credit, const PastPayment& past) {
   auto facts = past.history.facts;
@@ -161,10 +175,9 @@ std::int64_t BreakDesk::unbooked_report(const PastPayment& past) {
 }
 
 const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
-  const auto owed = past.position(Reliance::all).to_payer;
   for (const PaymentFact& fact : past.history.facts)
     if (fact.kind == FactKind::returned && fact.channel == FactChannel::report && !fact.certain &&
-        (fact.amount <= owed || ends_a_loss(fact.amount, past)) &&
+        (is_owed(fact.amount, past) || ends_a_loss(fact.amount, past)) &&
         fact.amount <= undecided(past.history.facts))
       if (const auto at = std::ranges::find(past.unnamed_credits, fact.amount, &UnnamedCredit::amount);
           at != past.unnamed_credits.end())

@@ -392,6 +392,21 @@ test_a_compensation_does_not_hide_the_return_of_a_second_debit() {
   books_agree_with_the_bank
 }
 
+test_a_reported_return_finds_its_line_without_a_reference_beside_a_part_that_is_not_reported() {
+  begin_with_a_bank
+  pay_out 300
+  bank_books 280 "$(with_text 'Retour de fonds')"
+  bank_states
+  two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
+  bank_returns 280 BACK
+  bank_books 20 "$(returned_for FOCR)"
+  bank_states
+  two_people_close "$(the_break returned)"
+  slices_are returned
+  payer_has 1000000
+  books_agree_with_the_bank
+}
+
 test_a_reported_return_finds_its_line_without_a_reference_beside_another_part() {
   begin_with_a_bank
   pay_out 300
