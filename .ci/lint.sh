@@ -64,6 +64,7 @@ tidy_together() { # the unit
   local sources
   mapfile -t sources < <(sed -n 's/^#include "\(.*\)"$/\1/p' "$1")
   [[ $1 == */Unity/* ]] || sources=("$1")
+  [[ ${sources[0]} != */build/lint-units/* ]] || return 0 # generated
   run_tidy "$(sha256sum build/lint-units/{judged,headers} "${sources[@]}")" "$1" -p build/lint-units \
     --header-filter=. "--line-filter=$(<build/lint-units/judged)"
 }

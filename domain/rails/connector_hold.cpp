@@ -6,7 +6,7 @@
 namespace settled {
 namespace {
 void check_hold(const RecordCheck& check) {
-  RecordFields(check.value, "", {}, check.problems);
+  const RecordFields no_fields(check.value, "", {}, check.problems);
   if (const auto hold = connector_hold(check.records, check.name); hold.held())
     check.problems.push_back(
         {Errc::already_held, "",

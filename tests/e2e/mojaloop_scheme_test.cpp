@@ -150,9 +150,10 @@ BOOST_AUTO_TEST_CASE(whatever_was_under_way_at_a_kill_is_paid_once) {
   }
   Running::it->end(SIGKILL);
   Running::it->start();
-  for (const auto& [name, id] : payments) {
+  for (const auto& payment : payments) {
+    const auto& id = payment.second;
     BOOST_TEST(eventually([&] { return status_of(id).text("status") == "CONFIRMED"; }), status_of(id).body);
-    BOOST_TEST(moved(name) == once);
+    BOOST_TEST(moved(payment.first) == once);
   }
 }
 
