@@ -253,7 +253,8 @@ std::vector<std::string> failpoints_of(const std::filesystem::path& program_fold
   std::array<char, 512> line{};
   while (std::fgets(line.data(), line.size(), said)) {
     const std::string text = line.data();
-    names.push_back(text.substr(0, text.find_first_of("\t\n ")));
+    // The drill's database is migrated before a failpoint is set.
+    if (!text.starts_with("migration_step_")) names.push_back(text.substr(0, text.find_first_of("\t\n ")));
   }
   if (::pclose(said) != 0) names.clear();
   return names;
