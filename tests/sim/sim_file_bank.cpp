@@ -95,8 +95,10 @@ void SimFileBank::end_doubts() {
     const SettlementId id = one.settlement->id;
     if (!one.file || final_status(books_.settlements.at(id).settlement->status)) continue;
     const BankFile& file = kept_.files.at(one.file);
-    const bool never_arrives = !rules_.refuses_duplicates && !rules_.atomic_rename &&
-                               file.state == FileState::in_doubt && !received_.contains(file.message_id);
+    const bool is_sent_again = (rules_.refuses_duplicates || rules_.atomic_rename) &&
+                               !MemoryFileStore(kept_, books_, {}).has_ended_payment(file.id);
+    const bool never_arrives =
+        !is_sent_again && file.state == FileState::in_doubt && !received_.contains(file.message_id);
     const bool refused = file.uploads > 1 && refused_.contains(reference) && at_rest();
     if (never_arrives || refused) two_people(ActionKind::resolve, id, "not_executed");
   }
