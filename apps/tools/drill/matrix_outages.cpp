@@ -146,9 +146,10 @@ std::string late_and_turned_away(const RowSettings& settings) {
 std::string slower_than_we_wait(const RowSettings& settings) {
   BankApart bank(settings, free_port());
   bank.start();
-  // The default settings for the sandbox bank.
+  // The default settings for the sandbox bank. The default pause between inquiries grows to 30 s, which the
+  // drill would take for a standstill.
   Drill drill(site_with(settings, bank, "send_timeout_ms = 5000\nnot_found_final_after_ms = 2000\n",
-                        "[breaker]\ntimeout_ms = 1000\n"));
+                        "[settlement]\ninquiry_max_ms = 5000\n[breaker]\ntimeout_ms = 1000\n"));
   drill.open();
   const auto& site = drill.site();
   const int orders = settings.length(2'000, 12'000);
