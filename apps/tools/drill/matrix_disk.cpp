@@ -157,7 +157,9 @@ std::int64_t number(const Site& site, const char* sql) {
 }
 
 std::string fsync_slow(const RowSettings& settings) {
-  Drill drill(settings.site());
+  auto site = settings.site();
+  site.quick = false;  // a send would have half a second from its intent, and two such commits take longer
+  Drill drill(site);
   drill.open();
   auto chance = chance_of(settings.options.seed, 27, 2);
   // Many clients with small requests: as many as can wait for a commit of 0.3 s.
