@@ -190,8 +190,8 @@ std::string fsync_slow(const RowSettings& settings) {
   }
   drill.settle_up(1);
   drill.close();
-  const auto text = std::to_string(settled) + " settled with " + std::to_string(commits) +
-                    " commits, slowest of the calls " + in_seconds(slowest);
+  auto text = std::to_string(settled) + " settled with " + std::to_string(commits) +
+              " commits, slowest of the calls " + in_seconds(slowest);
   must(commits > 0 && settled >= 40 * commits, text);
   must(slowest <= 3, text);
   return text;
