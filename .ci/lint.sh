@@ -25,10 +25,10 @@ choose_files() { # commit
   while IFS= read -r file; do
     case $file in
       *.cpp | *.hpp) cpp+=("$file") ;;
-      *.ts | *.tsx | *.mjs) typescript+=("$file") ;;
+      *.ts | *.tsx | *.js | *.[cm]js) typescript+=("$file") ;;
       *.py) python+=("$file") ;;
       *.sh | *.bash) scripts+=("$file") ;;
-      ?*)
+      *[!/])
         read -r -n 40 first <"$file" || true
         [[ ! $first =~ ^#!/(usr/)?bin/(env\ )?(ba)?sh ]] || scripts+=("$file")
         ;;
