@@ -14,21 +14,29 @@ PRODUCT = ("actors api apps cluster config connectors domain formats http ledger
            "security storage telemetry text").split()
 USE = re.compile(r'^#include "(.+)"|^# shellcheck source=(\S+)', re.MULTILINE)
 SUITE = re.compile(r"tests/(\w+)/(\w+)_test\.(?:cpp|sh)")
-BUILD = re.compile(r"(.*/)?CMake\w+\.\w+|cmake/.*|dev")
+BUILD = re.compile(r"(.*/)?CMake\w+\.\w+|cmake/.*|dev|tests/main\.cpp")
 
 # What neither an include nor a name shows. The first line that has the path counts.
 BY_PLACE = {
     r".*\.md|docs/.*": "tree_docs|install_manual",
     r"storage/(migrations|views)/.*": "storage_.*",
     r"console/test/(\w+)\.test\.mjs": r"\1",
+    r"console/test/.*": "console|tokens|browsers|webhooks|nats|one_api|examples|office|office_api|unpaid",
     r"console/.*": "console|office|unpaid",
     r"clients/.*|tests/api_client/.*": "api_client",
     r"examples/.*": "examples|e2e_demo",
-    r"deploy/prometheus/.*": "alerts|tree_monitoring",
+    r"deploy/(prometheus|grafana)/.*": "alerts|tree_monitoring",
     r"deploy/.*": "install_(manual|kubernetes|init)",
     r"tests/peers/(\w+)/.*": r".*\1.*",
-    r"tests/install/(install_tests|fixture\.sh|\w+\.py)": "install_.*",
+    r"tests/install/(install_tests|(payout_|connector_)?fixture\.sh|\w+\.py)": "install_.*",
     r"tests/[\w.]+\.(py|sh)|tests/dev/.*|tests/may_skip": "dev_scripts",
+    r"rpc/.*|proto/.*": "install_grpc",
+    r"security/.*vault.*": "install_vault",
+    r"security/.*pkcs11.*": "install_hsm",
+    r"connectors/transports/.*sftp.*": "install_bank_files",
+    r"connectors/mtn_momo/.*|tests/connectors/momo_peer_test\.cpp": "mtn_peer",
+    r"connectors/mojaloop_sdk/.*": "mojaloop_peer",
+    r"connectors/mojaloop_hub/.*": "hub_shapes",
     r"tests/sim/.*|actors/.*": "sim",
     r"apps/tools/drill/.*": "drill_.*",
     r"apps/settlectl/.*": "e2e_demo",

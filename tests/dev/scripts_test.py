@@ -50,6 +50,10 @@ class Changed(InATree):
     def test_a_fixture_selects_the_suites_that_read_it(self):
         self.assertEqual(self.nearest("tests/install/tls_fixture.sh"), ["install_tls"])
 
+    def test_the_client_of_a_peer_selects_the_suite_that_runs_beside_it(self):
+        ended = self.call(sys.executable, "tests/changed.py", "proto/settlement.proto", given="install_grpc install_tls")
+        self.assertEqual(ended.stdout.split(), ["install_grpc"])
+
     def test_a_page_selects_no_server(self):
         self.assertEqual(self.nearest("docs/fees.md"), ["tree_docs"])
 
@@ -87,6 +91,14 @@ class Check(InATree):
         self.assertEqual(self.check(fails="lint"), (1, ["lint", "sim"]))
         self.assertEqual(self.check(), (0, ["lint"]))
         self.assertEqual(self.check(), (0, []))
+
+    def test_nothing_passes_if_git_cannot_read_the_files(self):
+        self.call("git", "init", "-q", "scratch")
+        self.assertEqual(self.check(), (66, []))
+
+    def test_the_table_counts_skips(self):
+        self.write("dev", "#!/bin/sh\necho '3 pass, 0 failed, 2 skipped. Each pass: all is well'\n")
+        self.assertRegex(self.call("tests/check.sh", "matrix").stdout, r"\nmatrix +passed +\d+ s +2 skipped ")
 
     def test_a_changed_file_repeats_all(self):
         self.check()
