@@ -11,7 +11,7 @@ job_has_all_rows() { ask port.pem "/api/v1/bulk/$1" | grep -F '"rows":70000'; }
 
 test_orders_files_and_events_pass_through_tls() {
   start_with_tls
-  ask port.pem /api/v1/events -N >events 2>events.log &
+  ask port.pem /api/v1/events -N --max-time 600 >events 2>events.log & # as long as the whole test
   local reader=$!
   open_accounts
   pay FIRST
