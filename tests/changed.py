@@ -21,7 +21,7 @@ BY_PLACE = {
     r".*\.md|docs/.*": "tree_docs|install_manual",
     r"storage/(migrations|views)/.*": "storage_.*",
     r"console/test/(\w+)\.test\.mjs": r"\1",
-    r"console/test/.*": "console|tokens|browsers|webhooks|nats|one_api|examples|office|office_api|unpaid",
+    r"console/test/.*": "|".join(path.name.removesuffix(".test.mjs") for path in ROOT.glob("console/test/*.test.mjs")),
     r"console/.*": "console|office|unpaid",
     r"clients/.*|tests/api_client/.*": "api_client",
     r"examples/.*": "examples|e2e_demo",
@@ -40,7 +40,6 @@ BY_PLACE = {
     r"tests/sim/.*|actors/.*": "sim",
     r"apps/tools/drill/.*": "drill_.*",
     r"apps/settlectl/.*": "e2e_demo",
-    rf"({'|'.join(PRODUCT)})/.*": "e2e_settling",
 }
 
 
@@ -92,6 +91,8 @@ def nearest(files: Iterable[str], tests: list[str], users: dict[str, set[str]]) 
     patterns = {"tree_include_rules"}
     for file in files:
         patterns |= {".*"} if BUILD.fullmatch(file) else {by_place(file), by_name(file), *by_includes(file, users)}
+        if Path(file).parts[0] in PRODUCT and not file.endswith(".md"):
+            patterns.add("e2e_settling")
     return [test for test in tests if any(re.fullmatch(pattern, test) for pattern in patterns)]
 
 

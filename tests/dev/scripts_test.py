@@ -54,6 +54,15 @@ class Changed(InATree):
         ended = self.call(sys.executable, "tests/changed.py", "proto/settlement.proto", given="install_grpc install_tls")
         self.assertEqual(ended.stdout.split(), ["install_grpc"])
 
+    def test_the_code_for_a_peer_selects_its_suite_and_one_payment(self):
+        ended = self.call(sys.executable, "tests/changed.py", "rpc/server.cpp", given="install_grpc e2e_settling")
+        self.assertEqual(ended.stdout.split(), ["install_grpc", "e2e_settling"])
+
+    def test_a_file_that_the_browser_tests_share_selects_each_of_them(self):
+        self.write("console/test/desk.test.mjs")
+        ended = self.call(sys.executable, "tests/changed.py", "console/test/door.mjs", given="desk install_tls")
+        self.assertEqual(ended.stdout.split(), ["desk"])
+
     def test_a_page_selects_no_server(self):
         self.assertEqual(self.nearest("docs/fees.md"), ["tree_docs"])
 
