@@ -208,6 +208,8 @@ class Calls(Case):
         eventually(lambda: not rest("GET", "fund-locks")["data"] and (lag_of_streams() or 0) > 200)
         self.assertEqual([one.id for one in itertools.islice(stream, 2_000)], [f"0-{n + 1}" for n in range(2_000)])
         narrow.close()
+        # A slow sandbox may have opened its breaker under this load, and only a payment closes it.
+        call("ExecuteSettlement", order(wait_seconds=60))
 
     def test_reconciliation_finds_the_charge_of_the_demo(self):
         reports = {one.bank: one for one in call("ReconcileAccounts", pb.ReconcileRequest()).reports}
