@@ -40,7 +40,8 @@ elseif(SETTLED_SANITIZE STREQUAL "fuzzer")
   target_link_options(settled_options INTERFACE -fsanitize=address,undefined)
 elseif(SETTLED_COVERAGE)
   # A program that a test kills does not write its counts, so what only such programs run counts as not run.
-  target_compile_options(settled_options INTERFACE -O0 --coverage -fprofile-update=atomic)
+  # Each program merges its counts into files when it ends. Those of the libraries' headers would be most of them.
+  target_compile_options(settled_options INTERFACE -Og --coverage -fprofile-update=atomic -fprofile-exclude-files=^/usr/)
   target_link_options(settled_options INTERFACE --coverage)
 elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_compile_options(settled_options INTERFACE -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
@@ -49,9 +50,7 @@ endif()
 
 # For code that no order passes through. Linked last, so that this option wins.
 add_library(settled_little_optimised INTERFACE)
-if(NOT SETTLED_COVERAGE)
-  target_compile_options(settled_little_optimised INTERFACE -Og)
-endif()
+target_compile_options(settled_little_optimised INTERFACE -Og)
 
 # The tests themselves are not optimised and have no sanitizer, so they compile four times as fast; the code that
 # they test has both. Linked last, so that these options win. (TSan must see both sides of a lock.)

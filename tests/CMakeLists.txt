@@ -5,7 +5,7 @@ set(time_limit 600)
 if(SETTLED_SANITIZE STREQUAL "thread")
   set(time_limit 1500)  # ten times slower
 elseif(SETTLED_COVERAGE)
-  set(time_limit 900)  # not optimised, and threads contend for the counters
+  set(time_limit 900)  # little optimised, and threads contend for the counters
 endif()
 set(tsan_options "ignore_noninstrumented_modules=1 suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp log_path=${CMAKE_BINARY_DIR}/races/of")
 set(test_environment
