@@ -423,7 +423,7 @@ void send(SettlementSelf self) {
   // If this process was suspended, another one may own the ledger by now and may have sent the payment. So
   // the deadline counts from the last commit that proved that we own the ledger, not from now.
   const Micros not_after =
-      (mutant("send_without_lease") ? state.context->steady() : state.context->proven()) +
+      (mutant("send_without_lease") ? state.context->steady() + one_day : state.context->proven()) +
       std::chrono::microseconds(settings.send_begins_max).count() / 2;
   const bool slept = state.context->steady() > not_after;
   // If our intake has ended, the next one starts a new actor for this settlement. Then this actor must not

@@ -22,7 +22,7 @@ declare -A check=(
   [async_commit]="--matrix F32"
   [expire_without_asking]="--matrix F43"
   [health_closes_breaker]="--matrix F42"
-  [send_without_lease]="--cluster --strike frozen --rounds 40 --seed $seed"
+  [send_without_lease]="--cluster --strike frozen --rounds 40 --seed $seed --env FAILPOINT=in_connector:delay=20"
   [return_credited_twice]="${by_world[*]}"
   [return_ignores_surplus]="${by_world[*]}"
   [second_try_after_late_success]="${by_world[*]}"

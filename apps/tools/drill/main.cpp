@@ -85,7 +85,8 @@ int main(int argc, char** argv) {
                "rows of the matrix that take minutes at their full length: F01, F25, F30, F32");
   app.add_option("--program", options.program,
                  "instead of settled: another program beside it, as settled-mutant");
-  app.add_option("--env", options.environment, "NAME=value in that program's environment")->expected(1);
+  app.add_option("--env", options.environment, "NAME=value in that program's environment; may be repeated")
+      ->allow_extra_args(false);
   app.add_flag("--keep", options.keep, "keep that folder; a failure keeps it anyway");
   app.add_flag("--json", options.json, "the result as JSON")->excludes(world);
   app.add_flag("--quiet", options.quiet, "no progress");
