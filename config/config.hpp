@@ -160,6 +160,8 @@ struct SettlementConfig {
   std::chrono::milliseconds send_begins_max{10'000};
   /// After SIGTERM, payments in flight have this long to end. The next start continues the others.
   std::chrono::seconds shutdown_grace{5};
+  /// Money that a bank has twice refused to take back is sent to it again at this interval.
+  std::chrono::seconds reversal_every{600};
 };
 
 /// [limits]

@@ -21,6 +21,8 @@ struct LedgerBookSettings {
   /// The same for one name, number or BIC of a party. Null: the blocked list is empty.
   std::function<Text(const std::string&)> listed = {};
   WaitingLimits waiting = {};
+  /// Between the tries of a reversal that its bank has refused twice.
+  Micros reversal_pause = 600'000'000;
   /// What one client may record as fundings in a day, in minor units. A second person approves more.
   std::function<std::int64_t(Currency)> funding_alone_max = [](Currency) { return largest_balance; };
   /// The same for what a client of the house does in another participant's name.

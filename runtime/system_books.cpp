@@ -69,6 +69,7 @@ void System::Impl::start_ledger() {
                .listed = listed_in(process.house_policy),
                .waiting = {.in_all = config.settlement.max_waiting,
                            .of_one_client = config.settlement.max_waiting_per_client},
+               .reversal_pause = micros(config.settlement.reversal_every),
                .funding_alone_max = daily_max(config.limits.funding_alone_max, config.environment),
                .on_behalf_max = daily_max(config.limits.on_behalf_max, config.environment),
                .operator_share_percent = config.limits.operator_share_percent,

@@ -83,7 +83,7 @@ class SettlementSteps {
 
  private:
   /// Before money that a bank did not take back is sent to it again.
-  static constexpr Micros first_reversal_pause = 5'000'000, reversal_pause = 600'000'000;
+  static constexpr Micros first_reversal_pause = 5'000'000;
 
   /// Ends the hold, and posts the entries if the bank has paid.
   void finish(Settlement& s, const AdvanceSettlement& step, Micros at, LedgerBatch& batch);

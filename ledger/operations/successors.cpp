@@ -104,7 +104,7 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
     set_waiting_detail(s,
                        refusal ? refusal->detail : say_order("money_not_taken_back", ended->failure_detail));
     // The first refusal may be a mishap. After that, a bank does not change its mind in seconds.
-    s.release_at = now + (ended->release_at == 0 ? first_reversal_pause : reversal_pause);
+    s.release_at = now + (ended->release_at == 0 ? first_reversal_pause : settings_.reversal_pause);
   } else {
     record_failed(s, *refusal);
   }

@@ -258,6 +258,14 @@ BOOST_AUTO_TEST_CASE(money_that_the_first_bank_does_not_take_back_is_sent_again_
   BOOST_TEST(house_balance(AccountKind::transit) == 0);
 }
 
+BOOST_AUTO_TEST_CASE(the_settings_say_how_often_a_refused_reversal_is_sent_again) {
+  settings.reversal_pause = 30'000'000;
+  restart();
+  account(AccountKind::nostro, "LOMETGLO", 0);
+  now = ends(ends(collect(400), true), false)->release_at;
+  BOOST_TEST(ends(release().started.at(0), false)->release_at - now == 30'000'000);
+}
+
 BOOST_AUTO_TEST_CASE(a_collection_that_is_refused_moves_nothing) {
   account(AccountKind::nostro, "LOMETGLO", 1'000);
   BOOST_TEST(!ends(collect(400), false)->id);
