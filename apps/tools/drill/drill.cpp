@@ -1,7 +1,5 @@
 #include "apps/tools/drill/rounds.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include <array>
 #include <csignal>
 #include <cstdio>
@@ -14,20 +12,6 @@ using namespace std::chrono_literals;
 namespace {
 /// The drill fails when no order has made progress for this long although nothing is in its way.
 constexpr auto liveness_max = 30s;
-
-/// What settled itself reports as wrong.
-std::string complaints(const Site& site) {
-  const auto at = site.endpoint();
-  const auto health =
-      nlohmann::json::parse(Web(at.http, at.api_key, 5s).get("/api/v1/health/detailed").body, nullptr, false);
-  if (!health.is_object()) return "settled does not answer";
-  std::string text;
-  for (const auto& item : health.value("items", nlohmann::json::array()))
-    if (!item.value("ok", true))
-      text +=
-          (text.empty() ? "settled says: " : "; ") + item.value("name", "") + ": " + item.value("detail", "");
-  return text.empty() ? "settled says that all is well" : text;
-}
 }  // namespace
 
 Drill::Drill(const SiteSettings& settings) : site_(settings), history_(settings.folder / "history.jsonl") {}
@@ -126,7 +110,7 @@ void Drill::await_struck(std::chrono::seconds most) {
 
 void Drill::await_progress() {
   if (!still_running()) set_faults(plan_);
-  if (history_.silence() > liveness_max) throw Broken("no request has ended for 30 s; " + complaints(site_));
+  if (history_.silence() > liveness_max) throw Broken("no request has ended for 30 s; " + site_.complaints());
   std::this_thread::sleep_for(1ms);
 }
 
@@ -184,7 +168,7 @@ void Drill::heal() {
   const auto ready = [this] {
     return still_running() && Web(site_.endpoint().http).get("/api/v1/health/ready").status == 200;
   };
-  if (!eventually(ready, 60s)) throw Broken("settled has not been ready for 60 s although all is healed");
+  if (!eventually(ready, 60s)) throw Broken("settled has not been ready for 60 s; " + site_.complaints());
   site_.bank("DELETE", "/sandbox/faults");
   history_.start_clock();
   for (std::int64_t left = -1, before = -1; left != 0; before = left) {

@@ -2,6 +2,8 @@
 
 #include "security/hmac.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include <csignal>
 #include <fstream>
 
@@ -84,7 +86,20 @@ void Site::await_ready() {
     if (const auto code = ended()) throw Broken("settled ended by itself with " + std::to_string(*code));
     return Web(endpoint().http).get("/api/v1/health/ready").status == 200;
   };
-  if (!eventually(ready, 60s)) throw Broken("settled has not been ready for 60 s although all is healed");
+  if (!eventually(ready, 60s)) throw Broken("settled has not been ready for 60 s; " + complaints());
+}
+
+std::string Site::complaints() const {
+  const auto at = endpoint();
+  const auto health =
+      nlohmann::json::parse(Web(at.http, at.api_key, 5s).get("/api/v1/health/detailed").body, nullptr, false);
+  if (!health.is_object()) return "settled does not answer";
+  std::string text;
+  for (const auto& item : health.value("items", nlohmann::json::array()))
+    if (!item.value("ok", true))
+      text +=
+          (text.empty() ? "settled says: " : "; ") + item.value("name", "") + ": " + item.value("detail", "");
+  return text.empty() ? "settled says that all is well" : text;
 }
 
 int Site::end(int signal) {

@@ -63,6 +63,8 @@ class Site {
   void await_endpoint();
   /// Its port is open and it says that it takes work.
   void await_ready();
+  /// What settled itself reports as wrong.
+  std::string complaints() const;
   void start() {
     if (cluster_) return cluster_->make_whole();
     launch();
