@@ -115,4 +115,24 @@ class Check(InATree):
         self.assertEqual(self.check(), (0, ["lint", "sim"]))
 
 
+class Mutants(InATree):
+    def result(self, name, says, code):
+        self.write("bin/settled-drill", f"#!/bin/sh\necho '{says}'\nexit {code}\n").chmod(0o755)
+        ended = self.call(TESTS / "mutants/run.sh", "bin", name, TMPDIR=str(self.root))
+        return ended.returncode, ended.stdout.split()[1]
+
+    def test_a_defect_is_caught_by_its_own_finding(self):
+        self.assertEqual(self.result("send_without_lease", "sent without the lease: 3 payments", 1), (0, "caught"))
+
+    def test_a_drill_that_fails_for_another_cause_is_no_catch(self):
+        self.assertEqual(self.result("send_without_lease", "settled has not been ready for 60 s", 1), (1, "FAILED"))
+
+    def test_a_defect_that_survives_fails(self):
+        self.assertEqual(self.result("send_without_lease", "all is well", 0), (1, "FAILED"))
+
+    def test_the_program_without_a_defect_must_pass(self):
+        self.assertEqual(self.result("none", "all is well", 0), (0, "green"))
+        self.assertEqual(self.result("none", "blind resend", 1), (1, "FAILED"))
+
+
 unittest.main()

@@ -9,62 +9,65 @@ set -uo pipefail
 bin=$1
 shift
 seed=${SEED:-1} rounds=${ROUNDS:-200}
-by_rounds=(--rounds "$rounds" --seed "$seed")
-by_world=(--world --seeds "$rounds" --first "$seed")
-declare -A check=(
-  [ack_before_commit]="${by_rounds[*]}"
-  [resend_without_inquiry]="${by_rounds[*]}"
-  [no_unique_idempotency]="${by_rounds[*]}"
-  [no_epoch_check]="--matrix F04"
-  [release_hold_twice]="${by_rounds[*]}"
-  [post_without_hold]="${by_rounds[*]}"
-  [successor_without_hold]="${by_rounds[*]}"
-  [async_commit]="--matrix F32"
-  [expire_without_asking]="--matrix F43"
-  [health_closes_breaker]="--matrix F42"
-  [send_without_lease]="--cluster --strike frozen --rounds 40 --seed $seed --env FAILPOINT=in_connector:delay=20"
-  [return_credited_twice]="${by_world[*]}"
-  [return_ignores_surplus]="${by_world[*]}"
-  [second_try_after_late_success]="${by_world[*]}"
-)
-names=(none ack_before_commit resend_without_inquiry no_unique_idempotency no_epoch_check release_hold_twice
-  post_without_hold successor_without_hold async_commit expire_without_asking health_closes_breaker send_without_lease
-  return_credited_twice return_ignores_surplus second_try_after_late_success)
+by_rounds="--rounds $rounds --seed $seed"
+by_world="--world --seeds $rounds --first $seed"
+by_freezes="--cluster --strike frozen --seed $seed --env FAILPOINT=in_connector:delay=20"
+lost_order='acknowledged and missing|key with two ids'
+wrong_books='the books are not right|violates check constraint|^  (held|hold) \| '
+
+names=()
+declare -A drills findings
+# A drill can fail for other causes, such as a slow machine. So each defect names the words that prove it.
+mutant() { # name, arguments of the drill, pattern of the finding (none: the drill must pass)
+  names+=("$1")
+  drills[$1]=$2
+  findings[$1]=${3:-}
+}
+mutant none "--rounds 6 --seed $seed"
+mutant ack_before_commit "$by_rounds" "$lost_order"
+mutant resend_without_inquiry "$by_rounds" 'blind resend'
+mutant no_unique_idempotency "$by_rounds" 'key with two ids|known key, other order'
+mutant no_epoch_check "--matrix F04" 'a second settled on the same database|the one that was frozen'
+mutant release_hold_twice "$by_rounds" "$wrong_books"
+mutant post_without_hold "$by_rounds" "$wrong_books"
+mutant successor_without_hold "$by_rounds" "$wrong_books"
+mutant async_commit "--matrix F32" "$lost_order|quarantine"
+mutant expire_without_asking "--matrix F43" '\| expected '
+mutant health_closes_breaker "--matrix F42" 'payments were in doubt at once'
+mutant none_frozen "$by_freezes --rounds 2"
+mutant send_without_lease "$by_freezes --rounds 40" 'sent without the lease'
+mutant return_credited_twice "$by_world" 'the payer has paid .* it owes'
+mutant return_ignores_surplus "$by_world" 'the payer has paid .* it owes'
+mutant second_try_after_late_success "$by_world" ' has left after '
+
 (($# == 0)) || names=("$@")
+for name in "${names[@]}"; do
+  [[ $name && ${drills[$name]:-} ]] || {
+    echo "There is no mutant $name. The names are in tests/mutants/README.md." >&2
+    exit 64
+  }
+done
 
 out=$(mktemp -d)
 chmod 711 "$out" # Patroni runs as another user
-trap 'rm -rf "$out"' EXIT
 failed=0
 for name in "${names[@]}"; do
-  arguments=${check[$name]:-"--rounds 6 --seed $seed"}
-  [[ $name == none || ${check[$name]:-} ]] || {
-    echo "There is no mutant $name." >&2
-    exit 64
-  }
-  began=$SECONDS
-  # shellcheck disable=SC2086 # words
-  "$bin/settled-drill" $arguments --quiet --program settled-mutant --env "MUTANT=$name" --folder "$out/$name" \
-    >"$out/$name.txt" 2>&1
+  began=$SECONDS finding=${findings[$name]} log=$out/$name.txt what=''
+  read -ra arguments <<<"${drills[$name]}"
+  "$bin/settled-drill" "${arguments[@]}" --quiet --program settled-mutant --env "MUTANT=$name" --folder "$out/$name" \
+    >"$log" 2>&1
   code=$?
-  case $code in
-    0) colour=green ;;
-    1) colour=red ;;
-    *) colour="did not run ($code)" ;;
-  esac
-  # The round or the row, and the first thing that it found.
-  where=$(grep -oE '^FAILED in (round|seed) [0-9]+|^F[0-9]+' "$out/$name.txt" | head -1 | sed 's/^FAILED in //')
-  what=$(grep -m1 -E '^  .* \| expected |^  OB-|^F[0-9]+.* FAILED ' "$out/$name.txt" | sed -E 's/^ +//; s/^F[0-9]+.* FAILED +[0-9]+ s +//')
-  [[ $what ]] || what=$(sed -n '/^FAILED/,$p' "$out/$name.txt" | sed -n 3p | sed -E 's/^ +//')
-  [[ $code == 0 && $arguments != --matrix* ]] && where= && what=
-  [[ $code == 0 || $code == 1 ]] || what=$(tail -1 "$out/$name.txt")
-  expected=red
-  [[ $name == none ]] && expected=green
-  [[ $colour == "$expected" ]] || {
-    failed=1
-    colour="$colour, must be $expected"
-  }
-  printf '%-24s %-8s %4d s  %s%s\n' "$name" "$colour" $((SECONDS - began)) "$where" "${what:+: ${what:0:220}}"
-  rm -rf "${out:?}/$name"
+  if [[ $code == 0 && ! $finding ]]; then
+    result=green
+  elif [[ $code == 1 && $finding ]] && what=$(grep -m1 -E "$finding" "$log"); then
+    result=caught
+    what=$(sed -nE '/^FAILED in /{s/^FAILED in ((round|seed) [0-9]+).*/\1: /p;q}' "$log")$(sed -E 's/^ +//; s/ .* FAILED +[0-9]+ s +/: /' <<<"$what")
+  else
+    result=FAILED failed=1
+    what="the drill has ended with $code${finding:+ and without its finding}; see $log"
+  fi
+  printf '%-29s %-6s %4d s  %s\n' "$name" "$result" $((SECONDS - began)) "${what:0:220}"
+  [[ $result == FAILED ]] || rm -rf "${out:?}/$name"
 done
+((failed)) || rm -rf "$out"
 exit $failed

@@ -266,7 +266,9 @@ std::string plug_pulled_without_sync(const RowSettings& settings) {
     all_there = plug_pulled(settings, site, 5);
   } catch (const Broken& found) {
     const std::string what = found.what();
-    return "found out: " + what.substr(0, what.find(';'));
+    const auto says = [&](const char* words) { return what.find(words) != std::string::npos; };
+    if (!says("acknowledged and missing") && !says("key with two ids") && !says("quarantine")) throw;
+    return "found out: " + what.substr(0, 200);
   }
   throw Broken("synchronous_commit=off was not found out: " + all_there);
 }
