@@ -6,13 +6,18 @@
 #
 # Rounds stop at the first finding. Most are found in one of the first.
 set -uo pipefail
-bin=$1
+bin=${1:-}
+[[ -x $bin/settled-drill ]] || {
+  echo "There is no $bin/settled-drill. Run: ./dev mutants --check [NAME…]" >&2
+  exit 64
+}
 shift
 seed=${SEED:-1} rounds=${ROUNDS:-200}
 by_rounds="--rounds $rounds --seed $seed"
 by_world="--world --seeds $rounds --first $seed"
 by_freezes="--cluster --strike frozen --seed $seed --env FAILPOINT=in_connector:delay=20"
 lost_order='acknowledged and missing|key with two ids'
+wrong_sums='the payer has paid .* it owes|more in the ledger than at the bank'
 wrong_books='the books are not right|violates check constraint|^  (held|hold) \| '
 
 names=()
@@ -27,30 +32,31 @@ mutant none "--rounds 6 --seed $seed"
 mutant ack_before_commit "$by_rounds" "$lost_order"
 mutant resend_without_inquiry "$by_rounds" 'blind resend'
 mutant no_unique_idempotency "$by_rounds" 'key with two ids|known key, other order'
-mutant no_epoch_check "--matrix F04" 'a second settled on the same database|the one that was frozen'
+mutant no_epoch_check "--matrix F04" 'same database opened its port|the one that was frozen'
 mutant release_hold_twice "$by_rounds" "$wrong_books"
 mutant post_without_hold "$by_rounds" "$wrong_books"
 mutant successor_without_hold "$by_rounds" "$wrong_books"
 mutant async_commit "--matrix F32" "$lost_order|quarantine"
-mutant expire_without_asking "--matrix F43" '\| expected '
+mutant expire_without_asking "--matrix F43" 'executed unasked'
 mutant health_closes_breaker "--matrix F42" 'payments were in doubt at once'
 mutant none_frozen "$by_freezes --rounds 2"
 mutant send_without_lease "$by_freezes --rounds 40" 'sent without the lease'
-mutant return_credited_twice "$by_world" 'the payer has paid .* it owes'
-mutant return_ignores_surplus "$by_world" 'the payer has paid .* it owes'
+mutant return_credited_twice "$by_world" "$wrong_sums"
+mutant return_ignores_surplus "$by_world" "$wrong_sums"
 mutant second_try_after_late_success "$by_world" ' has left after '
 
 (($# == 0)) || names=("$@")
 for name in "${names[@]}"; do
   [[ $name && ${drills[$name]:-} ]] || {
-    echo "There is no mutant $name. The names are in tests/mutants/README.md." >&2
+    echo "The drill has no mutant $name. It has: ${!drills[*]}" >&2
     exit 64
   }
 done
 
-out=$(mktemp -d)
+out=$(mktemp -d) || exit 73
 chmod 711 "$out" # Patroni runs as another user
 failed=0
+trap '((failed)) || rm -rf "$out"' EXIT
 for name in "${names[@]}"; do
   began=$SECONDS finding=${findings[$name]} log=$out/$name.txt what=''
   read -ra arguments <<<"${drills[$name]}"
@@ -69,5 +75,4 @@ for name in "${names[@]}"; do
   printf '%-29s %-6s %4d s  %s\n' "$name" "$result" $((SECONDS - began)) "${what:0:220}"
   [[ $result == FAILED ]] || rm -rf "${out:?}/$name"
 done
-((failed)) || rm -rf "$out"
 exit $failed
