@@ -238,7 +238,7 @@ std::vector<Setting<Config>> make_config_settings() {
       number<Config>("settlement.send_begins_max_ms", AT(settlement.send_begins_max), 200, 600'000,
                      "milliseconds"),
       number<Config>("settlement.shutdown_grace_s", AT(settlement.shutdown_grace), 0, 3600, "seconds"),
-      number<Config>("settlement.reversal_every_s", AT(settlement.reversal_every), 5, 86'400, "seconds"),
+      number<Config>("settlement.reversal_every_s", AT(settlement.reversal_every), 5, 600, "seconds"),
       number<Config>("breaker.failure_threshold", AT(breaker.failure_threshold), 1, any),
       number<Config>("breaker.success_threshold", AT(breaker.success_threshold), 1, any),
       number<Config>("breaker.timeout_ms", AT(breaker.timeout), 1000, 600'000, "milliseconds"),

@@ -353,6 +353,8 @@ BOOST_AUTO_TEST_CASE(every_kind_of_bad_value_is_refused_by_name) {
     std::string toml, says;
   };
   const Case cases[] = {
+      {"[settlement]\nreversal_every_s = 601\n",
+       "settlement.reversal_every_s = 601 is outside 5–600 (seconds)."},
       {"[breaker]\ntimeout_ms = 999\n", "breaker.timeout_ms = 999 is outside 1000–600000 (milliseconds)."},
       {"[breaker]\ntimeout_ms = 1.5\n", "breaker.timeout_ms = 1.5 is not a whole number"},
       {"[server]\nhttp_port = 65536\n", "server.http_port = 65536 is outside 0–65535."},
