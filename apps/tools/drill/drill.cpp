@@ -165,10 +165,7 @@ void Drill::heal() {
     site_.start();
     ++tally_.restarts;
   }
-  const auto ready = [this] {
-    return still_running() && Web(site_.endpoint().http).get("/api/v1/health/ready").status == 200;
-  };
-  if (!eventually(ready, 60s)) throw Broken("settled has not been ready for 60 s; " + site_.complaints());
+  site_.await_ready();
   site_.bank("DELETE", "/sandbox/faults");
   history_.start_clock();
   for (std::int64_t left = -1, before = -1; left != 0; before = left) {
