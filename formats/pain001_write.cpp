@@ -1,5 +1,6 @@
 #include "formats/decimal_sum.hpp"
 #include "formats/pain001.hpp"
+#include "text/encoding/markup.hpp"
 
 #include <pugixml.hpp>
 
@@ -9,7 +10,7 @@ namespace settled {
 namespace {
 pugi::xml_node add(pugi::xml_node parent, const char* name) { return parent.append_child(name); }
 void add(pugi::xml_node parent, const char* name, const std::string& text) {
-  parent.append_child(name).text().set(text.c_str());
+  parent.append_child(name).text().set(xml_characters(text).c_str());
 }
 
 void add_counts(pugi::xml_node parent, const DecimalSum& sum, std::size_t transfers) {

@@ -17,6 +17,18 @@ std::string document(const std::string& root, std::string_view name_space, const
          std::string(name_space) + "\">" + content + "</" + root + '>';
 }
 
+/// A spreadsheet reads _x0041_ as "A".
+std::string escaped_cell_text(std::string_view text) {
+  constexpr std::size_t code_size = 6;
+  auto escaped = markup_escaped(text);
+  for (auto at = escaped.find("_x"); at != escaped.npos; at = escaped.find("_x", at + 1))
+    if (at + code_size < escaped.size() && escaped[at + code_size] == '_') {
+      escaped.insert(at, "_x005F");
+      at += code_size;
+    }
+  return escaped;
+}
+
 /// Each relation has its type as its id.
 std::string relations(std::initializer_list<std::pair<std::string, std::string>> types_and_parts) {
   std::string all;
@@ -81,7 +93,7 @@ std::string write_workbook(const std::string& sheet_name, const std::vector<std:
         continue;
       }
       const auto [text, fresh] = known.try_emplace(cell.text, known.size());
-      if (fresh) texts += "<si><t xml:space=\"preserve\">" + markup_escaped(cell.text) + "</t></si>";
+      if (fresh) texts += "<si><t xml:space=\"preserve\">" + escaped_cell_text(cell.text) + "</t></si>";
       sheet += R"(" t="s"><v>)" + std::to_string(text->second) + "</v></c>";
     }
     sheet += "</row>";

@@ -1,5 +1,6 @@
 #include "formats/payments/iso_xml.hpp"
 
+#include "text/encoding/markup.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -18,7 +19,7 @@ IsoElement IsoElement::add(std::string_view path) const {
 }
 
 const IsoElement& IsoElement::text(std::string_view path, const std::string& value) const {
-  if (!value.empty()) add(path).node_.text().set(value.c_str());
+  if (!value.empty()) add(path).node_.text().set(xml_characters(value).c_str());
   return *this;
 }
 

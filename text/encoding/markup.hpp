@@ -5,16 +5,10 @@
 
 namespace settled {
 
-/// For the content of an element, or an attribute in double quotes.
-inline std::string markup_escaped(std::string_view text) {
-  std::string out;
-  for (const char& c : text)
-    out += c == '&'   ? "&amp;"
-           : c == '<' ? "&lt;"
-           : c == '>' ? "&gt;"
-           : c == '"' ? "&quot;"
-                      : std::string_view(&c, 1);
-  return out;
-}
+/// What XML cannot hold becomes U+FFFD: control characters, U+FFFE, U+FFFF, and bytes that are not UTF-8.
+std::string xml_characters(std::string_view text);
+
+/// The same, for the content of an element or an attribute in double quotes.
+std::string markup_escaped(std::string_view text);
 
 }  // namespace settled
