@@ -1,6 +1,8 @@
 #include "formats/csv.hpp"
 
+#include "domain/written/written_amount.hpp"
 #include "text/catalogue/order_files.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <istream>
@@ -11,6 +13,13 @@ namespace {
 constexpr int end_of_file = -1;
 constexpr std::size_t chunk = 64 * 1024;
 bool line_end(int c) { return c == '\n' || c == '\r'; }
+
+/// A spreadsheet would make another number of "00123", of "1E5" and of one with many digits.
+bool would_change_as_number(std::string_view cell) {
+  constexpr std::size_t digits_shown_max = 11;
+  if (all_digits(cell)) return cell.size() > digits_shown_max || (cell.size() > 1 && cell.front() == '0');
+  return !cell.empty() && all_digits(cell.substr(0, 1)) && shortened_number(cell);
+}
 }  // namespace
 
 CsvReader::CsvReader(std::istream& in, CsvLimits limits, char delimiter)
@@ -102,11 +111,10 @@ void CsvReader::read_row(CsvRow& row) {
         if (!read_quoted(field, row, bytes)) return;
         continue;
       }
-      if (was_quoted || c == '"' || c == 0 || ++bytes > limits_.row_bytes_max) {
+      if (was_quoted || c == 0 || ++bytes > limits_.row_bytes_max) {
         if (row.problem.empty())
           row.problem = c == 0       ? say_order_file("csv_nul")
                         : was_quoted ? say_order_file("csv_after_quote")
-                        : c == '"'   ? say_order_file("csv_stray_quote")
                                      : say_order_file("csv_long_row", limits_.row_bytes_max);
         return skip_rest_of_line();
       }
@@ -123,7 +131,8 @@ void CsvReader::read_row(CsvRow& row) {
 
 CsvWriter& CsvWriter::text(std::string_view cell) {
   constexpr std::string_view starts("=+-@\t\r\0", 7);
-  if (!cell.empty() && starts.find(cell.front()) != std::string_view::npos) {
+  if ((!cell.empty() && starts.find(cell.front()) != std::string_view::npos) ||
+      would_change_as_number(cell)) {
     std::string guarded(1, '\'');
     guarded += cell;
     write(guarded);

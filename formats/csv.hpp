@@ -36,7 +36,7 @@ struct CsvRow {
 
 class CsvReader {
  public:
-  /// Skips a UTF-8 byte order mark, and blanks around a quoted field.
+  /// Skips a UTF-8 byte order mark, and blanks around a quoted field. In any other field a quote is text.
   explicit CsvReader(std::istream& in, CsvLimits limits = {}, char delimiter = ',');
   /// Returns the next row that is not empty, or nullopt at the end.
   std::optional<CsvRow> next();
@@ -64,7 +64,8 @@ class CsvWriter {
   /// For a spreadsheet of this language. In French it expects ';' between the cells and a comma in numbers.
   CsvWriter(std::ostream& out, Lang lang)
       : out_(out), delimiter_(lang == Lang::fr ? ';' : ','), decimal_mark_(lang == Lang::fr ? ',' : '.') {}
-  /// For text from outside. Puts an apostrophe before a leading = + - @ TAB CR or NUL.
+  /// For text from outside. Puts an apostrophe before a leading = + - @ TAB CR or NUL, and before digits that
+  /// a spreadsheet would change.
   CsvWriter& text(std::string_view cell);
   /// For numbers that we write, such as "-12.50" or "-12,50". They stay numbers. Anything else is treated as
   /// text.

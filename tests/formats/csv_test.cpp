@@ -66,11 +66,10 @@ BOOST_AUTO_TEST_CASE(empty_rows_are_skipped_but_counted_as_a_spreadsheet_counts)
 
 BOOST_AUTO_TEST_CASE(a_wrong_row_is_named_and_stops_nobody_else) {
   const auto got = read(std::string("a,b\n1,2\nx") + '\0' + "y,2\n\"q\"r,2\n5\"6,2\n\"ok\",2\n");
-  BOOST_TEST((got.rows == Rows{{"a", "b"}, {"1", "2"}, {"ok", "2"}}));
-  BOOST_REQUIRE_EQUAL(got.problems.size(), 3);
+  BOOST_TEST((got.rows == Rows{{"a", "b"}, {"1", "2"}, {"5\"6", "2"}, {"ok", "2"}}));
+  BOOST_REQUIRE_EQUAL(got.problems.size(), 2);
   BOOST_TEST(mentions(got.problems[0], "3: contains a NUL"));
   BOOST_TEST(mentions(got.problems[1], "4: has text after"));
-  BOOST_TEST(mentions(got.problems[2], "5: has a quote inside"));
 }
 
 BOOST_AUTO_TEST_CASE(a_row_that_is_too_long_is_refused_and_the_next_one_is_read) {
@@ -95,6 +94,13 @@ BOOST_AUTO_TEST_CASE(a_million_columns_are_refused_without_being_kept) {
   const auto got = read("a,b\n" + std::string(50'000, ',') + "\n1,2\n");
   BOOST_TEST((got.rows == Rows{{"a", "b"}, {"1", "2"}}));
   BOOST_TEST(mentions(got.problems.at(0), "more than 256 columns"));
+}
+
+BOOST_AUTO_TEST_CASE(digits_that_a_spreadsheet_would_change_stay_text) {
+  for (const std::string cell : {"00123", "1E5", "1441001234567891"})
+    BOOST_TEST(written(cell).starts_with('\'' + cell));
+  for (const std::string cell : {"0", "4471", "E5", "2026-12-14"})
+    BOOST_TEST(written(cell).starts_with(cell));
 }
 
 BOOST_AUTO_TEST_CASE(no_cell_that_we_write_is_a_formula) {
