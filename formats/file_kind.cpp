@@ -3,6 +3,7 @@
 #include "formats/pieces.hpp"
 #include "text/catalogue/files.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace settled {
@@ -12,6 +13,14 @@ bool has_password(const FileBytes& content) {
   std::string name;
   for (const char c : std::string_view("EncryptedPackage")) name.append(1, c).append(1, '\0');
   return content.find(name) != name.npos;
+}
+
+/// Banks export web pages under the name .xls, and the XML of Excel 2003.
+bool is_for_spreadsheets(std::string start) {
+  std::ranges::transform(start, start.begin(),
+                         [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; });
+  constexpr std::array marks{"<!doctype html", "<html", "<table", "<meta ", "<style", "office:spreadsheet"};
+  return std::ranges::any_of(marks, [&start](const char* mark) { return start.find(mark) != start.npos; });
 }
 }  // namespace
 
@@ -30,6 +39,9 @@ Result<FileKind> kind_of_file(const FileBytes& content) {
       return file_refusal(say_file("other_format", name), say_file("save_as_xlsx"));
   const auto text = text_pieces(content)();
   const auto first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
-  return first != text.npos && text[first] == '<' ? FileKind::xml : FileKind::text;
+  if (first == text.npos || text[first] != '<') return FileKind::text;
+  if (is_for_spreadsheets(text.substr(first, FileBytes::piece / 64)))
+    return file_refusal(say_file("web_page"), say_file("save_as_xlsx"));
+  return FileKind::xml;
 }
 }  // namespace settled

@@ -9,7 +9,7 @@ namespace settled {
 
 enum class FileKind : std::uint8_t { text, workbook, xml };
 
-/// Refuses what no reader takes, by name: .xls, a workbook with a password, PDF, GZIP.
+/// Refuses what no reader takes, by name: .xls, a workbook with a password, a web page, PDF, GZIP.
 Result<FileKind> kind_of_file(const FileBytes& content);
 
 /// Why a whole file cannot be used, and what to do.

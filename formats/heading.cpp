@@ -2,6 +2,7 @@
 
 #include "formats/file_kind.hpp"
 #include "formats/workbook.hpp"
+#include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
@@ -16,13 +17,6 @@ using Titles = std::vector<std::string>;
 
 bool has_digit(std::string_view text) { return text.find_first_of(ten_digits) != text.npos; }
 
-Titles titles_in(const SheetRow& row) {
-  Titles titles;
-  for (const SheetCell& cell : row.cells)
-    titles.push_back(with_plain_blanks(without_outer_blanks(cell.text)));
-  return titles;
-}
-
 /// "Nom, Prénom"; long lists are cut.
 std::string list_of(const Titles& names) {
   constexpr std::size_t shown_max = 30;
@@ -32,14 +26,49 @@ std::string list_of(const Titles& names) {
   return names.size() > shown_max ? list + " …" : list;
 }
 
-std::vector<std::size_t> chosen_places(const Titles& titles, const std::string& choice) {
+std::vector<std::size_t> places_named(const Titles& titles, std::string_view name) {
   std::vector<std::size_t> places;
-  const auto words = folded_words(choice);
+  const auto words = folded_words(name);
   for (std::size_t i = 0; i < titles.size(); ++i)
-    if (titles[i] == choice || (!words.empty() && folded_words(titles[i]) == words)) places.push_back(i);
+    if (titles[i] == name || (!words.empty() && folded_words(titles[i]) == words)) places.push_back(i);
   for (std::size_t i = 0; i < titles.size() && places.empty(); ++i)
-    if (column_letters(i) == choice && !titles[i].empty()) places.push_back(i);
+    if (column_letters(i) == name && !titles[i].empty()) places.push_back(i);
   return places;
+}
+
+/// A title, a letter, "Currency after Amount", or several titles: "Libellé, Motif".
+std::vector<std::size_t> chosen_places(const Titles& titles, std::string_view choice) {
+  constexpr std::string_view after = " after ", comma = ", ";
+  if (auto places = places_named(titles, choice); !places.empty()) return places;
+  if (const auto at = choice.find(after); at != choice.npos) {
+    const auto before = places_named(titles, choice.substr(at + after.size()));
+    for (const std::size_t place : places_named(titles, choice.substr(0, at)))
+      if (!before.empty() && place > before.front()) return {place};
+    return {};
+  }
+  const auto at = choice.find(comma);
+  if (at == choice.npos) return {};
+  auto places = places_named(titles, choice.substr(0, at));
+  const auto others = chosen_places(titles, choice.substr(at + comma.size()));
+  if (places.empty() || others.empty()) return {};
+  for (const std::size_t place : others)
+    if (std::ranges::count(places, place) == 0) places.push_back(place);
+  return places;
+}
+
+/// A person's choices, and those of a known layout that fit these titles and take no column from them.
+std::map<std::string, std::string> columns_chosen(const Titles& titles, const TableForm& form,
+                                                  const FileChoices& choices) {
+  auto chosen = choices.columns;
+  const auto* known = form.known_columns ? form.known_columns(titles) : nullptr;
+  if (!known) return chosen;
+  for (const auto& [field, choice] : *known) {
+    const auto places = chosen_places(titles, choice);
+    const auto takes_them = [&](const auto& said) { return chosen_places(titles, said.second) == places; };
+    if (choice == "none" || (!places.empty() && std::ranges::none_of(choices.columns, takes_them)))
+      chosen.emplace(field, choice);
+  }
+  return chosen;
 }
 
 std::vector<std::size_t> known_places(const std::vector<ReadTitle>& titles, const TableColumn& column) {
@@ -215,18 +244,26 @@ std::size_t Heading::fields_found() const {
       std::ranges::count_if(places, [](const auto& one) { return !one.empty(); }));
 }
 
+Titles titles_in(const SheetRow& row) {
+  Titles titles;
+  for (const SheetCell& cell : row.cells)
+    titles.push_back(with_plain_blanks(without_outer_blanks(cell.text)));
+  return titles;
+}
+
 Heading heading_of(Titles titles, const TableForm& form, const FileChoices& choices) {
   Heading heading{.titles = std::move(titles)};
   heading.places.resize(form.columns.size());
   std::vector<ReadTitle> read;
   for (const std::string& title : heading.titles) read.push_back(read_title(title, form));
-  for (const auto& [field, choice] : choices.columns) {
+  heading.chosen = columns_chosen(heading.titles, form, choices);
+  for (const auto& [field, choice] : heading.chosen) {
     auto& places = heading.places.at(form.place(field));
     if (choice != "none") places = chosen_places(heading.titles, choice);
     for (const std::size_t place : places) read[place] = {.unit = read[place].unit};
   }
   for (std::size_t i = 0; i < form.columns.size(); ++i)
-    if (!choices.columns.contains(std::string(form.columns[i].field)))
+    if (!heading.chosen.contains(std::string(form.columns[i].field)))
       heading.places[i] = known_places(read, form.columns[i]);
   if (const auto amount = place_of(TableColumn::Holds::amount, heading, form))
     heading.unit = read[*amount].unit;
@@ -239,6 +276,18 @@ bool is_complete(const Heading& heading, const TableForm& form) {
     // A column that is chosen by its letter would make a payment the title row.
     return !column.required || (place && !written_amount(heading.titles[*place]));
   });
+}
+
+std::optional<Refusal> hides_rows(const SheetRow& row, const Sheet& sheet, const Heading& heading) {
+  if (!row.spans_lines) return std::nullopt;
+  const auto has_a_row = [&](const SheetCell& cell) {
+    const auto delimiters = static_cast<std::size_t>(std::ranges::count(cell.text, sheet.delimiter));
+    return cell.text.find_first_of("\r\n") != cell.text.npos && delimiters + 1 >= heading.titles.size() &&
+           !cell.text.starts_with('{');  // JSON
+  };
+  if (row.cells.size() == heading.titles.size() && std::ranges::none_of(row.cells, has_a_row))
+    return std::nullopt;
+  return file_refusal(say_bulk("bulk_rows_in_quotes", row.number), say_bulk("bulk_close_quote"));
 }
 
 Result<FoundTable> find_table(const FileBytes& content, const TableForm& form, const FileChoices& choices) {

@@ -18,14 +18,19 @@ struct Heading {
   std::vector<std::string> titles = {};  // of all columns, trimmed
   /// For each column of the form: the columns of the sheet that have it.
   std::vector<std::vector<std::size_t>> places = {};
-  std::string unit = {};  // the currency in the title of the amount
+  std::string unit = {};                           // the currency in the title of the amount
+  std::map<std::string, std::string> chosen = {};  // by a person, or by a known layout
 
   std::size_t fields_found() const;
 };
+std::vector<std::string> titles_in(const SheetRow& row);
 /// Reads a row as titles. A field may get several columns, or none.
 Heading heading_of(std::vector<std::string> titles, const TableForm& form, const FileChoices& choices);
 /// True if each required field has a column.
 bool is_complete(const Heading& heading, const TableForm& form);
+
+/// A quote that was opened by mistake takes the next rows into its cell, with their delimiters.
+std::optional<Refusal> hides_rows(const SheetRow& row, const Sheet& sheet, const Heading& heading);
 
 struct FoundTable {
   Sheet sheet;

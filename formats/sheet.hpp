@@ -22,6 +22,7 @@ struct SheetCell {
   };
   std::string text = {};  // UTF-8, with the blanks around it
   Kind kind = Kind::text;
+  bool hidden = false;  // with its column
 };
 
 struct SheetRow {

@@ -58,9 +58,17 @@ void TableReader::leave_out(std::size_t column) {
   if (column >= noted_.size()) noted_.resize(column + 1);
   if (noted_[column]) return;
   noted_[column] = true;
+  layout_.columns_left_out.push_back(name_of_column(column));
+}
+
+std::string TableReader::name_of_column(std::size_t column) const {
   const bool titled = column < heading_.titles.size() && !heading_.titles[column].empty();
-  layout_.columns_left_out.push_back(titled ? excerpt(heading_.titles[column])
-                                            : '(' + column_letters(column) + ')');
+  return titled ? excerpt(heading_.titles[column]) : '(' + column_letters(column) + ')';
+}
+
+void TableReader::use_columns(std::size_t first, std::size_t count) {
+  for (auto column = first; column < first + count; ++column)
+    std::erase(layout_.columns_left_out, name_of_column(column));
 }
 
 void TableReader::refuse(Refusal why) {
@@ -107,8 +115,8 @@ const std::string& TableReader::payee_of(const TableRow& row) const {
 
 /// A row that may be meant as a payment is one, with its problem.
 bool TableReader::is_payment(TableRow& row) {
-  refusal_ = hides_rows(row.written);
-  if (!refusal_) refusal_ = without_value(row.written);
+  refusal_ = hides_rows(row.written, sheet_, heading_);
+  if (!refusal_) refusal_ = unseen_cell(row.written);
   if (refusal_ || is_empty(row)) return false;
   const auto amount = written_amount(row.cells[amount_]);
   if (amount) row.decimal = decimal_sign(row.written, *amount);
@@ -128,26 +136,22 @@ bool TableReader::is_payment(TableRow& row) {
   return true;
 }
 
-/// A quote that was opened by mistake takes the next rows into its cell, with their delimiters.
-std::optional<Refusal> TableReader::hides_rows(const SheetRow& row) const {
-  if (!row.spans_lines) return std::nullopt;
-  const auto has_a_row = [&](const SheetCell& cell) {
-    const auto delimiters = static_cast<std::size_t>(std::ranges::count(cell.text, sheet_.delimiter));
-    return cell.text.find_first_of("\r\n") != cell.text.npos && delimiters + 1 >= heading_.titles.size() &&
-           !cell.text.starts_with('{');  // JSON
-  };
-  if (row.cells.size() == heading_.titles.size() && std::ranges::none_of(row.cells, has_a_row))
-    return std::nullopt;
-  return file_refusal(say_bulk("bulk_rows_in_quotes", row.number), say_bulk("bulk_close_quote"));
-}
-
-std::optional<Refusal> TableReader::without_value(const SheetRow& row) const {
-  for (const auto& places : heading_.places)
-    for (const std::size_t place : places)
-      if (place < row.cells.size() && row.cells[place].kind == SheetCell::Kind::no_value)
+std::optional<Refusal> TableReader::unseen_cell(const SheetRow& row) const {
+  for (std::size_t i = 0; i < form_.columns.size(); ++i)
+    for (const std::size_t place : heading_.places[i]) {
+      if (place >= row.cells.size()) continue;
+      if (row.cells[place].kind == SheetCell::Kind::no_value)
         return file_refusal(
             say_file("formula_without_value", column_letters(place) + std::to_string(row.number)),
             say_file("calculate_and_save"));
+      const std::string field(form_.columns[i].field);
+      if (row.cells[place].hidden && form_.columns[i].decides && i != currency_ &&
+          !choices_.columns.contains(field))
+        return Refusal{Errc::file_refused, field + "_column",
+                       say_file("column_hidden",
+                                say_file("titled_column", name_of_column(place), column_letters(place))),
+                       say_file("show_column", field)};
+    }
   return std::nullopt;
 }
 
@@ -219,11 +223,9 @@ bool TableReader::is_remark(const TableRow& row) const {
 
 /// The titles stand on each page of a report. A second table with other columns refuses the file.
 bool TableReader::is_title_row(const SheetRow& row) {
-  std::vector<std::string> titles;
-  for (const SheetCell& cell : row.cells) {
-    titles.push_back(with_plain_blanks(without_outer_blanks(cell.text)));
-    if (written_amount(titles.back())) return false;
-  }
+  auto titles = titles_in(row);
+  if (std::ranges::any_of(titles, [](const std::string& title) { return !!written_amount(title); }))
+    return false;
   const auto again = heading_of(std::move(titles), form_, choices_);
   if (!is_complete(again, form_)) return false;
   const auto amount = heading_.places[amount_].front();

@@ -40,6 +40,10 @@ class TableReader {
   /// The currency in the title of the amount; may be empty.
   const std::string& unit() const { return heading_.unit; }
   bool is_workbook() const { return sheet_.delimiter == 0; }
+  /// The columns of the sheet that have this one of the form.
+  const std::vector<std::size_t>& places(std::size_t column) const { return heading_.places[column]; }
+  /// These columns were read although no field has them.
+  void use_columns(std::size_t first, std::size_t count);
   /// A cell with the blanks around it.
   std::string_view as_written(const SheetRow& row, std::size_t column) const;
   /// Reads the file once more, for what only a whole column can tell.
@@ -53,8 +57,8 @@ class TableReader {
     std::size_t rows = 0;
   };
   bool is_payment(TableRow& row);
-  std::optional<Refusal> hides_rows(const SheetRow& row) const;
-  std::optional<Refusal> without_value(const SheetRow& row) const;
+  /// A cell that is read has no value, or is hidden although the payment depends on it.
+  std::optional<Refusal> unseen_cell(const SheetRow& row) const;
   /// Its cell, or else that of the column which can stand for it.
   const std::string& payee_of(const TableRow& row) const;
   bool is_empty(const TableRow& row) const;
@@ -66,6 +70,7 @@ class TableReader {
   DecimalSign decimal_sign(const SheetRow& row, const WrittenAmount& amount);
   void add_to_sums(const TableRow& row, const std::optional<std::string>& amount);
   void leave_out(std::size_t column);
+  std::string name_of_column(std::size_t column) const;
 
   const TableForm form_;
   const FileChoices choices_;

@@ -12,17 +12,6 @@ namespace settled {
 namespace {
 constexpr std::size_t title_bytes_max = 200;
 
-bool listed_in(std::string_view list, std::string_view word) {
-  for (auto at = list.find(word); at != list.npos; at = list.find(word, at + 1))
-    if ((at == 0 || list[at - 1] == ' ') &&
-        (at + word.size() == list.size() || list[at + word.size()] == ' '))
-      return true;
-  return false;
-}
-bool any_listed(std::string_view list, const std::vector<std::string>& words) {
-  return std::ranges::any_of(words, [&](const std::string& word) { return listed_in(list, word); });
-}
-
 /// "partyIdType" as "party Id Type".
 std::string humps_apart(std::string_view title) {
   std::string apart;
@@ -66,6 +55,17 @@ bool fits(const Title& title, const std::vector<std::string>& words) {
          });
 }
 }  // namespace
+
+bool listed_in(std::string_view list, std::string_view word) {
+  for (auto at = list.find(word); at != list.npos; at = list.find(word, at + 1))
+    if ((at == 0 || list[at - 1] == ' ') &&
+        (at + word.size() == list.size() || list[at + word.size()] == ' '))
+      return true;
+  return false;
+}
+bool any_listed(std::string_view list, const std::vector<std::string>& words) {
+  return std::ranges::any_of(words, [&](const std::string& word) { return listed_in(list, word); });
+}
 
 std::size_t TableForm::place(std::string_view field) const {
   return static_cast<std::size_t>(std::ranges::find(columns, field, &TableColumn::field) - columns.begin());

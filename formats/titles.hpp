@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
@@ -43,6 +44,9 @@ struct TableColumn {
 struct TableForm {
   std::span<const TableColumn> columns;
   std::span<const Title> titles;  // the first one that fits counts
+  /// The columns of a layout that is known by these titles, as FileChoices has them; or null.
+  const std::map<std::string, std::string>* (*known_columns)(const std::vector<std::string>& titles) =
+      nullptr;
 
   /// The place of a field in `columns`. REQUIRES: there is such a field.
   std::size_t place(std::string_view field) const;
@@ -57,5 +61,9 @@ struct ReadTitle {
   bool remark = false;    // "Note", "Fonction": words that no reader needs
 };
 ReadTitle read_title(std::string_view title, const TableForm& form);
+
+/// A list has words with blanks between them.
+bool listed_in(std::string_view list, std::string_view word);
+bool any_listed(std::string_view list, const std::vector<std::string>& words);
 
 }  // namespace settled

@@ -11,6 +11,7 @@
 
 #include <pugixml.hpp>
 
+#include <bitset>
 #include <charconv>
 #include <deque>
 #include <filesystem>
@@ -159,7 +160,15 @@ class WorkbookRows : public SheetRows {
   bool take(const pugi::xml_node& element, std::size_t depth) {
     if (depth == 4 && is(element, "c") && is(element.parent(), "row")) take_cell(element);
     if (depth == 3 && is(element, "row")) take_row(element);
+    if (depth == 3 && is(element, "col")) take_columns(element);
     return depth <= 4;
+  }
+
+  void take_columns(const pugi::xml_node& col) {
+    if (!col.attribute("hidden").as_bool() && col.attribute("width").as_double(1) > 0) return;
+    const std::size_t last = std::min<std::size_t>(col.attribute("max").as_uint(), hidden_.size());
+    for (std::size_t column = std::max(col.attribute("min").as_uint(), 1U); column <= last; ++column)
+      hidden_.set(column - 1);
   }
 
   SheetCell value_of(const pugi::xml_node& c) {
@@ -197,6 +206,7 @@ class WorkbookRows : public SheetRows {
     if (row_bytes_ > limits.row_bytes_max)
       row_.problem = say_order_file("csv_long_row", limits.row_bytes_max);
     if (!row_.problem.empty()) return row_.cells.clear();
+    cell.hidden = hidden_.test(column);
     row_.cells.resize(column);
     row_.cells.push_back(std::move(cell));
   }
@@ -215,6 +225,7 @@ class WorkbookRows : public SheetRows {
   XmlStream xml_;
   std::deque<SheetRow> ready_;
   SheetRow row_;
+  std::bitset<CsvLimits{}.columns_max> hidden_;
   std::size_t last_row_ = 0, next_column_ = 0, row_bytes_ = 0, sheet_bytes_ = 0;
 };
 

@@ -46,24 +46,35 @@ std::string decimal_text(double number) {
   return digits;
 }
 
-std::string day_of_serial(double serial, bool from_1904) {
+std::string day_of_serial(double serial, bool with_time, bool from_1904) {
   constexpr std::int64_t serial_of_1970 = 25'569, days_to_1904 = 1'462, last = 2'958'465;
   const auto day =
       static_cast<std::int64_t>(std::clamp<double>(serial, 0, last)) + (from_1904 ? days_to_1904 : 0);
-  // An earlier day is an amount that the spreadsheet has taken for a date, or a time of day.
+  constexpr std::int64_t seconds_a_day = 86'400;
+  const auto second =
+      !with_time ? 0
+                 : std::min<std::int64_t>(std::llround((serial - std::floor(serial)) * seconds_a_day),
+                                          seconds_a_day - 1);
+  const auto time = rfc3339(second * one_second).substr(11, 8);
+  if (with_time && serial > 0 && serial < 1) return time;
+  // An earlier day is an amount that the spreadsheet has taken for a date.
   if (day <= serial_of_1970 || day >= last) return "#DATE";
-  return rfc3339((day - serial_of_1970) * 86'400 * one_second).substr(0, 10);
+  const auto date = rfc3339((day - serial_of_1970) * seconds_a_day * one_second).substr(0, 10);
+  return second == 0 ? date : date + ' ' + time;
 }
 }  // namespace
 
 NumberFormat built_in_format(int id) {
   return {.date = (id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 45 && id <= 47) ||
-                  (id >= 50 && id <= 58)};
+                  (id >= 50 && id <= 58),
+          .time = id >= 18 && id <= 22};
 }
 
 NumberFormat format_with_code(std::string_view code) {
   const auto signs = signs_of(code);
-  if (signs.find_first_of("0#") == signs.npos) return {.date = signs.find_first_of("dmyDMY") != signs.npos};
+  if (signs.find_first_of("0#") == signs.npos)
+    return {.date = signs.find_first_of("dmyDMY") != signs.npos,
+            .time = signs.find_first_of("hH") != signs.npos};
   if (signs.find_first_not_of("0# -") != signs.npos) return {};
   const auto from_first_zero = std::string_view(signs).substr(std::min(signs.find('0'), signs.size()));
   const auto digits = std::ranges::count_if(from_first_zero, [](char c) { return c == '0' || c == '#'; });
@@ -77,7 +88,7 @@ SheetCell number_cell(std::string_view value, NumberFormat format, bool dates_fr
     const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
     if (error != std::errc{} || end != value.data() + value.size() || !std::isfinite(number))
       return {std::string(value)};
-    if (format.date) return {day_of_serial(number, dates_from_1904)};
+    if (format.date) return {day_of_serial(number, format.time, dates_from_1904)};
     cell.text = decimal_text(number);
   }
   if (cell.text.size() < format.digits && all_digits(cell.text))

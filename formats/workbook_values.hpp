@@ -12,6 +12,7 @@ namespace settled {
 struct NumberFormat {
   bool date = false;
   std::uint8_t digits = 0;  // "0000000000" shows zeros in front, up to so many digits
+  bool time = false;        // of a date: it shows the hour
 };
 NumberFormat built_in_format(int id);
 NumberFormat format_with_code(std::string_view code);

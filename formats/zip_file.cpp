@@ -82,6 +82,14 @@ ZipFile::ZipFile(FileBytes content, std::size_t unpacked_bytes_max) : archive_(s
   a.fail(Fault::damaged);
 }
 
+std::vector<ZipFile::Part> ZipFile::parts() const {
+  std::vector<Part> all;
+  zip_stat_t stat{};
+  while (archive_->zip && zip_stat_index(archive_->zip.get(), all.size(), 0, &stat) == 0)
+    all.push_back({stat.name, stat.size});
+  return all;
+}
+
 bool ZipFile::has(const std::string& name) const {
   return archive_->zip && zip_name_locate(archive_->zip.get(), name.c_str(), ZIP_FL_NOCASE) >= 0;
 }

@@ -20,6 +20,11 @@ class ZipFile {
   /// It is a fault if the parts that are read unpack to more than `unpacked_bytes_max` together.
   ZipFile(FileBytes content, std::size_t unpacked_bytes_max);
 
+  struct Part {
+    std::string name;
+    std::size_t size = 0;  // unpacked
+  };
+  std::vector<Part> parts() const;
   /// Names are compared without case.
   bool has(const std::string& name) const;
   /// A fault ends the pieces early. The checksum of a part is compared at its end. A missing part is a fault.

@@ -9,6 +9,7 @@
 namespace settled {
 namespace {
 constexpr std::string_view column_suffix = "_column";
+constexpr std::size_t field_bytes_max = 8'192;
 
 void read_form(Call& call, std::string_view type, const std::vector<std::string_view>& settings,
                Upload& upload) {
@@ -22,7 +23,7 @@ void read_form(Call& call, std::string_view type, const std::vector<std::string_
       upload.content = body.part(part.begin, part.size);
       upload.said["file_name"] = part.file_name;
     } else if (std::find(settings.begin(), settings.end(), part.name) != settings.end()) {
-      upload.said[part.name] = body.read(part.begin, std::min<std::size_t>(part.size, 200));
+      upload.said[part.name] = body.read(part.begin, std::min(part.size, field_bytes_max));
     } else {
       call.errors.push_back({Errc::unknown_field, excerpt(part.name), say("unknown_field"),
                              verbatim("file, " + listed(settings))});
@@ -58,11 +59,6 @@ void set_file_choice(FileChoices& choices, std::string_view name, const std::str
       choices.decimal = *sign;
     else
       refuse_setting(call, name, value, verbatim("point, comma"));
-  } else if (name == "dates") {
-    if (const auto order = date_order_from(value))
-      choices.dates = *order;
-    else
-      refuse_setting(call, name, value, verbatim("day_first, month_first"));
   } else if (!valid_utf8(value) || has_control(value)) {
     refuse_setting(call, name, value, say("utf8_text"));
   } else if (name == "sheet") {

@@ -15,7 +15,7 @@ std::optional<Upload> upload_of(Call& call, const std::vector<std::string_view>&
 
 /// The setting that names the column of a field: "amount_column".
 std::string column_setting(std::string_view field);
-/// Takes `sheet`, `decimal`, `dates` or the setting of a column.
+/// Takes `sheet`, `decimal` or the setting of a column.
 void set_file_choice(FileChoices& choices, std::string_view name, const std::string& value, Call& call);
 /// Empty if it cannot be shown.
 std::string shown_file_name(const std::string& name);

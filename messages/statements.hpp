@@ -10,14 +10,14 @@
 namespace settled {
 
 /// Records a file, and compares its accounts. Refusals: file_refused, unknown_account, currency_mismatch,
-/// not_found, peer_unavailable.
+/// not_found, illegal_transition, peer_unavailable.
 struct ImportStatement {
   Caller caller;
   FileBytes content = {};
   std::string file_name = {};
   AccountId account = {};     // for a file that names none
   std::string mapping = {};   // the name of a record; empty: that of the account's bank, if there is one
-  FileChoices choices = {};   // they replace those of the mapping
+  SheetMapping choices = {};  // they replace those of the mapping
   bool read_by_bank = false;  // the account's bank reads it for us
   /// Of a file that a courier has brought: it may be about accounts at this bank only.
   std::string of_bank = {};
@@ -43,6 +43,7 @@ struct StatementImported {
   bool duplicate = false;  // an earlier request has imported the same bytes
   std::vector<ReconciliationReport> reports = {};
   Refusal refusal = {};
+  StatementFileId replaces = {};  // an earlier reading of the same bytes, which is withdrawn
 };
 
 /// Compares one account, or all. Refusal: not_found.

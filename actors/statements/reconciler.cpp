@@ -106,8 +106,13 @@ class Reconciliation {
   /// Also after a duplicate: the first request may have been cut off.
   StatementImported compared(StatementImported done, const Caller& caller) {
     if (done.refusal.code != Errc::ok) return done;
+    auto accounts = accounts_of(done.file);
+    if (done.replaces) {
+      note("statement.withdrawn", JsonObject{}.text("statement", done.replaces.text()), caller);
+      if (accounts_of(store_->file(done.replaces).value()) != accounts) accounts.clear();
+    }
     note_import(done, caller);
-    done.reports = compare(accounts_of(done.file)).reports;
+    done.reports = compare(accounts).reports;
     return done;
   }
 

@@ -66,10 +66,13 @@ class Import {
         .fetched_from = fetched_from,
         .imported_by = request.caller.client.empty() ? std::string(runtime_client) : request.caller.client,
         .imported_at = settings_.clock()};
-    if (auto known = store_.file_with(file.hash, !fetched_from.empty()))
-      return {.file = std::move(*known), .duplicate = true};
+    auto known = store_.file_with(file.hash, !fetched_from.empty());
+    if (known && !is_read_otherwise(*known, request)) return {.file = std::move(*known), .duplicate = true};
     const FileBytes content = readable();
     auto writer = store_.begin_file(file.id);
+    if (auto stays = known ? writer->replace(known->id) : std::nullopt)
+      throw FileRefused({stays->code, "file", say_reconciliation("read_otherwise", known->id.text()),
+                         std::move(stays->allowed)});
     read(content, request, *writer, file);
     if (file.errors > 0)
       file.standing = FileStanding::faulty;
@@ -79,10 +82,22 @@ class Import {
     keep_object(file, stored);
     writer->commit(file, stored);
     writer.reset();
-    return {.file = store_.file(file.id).value()};
+    return {.file = store_.file(file.id).value(), .replaces = known ? known->id : StatementFileId{}};
   }
 
  private:
+  /// A mapping that has changed since does not make evidence come again as something new.
+  bool is_read_otherwise(const ImportedFile& known, const ImportStatement& request) const {
+    if (known.reading.columns.empty()) return false;
+    const auto is_elsewhere = [&](const ImportedStatement& one) {
+      return request.account && one.statement.account.empty() && one.account != request.account;
+    };
+    const bool only_said = known.standing == FileStanding::evidence && request.mapping.empty();
+    return std::ranges::any_of(known.statements, is_elsewhere) ||
+           contradicts(only_said ? request.choices : choices_for(request, account(request.account)).sheet,
+                       known.reading);
+  }
+
   StatementChoices choices_for(const ImportStatement& request, const Account* named) const {
     const Records records = settings_.records();
     const auto mapping = [&](std::string_view name) {
@@ -96,14 +111,9 @@ class Import {
            say_decision("no_such_record", statement_mapping_type.name, excerpt(request.mapping)),
            say_decision("name_of_record", statement_mapping_type.name)});
     if (!found && named) found = mapping(other_spelling(named->bank));
-    StatementChoices choices{found.value_or(FileChoices{})};
-    const FileChoices& said = request.choices;
-    for (const auto& [field, title] : said.columns) choices.table.columns[field] = title;
-    if (!said.sheet.empty()) choices.table.sheet = said.sheet;
-    if (said.decimal != DecimalSign::unknown) choices.table.decimal = said.decimal;
-    if (said.dates != DateOrder::unknown) choices.table.dates = said.dates;
-    if (named) choices.currency = named->currency.code();
-    return choices;
+    return {.sheet = overlaid(found.value_or(SheetMapping{}), request.choices),
+            .currency = named ? std::string(named->currency.code()) : "",
+            .knows_account = named != nullptr};
   }
 
   void read(const FileBytes& content, const ImportStatement& request, StatementWriter& writer,
@@ -137,7 +147,7 @@ class Import {
     auto result = read_statements(content, choices_for(request, named), {take_entry, take_statement});
     if (result.refusal) throw FileRefused(std::move(*result.refusal));
     if (no_account) throw FileRefused(std::move(*no_account));
-    file.columns = std::move(result.columns);
+    file.reading = std::move(result.reading);
   }
 
   /// Last, because an object cannot be taken back.

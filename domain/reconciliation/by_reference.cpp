@@ -57,7 +57,7 @@ class ReferencePass {
                                                  [](const Key& a, const Key& b) { return a.hash < b.hash; });
       if (end - first > few && (steps_left_ -= end - first) < 0) continue;
       for (auto at = first; at != end; ++at)
-        if (m_.entries.alone(at->item) &&
+        if (m_.entries.alone(at->item) && !m_.has_other_owner(line, at->item) &&
             (both_ways || (m_.entries[at->item].amount < 0) == (m_.lines[line].amount < 0)))
           found_.push_back(at->item);
     }
@@ -80,7 +80,8 @@ class ReferencePass {
   }
 
   void match_or_part(Matcher::Places lines, Matcher::Places entries) {
-    if (!m_.match(MatchReason::reference, lines, entries)) m_.lines.mark(lines, ItemStanding::parted);
+    if (m_.match(MatchReason::reference, lines, entries)) return;
+    m_.lines.mark(lines, m_.awaits_evidence(lines, entries) ? ItemStanding::suggested : ItemStanding::parted);
   }
 
   /// For each entry, the lines that are alone and name only this one.
@@ -171,6 +172,9 @@ class ReferencePass {
       for (auto [at, end] = bookings_.equal_range(line); at != end; ++at) entries.push_back(at->second);
       std::sort(entries.begin(), entries.end());
       entries.erase(std::unique(entries.begin(), entries.end()), entries.end());
+      // What followed from a misread amount is taken back whole.
+      if (m_.lines.sum(lines) != m_.entries.sum(entries))
+        std::erase_if(entries, [&](auto entry) { return m_.entries[entry].taken_back; });
       // Of two returns of one payment, the bank may have booked one without our reference.
       if (m_.lines[line].ours && m_.lines.sum(lines) != m_.entries.sum(entries))
         std::erase_if(entries, [&](auto entry) {

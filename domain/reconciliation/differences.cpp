@@ -19,6 +19,8 @@ class Explainer {
     for (const LeftItem& item : left.items)
       if (item.name.of == ItemName::Of::line && item.payment.id && !goes_with_payment(item))
         taken_back_.insert(item.payment.id);
+    for (const LeftItem& item : left.items)
+      if (item.taken_back) funded_in_doubt_.insert(item.beneficiary.account);
   }
 
   Consequences run() {
@@ -61,7 +63,10 @@ class Explainer {
   std::string booking(const LeftItem& line) const {
     return std::string(line.amount < 0 ? "the bank debited " : "the bank credited ") + money(line.amount) +
            " on " + day_text(line.day) +
-           (line.evidence ? ". " : ", by a file that was not accepted when this was found. ");
+           (line.evidence ? ". " : ", by a file that was not accepted when this was found. ") +
+           (line.may_repeat == 0
+                ? ""
+                : "It may be line " + std::to_string(line.may_repeat) + " again: ask the bank. ");
   }
 
   StatementBreak& add(const char* kind, const LeftItem& item, std::string detail) {
@@ -272,11 +277,13 @@ class Explainer {
         add(difference::not_at_bank, entry,
             money(entry.amount) + (entry.amount > 0 ? " left" : " reached") +
                 " this account in our books on " + day_text(entry.day) +
-                (entry.lacks_line ? ". The bank has advised it, and its final statement does not have it."
-                                  : ", and no statement has it."));
+                (entry.taken_back   ? ". It followed from a file that was taken back. Import and accept the "
+                                      "right one before you book this."
+                 : entry.lacks_line ? ". The bank has advised it, and its final statement does not have it."
+                                    : ", and no statement has it."));
     if (!entry.lacks_line) return;
     found.book_to = entry.beneficiary.account;
-    // The advice was the only word that it is paid.
+    // That line was the only word that it is paid.
     if (const auto at = left_.payments.find(entry.payment.id); at != left_.payments.end())
       if (const Settlement& s = at->second.settlement;
           s.last_outcome != to_string(Outcome::completed) &&
@@ -387,13 +394,16 @@ class Explainer {
       open.detail += " A person has recorded this funding, but not its arrival at the bank.";
     if (funded == perhaps) open.detail += " That has a funding of the same amount: it may be this one.";
     if (funded == by_statement || line.reference.empty()) open.reference = line.name.text();
-    if (line.evidence && funded == no && !line.disputed)
+    const bool may_be_misread = funded_in_doubt_.contains(account);
+    if (may_be_misread) open.detail += " A file that was taken back has funded that account.";
+    if (line.evidence && funded == no && !line.disputed && !may_be_misread)
       out_.incoming.push_back({line.name.id, line.amount, account, open.reference, line.payer, line.day});
   }
 
   const Leftovers& left_;
   const Currency currency_;
   std::set<SettlementId> taken_back_, proved_;
+  std::set<AccountId> funded_in_doubt_;
   std::set<const LeftItem*> explained_;  // by the facts of their payments
   Consequences out_;
 };

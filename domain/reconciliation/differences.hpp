@@ -66,7 +66,9 @@ struct LeftItem {
   Beneficiary beneficiary = {};  // also of an entry that has funded an account
   bool is_part = false;          // the line is the sum of several payments, and this is one of them
 
-  bool lacks_line = false;  // of an entry, as in OpenItem
+  std::int64_t may_repeat = 0;  // an earlier line that it can be, or not
+
+  bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
 };
 
 /// An ended payment of which something is left over. Its facts say what that means.

@@ -24,7 +24,10 @@ struct Matcher {
 
   explicit Matcher(const MatchInput& input);
 
-  /// False if a person has parted them.
+  bool awaits_evidence(Places of_lines, Places of_entries) const;
+  /// The entry is taken back, and the line would not have led to it.
+  bool has_other_owner(std::uint32_t line, std::uint32_t entry) const;
+  /// False if a person has parted them, if they await evidence, or if they have other owners.
   bool allowed(Places of_lines, Places of_entries) const;
   /// Each does nothing, and returns false, unless they are allowed.
   bool match(MatchReason reason, Places of_lines, Places of_entries);

@@ -26,12 +26,28 @@ Matcher::Sum match_earlier_entries(Matcher& m) {
   for (std::uint32_t entry = 0; entry < m.entries.size(); ++entry) {
     if (m.entries[entry].day >= m.in.first_day || m.out.entries[entry] == ItemStanding::matched) continue;
     all += m.entries[entry].amount;
-    if (!m.entries.alone(entry)) continue;
+    if (!m.entries.alone(entry) || m.entries[entry].taken_back) continue;
     earlier.push_back(entry);
     if (earlier.size() == entries_max) end_match();
   }
   end_match();
   return all;
+}
+
+/// A line of the right reading stands for a funding of the wrong one if it would fund the same account alike.
+/// The funding's day is that of the import, so it says nothing.
+void match_fundings_taken_back(Matcher& m) {
+  std::multimap<std::pair<AccountId, std::int64_t>, std::uint32_t> waiting;
+  for (const auto& [id, owner] : m.in.owners_of_entries)
+    if (const auto entry = m.entries.place_of(id); entry && m.entries.alone(*entry))
+      waiting.emplace(std::pair(owner, m.entries[*entry].amount), *entry);
+  for (const auto& [id, owner] : m.in.owners_of_lines) {
+    const auto line = m.lines.place_of(id);
+    if (!line || !m.lines.alone(*line)) continue;
+    const auto found = waiting.find({owner, m.lines[*line].amount});
+    if (found != waiting.end() && m.match(MatchReason::amount_and_party, only(*line), only(found->second)))
+      waiting.erase(found);
+  }
 }
 
 /// The money that an account had when its books began is recorded by one funding, or by the first few.
@@ -114,7 +130,26 @@ Matcher::Matcher(const MatchInput& input) : in(input) {
   out.entries.resize(in.entries.items.size());
 }
 
+bool Matcher::awaits_evidence(Places of_lines, Places of_entries) const {
+  return std::ranges::any_of(of_entries, [this](auto place) { return entries[place].taken_back; }) &&
+         std::ranges::any_of(of_lines, [this](auto place) { return !lines[place].evidence; });
+}
+
+bool Matcher::has_other_owner(std::uint32_t line, std::uint32_t entry) const {
+  const auto owner = [](const std::map<std::int64_t, AccountId>& owners, const OpenItem& item) {
+    const auto found = owners.find(item.id);
+    return found == owners.end() ? AccountId{} : found->second;
+  };
+  return entries[entry].taken_back &&
+         owner(in.owners_of_entries, entries[entry]) != owner(in.owners_of_lines, lines[line]);
+}
+
 bool Matcher::allowed(Places of_lines, Places of_entries) const {
+  if (awaits_evidence(of_lines, of_entries)) return false;
+  for (const std::uint32_t entry : of_entries)
+    if (entries[entry].taken_back &&
+        std::ranges::any_of(of_lines, [&](auto line) { return has_other_owner(line, entry); }))
+      return false;
   if (in.barred.empty()) return true;
   const auto first = [](const Side& side, Places places) {
     return places.empty() ? 0 : side[*std::min_element(places.begin(), places.end())].id;
@@ -131,6 +166,8 @@ bool Matcher::match(MatchReason reason, Places of_lines, Places of_entries) {
 }
 
 bool Matcher::suggest(MatchReason reason, Places of_lines, Places of_entries) {
+  // A suggestion would hide the break of what is taken back.
+  if (std::ranges::any_of(of_entries, [this](auto place) { return entries[place].taken_back; })) return false;
   if (!allowed(of_lines, of_entries)) return false;
   if (out.suggestions.size() < Matching::suggestions_max) out.suggestions.add(reason, of_lines, of_entries);
   lines.mark(of_lines, ItemStanding::suggested);
@@ -144,6 +181,7 @@ Matching match_items(MatchInput& input) {
   });
   Matcher m(input);
   match_by_reference(m);
+  match_fundings_taken_back(m);
   match_by_amount(m);
   match_by_total(m);
   match_opening(m);

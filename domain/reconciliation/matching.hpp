@@ -5,6 +5,7 @@
 #include "domain/reconciliation/open_items.hpp"
 
 #include <array>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -51,6 +52,9 @@ struct MatchInput {
   std::vector<std::pair<std::uint32_t, ItemName>> bookings = {};
   /// The first line and the first entry of what a person has undone or rejected.
   std::set<std::pair<std::int64_t, std::int64_t>> barred = {};
+  /// By id: the participant's account that an entry which is taken back has funded, and the one that a line
+  /// of such an amount names.
+  std::map<std::int64_t, AccountId> owners_of_entries = {}, owners_of_lines = {};
   DayNumber tolerance_days = 3, due_days = 2;
   /// The first day of the first statement, and the last day of the last final one.
   DayNumber first_day = 0, last_day = 0;

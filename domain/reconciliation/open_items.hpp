@@ -37,7 +37,8 @@ struct OpenItem {
   bool reversal = false, charge = false, evidence = false;
   // Of an entry.
   bool funding = false;
-  bool lacks_line = false;  // its line was of an advice, and the final statement does not have it
+  bool lacks_line = false;  // its line counts no more, as one of an advice that the final statement lacks
+  bool taken_back = false;  // it followed from a file that was taken back, so only evidence can match it
 };
 
 struct OpenItems {

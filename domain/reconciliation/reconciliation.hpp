@@ -3,9 +3,8 @@
 #include "domain/account.hpp"
 #include "domain/digest.hpp"
 #include "domain/reconciliation/matching.hpp"
+#include "domain/statements/sheet_reading.hpp"
 #include "text/time.hpp"
-
-#include <map>
 
 namespace settled {
 
@@ -41,8 +40,9 @@ struct ImportedFile {
   std::string imported_by = {};
   Micros imported_at = 0;
   FileStanding standing = FileStanding::unconfirmed;
-  std::string object = {}, object_version = {};     // its address in S3; empty: it is in the database
-  std::map<std::string, std::string> columns = {};  // of a sheet: the title of each field
+  std::string object = {}, object_version = {};  // its address in S3; empty: it is in the database
+  SheetReading reading = {};
+  bool archived = false;  // some of its days are
   // Of all its statements.
   std::int64_t statement_count = 0, lines = 0, repeated = 0, errors = 0, warnings = 0;
   std::vector<ImportedStatement> statements = {};  // the first ones; those with problems come first
@@ -62,6 +62,7 @@ struct LineView {
   BankEntry entry;
   std::int64_t repeats = 0, match = 0;  // ids; 0: none
   bool open = false;
+  std::int64_t may_repeat = 0;
 };
 
 enum class MatchState : std::uint8_t { matched, suggested, undone };

@@ -29,21 +29,9 @@ void check_rule(const RecordCheck& check) {
   rule_from(check.value, check.problems);
 }
 
-FileChoices mapping_from(const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {"columns", "sheet", "decimal", "dates"}, problems);
-  FileChoices choices{
-      .sheet = fields.text("sheet", false),
-      .decimal =
-          fields.choice("decimal", false, decimal_sign_from, "point, comma").value_or(DecimalSign::unknown),
-      .dates = fields.choice("dates", false, date_order_from, "day_first, month_first")
-                   .value_or(DateOrder::unknown)};
-  const JsonValue* columns = fields.find("columns", false, JsonValue::Kind::object);
-  if (!columns) return choices;
-  RecordFields titles(*columns, "/columns", {statement_fields().begin(), statement_fields().end()}, problems);
-  for (const std::string_view field : statement_fields())
-    if (auto title = titles.text(field, false); !title.empty())
-      choices.columns.emplace(field, std::move(title));
-  return choices;
+void check_mapping(const RecordCheck& check) {
+  if (!sheet_mapping_from(check.value, check.problems).rows.empty())
+    check.problems.push_back({Errc::invalid_value, "/rows", say_reconciliation("rows_of_one_file")});
 }
 
 /// The value of a record that holds, read by `from`.
@@ -73,21 +61,13 @@ bool funds_by_itself(const ReconciliationRule& rule, Money credit) {
 }
 
 // Debit and credit can change places by it, also in a statement that counts as evidence.
-const RecordType statement_mapping_type{
-    .name = "statement_mapping",
-    .purpose = "which column of a bank's sheet is which field",
-    .check = [](const RecordCheck& check) { mapping_from(check.value, check.problems); },
-    .widens = [](const Record&, const Records&) { return true; }};
+const RecordType statement_mapping_type{.name = "statement_mapping",
+                                        .purpose = "how the sheets of a bank are read",
+                                        .check = check_mapping,
+                                        .widens = [](const Record&, const Records&) { return true; }};
 
-std::span<const std::string_view> statement_fields() {
-  static constexpr auto all = std::to_array<std::string_view>(
-      {"date", "value_date", "amount", "debit", "credit", "direction", "fee", "balance", "currency",
-       "account", "reference", "bank_reference", "counterparty", "counterparty_account", "text", "status"});
-  return all;
-}
-
-std::optional<FileChoices> statement_mapping(const Records& records, std::string_view name, Micros now) {
-  return recorded(records.in_force(statement_mapping_type.name, name, now), mapping_from);
+std::optional<SheetMapping> statement_mapping(const Records& records, std::string_view name, Micros now) {
+  return recorded(records.in_force(statement_mapping_type.name, name, now), sheet_mapping_from);
 }
 
 const RecordType statement_acceptance_type{.name = "statement_acceptance",
@@ -96,4 +76,11 @@ const RecordType statement_acceptance_type{.name = "statement_acceptance",
                                            .two_people = true,
                                            .at_once = true,
                                            .changed_at = "POST /api/v1/bank-statements/{id}/accept"};
+
+const RecordType statement_retraction_type{.name = "statement_retraction",
+                                           .purpose = "a file of statements that is taken back",
+                                           .check = [](const RecordCheck&) {},
+                                           .two_people = true,
+                                           .at_once = true,
+                                           .changed_at = "POST /api/v1/bank-statements/{id}/retract"};
 }  // namespace settled

@@ -1,9 +1,9 @@
 // What people set for reconciliation, as records.
 #pragma once
-#include "domain/bulk/file_choices.hpp"
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
 #include "domain/records/record.hpp"
+#include "domain/statements/sheet_mapping.hpp"
 
 namespace settled {
 
@@ -21,11 +21,11 @@ bool funds_by_itself(const ReconciliationRule& rule, Money credit);
 
 /// How the sheets of one bank or wallet operator are read. The record has the name of its BIC or code.
 extern const RecordType statement_mapping_type;
-/// The fields that a mapping can give a column.
-std::span<const std::string_view> statement_fields();
-std::optional<FileChoices> statement_mapping(const Records& records, std::string_view name, Micros now);
+std::optional<SheetMapping> statement_mapping(const Records& records, std::string_view name, Micros now);
 
 /// Two people say that a file is the bank's word. The record has the name of the file's id.
 extern const RecordType statement_acceptance_type;
+/// Two people say that a file was misread, or is not the bank's word. The record has the same name.
+extern const RecordType statement_retraction_type;
 
 }  // namespace settled

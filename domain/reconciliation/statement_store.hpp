@@ -14,6 +14,9 @@ namespace settled {
 class StatementWriter {
  public:
   virtual ~StatementWriter() = default;
+  /// Withdraws an earlier reading of the same bytes, with the refusals of `withdraw`. REQUIRES: nothing is
+  /// added yet.
+  virtual std::optional<Refusal> replace(StatementFileId earlier) = 0;
   /// The entries of a statement come before it.
   virtual void add(const BankEntry& entry) = 0;
   virtual void add(const BankStatement& statement, const Account& account) = 0;
@@ -56,8 +59,8 @@ class StatementStore {
   virtual std::optional<DayNumber> last_fetched(AccountId account) = 0;
   /// The last day of which entries are archived. Empty: none.
   virtual std::string last_archived_day() = 0;
-  /// Makes evidence of the files that two people have accepted, and notes which notices to the hub a line of
-  /// evidence shows.
+  /// Makes evidence of the files that two people have accepted, withdraws those that they have taken back,
+  /// and notes which notices to the hub a line of evidence shows.
   virtual void take_evidence() = 0;
   virtual std::vector<AccountId> accounts_with_statements() = 0;
 

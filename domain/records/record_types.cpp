@@ -47,6 +47,7 @@ std::span<const RecordType> record_types() {
                               reconciliation_rule_type,
                               statement_mapping_type,
                               statement_acceptance_type,
+                              statement_retraction_type,
                               connector_record_type,
                               bank_directory_type,
                               file_layout_type,

@@ -20,7 +20,8 @@ bool is_iban_of(std::string_view iban, std::string_view number) {
 bool may_be_written_as(const Account& account, std::string_view written) {
   const auto own = plain_number(account.external_id);
   for (const auto form :
-       {written, written.substr(written.rfind('/') + 1), written.substr(0, written.find('/'))}) {
+       {written, written.substr(written.rfind('/') + 1), written.substr(0, written.find('/')),
+        written.substr(0, std::min(written.find(" - "), written.find(" (")))}) {
     auto number = plain_number(form);
     if (number != own && number.ends_with(account.currency.code())) number.resize(number.size() - 3);
     if (!number.empty() && (number == own || is_iban_of(number, own) || is_iban_of(own, number))) return true;

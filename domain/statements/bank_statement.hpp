@@ -64,6 +64,7 @@ struct BankEntry {
   std::string information;  // what else the bank has written
   std::optional<BankAmount> charges;
   std::vector<EntryPart> parts;
+  std::string time = {};  // HH:MM, if a sheet has it
 };
 
 struct BankBalance {
@@ -95,6 +96,10 @@ struct BankStatement {
   BankAmount credits, debits;  // the sums of the booked entries; neither is negative
   std::vector<StatementProblem> problems;
   std::size_t errors = 0, warnings = 0;  // also those beyond `problems_max`
+  struct Counts {
+    std::size_t credits = 0, debits = 0;
+  };
+  std::optional<Counts> counts = {};  // of the booked entries. Nothing: it was stored without them
 
   /// Whether the booked entries lead from the opening to the closing balance. Nothing: one is missing.
   std::optional<bool> balances_agree() const;

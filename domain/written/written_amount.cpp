@@ -133,7 +133,8 @@ std::optional<WrittenAmount> written_amount(std::string_view text) {
   const auto first = all.find_first_of(ten_digits), last = all.find_last_of(ten_digits);
   if (first == all.npos) return std::nullopt;
   const auto before = trimmed(all.substr(0, first)), after = trimmed(all.substr(last + 1));
-  const auto unit = before.empty() ? after : before;
+  // Nigerian exports have no sign for the naira.
+  const auto unit = before.empty() ? after : before == "N" ? std::string_view("₦") : before;
   // "GHS .50" is not 50 cedis.
   if ((!before.empty() && !after.empty()) || before.ends_with('.') || after.starts_with('.'))
     return std::nullopt;
@@ -168,6 +169,8 @@ Result<Money> amount_in_cell(std::string_view text, Currency currency, DecimalSi
     return Refusal{Errc::currency_mismatch, "", say_file("column_currency", excerpt(unit), currency.code()),
                    verbatim(std::string(currency.code()))};
   auto money = positive_amount(text, currency, sign);
+  if (!money && sign == DecimalSign::point && money.refusal().code == Errc::amount_decimals)
+    money.refusal().allowed = say_file("round_formula", money.refusal().allowed, currency.exponent());
   if (money || sign != DecimalSign::unknown) return money;
   if (const char open = written_amount(text).value_or(WrittenAmount{}).open; open != 0)
     money.refusal().allowed =

@@ -26,6 +26,9 @@ struct WrittenDate {
 /// A time after the date is left out. A year of two digits is one from 2000 on.
 WrittenDate written_date(std::string_view text);
 
+/// "21:05" for a text with "9:05:11 PM". Empty: it has no time of day.
+std::string written_time(std::string_view text);
+
 /// 1 for "january", "janv" and "jan". REQUIRES: the word has small letters and no accents.
 std::optional<int> month_named(std::string_view word);
 

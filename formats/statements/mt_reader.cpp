@@ -183,10 +183,11 @@ class MtReader {
     auto rest = line.substr(count.size());
     const auto currency = take_currency_code(rest);
     const auto sum = amount_in_field(rest, ',');
-    if (count.empty() || count.size() > digits_max || !sum)
+    if (count.size() > digits_max || !sum || (count.empty() && *sum != BankAmount()))
       return builder_.error(place, say_statement("mt_total_unreadable", excerpt(line)));
     builder_.take_currency(currency, place);
-    builder_.take_total(place.tag == ":90D:", {place, std::stoul(std::string(count)), sum});
+    builder_.take_total(place.tag == ":90D:",
+                        {place, count.empty() ? 0 : std::stoul(std::string(count)), sum});
   }
 
   void read_information(const MtField& field) {

@@ -1,15 +1,16 @@
 #include "formats/statements/sheet_cells.hpp"
 
 #include "formats/statements/field_values.hpp"
+#include "formats/statements/sheet_words.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/statements.hpp"
+#include "text/catalogue/sheets.hpp"
 #include "text/encoding/plain_text.hpp"
-#include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace settled {
 namespace {
@@ -47,71 +48,101 @@ std::optional<SignedAmount> signed_amount(std::string_view cell) {
   return std::nullopt;
 }
 
-std::string folded_cell(std::string_view cell) {
-  std::string all;
-  for (const std::string& word : folded_words(cell)) all += word;
-  return all;
-}
-
-bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::ranges::find(words, word) != words.end();
-}
-
-/// 0: the word says nothing.
-int sign_named(std::string_view cell) {
-  const auto word = folded_cell(cell);
-  if (cell == "-" || is_one_of(word, {"d", "db", "dbit", "debit", "dr", "out", "rc", "sortie"})) return -1;
-  if (cell == "+" || is_one_of(word, {"c", "cr", "crdt", "credit", "entree", "in", "rd"})) return 1;
-  return 0;
-}
-
 bool is_blank_amount(std::string_view cell) { return cell.empty() || cell == "-" || cell == "\u2013"; }
+
+struct CellExample {
+  std::string cell;
+  std::size_t row = 0;  // 0: there is none
+
+  void keep_first(std::string_view text, std::size_t number) {
+    if (row == 0) *this = {std::string(text), number};
+  }
+  Text named() const { return say_file("value_in_row", excerpt(cell), row); }
+};
+
+/// The words of a column that is not read as the status, and may be it.
+struct ColumnWords {
+  static constexpr std::size_t looked_at_max = 200;  // a column of statuses has few different ones
+
+  std::set<std::string, std::less<>> seen;
+  CellExample first, not_booked;
+  bool only_statuses = true, has_booked = false;
+
+  void take(std::string_view cell, std::size_t row) {
+    if (seen.size() == looked_at_max || seen.contains(cell)) return;
+    seen.emplace(cell.substr(0, looked_at_max));
+    const auto status = status_named(word_key(cell));
+    if (status != EntryStatus::booked) first.keep_first(cell, row);
+    if (says_not_booked(cell)) not_booked.keep_first(cell, row);
+    only_statuses = only_statuses && status;
+    has_booked = has_booked || status == EntryStatus::booked;
+  }
+};
 }  // namespace
 
 struct StatementCells::Survey {
-  struct Example {
-    std::string cell;
-    std::size_t row = 0;  // 0: there is none
-    void keep_first(std::string_view text, std::size_t number) {
-      if (row == 0) *this = {std::string(text), number};
-    }
-    Text named() const { return say_file("value_in_row", excerpt(cell), row); }
-  };
-  Example point, comma, open_amount;  // that prove this decimal sign; that needs to know it
-  Example day_first, month_first, open_date;
+  CellExample point, comma, open_amount;  // that prove this decimal sign; that needs to know it
+  CellExample day_first, month_first, open_date;
+  bool is_dated = false;           // the row that is looked at
+  std::vector<bool> is_read;       // by column of the sheet, but for those of texts and directions
+  std::vector<ColumnWords> words;  // of the others
 };
 
-StatementCells::StatementCells(FoundTable table, const FileChoices& choices)
+StatementCells::StatementCells(FoundTable table, SheetMapping mapping)
     : table_(std::move(table)),
+      mapping_(std::move(mapping)),
       two_columns_(has(Column::debit) && has(Column::credit) &&
-                   !(has(Column::amount) && choices.columns.contains("amount"))),
-      decimal_(choices.decimal),
-      dates_(choices.dates) {
+                   !(has(Column::amount) && mapping_.table.columns.contains("amount"))),
+      decimal_(mapping_.table.decimal),
+      dates_(mapping_.table.dates) {
+  auto& heading = table_.heading;
+  for (const Column unused : two_columns_ ? std::vector{Column::amount, Column::direction}
+                                          : std::vector{Column::debit, Column::credit})
+    heading.places[static_cast<std::size_t>(unused)].clear();
   Survey survey;
+  survey.is_read.resize(heading.titles.size());
+  for (const std::string& title : heading.titles) left_out_.push_back(!title.empty());
+  for (const auto& of_field : heading.places)
+    for (const std::size_t place : of_field) {
+      left_out_[place] = false;
+      survey.is_read[place] = &of_field != &places(Column::text) && &of_field != &places(Column::direction);
+    }
   const auto rows = table_.sheet.rows();
-  while (const auto row = rows->next())
-    if (row->number > table_.heading.last_row) look_at(*row, survey);
+  while (const auto row = rows->next()) {
+    if (row->number <= heading.last_row) continue;
+    look_at_dates(*row, survey);
+    look_at_amounts(*row, survey);
+    if (survey.is_dated) look_at_words(*row, survey);
+  }
   decide(survey);
+  if (!refusal_ && !mapping_.table.columns.contains("status")) look_for_status(survey);
 }
 
-void StatementCells::look_at(const SheetRow& row, Survey& survey) {
-  using enum StatementColumn;
-  for (const Column column : {date, value_date}) {
+void StatementCells::look_at_dates(const SheetRow& row, Survey& survey) {
+  survey.is_dated = false;
+  for (const Column column : {Column::date, Column::value_date}) {
     if (!has(column)) continue;
     const auto written = written_date(cell(row, column));
+    survey.is_dated = survey.is_dated || !written.day_first.empty() || !written.month_first.empty();
+    if (written.day_first > last_day_[0]) last_day_[0] = written.day_first;
+    if (written.month_first > last_day_[1]) last_day_[1] = written.month_first;
     if (written.has_two_meanings()) survey.open_date.keep_first(cell(row, column), row.number);
     if (const auto order = written.proves(); order != DateOrder::unknown)
       (order == DateOrder::day_first ? survey.day_first : survey.month_first)
           .keep_first(cell(row, column), row.number);
   }
-  for (const Column column : {Column::amount, debit, credit, fee, balance}) {
+}
+
+void StatementCells::look_at_amounts(const SheetRow& row, Survey& survey) {
+  using enum StatementColumn;
+  for (const Column column : {Column::amount, debit, credit, fee, payer_fee, payee_fee, balance}) {
     const auto written = cell(row, column);
     const auto found = written.empty() ? std::nullopt : signed_amount(written);
     if (!found) continue;
     const WrittenAmount& digits = found->digits;
-    has_signs_ |= column == Column::amount && found->sign < 0;
-    has_positive_debits_ |= column == debit && found->sign >= 0 && !cell(row, day_column()).empty() &&
-                            digits.number.find_first_not_of("0.") != std::string::npos;
+    // Totals and balances do not vote.
+    if (!has_signs_ && column == Column::amount && found->sign != 0 && survey.is_dated)
+      has_signs_ = label_of(row).says < RowLabel::Says::total;
     if (unit_.empty()) unit_ = digits.unit;
     if (row.cells[places(column).front()].kind == SheetCell::Kind::number) continue;
     if (digits.decimal == '.' || digits.groups == ',') survey.point.keep_first(written, row.number);
@@ -120,12 +151,29 @@ void StatementCells::look_at(const SheetRow& row, Survey& survey) {
   }
 }
 
+void StatementCells::look_at_words(const SheetRow& row, Survey& survey) {
+  if (!names_success_ && !cell(row, Column::status).empty())
+    names_success_ = status(row) == EntryStatus::booked;
+  if (survey.words.size() < row.cells.size()) {
+    survey.words.resize(row.cells.size());
+    survey.is_read.resize(std::max(survey.is_read.size(), row.cells.size()));
+    left_out_.resize(survey.is_read.size());
+  }
+  const auto& titles = table_.heading.titles;
+  for (std::size_t place = 0; place < row.cells.size(); ++place) {
+    const auto written = survey.is_read[place] ? "" : plain_cell(row.cells[place].text);
+    if (written.empty()) continue;
+    if (place >= titles.size() || titles[place].empty()) left_out_[place] = true;
+    survey.words[place].take(written, row.number);
+  }
+}
+
 void StatementCells::decide(const Survey& survey) {
   if (decimal_ == DecimalSign::unknown && (survey.point.row == 0) != (survey.comma.row == 0))
     decimal_ = survey.point.row == 0 ? DecimalSign::comma : DecimalSign::point;
   if (decimal_ == DecimalSign::unknown && survey.open_amount.row != 0)
-    refusal_ = {Errc::file_refused, "decimal", say_statement("amounts_open", survey.open_amount.named()),
-                say_statement("choose_decimal")};
+    refusal_ = {Errc::file_refused, "decimal", say_sheet("amounts_open", survey.open_amount.named()),
+                say_sheet("choose_decimal")};
   if (dates_ != DateOrder::unknown) return;
   if (survey.day_first.row != 0 && survey.month_first.row != 0) {
     refusal_ = {Errc::file_refused, "dates",
@@ -139,6 +187,37 @@ void StatementCells::decide(const Survey& survey) {
                 say_file("date_two_meanings", excerpt(written), row, both.day_first, both.month_first),
                 say_file("choose_dates")};
   }
+}
+
+void StatementCells::look_for_status(const Survey& survey) {
+  const auto& titles = table_.heading.titles;
+  for (std::size_t place = 0; place < survey.words.size() && !refusal_; ++place) {
+    const ColumnWords& words = survey.words[place];
+    const std::string title = place < titles.size() ? titles[place] : "";
+    const bool is_text = std::ranges::count(places(Column::text), place) > 0;
+    const bool by_words = words.not_booked.row != 0 && (!is_text || words.only_statuses);
+    const bool by_title = words.first.row != 0 && !has(Column::status) &&
+                          (says_status(title) || (left_out_[place] && words.has_booked));
+    if (by_words || by_title)
+      refusal_ = {Errc::file_refused, "status_column",
+                  say_sheet("may_be_status", say_file("titled_column", excerpt(title), column_letters(place)),
+                            (by_words ? words.not_booked : words.first).named()),
+                  say_sheet("choose_status", column_letters(place))};
+  }
+}
+
+std::vector<std::string> StatementCells::columns_left_out() const {
+  const auto& titles = table_.heading.titles;
+  std::vector<std::string> names;
+  for (std::size_t place = 0; place < left_out_.size(); ++place) {
+    if (!left_out_[place]) continue;
+    const bool titled = place < titles.size() && !titles[place].empty();
+    auto name = titled ? excerpt(titles[place]) : "";
+    if (!titled || std::ranges::count(titles, titles[place]) > 1)
+      append_words(name, '(' + column_letters(place) + ')');
+    names.push_back(std::move(name));
+  }
+  return names;
 }
 
 const std::vector<std::size_t>& StatementCells::places(Column column) const {
@@ -171,13 +250,19 @@ std::string StatementCells::day(std::string_view cell) const {
   return dates_ == DateOrder::month_first ? written.month_first : written.day_first;
 }
 
-std::optional<BankAmount> StatementCells::amount(const SheetCell& cell) const {
+std::optional<BankAmount> StatementCells::amount(const SheetCell& cell, std::string& unit) const {
   const auto found = signed_amount(plain_cell(cell.text));
   if (!found) return std::nullopt;
+  if (!found->digits.unit.empty()) unit = found->digits.unit;
   const auto number =
       found->digits.decided(cell.kind == SheetCell::Kind::number ? DecimalSign::point : decimal_);
   const auto value = number ? BankAmount::from(*number) : std::nullopt;
   return value && found->sign < 0 ? -*value : value;
+}
+
+std::optional<BankAmount> StatementCells::amount(const SheetCell& cell) const {
+  std::string unit;
+  return amount(cell, unit);
 }
 
 std::optional<BankAmount> StatementCells::amount(const SheetRow& row, Column column) const {
@@ -189,42 +274,37 @@ bool StatementCells::has_money(const SheetRow& row) const {
          (two_columns_ && !is_blank_amount(cell(row, Column::credit)));
 }
 
-Refusal StatementCells::wrong(const SheetRow& row, Column column) const {
-  const auto written = excerpt(cell(row, column));
-  return {Errc::invalid_value, title(column),
-          column == Column::direction ? say_statement("cell_no_direction", written)
-                                      : say_statement("cell_no_amount", written)};
+std::optional<Direction> StatementCells::direction(const SheetRow& row) const {
+  if (!has(Column::direction)) return Direction::debit;
+  const auto key = word_key(cell(row, Column::direction));
+  const auto said = mapping_.directions.find(key);
+  return said == mapping_.directions.end() ? direction_named(key) : said->second;
 }
 
-Result<BankAmount> StatementCells::change(const SheetRow& row) const {
-  if (two_columns_) {
-    const auto out = is_blank_amount(cell(row, Column::debit)) ? BankAmount() : amount(row, Column::debit);
-    const auto in = is_blank_amount(cell(row, Column::credit)) ? BankAmount() : amount(row, Column::credit);
-    if (!out || !in) return wrong(row, out ? Column::credit : Column::debit);
-    return *in - (has_positive_debits_ ? *out : out->magnitude());
+Result<RowMoney> StatementCells::money(const SheetRow& row) const {
+  RowMoney money;
+  for (const auto& [column, side] : {std::pair(Column::debit, &money.debit),
+                                     {Column::credit, &money.credit},
+                                     {Column::amount, &money.credit}}) {
+    const auto written = cell(row, column);
+    if (is_blank_amount(written)) continue;
+    const auto value = amount(row.cells[places(column).front()], money.unit);
+    if (!value)
+      return Refusal{Errc::invalid_value, title(column), say_sheet("cell_no_amount", excerpt(written))};
+    *side = *value;
   }
-  const auto value = amount(row, Column::amount);
-  if (!value) return wrong(row, Column::amount);
-  if (!has(Column::direction)) return *value;
-  const int sign = sign_named(cell(row, Column::direction));
-  if (sign < 0) return -value->magnitude();
-  if (sign > 0 ? value->is_negative() : !has_signs_) return wrong(row, Column::direction);
-  return *value;
+  if (two_columns_) return money;
+  const auto side = direction(row);
+  if (side == Direction::debit) std::swap(money.debit, money.credit);
+  money.has_side = side.has_value();
+  return money;
 }
 
 std::optional<EntryStatus> StatementCells::status(const SheetRow& row) const {
-  auto word = folded_cell(cell(row, Column::status));
-  // French words end as their subject does.
-  while (word.ends_with('e') || word.ends_with('s')) word.pop_back();
-  if (is_one_of(word,
-                {"", "book", "booked", "cleared", "complet", "completed", "comptabili", "effectu", "execut",
-                 "ok", "posted", "reussi", "settled", "succ", "succeeded", "successful", "termin", "valid"}))
-    return EntryStatus::booked;
-  if (is_one_of(word, {"enattent", "encour", "pdng", "pending", "processing"})) return EntryStatus::pending;
-  if (is_one_of(word, {"annul", "canceled", "cancelled", "declined", "echec", "echou", "expir", "expired",
-                       "failed", "refu", "rejected", "rejet"}))
-    return EntryStatus::information;
-  return std::nullopt;
+  if (!has(Column::status)) return EntryStatus::booked;
+  const auto key = word_key(cell(row, Column::status));
+  const auto said = mapping_.statuses.find(key);
+  return said == mapping_.statuses.end() ? status_named(key) : said->second;
 }
 
 }  // namespace settled

@@ -1,33 +1,54 @@
 // The values in the rows of a statement's sheet. What one cell leaves open, such as "1,500" or "1/5/2027", is
 // decided by all the others.
 #pragma once
-#include "domain/statements/bank_statement.hpp"
+#include "domain/statements/sheet_mapping.hpp"
 #include "formats/heading.hpp"
 #include "formats/statements/sheet_form.hpp"
 
 namespace settled {
+
+/// The amounts of a row with the signs that they are written with. A single amount is on the side that its
+/// direction names. If nothing names one, it is a debit that may turn out to be signed.
+struct RowMoney {
+  BankAmount debit = {}, credit = {};
+  bool has_side = true;   // false: its word of direction is unknown, so it is in `credit`
+  std::string unit = {};  // a currency beside an amount, as written
+
+  bool is_zero() const { return debit == BankAmount() && credit == BankAmount(); }
+  /// What the row adds to the account.
+  BankAmount change(DebitSign debits) const {
+    return debits == DebitSign::negative ? credit + debit : credit - debit;
+  }
+};
 
 class StatementCells {
  public:
   using Column = StatementColumn;
 
   /// Reads the whole sheet once.
-  StatementCells(FoundTable table, const FileChoices& choices);
+  StatementCells(FoundTable table, SheetMapping mapping);
 
-  /// Why dates or amounts have two meanings.
+  /// What the sheet leaves open about its dates, its decimals or a column that may be the status.
   const std::optional<Refusal>& refusal() const { return refusal_; }
   const FoundTable& table() const { return table_; }
+  const SheetMapping& mapping() const { return mapping_; }
   bool has(Column column) const { return !places(column).empty(); }
   const std::vector<std::size_t>& places(Column column) const;
   /// Empty if the sheet has no such column.
   std::string title(Column column) const;
+  /// The titles of the columns that no field has. One without a title is named by its letter.
+  std::vector<std::string> columns_left_out() const;
   /// The column of the date and that of the amount, or what stands for them.
   Column day_column() const { return has(Column::date) ? Column::date : Column::value_date; }
   Column money_column() const { return two_columns_ ? Column::debit : Column::amount; }
-  /// False if nothing in the sheet tells debits from credits.
-  bool tells_direction() const { return two_columns_ || has(Column::direction) || has_signs_; }
+  bool has_two_columns() const { return two_columns_; }
+  /// Whether a line has a negative amount in the single column.
+  bool has_signs() const { return has_signs_; }
+  /// Whether a row says that it is booked.
+  bool names_success() const { return names_success_; }
   /// The currency beside the first amount that has one, as written.
   const std::string& unit() const { return unit_; }
+  const std::string& last_day() const { return last_day_.at(dates_ == DateOrder::month_first ? 1 : 0); }
 
   /// Without the blanks around it. Of several columns, the first.
   std::string_view cell(const SheetRow& row, Column column) const;
@@ -40,24 +61,30 @@ class StatementCells {
   std::optional<BankAmount> amount(const SheetRow& row, Column column) const;
 
   bool has_money(const SheetRow& row) const;
-  /// What the row adds to the account. The refusal's field is the title of the wrong cell.
-  Result<BankAmount> change(const SheetRow& row) const;
-  /// Nothing: a word that we do not know.
+  /// The refusal's field is the title of the cell that is no amount.
+  Result<RowMoney> money(const SheetRow& row) const;
+  /// Nothing: a word that is not known, or an empty cell.
   std::optional<EntryStatus> status(const SheetRow& row) const;
 
  private:
   struct Survey;
-  void look_at(const SheetRow& row, Survey& survey);
+  void look_at_dates(const SheetRow& row, Survey& survey);
+  void look_at_amounts(const SheetRow& row, Survey& survey);
+  void look_at_words(const SheetRow& row, Survey& survey);
   void decide(const Survey& survey);
-  Refusal wrong(const SheetRow& row, Column column) const;
+  void look_for_status(const Survey& survey);
+  std::optional<BankAmount> amount(const SheetCell& cell, std::string& unit) const;
+  std::optional<Direction> direction(const SheetRow& row) const;
 
   FoundTable table_;
+  const SheetMapping mapping_;
   const bool two_columns_;  // debit and credit
   DecimalSign decimal_;
   DateOrder dates_;
-  bool has_signs_ = false;            // of the amounts
-  bool has_positive_debits_ = false;  // so a negative one is a reversal
+  bool has_signs_ = false, names_success_ = false;
   std::string unit_;
+  std::array<std::string, 2> last_day_;  // with the day first, and with the month first
+  std::vector<bool> left_out_;           // by column of the sheet
   std::optional<Refusal> refusal_;
 };
 

@@ -24,13 +24,18 @@ enum class StatementColumn : std::uint8_t {
   counterparty_account,
   text,
   status,
+  time,
+  wallet,  // of the account
+  // A sheet that names both parties. Ours is the payer of a debit, and the payee of a credit.
+  payer,
+  payer_account,
+  payer_fee,
+  payee,
+  payee_account,
+  payee_fee,
 };
 
 /// A table needs one of the two dates, and either an amount or debit and credit.
 TableForm statement_form();
-
-/// What a cell such as "Solde initial" or "Balance as at 31/12/2026" says about the amount beside it.
-enum class BalanceLabel : std::uint8_t { none, opening, closing, of_a_day, bare };
-BalanceLabel balance_label(std::string_view cell);
 
 }  // namespace settled

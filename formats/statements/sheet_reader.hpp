@@ -4,10 +4,8 @@
 
 namespace settled {
 
-/// A new statement begins where the column of the account or of the currency changes. Returns the title of
-/// each field that has a column.
-std::map<std::string, std::string> read_statement_sheet(const FileBytes& content,
-                                                        const StatementChoices& choices,
-                                                        StatementBuilder& builder);
+/// A new statement begins where the column of the account, the wallet or the currency changes.
+SheetReading read_statement_sheet(const FileBytes& content, const StatementChoices& choices,
+                                  StatementBuilder& builder);
 
 }  // namespace settled

@@ -17,11 +17,15 @@ BankStatement& StatementBuilder::begin(StatementFormat format, std::size_t line)
   return open_;
 }
 
+void StatementBuilder::add_problem(StatementProblem::Severity severity, const FilePlace& place, Text what) {
+  open_.add({severity, place.line, place.tag,
+             file_name_.empty() ? std::move(what) : say_statement("in_zip", file_name_, std::move(what))});
+}
 void StatementBuilder::error(const FilePlace& place, Text what) {
-  open_.add({StatementProblem::Severity::error, place.line, place.tag, std::move(what)});
+  add_problem(StatementProblem::Severity::error, place, std::move(what));
 }
 void StatementBuilder::warning(const FilePlace& place, Text what) {
-  open_.add({StatementProblem::Severity::warning, place.line, place.tag, std::move(what)});
+  add_problem(StatementProblem::Severity::warning, place, std::move(what));
 }
 
 void StatementBuilder::take_currency(std::string_view code, const FilePlace& place) {
@@ -70,6 +74,7 @@ void StatementBuilder::end() {
   if (!is_open_) return;
   open_.credits = sides_[0].booked.sum;
   open_.debits = sides_[1].booked.sum;
+  open_.counts = {sides_[0].booked.count, sides_[1].booked.count};
   if (refusal_) {
     error({open_.line}, say_statement("statement_broken_off"));
   } else {
@@ -125,6 +130,7 @@ void StatementBuilder::check_sequence() {
 }
 
 void StatementBuilder::refuse(Refusal why) {
+  if (!file_name_.empty()) why.detail = say_statement("in_zip", file_name_, std::move(why.detail));
   if (!refusal_) refusal_ = std::move(why);
 }
 

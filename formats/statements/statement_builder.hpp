@@ -23,6 +23,8 @@ class StatementBuilder {
  public:
   StatementBuilder(const StatementSink& sink, const StatementLimits& limits) : sink_(sink), limits_(limits) {}
 
+  /// Problems and refusals name this file of a ZIP file, until the next call. Empty: none.
+  void begin_file(std::string name) { file_name_ = std::move(name); }
   /// Ends the open statement first.
   BankStatement& begin(StatementFormat format, std::size_t line);
   /// Checks the open statement, if there is one, and hands it on.
@@ -55,12 +57,14 @@ class StatementBuilder {
     Tally booked, all;
     std::optional<StatedTotal> stated;
   };
+  void add_problem(StatementProblem::Severity severity, const FilePlace& place, Text what);
   void check_balances();
   void check_total(const Side& side);
   void check_sequence();
 
   const StatementSink& sink_;
   const StatementLimits limits_;
+  std::string file_name_;
   BankStatement open_;
   bool is_open_ = false;
   std::optional<int> decimals_;  // of its currency, if that is known

@@ -2,13 +2,10 @@
 // for users.
 #pragma once
 #include "domain/bulk/file_bytes.hpp"
-#include "domain/bulk/file_choices.hpp"
-#include "domain/refusal.hpp"
-#include "domain/statements/bank_statement.hpp"
+#include "domain/statements/sheet_reading.hpp"
 
 #include <cstddef>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 
@@ -18,12 +15,14 @@ struct StatementLimits {
   std::size_t file_bytes_max = std::size_t{2} << 30U;  // 2,000,000 entries of a camt.053 have about 1.5 GB
   std::size_t entries_max = 2'000'000;                 // of a file, with their parts
   std::size_t parts_max = 250'000;                     // of one entry: the largest file that we pay
+  std::size_t zip_bytes_max = 512U << 20U, zipped_bytes_max = 64U << 20U;  // unpacked: all files; one
 };
 
 /// What a sheet leaves open. Other formats need none of it.
 struct StatementChoices {
-  FileChoices table = {};
+  SheetMapping sheet = {};
   std::string account = {}, currency = {};
+  bool knows_account = false;  // so a sheet needs to name none
 };
 
 /// Gets the entries of a statement in the order of the file, and then the statement. It gets that also if the
@@ -36,11 +35,11 @@ struct StatementSink {
 struct StatementFile {
   /// Why the file cannot be used. The sink may have got a part of it.
   std::optional<Refusal> refusal = {};
-  /// Of a sheet: for each field, the title of the column from which it was read.
-  std::map<std::string, std::string> columns = {};
+  SheetReading reading = {};
 };
 
-/// Recognises the format by the content. Throws if the disk fails, and what the sink throws.
+/// Recognises the format by the content, also of the files in a ZIP file. Throws if the disk fails, and what
+/// the sink throws.
 StatementFile read_statements(const FileBytes& content, const StatementChoices& choices,
                               const StatementSink& sink, const StatementLimits& limits = {});
 

@@ -63,6 +63,7 @@ void append_entry_json(std::string& out, const BankEntry& entry) {
   append_json_bool(out, "reversal", entry.reversal);
   append_json_nullable(out, "value_date", entry.value_date);
   append_json_nullable(out, "booking_date", entry.booking_date);
+  append_json_nullable(out, "time", entry.time);
   append_json_nullable(out, "type", entry.type);
   append_details(out, entry.details);
   append_json_nullable(out, "information", entry.information);
@@ -93,6 +94,10 @@ void append_statement_members(std::string& out, const BankStatement& statement, 
   append_balance("available", statement.available);
   append_amount(out, "credits", statement.credits, decimals);
   append_amount(out, "debits", statement.debits, decimals);
+  if (const auto& counts = statement.counts) {
+    append_count(out, "credit_count", counts->credits);
+    append_count(out, "debit_count", counts->debits);
+  }
   const auto agree = statement.balances_agree();
   append_json_name(out, "balances_agree");
   out += !agree ? "null" : *agree ? "true" : "false";

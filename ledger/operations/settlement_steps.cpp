@@ -1,5 +1,6 @@
 #include "ledger/operations/settlement_steps.hpp"
 
+#include "domain/reconciliation/differences.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
@@ -270,6 +271,13 @@ void SettlementSteps::end_break(const char* kind, const Uuid& subject, const std
   if (!open) return;
   const Micros now = settings_.clock();
   records_.withdraw(break_closing_type.name, open->text(), reason, now, core_, batch);
+  // These two are closed by asking for a compensation, which must not outlive its cause.
+  if (const BreakSubject of = breaks_.find(*open).value().subject;
+      of.kind == BreakSubject::Kind::statement &&
+      (std::string_view(kind) == difference::not_at_bank || std::string_view(kind) == difference::returned))
+    if (const OperatorAction* pending = actions_.of(of.settlement());
+        pending && pending->kind == ActionKind::compensate)
+      actions_.supersede(*pending, now, core_, batch);
   breaks_.close(*open, by, reason, now, core_, batch);
 }
 

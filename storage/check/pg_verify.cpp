@@ -284,7 +284,14 @@ constexpr SqlCheck audits[] = {
         join bank_statements s on s.id = l.statement_id join bank_statements_raw f on f.id = s.file_id
         where l.id = any(array(select r.line from bank_statement_repeats r where r.first = used.line) || used.line)
           and (f.fetched_from <> '' and s.errors = 0 or exists (
-            select from records where kind = 'statement_acceptance' and name = type_id('bst', f.id) and state = 'in_force'))))"},
+            select from records where kind = 'statement_acceptance' and name = type_id('bst', f.id) and state = 'in_force')))
+        -- A file that was taken back has no repeats any more.
+        and not exists (
+          select from bank_statement_lines own join bank_statements its on its.id = own.statement_id
+          join bank_statements s on s.account_id = its.account_id and s.stage = 'apart'
+          join records r on r.kind = 'statement_retraction' and r.name = type_id('bst', s.file_id) and r.state = 'in_force'
+          join bank_statement_lines l on l.id between s.first_line and s.last_line and l.amount = own.amount
+          where own.id = used.line))"},
     // Each line and entry that was compared is in one match, or is open.
     {"statement items", R"(
       with wanted as (

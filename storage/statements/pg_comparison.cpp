@@ -26,6 +26,7 @@ class Comparison {
     references_of_files_ = find_parts(work_, id_);
     read_lines();
     read_entries();
+    read_owners(work_, account_, in_);
     for (const auto& row : work_.run("select lines[1], entries[1] from reconciliation_matches where "
                                      "account_id = $1 and state = 'undone'",
                                      id_))
@@ -58,8 +59,11 @@ class Comparison {
             select {}, version_before($1, first_day - $2::int),
                    (select {} from bank_statements where account_id = $1 and stage <> 'apart' and final),
                    (select version from accounts where id = $1)
-            from bank_statements where account_id = $1 and stage <> 'apart'
-            order by first_day limit 1)",
+            from (select first_day, 0 as choice from bank_statements where account_id = $1 and stage <> 'apart'
+                  union all  -- What followed from a file that was taken back outlives the account's last statement.
+                  select first_day, 1 from reconciled_accounts where account_id = $1
+                    and exists (select from reconciliation_open_items where account_id = $1 and taken_back)) days
+            order by choice, first_day limit 1)",
                                              day_number("first_day"), day_number("max(last_day)")),
                                  id_, rule_.tolerance_days);
     if (first.empty()) return false;
@@ -250,8 +254,13 @@ class Comparison {
     add_range(first_version_, known_first_);
     if (!open_entries_.empty()) add_entries("version in (" + open_ids(false) + ')');
     add_range(known_last_, last_version_);
-    for (const auto& row : work_.run(open_ids(false) + " and lacks_line"))
-      std::ranges::lower_bound(in_.entries.items, number_in(row[0]), {}, &OpenItem::id)->lacks_line = true;
+    for (const auto& row : work_.run("select id, taken_back from reconciliation_open_items "
+                                     "where account_id = $1 and not is_line and lacks_line",
+                                     id_)) {
+      OpenItem& entry = *std::ranges::lower_bound(in_.entries.items, number_in(row[0]), {}, &OpenItem::id);
+      entry.lacks_line = true;
+      entry.taken_back = row[1].as<bool>();
+    }
     for (const auto& [entry, settlement] : adjustments_) link_to_payment(entry, settlement);
   }
 
@@ -403,11 +412,13 @@ class Comparison {
     const auto most = left.items.size() + Leftovers::items_max;
     for (std::size_t place = 0; place < matching.entries.size() && left.items.size() < most; ++place)
       if (const OpenItem& entry = in_.entries.items[place];
-          matching.entries[place] == ItemStanding::alone && entry.day >= in_.first_day && in_.overdue(entry))
+          matching.entries[place] == ItemStanding::alone &&
+          (entry.day >= in_.first_day || entry.taken_back) && in_.overdue(entry))
         left.items.push_back({.name = {ItemName::Of::entry, entry.id},
                               .amount = -entry.amount,
                               .day = entry.day,
-                              .lacks_line = entry.lacks_line});
+                              .lacks_line = entry.lacks_line,
+                              .taken_back = entry.taken_back});
     if (matching.opening_difference != 0)
       left.items.push_back(
           {.name = {ItemName::Of::opening, 0}, .amount = matching.opening_difference, .day = in_.first_day});

@@ -63,6 +63,8 @@ struct WholeStatement {
     all.closing = page.closing;
     all.credits += page.credits;
     all.debits += page.debits;
+    if (all.counts && page.counts)
+      all.counts = {all.counts->credits + page.counts->credits, all.counts->debits + page.counts->debits};
     const auto errors = all.errors + page.errors, warnings = all.warnings + page.warnings;
     for (const StatementProblem& problem : page.problems) all.add(problem);
     all.errors = errors;
@@ -95,12 +97,14 @@ class PgFileWriter final : public StatementWriter {
             "ours, described, takes_back, charge, keys, amount, currency, status, transaction_type, "
             "reference, "
             "end_to_end_id, batch_reference, bank_reference, counterparty_name, counterparty_account, "
-            "counterparty_bank, description, return_reason, information, charges)") {
+            "counterparty_bank, description, return_reason, information, time, charges)") {
     const auto last = work_->one(
         "select (select max(id) from bank_statement_lines), (select max(id) from bank_statements)");
     first_line_ = next_line_ = page_line_ = number_in(last[0]) + 1;
     last_statement_ = number_in(last[1]);
   }
+
+  std::optional<Refusal> replace(StatementFileId earlier) override { return withdraw_file(*work_, earlier); }
 
   void add(const BankEntry& entry) override {
     days_.add(entry);
@@ -147,12 +151,14 @@ class PgFileWriter final : public StatementWriter {
       work_->run("insert into bank_statement_bytes values ($1, $2, $3)", hash, at / statement_piece_bytes,
                  pqxx::binarystring(content.read(at, statement_piece_bytes)));
     JsonObject columns;
-    for (const auto& [field, title] : file.columns) columns.text(field, title);
+    for (const auto& [field, title] : file.reading.columns) columns.text(field, title);
+    std::string reading = "{";
+    append_reading_members(reading, file.reading);
     work_->run("insert into bank_statements_raw values ($1, $2, $3, $4, $5, $6, " + time_param(7) +
-                   ", $8, $9, $10, $11)",
+                   ", $8, $9, $10, $11, $12)",
                to_string(file_.uuid), hash, file.name, file.size, file.fetched_from, file.imported_by,
                file.imported_at, file.object, file.object_version, columns.done(),
-               std::string(to_string(file.standing)));
+               std::string(to_string(file.standing)), reading + '}');
     constexpr std::int64_t lines_that_change_plans = 20'000;
     if (next_line_ - first_line_ > lines_that_change_plans)
       work_->run("analyze bank_statement_lines (id, statement_id, minor)");
@@ -184,7 +190,7 @@ class PgFileWriter final : public StatementWriter {
         .text(to_string(entry.status));
     for (const std::string* words :
          {&entry.type, &references.owner, &references.end_to_end, &references.batch, &references.bank,
-          &other.name, &other.account, &other.bank, &text, &return_reason, &entry.information})
+          &other.name, &other.account, &other.bank, &text, &return_reason, &entry.information, &entry.time})
       lines_.text(*words);
     lines_.text_or_null(entry.charges ? entry.charges->text() : "").end_row();
     if (parts_.size() >= parts_at_once) write_parts();
@@ -236,15 +242,16 @@ class PgFileWriter final : public StatementWriter {
     const auto scale = parse_amount("1", currency);
     const auto amount = [](const auto& balance) { return or_nothing(balance ? balance->amount.text() : ""); };
     const auto date = [](const auto& balance) { return or_nothing(balance ? balance->date : ""); };
+    const auto counts = s.counts.value_or(BankStatement::Counts{});
     work_->run(
         "insert into bank_statements values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, "
         "$15, "
-        "$16, $17, $18, $19, $20, $21, $22, $23, $24)",
+        "$16, $17, $18, $19, $20, $21, $22, $23, $24, default, default, $25, $26)",
         whole.id, to_string(file_.uuid), to_string(whole.account.id.uuid), std::string(to_string(s.format)),
         is_final(s.format), s.line, s.account, std::string(currency.code()), s.reference, s.number, s.page,
         amount(s.opening), date(s.opening), amount(s.closing), date(s.closing), s.credits.text(),
         s.debits.text(), *scale, whole.first_day, whole.last_day, whole.first_line, whole.last_line, s.errors,
-        s.warnings);
+        s.warnings, counts.credits, counts.debits);
     int n = 0;
     for (const StatementProblem& problem : s.problems)
       work_->run("insert into bank_statement_problems values ($1, $2, $3, $4, $5, $6)", whole.id, ++n,

@@ -32,8 +32,11 @@ ImportedFile file_from(const pqxx::row& row) {
                     .warnings = number_in(row["warnings"])};
   const pqxx::binarystring hash(row["file_hash"]);
   std::copy_n(hash.begin(), std::min(hash.size(), file.hash.size()), file.hash.begin());
-  const auto columns = json_value_from(row["columns"].c_str()).value_or(JsonValue{});
-  for (const JsonValue& column : columns.below) file.columns.emplace(column.name, column.text);
+  auto reading = json_value_from(row["reading"].c_str()).value_or(JsonValue{});
+  reading.below.push_back(json_value_from(row["columns"].c_str()).value_or(JsonValue{}));
+  reading.below.back().name = "columns";
+  file.reading = sheet_reading_from(reading);
+  file.archived = row["archived"].as<bool>(false);
   return file;
 }
 
@@ -59,7 +62,8 @@ BankEntry entry_from(const pqxx::row& row) {
                       .return_reason = text("return_reason")},
           .information = text("information"),
           .charges = amount_in(row["charges"]),
-          .parts = {}};
+          .parts = {},
+          .time = text("time")};
 }
 }  // namespace
 
@@ -73,7 +77,8 @@ std::vector<ImportedFile> read_files(StatementWork& work, const std::string& whi
   for (const auto& row : work.run(R"(
          select f.*, sums.* from bank_statements_raw f,
          lateral (select count(*) as statements, sum(last_line - first_line + 1) as lines, sum(repeated) as repeated,
-                         sum(errors) as errors, sum(warnings) as warnings
+                         sum(errors) as errors, sum(warnings) as warnings,
+                         bool_or(stage <> 'apart' and first_day <= (select last_at::date from archive_end)) as archived
                   from bank_statements where file_id = f.id) sums
          where )" + which,
                                   value))
@@ -103,7 +108,11 @@ BankStatement statement_from(const pqxx::row& row) {
       .debits = amount_in(row["debits"]).value_or(BankAmount()),
       .problems = {},
       .errors = row["errors"].as<std::size_t>(),
-      .warnings = row["warnings"].as<std::size_t>()};
+      .warnings = row["warnings"].as<std::size_t>(),
+      .counts = row["credit_count"].is_null()
+                    ? std::nullopt
+                    : std::optional(BankStatement::Counts{row["credit_count"].as<std::size_t>(),
+                                                          row["debit_count"].as<std::size_t>()})};
 }
 
 std::optional<ImportedFile> read_file(StatementWork& work, StatementFileId id) {
@@ -148,7 +157,8 @@ std::vector<LineView> read_lines(StatementWork& work, StatementFileId file, std:
                      .entry = entry_from(row),
                      .repeats = number_in(row["first"]),
                      .match = number_in(row["match"]),
-                     .open = row["open"].as<bool>()});
+                     .open = row["open"].as<bool>(),
+                     .may_repeat = number_in(row["may_repeat"])});
   return lines;
 }
 

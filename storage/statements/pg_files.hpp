@@ -12,7 +12,22 @@ inline constexpr std::size_t statement_piece_bytes = 1U << 20U;
 // pg_repeats.cpp
 /// From now on the lines of the file count, but for those that another statement has.
 void count_statements_of(StatementWork& work, StatementFileId file);
-void take_accepted_files(StatementWork& work);
+/// Those that count, and may have lines of this one: an array of ids, or empty.
+std::string statements_overlapping(StatementWork& work, std::int64_t statement);
+/// Of a line and its repeats, the one that is evidence speaks. So what a client has sent never becomes
+/// evidence because the bank has a line like it. `firsts` is a query for `first`, with `value` as $1.
+void choose_speakers(StatementWork& work, const std::string& firsts, const std::string& value);
+
+// pg_lines_aside.cpp. Lines, entries and statements are arrays of ids.
+void set_lines_aside(StatementWork& work, std::int64_t statement);
+/// Undoes it for the lines of these statements. False: none was set aside.
+bool count_lines_again(StatementWork& work, const std::string& statements);
+/// Returns the entries that are open again.
+std::string end_matches_of(StatementWork& work, const std::string& lines);
+
+// pg_standing.cpp
+/// Two people have accepted a file, or have taken it back.
+void follow_decisions_on_files(StatementWork& work);
 std::optional<Refusal> withdraw_file(StatementWork& work, StatementFileId file);
 
 // pg_files.cpp

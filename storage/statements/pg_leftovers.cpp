@@ -1,5 +1,6 @@
 // What the database knows about the items that matching has left: the settlement whose reference a line has,
 // and the account that a credit names.
+#include "domain/reconciliation/repeats.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/payer_charge.hpp"
 #include "storage/rows/pg_facts.hpp"
@@ -90,16 +91,29 @@ PaymentOfLine payment_from(const pqxx::row& row) {
                                          : closed};
 }
 
-Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const ReconciliationRule& rule,
-                           const LeftItem& line, const NamedAccount& named) {
+/// What a payer has written in the line `v`.
+constexpr const char* words_of_line = "concat_ws(' ', v.description, v.end_to_end_id, v.reference)";
+/// The participant's account that the entry `v` of the account $1 has funded. It may have gone through
+/// suspense.
+constexpr const char* owner_of_entry = R"(
+    coalesce((select account_id from journal_entries where id = v.journal_id and kind = 'funding' and account_id <> $1),
+             (select account_id from journal_entries
+              where caller = 'settled' and idem_key = 'owner of ' || substring(booked_for from 'brk_\w+'))))";
+
+AccountId open_account_named(StatementWork& work, const Account& ours, const NamedAccount& named) {
   const auto accounts =
       work.run(std::string("select id from accounts where status = 'open' and currency = $2 and ") +
                    (named.id ? "kind in ('wallet','vostro') and id = $1" : "kind = 'wallet' and msisdn = $1"),
                named.id ? to_string(named.id.uuid) : std::to_string(named.phone.digits()),
                std::string(ours.currency.code()));
-  if (accounts.empty()) return {};
+  return accounts.empty() ? AccountId{} : AccountId{uuid_in(accounts[0][0])};
+}
+
+Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const ReconciliationRule& rule,
+                           const LeftItem& line, const NamedAccount& named) {
   using enum Beneficiary::Funded;
-  Beneficiary found{{uuid_in(accounts[0][0])}};
+  Beneficiary found{open_account_named(work, ours, named)};
+  if (!found.account) return {};
   const std::string& reference = line.reference;
   for (const auto& row : work.run(
            R"(select reference, caller = 'settled' from journal_entries
@@ -284,19 +298,25 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
   const auto query =
       fmt::format(R"(
       select i.id, v.file_id, v.final, v.evidence, v.ours and strpos(v.keys, ' ') = 0 as ours, v.takes_back, v.charge, v.minor,
-             {} as charges, v.counterparty_name, concat_ws(' ', v.description, v.end_to_end_id, v.reference) as words,
+             {1} as charges, v.counterparty_name, {7} as words,
              case when v.ours then split_part(v.keys, ' ', 1)
-                  else left(coalesce(nullif(v.bank_reference, ''), nullif(v.end_to_end_id, ''), v.reference), {}) end as shown,
+                  else left(coalesce(nullif(v.end_to_end_id, ''), v.reference), {0}) end as shown,
+             case when not v.ours then left(v.bank_reference, {0}) end as of_bank, twin.id as may_repeat,
              exists (select from hub_evidence h where h.line = i.id) as of_hub_notice,
-             v.evidence and (i.id in ({}) or {}) as disputed,
-             {}
-      {} left join settlement_transactions s on s.id = i.settlement_id and {})",
-                  bounded("v.charges * v.scale"), funding_reference_max, decided_lines, may_be_taken_back(),
-                  payment_columns(), best_lines_of(asked_lines), has_its_reference);
+             v.evidence and (twin.id is not null or i.id in ({2}) or {3}) as disputed,
+             {4}
+      {5} left join settlement_transactions s on s.id = i.settlement_id and {6}
+      left join lateral (select t.id from bank_statement_lines own
+                         join bank_statement_lines t on t.id = own.may_repeat and t.minor is not null
+                         join bank_statements ts on ts.id = t.statement_id and ts.stage <> 'apart'
+                         where own.id = i.id) twin on true)",
+                  funding_reference_max, bounded("v.charges * v.scale"), decided_lines, may_be_taken_back(),
+                  payment_columns(), best_lines_of(asked_lines), has_its_reference, words_of_line);
   std::set<ItemName> early;
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});
-    line.reference = row["shown"].c_str();
+    line.reference = row[identifies_a_payment(row["of_bank"].c_str()) ? "of_bank" : "shown"].c_str();
+    line.may_repeat = number_in(row["may_repeat"]);
     line.payment = payment_from(row);
     line.file = uuid_in(row["file_id"]);
     line.evidence = row["evidence"].as<bool>();
@@ -319,6 +339,30 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
 }
 }  // namespace
 
+void read_owners(StatementWork& work, const Account& account, MatchInput& in) {
+  std::vector<std::int64_t> entries, lines;
+  std::set<std::int64_t> amounts;
+  for (const OpenItem& entry : in.entries.items)
+    if (entry.taken_back && entry.amount > 0) {
+      entries.push_back(entry.id);
+      amounts.insert(entry.amount);
+    }
+  if (entries.empty()) return;
+  for (const auto& row : work.run(
+           fmt::format("select version, {} from {} v where account_id = $1 and version = any($2::bigint[])",
+                       owner_of_entry, entries_sql),
+           to_string(account.id.uuid), array_text(entries)))
+    if (!row[1].is_null()) in.owners_of_entries[number_in(row[0])] = {uuid_in(row[1])};
+  for (const OpenItem& line : in.lines.items)
+    if (!line.ours && amounts.contains(line.amount)) lines.push_back(line.id);
+  for (const auto& row : work.run(fmt::format("select i.id, {} {}", words_of_line,
+                                              best_lines_of("select unnest($1::bigint[]) as id")),
+                                  array_text(lines)))
+    if (const auto named = account_named_in(row[1].c_str()))
+      if (const AccountId owner = open_account_named(work, account, named))
+        in.owners_of_lines[number_in(row[0])] = owner;
+}
+
 void describe_leftovers(StatementWork& work, const Account& account, const ReconciliationRule& rule,
                         Leftovers& left) {
   const auto ids_of = [&](ItemName::Of side) {
@@ -331,13 +375,9 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
     describe_lines(work, account, rule, left, array_text(lines));
   std::vector<LeftItem*> named_by_key;
   for (const auto& row : work.run(fmt::format(R"(
-         select version, reference, settlement_id, booked_for,
-                coalesce((select account_id from journal_entries where id = v.journal_id and kind = 'funding' and account_id <> $1),
-                         -- It went to suspense, and from there to its owner.
-                         (select account_id from journal_entries
-                          where caller = 'settled' and idem_key = 'owner of ' || substring(booked_for from 'brk_\w+')))
+         select version, reference, settlement_id, booked_for, {}
          from {} v where account_id = $1 and version = any($2::bigint[]))",
-                                              entries_sql),
+                                              owner_of_entry, entries_sql),
                                   to_string(account.id.uuid), array_text(ids_of(ItemName::Of::entry)))) {
     LeftItem& entry = item_named(left, {ItemName::Of::entry, number_in(row[0])});
     entry.reference = row[1].c_str();

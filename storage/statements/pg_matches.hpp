@@ -13,6 +13,8 @@ std::optional<Leftovers> compare_account(StatementWork& work, const Account& acc
 /// names.
 void describe_leftovers(StatementWork& work, const Account& account, const ReconciliationRule& rule,
                         Leftovers& left);
+/// Fills the owners of `in`, if it has entries that are taken back.
+void read_owners(StatementWork& work, const Account& account, MatchInput& in);
 
 // pg_hub_evidence.cpp
 void find_hub_evidence(StatementWork& work);

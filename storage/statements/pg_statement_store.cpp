@@ -63,7 +63,7 @@ class PgStatementStore final : public StatementStore {
 
   void take_evidence() override {
     const auto work = begin();
-    take_accepted_files(*work);
+    follow_decisions_on_files(*work);
     find_hub_evidence(*work);
     work->commit();
   }

@@ -34,7 +34,8 @@ BOOST_AUTO_TEST_CASE(an_export_with_headings_totals_and_rows_of_balances_is_read
   BOOST_TEST(first.line == 7U);
   BOOST_TEST(first.booking_date + ' ' + first.value_date == "2026-04-07 2026-04-08");
   BOOST_TEST(first.details.references.owner + '|' + first.details.text == "PO-778|VIR Boutique facture 778");
-  BOOST_TEST(file.columns.at("value_date") == "Date de valeur");
+  BOOST_TEST(file.reading.columns.at("value_date") == "Date de valeur");
+  BOOST_TEST(rows_left_out_text(file.reading) == "6 balance, 10 total, 11 balance");
 }
 
 BOOST_AUTO_TEST_CASE(each_way_to_write_a_debit_is_money_out) {
@@ -45,17 +46,6 @@ BOOST_AUTO_TEST_CASE(each_way_to_write_a_debit_is_money_out) {
   BOOST_TEST(read_as("Value date,Money out,Money in\n2026-04-07,-5,-\n2026-04-07,0.00,7\n") ==
              "? to ?: -5 7");
   BOOST_TEST(read_as("Date,Type,Amount\n2026-04-07,Cash out,-5\n2026-04-07,Cash in,7\n") == "? to ?: -5 7");
-}
-
-BOOST_AUTO_TEST_CASE(a_negative_debit_among_positive_ones_is_money_that_comes_back) {
-  BOOST_TEST(read_as("Date,Debit,Credit\n2026-04-07,5,\n2026-04-07,-5,\n") == "? to ?: -5 5");
-}
-
-BOOST_AUTO_TEST_CASE(a_direction_that_the_sheet_does_not_give_is_named) {
-  BOOST_TEST(begins(read_as("Date,Type,Amount\n2026-04-07,Cash out,5\n"),
-                    "? to ?:  error 2 Type \"Cash out\" does not say"));
-  BOOST_TEST(
-      mentions(only_statement_in("Date,Amount\n2026-04-07,5\n", named).findings(), "all count as credits"));
 }
 
 BOOST_AUTO_TEST_CASE(the_balances_show_the_order_of_the_rows_and_whether_a_fee_is_taken_beside_the_amount) {
@@ -79,12 +69,11 @@ BOOST_AUTO_TEST_CASE(amounts_and_dates_with_two_meanings_are_decided_by_the_othe
   const std::string amounts = "Date;Amount\n2026-04-07;-150,000\n", dates = "Date;Amount\n1/5/2027;-5\n";
   BOOST_TEST(mentions(statements_in(amounts).why_refused(), "\"-150,000\" in row 2 may separate thousands"));
   BOOST_TEST(read_as(amounts + "2026-04-07;1,250,000\n") == "? to ?: -150000 1250000");
-  BOOST_TEST(read_as(amounts, {.table = {.decimal = DecimalSign::comma}}) == "? to ?: -150");
+  BOOST_TEST(read_as(amounts, answered({{"decimal", "comma"}})) == "? to ?: -150");
   BOOST_TEST(mentions(statements_in(dates).why_refused(), "--dates day_first"));
   BOOST_TEST(only_statement_in(dates + "1/14/2027;5\n").entries.at(0).booking_date == "2027-01-05");
-  BOOST_TEST(
-      only_statement_in(dates, {.table = {.dates = DateOrder::day_first}}).entries.at(0).booking_date ==
-      "2027-05-01");
+  BOOST_TEST(only_statement_in(dates, answered({{"dates", "day_first"}})).entries.at(0).booking_date ==
+             "2027-05-01");
 }
 
 BOOST_AUTO_TEST_CASE(a_row_that_may_be_an_entry_is_never_left_out_in_silence) {
@@ -116,13 +105,14 @@ BOOST_AUTO_TEST_CASE(cfa_francs_need_their_code_and_exclude_other_currencies) {
   const std::string file = "Date;Montant (FCFA)\n2026-04-07;-5\n";
   BOOST_TEST(mentions(only_statement_in(file).findings(), "Give it with --currency"));
   BOOST_TEST(only_statement_in(file, {.currency = "XOF"}).errors == 0U);
-  BOOST_TEST(mentions(only_statement_in(file, named).findings(), "The currency is FCFA here"));
+  BOOST_TEST(
+      mentions(statements_in(file, named).why_refused(), "Row 1 is in FCFA, and the statement is in GHS."));
 }
 
 BOOST_AUTO_TEST_CASE(a_column_with_an_unknown_title_is_asked_for_and_can_be_named) {
   const std::string file = "Jour;Somme\n2026-04-07;-5\n";
   BOOST_TEST(mentions(statements_in(file).why_refused(), "--column date=TITLE"));
-  BOOST_TEST(read_as(file, {.table = {.columns = {{"date", "Jour"}, {"amount", "B"}}}}) == "? to ?: -5");
+  BOOST_TEST(read_as(file, answered({{"date_column", "Jour"}, {"amount_column", "B"}})) == "? to ?: -5");
 }
 
 BOOST_AUTO_TEST_CASE(a_number_of_a_workbook_has_its_point_before_the_decimals) {

@@ -63,6 +63,33 @@ inline WholeStatement only_statement_in(std::string content, const StatementChoi
   return std::move(file.statements.front());
 }
 
+/// `answers` are pairs such as {"debits", "negative"} and {"status_column", "F"}.
+inline StatementChoices answered(
+    std::initializer_list<std::pair<std::string_view, std::string_view>> answers) {
+  constexpr std::string_view column = "_column";
+  StatementChoices choices;
+  for (const auto& [name, value] : answers)
+    if (name.ends_with(column))
+      choices.sheet.table.columns[std::string(name.substr(0, name.size() - column.size()))] = value;
+    else
+      BOOST_REQUIRE(!set_choice(choices.sheet, name, value));
+  return choices;
+}
+
+/// The booked amounts of each statement, with its balances and its errors; or what the refusal asks for.
+inline std::string reading_of(const std::string& content, const StatementChoices& choices = {}) {
+  const auto file = statements_in(content, choices);
+  if (file.refusal) return "asks " + file.refusal->field;
+  std::string all;
+  for (WholeStatement one : file.statements) {
+    std::erase_if(one.entries, [](const BankEntry& entry) { return entry.status != EntryStatus::booked; });
+    all +=
+        (all.empty() ? "" : "; ") + (one.opening || one.closing ? one.balances() + ": " : "") + one.amounts();
+    if (one.errors > 0) all += ' ' + one.findings();
+  }
+  return all;
+}
+
 inline bool begins(const std::string& text, std::string_view start) { return text.starts_with(start); }
 inline bool mentions(const std::string& text, std::string_view part) { return text.find(part) != text.npos; }
 

@@ -66,7 +66,10 @@ CAMT = """<Document><BkToCstmrStmt><GrpHdr><MsgPgntn><PgNb>1</PgNb></MsgPgntn></
 <TxDtls><Amt Ccy="XOF">5</Amt><Chrgs><Amt Ccy="XOF">1</Amt></Chrgs><RtrInf/><RmtInf><Ustrd>a</Ustrd><Strd/></RmtInf></TxDtls>
 </NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>"""
 SHEETS = ["""Compte : 12;Solde initial;1 000\nDate;Libellé;Débit;Crédit;Solde\n14/04/2026;a;(150,50);;849,50\n;b;;;
-;Solde au 30/04/2026;;849,50;\n""", "Date,Amount (FCFA),Type,Fee,Status,Account\n1/14/2027,5 DR,D,1,Failed,1\n2027-01-05,5,C,,,2"]
+;Solde au 30/04/2026;;849,50;\n""", "Date,Amount (FCFA),Type,Fee,Status,Account\n1/14/2027,5 DR,D,1,Failed,1\n2027-01-05,5,C,,,2",
+          """N°;Date;Heure;Référence;Service;Statut;N° de Compte;Wallet;N° de Compte;Débit;Crédit;Issue
+;;;;;;7;Normal;Solde initial;;9\n1;14/04/2026;9:05;A1;Total;Succès;7;Normal;8;-2;;Failed\n;;;;Frais;;7;x;;1;\nTotal;;;;;;;;;3;0\n""",
+          "Id,Date,Status,From / Fee,Currency,Amount,Currency,Balance\n1,27DEC2026 9:05 PM,OK,1,,-N5,NGN,4\n"]
 BANK_JSON = """{"account_number":"1","currency":"XOF","opening_balance":{"amount":"9","date":"2026-11-20"},
 "closing_balance":{"amount":4,"date":"2026-11-20"},"transactions":[{"amount":5,"debit_credit":"RC","status":"booked",
 "value_date":"2026-11-20","reference":"ST0123456789ABCD","supplementary_details":"+221775550101","charges":"1"}]}"""
@@ -80,7 +83,7 @@ def zipped(parts):
     return out.getvalue()
 
 
-STATEMENTS = {"mt": [MT940], "camt": [CAMT], "sheet": SHEETS + [zipped(WORKBOOK)], "json": [BANK_JSON]}
+STATEMENTS = {"mt": [MT940], "camt": [CAMT], "sheet": SHEETS + [zipped(WORKBOOK), zipped({"a.csv": SHEETS[0], "b.sta": MT940})], "json": [BANK_JSON]}
 BY_PARSER = [[PAYROLL, PAYROLL.encode("utf-16"), PAIN.encode("latin-1"), zipped(WORKBOOK)], [ORDERS],
              ["\0".join(WORKBOOK.values())], VALUES, BODIES, RECORDS, ANSWERS, [REQUEST], SETTINGS,
              sum(STATEMENTS.values(), [])]

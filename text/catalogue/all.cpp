@@ -27,6 +27,7 @@
 #include "text/catalogue/requests.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/catalogue/secrets.hpp"
+#include "text/catalogue/sheets.hpp"
 #include "text/catalogue/statements.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/catalogue/tries.hpp"
@@ -44,7 +45,8 @@ std::span<const std::span<const Phrase>> catalogues() {
        file_catalogue,    install_catalogue,   statement_catalogue,   reconciliation_catalogue,
        proof_catalogue,   secret_catalogue,    beneficiary_catalogue, connector_catalogue,
        payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
-       webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue});
+       webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
+       sheet_catalogue});
   return all;
 }
 

@@ -15,6 +15,8 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "Le fichier est dans un format qui ne peut pas être lu : {format}."},
     {"save_as_xlsx", "an .xlsx or CSV file. In the spreadsheet, choose \"Save as\" and one of these formats",
      "un fichier .xlsx ou CSV. Dans le tableur, choisissez « Enregistrer sous » et l'un de ces formats"},
+    {"web_page", "The file is a web page or the XML of Excel 2003, whatever its name says.",
+     "Le fichier est une page web ou du XML d'Excel 2003, quel que soit son nom."},
     {"workbook_password", "The workbook is protected by a password.",
      "Le classeur est protégé par un mot de passe."},
     {"save_without_password", "a copy that is saved without the password",
@@ -67,6 +69,13 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "(settlectl: --column {field}=TITLE)",
      "une seule colonne au titre {field}, ou le titre de la bonne colonne dans le paramètre {field}_column "
      "(settlectl : --column {field}=TITRE)"},
+    {"column_hidden", "{column} is hidden in the workbook, and the payments depend on it.",
+     "{column} est masquée dans le classeur, et les paiements en dépendent."},
+    {"show_column",
+     "a workbook that shows this column; or the right one, as the parameter {field}_column (settlectl: "
+     "--column {field}=TITLE)",
+     "un classeur qui affiche cette colonne ; ou la bonne, dans le paramètre {field}_column (settlectl : "
+     "--column {field}=TITRE)"},
     {"second_table", "Row {row} begins a second table with other columns.",
      "La ligne {row} commence un second tableau avec d'autres colonnes."},
     {"total_differs", "The total in row {row} is \"{total}\", but the amounts above it add up to {sum}.",
@@ -105,6 +114,8 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "{sign})",
      "{form}. Si ce signe sépare les milliers dans le fichier, envoyez-le avec decimal={sign} (settlectl : "
      "--decimal {sign})"},
+    {"round_formula", "{form}. If the cell shows fewer decimals, put its formula into ROUND(…, {decimals})",
+     "{form}. Si la cellule affiche moins de décimales, placez sa formule dans ARRONDI(… ; {decimals})"},
     {"other_currency", "\"{value}\" is not in {currency}", "« {value} » n'est pas en {currency}"},
     {"column_currency", "the title of the column says {unit}, and the payment is in {currency}",
      "le titre de la colonne indique {unit}, et le paiement est en {currency}"},
@@ -146,6 +157,38 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "« {value} » a été enregistré comme un nombre, et les zéros qui le précèdent sont perdus."},
     {"text_format", "the whole id: give the column the format \"text\" and enter it again",
      "l'identifiant entier : donnez à la colonne le format « texte » et saisissez-le de nouveau"},
+
+    {"two_payees", "The row has a phone number and a bank account, and nothing says which one is paid.",
+     "La ligne a un numéro de téléphone et un compte bancaire, et rien n'indique lequel est payé."},
+    {"choose_payee",
+     "one of the two; a column \"Payment method\"; or the parameter pay_to, with bank_account or msisdn "
+     "(settlectl: --pay-to bank_account)",
+     "l'un des deux ; une colonne « Mode de paiement » ; ou le paramètre pay_to, avec bank_account ou msisdn "
+     "(settlectl : --pay-to bank_account)"},
+    {"other_method", "The row is to be paid by \"{method}\", and has no payee for that.",
+     "La ligne doit être payée par « {method} », et n'a pas de bénéficiaire pour cela."},
+    {"payee_of_method",
+     "a bank account for a transfer, or a phone number for a wallet. Delete a row that is paid in cash or by "
+     "cheque",
+     "un compte bancaire pour un virement, ou un numéro de téléphone pour un portefeuille. Supprimez une "
+     "ligne "
+     "payée en espèces ou par chèque"},
+    {"account_or_wallet", "\"{title}\" may be a bank account or a wallet, and row {row} names no bank.",
+     "« {title} » peut être un compte bancaire ou un portefeuille, et la ligne {row} n'indique aucune "
+     "banque."},
+    {"choose_account_column",
+     "a BIC in each row; or this title as the parameter bank_account_column or msisdn_column (settlectl: "
+     "--column bank_account=TITLE)",
+     "un BIC dans chaque ligne ; ou ce titre dans le paramètre bank_account_column ou msisdn_column "
+     "(settlectl : --column bank_account=TITRE)"},
+    {"no_bank_account", "\"{value}\" is not the number of a bank account.",
+     "« {value} » n'est pas un numéro de compte bancaire."},
+    {"whole_account", "the whole IBAN, RIB or account number, with at least 5 digits",
+     "l'IBAN, le RIB ou le numéro de compte entier, avec au moins 5 chiffres"},
+    {"account_of_many", "Row {row} has this account under another name.",
+     "La ligne {row} a ce compte sous un autre nom."},
+    {"own_account", "each person's own account. For a joint account, write its holder's name in each row",
+     "le compte de chaque personne. Pour un compte joint, écrivez le nom de son titulaire dans chaque ligne"},
 
     {"no_scheme",
      "A payee of the type {type} is paid over Mojaloop, and no such scheme is connected for {currency} in "

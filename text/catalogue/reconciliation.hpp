@@ -66,12 +66,21 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
      "offset=0, puis la position de chaque morceau suivant de {size} octets"},
     {"evidence_stays", "The file {id} is evidence, so it cannot be withdrawn.",
      "Le fichier {id} fait foi : il ne peut pas être retiré."},
-    {"a_file_not_accepted", "a file that was neither fetched from the bank nor accepted",
-     "un fichier qui n'a été ni obtenu de la banque ni accepté"},
+    {"two_take_it_back",
+     "two people who take it back: POST /api/v1/bank-statements/{id}/retract (settlectl statement retract "
+     "{id})",
+     "deux personnes qui le reprennent : POST /api/v1/bank-statements/{id}/retract (settlectl statement "
+     "retract "
+     "{id})"},
+    {"read_otherwise", "These bytes are the file {id}, which was read with other choices.",
+     "Ces octets sont le fichier {id}, qui a été lu avec d'autres choix."},
+    {"file_is_gone", "The file {id} is withdrawn already.", "Le fichier {id} est déjà retiré."},
+    {"rows_of_one_file",
+     "A row's number belongs to one file, so a mapping cannot keep it. Send it with the file.",
+     "Un numéro de ligne appartient à un seul fichier : une correspondance ne peut pas le garder. Envoyez-le "
+     "avec le fichier."},
     {"file_has_bookings", "A line of the file {id} was booked or decided, so it cannot be withdrawn.",
      "Une ligne du fichier {id} a été comptabilisée ou tranchée : il ne peut pas être retiré."},
-    {"a_file_without_bookings", "a file of which people have closed no break",
-     "un fichier dont aucun écart n'a été fermé par des personnes"},
     {"evidence_against_a_file", "A line of a file that is not accepted cannot cancel a line of evidence.",
      "Une ligne d'un fichier non accepté ne peut pas annuler une ligne qui fait foi."},
     {"accept_it_first", "the same match, after two people have accepted that file",

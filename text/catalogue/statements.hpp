@@ -12,6 +12,8 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
      "of these formats",
      "un relevé au format MT940, MT942, MT950, camt.052, camt.053, camt.054, .xlsx ou CSV. Demandez l'un de "
      "ces formats à la banque"},
+    {"statement_or_saved", "{formats}. Or, if a spreadsheet opens it: {saved}",
+     "{formats}. Ou, si un tableur l'ouvre : {saved}"},
     {"statement_file_large", "The file has more than {most} MiB.", "Le fichier dépasse {most} Mio."},
     {"many_entries", "The file has more than {most} entries.", "Le fichier a plus de {most} écritures."},
     {"statement_period", "statements of a shorter period", "des relevés d'une période plus courte"},
@@ -25,12 +27,18 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
      "Le champ de la ligne {line} dépasse {most} Kio."},
     {"mt_cut", "The file ends in line {line}, where a message has only begun.",
      "Le fichier se termine à la ligne {line}, où un message vient de commencer."},
-    {"amounts_open",
-     "The sign in {amount} may separate thousands or decimals, and the other amounts do not show which.",
-     "Le signe de {amount} peut séparer les milliers ou les décimales, et les autres montants ne permettent "
-     "pas de choisir."},
-    {"choose_decimal", "the sign before the decimals: --decimal point, or --decimal comma",
-     "le signe des décimales : --decimal point, ou --decimal comma"},
+    {"in_zip", "In {name} of the ZIP file: {why}", "Dans {name} du fichier ZIP : {why}"},
+    {"zip_too_large", "The ZIP file unpacks to more than {all} MiB, or has a file of more than {one} MiB.",
+     "Décompressé, le fichier ZIP dépasse {all} Mio, ou contient un fichier de plus de {one} Mio."},
+    {"zip_damaged", "The ZIP file is cut short or damaged.", "Le fichier ZIP est incomplet ou endommagé."},
+    {"zip_rows", "The ZIP file has several files, so the number of a row names none.",
+     "Le fichier ZIP contient plusieurs fichiers : un numéro de ligne n'en désigne aucune."},
+    {"zip_password", "The ZIP file is protected by a password.",
+     "Le fichier ZIP est protégé par un mot de passe."},
+    {"zip_layouts", "The sheets in the ZIP file have different columns.",
+     "Les feuilles du fichier ZIP ont des colonnes différentes."},
+    {"unpack_it", "the statements themselves. Unpack the file, and send them one by one",
+     "les relevés eux-mêmes. Décompressez le fichier, et envoyez-les un par un"},
 
     // A statement.
     {"statement_broken_off", "The file is refused within this statement, so its entries are incomplete.",
@@ -110,35 +118,6 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
     {"status_unknown", "The status \"{value}\" is unknown, so the entry does not count as booked.",
      "Le statut « {value} » est inconnu : l'écriture ne compte pas comme comptabilisée."},
 
-    // A sheet.
-    {"cell_no_amount", "\"{value}\" is no amount. Correct the cell, or export the statement again.",
-     "« {value} » n'est pas un montant. Corrigez la cellule, ou exportez de nouveau le relevé."},
-    {"cell_no_direction",
-     "\"{value}\" does not say whether this amount is a debit or a credit, so the row is left out. Needed: D "
-     "or C, or signed amounts.",
-     "« {value} » n'indique pas si ce montant est un débit ou un crédit : la ligne est ignorée. Attendu : D "
-     "ou C, ou des montants signés."},
-    {"row_without_day", "The row has an amount, but \"{value}\" is no date. Write it as YYYY-MM-DD.",
-     "La ligne a un montant, mais « {value} » n'est pas une date. Écrivez-la AAAA-MM-JJ."},
-    {"row_without_amount", "The row has a date but no amount, and is left out.",
-     "La ligne a une date mais pas de montant, et est ignorée."},
-    {"row_balance_differs",
-     "The balance is {stated}, but the rows above lead to {reached}. A row is missing or wrong.",
-     "Le solde est de {stated}, mais les lignes précédentes mènent à {reached}. Une ligne manque ou est "
-     "fausse."},
-    {"sheet_without_account", "The sheet names no account. Give it with --account.",
-     "La feuille n'indique aucun compte. Indiquez-le avec --account."},
-    {"sheet_without_currency", "The sheet does not say which currency it is in. Give it with --currency.",
-     "La feuille ne précise pas sa devise. Indiquez-la avec --currency."},
-    {"sheet_without_balances",
-     "The sheet lacks a balance, so nothing shows that it is complete. Export it with the balances.",
-     "Un solde manque dans la feuille : rien ne montre qu'elle est complète. Exportez-la avec les soldes."},
-    {"sheet_without_direction",
-     "No amount is negative and no balance confirms them, so all count as credits. If a column says debit or "
-     "credit, name it with --column direction=TITLE.",
-     "Aucun montant n'est négatif et aucun solde ne les confirme : tous comptent comme des crédits. Si une "
-     "colonne indique débit ou crédit, nommez-la avec --column direction=TITRE."},
-
     // settlectl statement check.
     {"statement_number", "no. {number}", "n° {number}"},
     {"head_file_line", "line", "ligne"},
@@ -146,6 +125,8 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
     {"head_entry_amount", "amount", "montant"},
     {"head_entry_reference", "reference", "référence"},
     {"head_counterparty", "counterparty", "contrepartie"},
+    {"head_credits", "credits", "crédits"},
+    {"head_debits", "debits", "débits"},
     {"head_entry_text", "text", "libellé"},
     {"entry_of_parts", "{count} payments", "{count} paiements"},
     {"entry_not_booked", "not booked", "non comptabilisée"},
@@ -153,7 +134,8 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
     {"more_entries", "Entries not shown: {count}. --entries N shows more, and --json all.",
      "Écritures non affichées : {count}. --entries N en montre plus, et --json toutes."},
     {"more_problems", "Problems not shown: {count}.", "Problèmes non affichés : {count}."},
-    {"sums_only", "credits {credits}, debits {debits}", "crédits {credits}, débits {debits}"},
+    {"sums_counted", "Credits: {credit_count}, of {credits}. Debits: {debit_count}, of {debits}.",
+     "Crédits : {credit_count}, pour {credits}. Débits : {debit_count}, pour {debits}."},
     {"sums_and_balances", "opening {opening} + credits {credits} - debits {debits} {sign} closing {closing}",
      "ouverture {opening} + crédits {credits} - débits {debits} {sign} clôture {closing}"},
     {"error_in_line", "Error in line {place}: {what}", "Erreur à la ligne {place} : {what}"},

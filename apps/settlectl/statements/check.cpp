@@ -1,10 +1,9 @@
 // settlectl statement check: reads a bank's file without a server, and says what is wrong with it.
 #include "apps/settlectl/command_line.hpp"
-#include "apps/settlectl/input_file.hpp"
+#include "apps/settlectl/statements/sheet_terminal.hpp"
 #include "apps/settlectl/statements/statement_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/money.hpp"
-#include "formats/statements/sheet_form.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "formats/statements/statement_json.hpp"
 #include "text/catalogue/statements.hpp"
@@ -19,7 +18,7 @@ namespace settled::ctl {
 namespace {
 struct StatementCheckFlags {
   std::string file, account, currency;
-  ReadingFlags reading;
+  SheetFlags sheet;
   std::size_t shown = 20;
 };
 
@@ -50,8 +49,9 @@ class StatementsAsJson {
     std::string text = statements_ == 0 ? R"({"statements":[])" : "]";
     append_json_name(text, "columns");
     text += '{';
-    for (const auto& [field, title] : file.columns) append_json_member(text, field, title);
+    for (const auto& [field, title] : file.reading.columns) append_json_member(text, field, title);
     text += '}';
+    append_reading_members(text, file.reading);
     append_json_nullable(
         text, "refusal",
         file.refusal ? sentences(file.refusal->detail, file.refusal->allowed, own_lang()) : "");
@@ -126,8 +126,10 @@ class StatementsForPeople {
 
   static void print_sums(const BankStatement& statement) {
     const auto of = [&statement](BankAmount amount) { return shown(amount, statement.currency); };
-    if (!statement.opening || !statement.closing)
-      return print(say_statement("sums_only", of(statement.credits), of(statement.debits)));
+    const auto counts = statement.counts.value_or(BankStatement::Counts{});
+    print(say_statement("sums_counted", counts.credits, of(statement.credits), counts.debits,
+                        of(statement.debits)));
+    if (!statement.opening || !statement.closing) return;
     const bool agree = statement.balances_agree().value_or(false);
     print(say_statement("sums_and_balances", of(statement.opening->amount), of(statement.credits),
                         of(statement.debits), agree ? "=" : "≠", of(statement.closing->amount)),
@@ -149,7 +151,7 @@ int check_statement_file(const Context& context, const StatementCheckFlags& o) {
   if (const auto known = currency_from(o.currency); !known && !o.currency.empty())
     throw Stop(exit_usage,
                "--currency: " + sentences(known.refusal().detail, known.refusal().allowed, own_lang()));
-  const StatementChoices choices{choices_of(o.reading, statement_form()), o.account, o.currency};
+  const StatementChoices choices{mapping_of(o.sheet), o.account, o.currency};
   StatementsAsJson as_json;
   StatementsForPeople for_people(o.shown);
   std::size_t statements = 0, errors = 0, warnings = 0;
@@ -163,15 +165,10 @@ int check_statement_file(const Context& context, const StatementCheckFlags& o) {
   const auto file =
       read_statements(open_input(o.file, StatementLimits().file_bytes_max), choices, {show, take_statement});
   if (context.json) as_json.finish(file, errors == 0 && !file.refusal);
+  if (!context.json) print_reading(file.reading);
   if (const auto& why = file.refusal)
     throw Stop(exit_data, o.file + ": " + sentences(why->detail, why->allowed, own_lang()));
-  if (!context.json) {
-    std::string columns;
-    for (const auto& [field, title] : file.columns)
-      columns.append(columns.empty() ? "" : "; ").append(field).append("=").append(title);
-    if (!columns.empty()) print_line(say_statement("columns_read", columns));
-    print(say_statement("statements_checked", statements, errors, warnings));
-  }
+  if (!context.json) print(say_statement("statements_checked", statements, errors, warnings));
   return errors == 0 ? exit_ok : exit_failed;
 }
 }  // namespace
@@ -184,13 +181,14 @@ void add_statement_check(CLI::App& statement, Line& line) {
                         "  settlectl statement check releve.xlsx --currency XOF --column text=Objet\n\n"
                         "Exit codes: 0 no error, perhaps warnings; 1 a statement has errors; 65 the file is "
                         "refused.\n");
-  check->add_option("FILE", o->file, "MT940, MT942, MT950, camt.052, .053, .054, CSV or .xlsx")->required();
+  check->add_option("FILE", o->file, "MT940, MT942, MT950, camt.052, .053, .054, CSV, .xlsx or a ZIP of them")
+      ->required();
   check->add_option("--entries", o->shown, "Show so many entries of each statement; --json has all")
       ->check(CLI::Range(0, 100'000))
       ->capture_default_str();
   check->add_option("--account", o->account, "The account of a sheet that does not name it");
   check->add_option("--currency", o->currency, "The currency of a sheet that does not name it");
-  add_reading_flags(*check, o->reading, true);
+  add_sheet_flags(*check, o->sheet);
   check->callback([&line, o] { line.run = [&line, o] { return check_statement_file(line.context, *o); }; });
 }
 }  // namespace settled::ctl

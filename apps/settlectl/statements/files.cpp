@@ -1,12 +1,12 @@
 // settlectl statement: brings the files of banks to the server, and shows what it has.
-#include "apps/settlectl/input_file.hpp"
+#include "apps/settlectl/statements/sheet_terminal.hpp"
 #include "apps/settlectl/statements/statement_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "formats/statements/sheet_form.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "text/catalogue/proof.hpp"
 #include "text/catalogue/statements.hpp"
 #include "text/catalogue/titles.hpp"
+#include "text/json/json_value.hpp"
 #include "text/time.hpp"
 
 #include <CLI/CLI.hpp>
@@ -22,7 +22,7 @@ constexpr const char* files_path = "/api/v1/bank-statements";
 
 struct FileFlags {
   std::string file, id, account, mapping, save_mapping, date, reason;
-  ReadingFlags reading;
+  SheetFlags sheet;
   bool read_by_bank = false;
 };
 
@@ -31,11 +31,16 @@ std::string path_of_file(const FileFlags& o) { return std::string(files_path) + 
 void print_statements_of(const json& file) {
   Table table({say_proof("col_our_account"), "format", say_proof("col_number"), say_proof("item_date"),
                right(say_proof("col_opening")), right(say_proof("col_lines")),
-               right(say_proof("col_closing")), heading("col_currency")});
+               right(say_proof("col_closing")), heading("col_currency"), right(say_statement("head_credits")),
+               right(say_statement("head_debits"))});
+  const auto sum = [](const json& one, const char* amount, const char* count) {
+    return grouped(text(one, amount)) + (one.contains(count) ? " (" + grouped(text(one, count)) + ')' : "");
+  };
   for (const json& one : file.at("statements"))
     table.add({text(one, "our_account"), text(one, "format"), text(one, "number"), text(one, "closing_date"),
                grouped(text(one, "opening")), grouped(text(one, "entry_count")),
-               grouped(text(one, "closing")), text(one, "currency")});
+               grouped(text(one, "closing")), text(one, "currency"), sum(one, "credits", "credit_count"),
+               sum(one, "debits", "debit_count")});
   table.print();
   for (const json& one : file.at("statements"))
     for (const json& problem : one.at("problems")) {
@@ -53,7 +58,21 @@ Text standing_in_words(const json& file) {
   return standing == "faulty" ? say_proof("file_is_faulty", id) : say_proof("file_is_unconfirmed", id);
 }
 
-int show_file(const Context& context, const json& file) {
+void print_first_lines(ApiClient& client, const json& file) {
+  Table table({right(say_statement("head_file_line")), say_statement("head_entry_date"),
+               right(say_statement("head_entry_amount")), heading("col_state"),
+               say_statement("head_counterparty"), say_statement("head_entry_text")});
+  const auto page =
+      fetch(client, std::string(files_path) + '/' + text(file, "id") + "/transactions?limit=10");
+  for (const json& line : page.at("data"))
+    table.add({text(line, "line"),
+               text(line, line.at("booking_date").is_null() ? "value_date" : "booking_date"),
+               grouped(text(line, "amount")), text(line, "status"), text(line.at("counterparty"), "name"),
+               text(line, "text")});
+  table.print();
+}
+
+int show_file(const Context& context, ApiClient& client, const json& file) {
   const int code = text(file, "standing") == "faulty" ? exit_failed : exit_ok;
   if (context.json) {
     std::puts(dumped(file).c_str());
@@ -63,20 +82,23 @@ int show_file(const Context& context, const json& file) {
   print(say_proof("file_counts", text(file, "id"), text(file, "file_name"),
                   grouped(text(file, "statement_count")), grouped(text(file, "lines")),
                   grouped(text(file, "repeated"))));
+  if (!text(file, "replaces").empty()) print(say_proof("file_replaces", text(file, "replaces")));
   print_statements_of(file);
+  if (!file.at("columns").empty()) {
+    print_reading(sheet_reading_from(json_value_from(dumped(file)).value_or(JsonValue{})));
+    print_first_lines(client, file);
+    if (text(file, "standing") == "unconfirmed" || code != exit_ok) print(say_proof("correct_reading"));
+  }
   print(standing_in_words(file));
   print_reports(file.value("reports", json::array()));
   return code;
 }
 
-/// Keeps the columns as they were read, so that the next file of this bank needs no flags.
+/// Keeps every choice of this reading, so that the next file of this bank needs no flags.
 void save_mapping(const Context& context, ApiClient& client, const FileFlags& o, const json& file) {
   if (file.at("columns").empty()) throw Stop(exit_usage, say_proof("no_columns_to_save"));
-  json value{{"columns", file.at("columns")}};
-  for (const auto& [name, said] :
-       {std::pair("sheet", o.reading.sheet), std::pair("decimal", o.reading.decimal),
-        std::pair("dates", o.reading.dates)})
-    if (!said.empty()) value[name] = said;
+  json value = file.at("mapping");
+  value.erase("rows");
   const auto story =
       parsed(client.send("PUT", "/api/v1/records/statement_mapping/" + percent_encoded(o.save_mapping),
                          dumped({{"value", value}})),
@@ -90,16 +112,16 @@ void save_mapping(const Context& context, ApiClient& client, const FileFlags& o,
 
 int import_file(const Context& context, const FileFlags& o) {
   const auto content = open_input(o.file, StatementLimits().file_bytes_max);
-  const auto choices = choices_of(o.reading, statement_form());
+  const auto choices = mapping_of(o.sheet);
   auto query = filter("file_name", std::filesystem::path(o.file).filename().string()) +
-               filter("account", o.account) + filter("mapping", o.mapping) + filter("sheet", choices.sheet) +
-               filter("decimal", o.reading.decimal) + filter("dates", o.reading.dates) +
+               filter("account", o.account) + filter("mapping", o.mapping) +
                filter("read_by_bank", o.read_by_bank ? "true" : "");
-  for (const auto& [field, title] : choices.columns) query += filter(field + "_column", title);
+  for (const auto name : mapping_choices()) query += filter(std::string(name), choice_of(choices, name));
+  for (const auto& [field, title] : choices.table.columns) query += filter(field + "_column", title);
   ApiClient client(context);
   client.wait_long();
   const auto file = parsed(send_file(context, client, files_path, query, content), client.url());
-  const int code = show_file(context, file);
+  const int code = show_file(context, client, file);
   if (!o.save_mapping.empty()) save_mapping(context, client, o, file);
   return code;
 }
@@ -110,7 +132,7 @@ int fetch_file(const Context& context, const FileFlags& o) {
   ApiClient client(context);
   client.wait_long();
   const json body{{"account", o.account}, {"date", o.date.empty() ? yesterday : o.date}};
-  return show_file(context,
+  return show_file(context, client,
                    parsed(client.post(std::string(files_path) + "/fetch", dumped(body)), client.url()));
 }
 
@@ -139,13 +161,13 @@ int list_files(const Context& context, const FileFlags& o) {
 
 int show_one_file(const Context& context, const FileFlags& o) {
   ApiClient client(context);
-  return show_file(context, fetch(client, path_of_file(o)));
+  return show_file(context, client, fetch(client, path_of_file(o)));
 }
 
-int accept_file(const Context& context, const FileFlags& o) {
+int propose(const Context& context, const FileFlags& o, const char* step) {
   ApiClient client(context);
   const auto story =
-      parsed(client.post(path_of_file(o) + "/accept", dumped({{"reason", o.reason}})), client.url());
+      parsed(client.post(path_of_file(o) + step, dumped({{"reason", o.reason}})), client.url());
   if (context.json)
     std::puts(dumped(story).c_str());
   else
@@ -153,10 +175,13 @@ int accept_file(const Context& context, const FileFlags& o) {
   return exit_ok;
 }
 
+int accept_file(const Context& context, const FileFlags& o) { return propose(context, o, "/accept"); }
+int retract_file(const Context& context, const FileFlags& o) { return propose(context, o, "/retract"); }
+
 int withdraw_file(const Context& context, const FileFlags& o) {
   ApiClient client(context);
   client.wait_long();
-  return show_file(context, parsed(client.post(path_of_file(o) + "/withdraw", "{}"), client.url()));
+  return show_file(context, client, parsed(client.post(path_of_file(o) + "/withdraw", "{}"), client.url()));
 }
 
 int write_bytes(const Context& context, const FileFlags& o) {
@@ -194,16 +219,19 @@ void add_statements(CLI::App& app, Line& line) {
       add("import", "Import a file, and compare its accounts with the books",
           "  settlectl statement import statement.sta\n"
           "  settlectl statement import wave.xlsx --account acc_01j9… --save-mapping WAVE-SN\n\n"
-          "The same file may be sent again. Exit codes: 0 imported; 1 kept, but it has errors; 65 refused.\n",
+          "The same file may be sent again. With other choices it is read anew, until it is evidence.\n"
+          "Exit codes: 0 imported; 1 kept, but it has errors; 65 refused.\n",
           import_file);
-  import->add_option("FILE", o->file, "MT940, MT942, MT950, camt.052, .053, .054, CSV or .xlsx")->required();
+  import
+      ->add_option("FILE", o->file, "MT940, MT942, MT950, camt.052, .053, .054, CSV, .xlsx or a ZIP of them")
+      ->required();
   import->add_option("--account", o->account, "Ours at the bank, acc_…, for a file that names none");
   import->add_option("--mapping", o->mapping,
                      "How a sheet is read (default: the mapping of the account's bank)");
   import->add_option("--save-mapping", o->save_mapping,
-                     "Keep the columns under this name: the bank's BIC or code");
+                     "Keep the columns and choices under this name: the bank's BIC or code");
   import->add_flag("--read-by-bank", o->read_by_bank, "The bank of --account reads the file for us");
-  add_reading_flags(*import, o->reading, true);
+  add_sheet_flags(*import, o->sheet);
 
   auto* from_bank = add("fetch", "Ask the bank for the statement of a day; it counts as evidence",
                         "  settlectl statement fetch acc_01j9… --date 2026-11-20\n", fetch_file);
@@ -216,6 +244,12 @@ void add_statements(CLI::App& app, Line& line) {
   with_id(add("accept", "Say that a file is the bank's word; a second person approves",
               "  settlectl statement accept bst_01j9… --reason 'the same as in the portal of the bank'\n",
               accept_file))
+      ->add_option("--reason", o->reason, "For the record; 1 to 500 characters")
+      ->required();
+  with_id(add("retract", "Take back a file that is evidence; a second person approves",
+              "  settlectl statement retract bst_01j9… --reason 'its debits were read as credits'\n\n"
+              "What was booked because of it becomes breaks, until the right reading is accepted.\n",
+              retract_file))
       ->add_option("--reason", o->reason, "For the record; 1 to 500 characters")
       ->required();
   with_id(add("withdraw", "Take back a file that is no evidence",

@@ -4,13 +4,11 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/reconciliation/reconciliation_json.hpp"
+#include "http/resources/reconciliation/statement_decisions.hpp"
 #include "http/resources/resources.hpp"
-#include "http/resources/setup/records.hpp"
 #include "http/upload.hpp"
 #include "text/catalogue/proof.hpp"
-#include "text/catalogue/reconciliation.hpp"
 #include "text/catalogue/requests.hpp"
-#include "text/encoding/hex.hpp"
 #include "text/whole_number.hpp"
 
 namespace settled {
@@ -22,8 +20,8 @@ const std::vector<std::string_view>& import_settings() {
     return names;
   }();
   static const auto all = [] {
-    std::vector<std::string_view> names{"account", "mapping", "read_by_bank", "file_name",
-                                        "sheet",   "decimal", "dates"};
+    std::vector<std::string_view> names{"account", "mapping", "read_by_bank", "file_name"};
+    names.insert(names.end(), mapping_choices().begin(), mapping_choices().end());
     names.insert(names.end(), columns.begin(), columns.end());
     return names;
   }();
@@ -41,8 +39,10 @@ void set_for_import(ImportStatement& wish, std::string_view name, const std::str
     if (value != "true" && value != "false") refuse_setting(call, name, value, verbatim("true, false"));
   } else if (name == "file_name") {
     wish.file_name = shown_file_name(value);
-  } else {
-    set_file_choice(wish.choices, name, value, call);
+  } else if (std::ranges::count(mapping_choices(), name) == 0) {
+    set_file_choice(wish.choices.table, name, value, call);
+  } else if (auto wrong = set_choice(wish.choices, name, value)) {
+    call.errors.push_back(about_field(std::string(name), std::move(*wrong)));
   }
 }
 
@@ -59,6 +59,7 @@ Task change_statements(Question question, int status) {
           response.headers.emplace_back("Location", "/api/v1/bank-statements/" + done.file.id.text());
         begin_file_json(response.body, done.file, ticket.lang);
         append_json_bool(response.body, "duplicate", done.duplicate);
+        append_json_nullable(response.body, "replaces", done.replaces ? done.replaces.text() : "");
         append_reports_json(response.body, done.reports);
         response.body += '}';
         ticket.answer(std::move(response));
@@ -90,64 +91,6 @@ Task fetch_file(Call& call) {
 Task withdraw_file(Call& call) {
   const auto id = id_in_path<StatementFileId>(call);
   return id ? change_statements(WithdrawStatement{call.acting(), *id}, 200) : Task{};
-}
-
-/// What the second person reads, and compares with the bank's own copy.
-std::string facts_to_accept(const ImportedFile& file) {
-  constexpr std::size_t statements_max = 10;
-  JsonObject facts;
-  facts.text("file_name", file.name)
-      .text("sha256", hex_of(file.hash))
-      .text("imported_by", file.imported_by)
-      .number("statements", file.statement_count)
-      .number("lines", file.lines)
-      .number("errors", file.errors)
-      .number("warnings", file.warnings);
-  // Whoever sends a sheet can choose them.
-  for (const auto& [field, title] : file.columns) facts.text(column_setting(field), title);
-  for (std::size_t n = 0; n < std::min(file.statements.size(), statements_max); ++n) {
-    const BankStatement& statement = file.statements[n].statement;
-    const auto money = [&](BankAmount amount) { return amount_with_currency(amount, statement.currency); };
-    auto words = file.statements[n].account.text();
-    words.append(": credits ")
-        .append(money(statement.credits))
-        .append(", debits ")
-        .append(money(statement.debits));
-    if (const auto& closing = statement.closing)
-      words.append(", closes with ").append(money(closing->amount)).append(" on ").append(closing->date);
-    facts.text("statement_" + std::to_string(n + 1), words);
-  }
-  return facts.done();
-}
-
-Task accept_file(Call& call) {
-  const auto id = id_in_path<StatementFileId>(call);
-  const auto reason = body_of(call, parse_reason(call.request.body));
-  if (!id || !reason) return {};
-  const ChangeRecord wish{.caller = call.acting(),
-                          .kind = std::string(statement_acceptance_type.name),
-                          .name = id->text(),
-                          .reason = *reason};
-  const auto show = [wish, now = call.now](Ticket& ticket, const RecordsFound& found) {
-    if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
-    answer_changed_record(ticket, found.records, wish.kind, wish.name, now);
-  };
-  return [=](Desk desk, const TicketPtr& ticket) {
-    desk.ask<StatementFilesFound>(
-        &FrontActors::statements, ReadStatementFile{*id}, ticket,
-        [=](Ticket& t, const StatementFilesFound& found) {
-          if (refused(t, found.refusal)) return;
-          const ImportedFile& file = found.files.at(0);
-          if (file.standing == FileStanding::evidence || file.standing == FileStanding::withdrawn)
-            return t.decline(
-                {Errc::illegal_transition, "path:id",
-                 say_reconciliation("file_needs_no_acceptance", wish.name, to_string(file.standing)),
-                 say_reconciliation("a_file_to_accept")});
-          auto change = wish;
-          change.value = facts_to_accept(file);
-          desk.ask<RecordsFound>(&FrontActors::ledger, std::move(change), ticket, show);
-        });
-  };
 }
 
 Task list_statement_files(Call& call) {
@@ -219,7 +162,7 @@ std::vector<std::string_view> import_parameters() {
 
 constexpr std::string_view statement_file_schemas = R"json({
 "StatementUpload": {"type": "object", "required": ["file"], "description": "Each parameter may be a field of the form.", "additionalProperties": {"type": "string"}, "properties": {
-  "file": {"type": "string", "format": "binary", "description": "MT940, MT942, MT950, camt.052, camt.053, camt.054, .xlsx or CSV."}}},
+  "file": {"type": "string", "format": "binary", "description": "MT940, MT942, MT950, camt.052, camt.053, camt.054, .xlsx or CSV; or a ZIP file of them."}}},
 "StatementFetch": {"type": "object", "additionalProperties": false, "required": ["account", "date"], "properties": {
   "account": {"type": "string", "description": "Ours at the bank, acc_…."}, "date": {"type": "string", "format": "date"}}},
 "StatementFile": {"type": "object", "required": ["id", "file_name", "sha256", "size", "standing", "imported_by", "imported_at", "statement_count", "lines", "repeated", "errors", "warnings", "statements"], "properties": {
@@ -227,18 +170,28 @@ constexpr std::string_view statement_file_schemas = R"json({
   "standing": {"enum": ["unconfirmed", "faulty", "evidence", "withdrawn"], "description": "Only evidence ends a doubt or funds an account. The lines of a faulty file do not count until it is accepted."},
   "fetched_from": {"type": ["string", "null"], "description": "A connector."}, "imported_by": {"type": "string"}, "imported_at": {"$ref": "#/components/schemas/Time"},
   "object": {"type": ["string", "null"], "description": "Its address in S3."},
-  "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "Of a sheet: the title from which each field was read. It can be kept as a statement_mapping."},
+  "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "Of a sheet: the title from which each field was read."},
+  "columns_left_out": {"type": "array", "items": {"type": "string"}}, "rows_left_out_count": {"type": "integer"},
+  "rows_left_out": {"type": "array", "description": "The first 50 below the titles.", "items": {"type": "object", "required": ["row", "kind"], "properties": {
+    "row": {"type": "integer"}, "kind": {"enum": ["balance", "total", "remark"]}}}},
+  "known_export": {"type": ["string", "null"], "description": "The operator whose export has these titles."},
+  "mapping": {"$ref": "#/components/schemas/SheetMapping"},
+  "replaces": {"type": ["string", "null"], "description": "After an import: the same bytes as they were read with other choices. That file is withdrawn."},
   "statement_count": {"type": "integer"}, "lines": {"type": "integer"}, "repeated": {"type": "integer", "description": "Lines that an earlier statement has. They count once."},
   "errors": {"type": "integer"}, "warnings": {"type": "integer"},
   "statements": {"type": "array", "items": {"$ref": "#/components/schemas/BankStatement"}, "description": "At most 200; those with problems first."},
   "duplicate": {"type": "boolean", "description": "After a change: the same bytes were imported before, and nothing was added."},
   "reports": {"type": "array", "items": {"$ref": "#/components/schemas/ReconciliationReport"}, "description": "After a change: the state of its accounts."}}},
+"SheetMapping": {"type": ["object", "null"], "required": ["columns"], "description": "Every choice with which a sheet was read. Without `rows`, it can be kept as a statement_mapping.", "properties": {
+  "columns": {"type": "object", "additionalProperties": {"type": "string"}}, "sheet": {"type": "string"}, "decimal": {"type": "string"}, "dates": {"type": "string"},
+  "debits": {"type": "string"}, "fees": {"type": "string"}, "statuses": {"type": "string"}, "directions": {"type": "string"}, "rows": {"type": "string"}}},
 "BankStatement": {"type": "object", "required": ["our_account", "format", "line", "credits", "debits", "entry_count", "problems"], "properties": {
   "our_account": {"type": "string"}, "repeated": {"type": "integer"}, "format": {"type": "string", "examples": ["mt940", "camt.053"]}, "line": {"type": "integer", "description": "Of the file."},
   "account": {"$ref": "#/components/schemas/BankText"}, "currency": {"$ref": "#/components/schemas/BankText"}, "reference": {"$ref": "#/components/schemas/BankText"},
   "number": {"$ref": "#/components/schemas/BankText"}, "page": {"$ref": "#/components/schemas/BankText"}, "last_page": {"type": "boolean"},
   "opening": {"$ref": "#/components/schemas/BankText"}, "opening_date": {"$ref": "#/components/schemas/BankText"}, "closing": {"$ref": "#/components/schemas/BankText"}, "closing_date": {"$ref": "#/components/schemas/BankText"},
   "available": {"$ref": "#/components/schemas/BankText"}, "available_date": {"$ref": "#/components/schemas/BankText"}, "credits": {"type": "string"}, "debits": {"type": "string"},
+  "credit_count": {"type": "integer", "description": "Of the booked lines. A file from before schema 58 has no counts."}, "debit_count": {"type": "integer"},
   "balances_agree": {"type": ["boolean", "null"]}, "text": {"$ref": "#/components/schemas/BankText"}, "entry_count": {"type": "integer"}, "errors": {"type": "integer"}, "warnings": {"type": "integer"},
   "problems": {"type": "array", "items": {"type": "object", "required": ["severity", "line", "message"], "properties": {
     "severity": {"enum": ["error", "warning"]}, "line": {"type": "integer"}, "tag": {"$ref": "#/components/schemas/BankText"}, "message": {"type": "string"}}}}}},
@@ -248,6 +201,7 @@ constexpr std::string_view statement_file_schemas = R"json({
   "amount": {"type": "string", "description": "Negative: out of our account."}, "currency": {"$ref": "#/components/schemas/BankText"},
   "status": {"enum": ["booked", "pending", "information"]}, "reversal": {"type": "boolean"},
   "value_date": {"$ref": "#/components/schemas/BankText"}, "booking_date": {"$ref": "#/components/schemas/BankText"}, "type": {"$ref": "#/components/schemas/BankText"},
+  "time": {"$ref": "#/components/schemas/BankText"}, "may_repeat": {"type": ["integer", "null"], "description": "An earlier line that it can be, or not. It counts, and funds nothing by itself."},
   "references": {"type": "object", "additionalProperties": {"type": "string"}}, "counterparty": {"type": "object", "additionalProperties": {"type": "string"}},
   "text": {"$ref": "#/components/schemas/BankText"}, "return_reason": {"$ref": "#/components/schemas/BankText"}, "information": {"$ref": "#/components/schemas/BankText"},
   "charges": {"$ref": "#/components/schemas/BankText"}, "parts": {"type": "array", "items": {"type": "object"}},
@@ -257,8 +211,9 @@ constexpr std::string_view statement_file_schemas = R"json({
 
 Resource bank_statement_resource() {
   const Route::OtherAnswer known_file{200, "The same bytes were imported before", "StatementFile"};
-  const std::vector<Errc> import_refusals{Errc::file_refused, Errc::unknown_account,  Errc::currency_mismatch,
-                                          Errc::not_found,    Errc::peer_unavailable, Errc::no_rail};
+  const std::vector<Errc> import_refusals{
+      Errc::file_refused,     Errc::unknown_account, Errc::currency_mismatch, Errc::not_found,
+      Errc::peer_unavailable, Errc::no_rail,         Errc::illegal_transition};
   return {.schemas = statement_file_schemas,
           .routes = {
               {.method = "POST",
@@ -327,7 +282,18 @@ Resource bank_statement_resource() {
                .status = 202,
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::illegal_transition},
-               .read = accept_file,
+               .read = accept_statement_file,
+               .by_person = true},
+              {.method = "POST",
+               .pattern = "/api/v1/bank-statements/{id}/retract",
+               .summary = "Take back a file that is evidence, or has bookings; a second person approves",
+               .needs = Scope::operations_write,
+               .control = Control::two_people,
+               .body = "Reason",
+               .status = 202,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found, Errc::illegal_transition, Errc::archived},
+               .read = retract_statement_file,
                .by_person = true},
               {.method = "POST",
                .pattern = "/api/v1/bank-statements/{id}/withdraw",

@@ -70,8 +70,9 @@ void begin_file_json(std::string& out, const ImportedFile& file, Lang lang) {
   append_json_nullable(out, "object", file.object);
   append_json_name(out, "columns");
   out += '{';
-  for (const auto& [field, title] : file.columns) append_json_member(out, field, title);
+  for (const auto& [field, title] : file.reading.columns) append_json_member(out, field, title);
   out += '}';
+  append_reading_members(out, file.reading);
   append_json_number(out, "statement_count", file.statement_count);
   append_json_number(out, "lines", file.lines);
   append_json_number(out, "repeated", file.repeated);
@@ -95,6 +96,7 @@ void append_line_json(std::string& out, const LineView& line) {
   append_json_number(out, "id", line.id);
   append_json_member(out, "our_account", line.account.text());
   append_row_id(out, "repeats", line.repeats);
+  append_row_id(out, "may_repeat", line.may_repeat);
   append_row_id(out, "match", line.match);
   append_json_bool(out, "open", line.open);
   out += '}';

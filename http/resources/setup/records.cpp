@@ -274,7 +274,8 @@ Task approve_record(Call& call) {
   if (kind == key_type.name) return approve_key(call, *std::move(decision));
   if (kind == connector_record_type.name) return approve_connector(call, *decision);
   if (kind == notice_type.name) return approve_notice(call, *decision);
-  if (kind == statement_acceptance_type.name || kind == break_closing_type.name)
+  if (kind == statement_acceptance_type.name || kind == statement_retraction_type.name ||
+      kind == break_closing_type.name)
     return approve_and_compare(call, *decision);
   return ask_decision(call.now, *std::move(decision));
 }
