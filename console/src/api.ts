@@ -53,7 +53,8 @@ export type WayTerms = Shown<"WayTerms">;
 /** Why a payment took its way. */
 export type WayChoice = Shown<"Routing">["choices"][number];
 export type DailyReport = Shown<"DailyReport">;
-export type StatementFile = Shown<"StatementFile", "duplicate" | "reports">;
+export type StatementFile = Shown<"StatementFile", "duplicate" | "reports" | "replaces">;
+export type BankLine = Schemas["BankLine"];
 /** The state of an account of ours after its last comparison with the bank's statements. */
 export type Comparison = Shown<"ReconciliationReport">;
 export type Proof = Shown<"Proof">;
@@ -160,6 +161,8 @@ export async function call<T>(method: string, path: string, body?: unknown, head
 /** A POST that changes nothing, so no view has to ask again. */
 export const tryOut = async <T>(path: string, body: unknown, headers?: Record<string, string>): Promise<T> =>
   bodyOf<T>(await request("POST", path, body, headers));
+
+export const bytesOf = async (path: string): Promise<Blob> => (await request("GET", path)).blob().catch(cutOff);
 
 /** Unlike a link, it can tell of a refusal. The file passes through memory. */
 export async function download(path: string): Promise<void> {

@@ -371,6 +371,27 @@ test("a statement is dropped, a suggestion is accepted by keyboard, and a charge
   await own.context().close();
 });
 
+test("a sheet's question is answered with a button, and its reading is shown, corrected and kept", async () => {
+  await night.ask("POST", "/api/v1/accounts", { kind: "nostro", bank: "NIAMNENI", currency: "XOF", external_id: "NE5501" });
+  const day = new Date().toISOString().slice(0, 10);
+  const sheet = `Compte : NE5501\nDate;Libellé;Montant;Agence\n${day};Retrait;700;Plateau\n`;
+  const own = await person();
+  await own.goto(`${night.url}/console/statements`);
+  await own.getByLabel("The bank's file").setInputFiles({ name: "niamey.csv", mimeType: "text/csv", buffer: Buffer.from(sheet) });
+  await own.getByText('The amount "700" in row 3 may be money in or money out.').waitFor();
+  await own.getByRole("button", { name: "Debits have a minus" }).click();
+  await own.getByRole("row", { name: /Retrait.*booked.*\s700/ }).waitFor();
+  await own.locator("dd", { hasText: /^Agence$/ }).waitFor();
+  await own.getByText("Correct the reading").click();
+  await own.getByLabel("Money that leaves").selectOption("positive");
+  await own.getByRole("button", { name: "Read it again" }).click();
+  await own.getByRole("row", { name: /Retrait.*booked.*[-−]700/ }).waitFor();
+  await own.getByRole("button", { name: "Read the next sheets of NIAMNENI like this" }).click();
+  await until("the mapping is kept", async () =>
+    JSON.stringify(await night.ask("GET", "/api/v1/records/statement_mapping/NIAMNENI")).includes("positive"),
+  );
+});
+
 test("no view has a serious barrier", async () => {
   const [payment] = (await night.ask("GET", "/api/v1/settlements?currency=XOF")).data;
   const [wallet] = (await night.ask("GET", "/api/v1/payments")).data;

@@ -93,7 +93,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
           ],
           newest.reason && [t("reason"), newest.reason],
           (newest.valid_from ?? "") > newest.at && [t("f_valid_from"), <When when={newest.valid_from} />],
-          kind === "statement_acceptance" && [t("file"), <Link href={to("statements", name)}>{name}</Link>],
+          ["statement_acceptance", "statement_retraction"].includes(kind) && [t("file"), <Link href={to("statements", name)}>{name}</Link>],
           kind === "key" && newest.value && [t("record_client"), String(newest.value.client)],
           closing && [t("what_it_is"), <Link href={to("breaks", name)}>{known(`break_${String(closing.kind)}`, name)}</Link>],
           closing && !!closing.settlement && [t("payment"), <PaymentLink id={String(closing.settlement)} />],

@@ -1,6 +1,6 @@
 // A file of a bank: how it comes in, what it holds, and whether it counts as the bank's word.
 import { useState } from "preact/hooks";
-import { type Account, call, type Page, post, type Refusal, type StatementFile } from "../../api";
+import { type Account, type Page, post, type StatementFile } from "../../api";
 import { count, grouped } from "../../format";
 import { Grid } from "../../kit/grid";
 import { Answer, Dialog, Facts, Field, Section, type Tone, Trouble, When } from "../../parts";
@@ -10,9 +10,12 @@ import { t } from "../../text";
 import { accountName } from "../../kit/fields";
 import { Drop } from "../file_upload";
 import { changes } from "./proof";
+import { SheetReading } from "./reading";
+import { path, Question, type Said, SheetChoices, useImport } from "./sheet_choices";
 
-const path = "/api/v1/bank-statements";
 const totals = ["opening", "credits", "debits", "closing"] as const;
+/** What two people can decide about a file, and the record that each needs. */
+const decisions = { accept: "statement_acceptance", retract: "statement_retraction" } as const;
 export const toneOfFile: Record<StatementFile["standing"], Tone> = {
   evidence: "good",
   unconfirmed: "wait",
@@ -22,31 +25,20 @@ export const toneOfFile: Record<StatementFile["standing"], Tone> = {
 
 export function StatementDrop() {
   const nostros = useAsked<Page<Account>>("/api/v1/accounts?kind=nostro&limit=200", 0).data?.data ?? [];
-  const [account, setAccount] = useState("");
-  const [busy, setBusy] = useState(false);
-  const [refusal, setRefusal] = useState("");
-  const send = async (file: File | undefined) => {
-    if (!file || busy) return;
-    setBusy(true);
-    setRefusal("");
-    const form = new FormData();
-    if (account) form.append("account", account);
-    form.append("file", file);
-    try {
-      const { id, duplicate } = await call<StatementFile>("POST", path, form);
-      go(to("statements", id, { known: duplicate ? "yes" : "" }));
-    } catch (error) {
-      const { message, allowed } = error as Refusal;
-      setRefusal(`${message || t("statement_no_answer")} ${allowed && !message.includes(allowed) ? t("file_needed", { allowed }) : ""}`);
-    }
-    setBusy(false);
+  const [said, setSaid] = useState<Said>({});
+  const { busy, refused, send: sendWith } = useImport();
+  const send = (file: File | undefined) => {
+    // The answers were about the file before.
+    const fresh = { account: said.account ?? "" };
+    setSaid(fresh);
+    return sendWith(file, fresh);
   };
   return (
     <Drop take={(file) => void send(file)}>
       <div class="side-by-side">
         <label class="field">
           <span>{t("account")}</span>
-          <select value={account} onChange={(event) => setAccount(event.currentTarget.value)}>
+          <select value={said.account ?? ""} onChange={(event) => setSaid({ ...said, account: event.currentTarget.value })}>
             <option value="">{t("statement_names_account")}</option>
             {nostros.map((one) => (
               <option key={one.id} value={one.id}>
@@ -68,9 +60,8 @@ export function StatementDrop() {
         </label>
       </div>
       <p class="hint">{t(busy ? "statement_reading" : "statement_hint")}</p>
-      <p class="trouble" role="alert">
-        {refusal}
-      </p>
+      <Question said={said} change={setSaid} refused={refused} send={sendWith} />
+      {(refused?.asks === "sheet" || refused?.asks.endsWith("_column")) && <SheetChoices said={said} change={setSaid} refused={refused} />}
     </Drop>
   );
 }
@@ -101,7 +92,10 @@ function StatementsOfFile({ file }: { file: StatementFile }) {
               <Link href={to("statements", one.our_account)}>{one.account ?? one.our_account}</Link> {one.currency}
             </>,
             one.closing_date,
-            ...totals.map((sum) => grouped(one[sum] ?? "–")),
+            ...totals.map((sum) => {
+              const lines = sum === "credits" ? one.credit_count : sum === "debits" ? one.debit_count : undefined;
+              return grouped(one[sum] ?? "–") + (lines === undefined ? "" : ` (${count(lines)})`);
+            }),
           ])}
         />
       </Section>
@@ -112,7 +106,7 @@ function StatementsOfFile({ file }: { file: StatementFile }) {
 export function FileOfBank({ id }: { id: string }) {
   const own = `${path}/${encodeURIComponent(id)}`;
   const { data: file, refusal, again } = useAsked<StatementFile>(own, 15, changes);
-  const [open, setOpen] = useState<"accept" | "withdraw" | null>(null);
+  const [open, setOpen] = useState<keyof typeof decisions | "withdraw" | null>(null);
   const [reason, setReason] = useState("");
   if (!file)
     return (
@@ -155,19 +149,25 @@ export function FileOfBank({ id }: { id: string }) {
             {t("statement_withdraw")}…
           </button>
         )}
+        {may("operations:write") && file.standing === "evidence" && (
+          <button type="button" onClick={() => setOpen("retract")}>
+            {t("statement_retract")}…
+          </button>
+        )}
         <a class="button" download href={`${own}/file`}>
           {t("statement_download")}
         </a>
       </div>
       <StatementsOfFile file={file} />
-      {open === "accept" && (
+      <SheetReading file={file} undecided={undecided} />
+      {open && open !== "withdraw" && (
         <Dialog
-          title={t("statement_accept")}
+          title={t(`statement_${open}`)}
           verb={t("ask_second_person")}
           close={close}
-          effects={[t("standing_means_evidence"), t("second_person")]}
+          effects={[t(open === "accept" ? "standing_means_evidence" : "retraction_means"), t("second_person")]}
           missing={reason.trim() ? undefined : t("reason_missing")}
-          act={() => post(`${own}/accept`, { reason: reason.trim() }).then(() => go(to("signatures", `statement_acceptance:${id}`)))}
+          act={() => post(`${own}/${open}`, { reason: reason.trim() }).then(() => go(to("signatures", `${decisions[open]}:${id}`)))}
         >
           <Field label={t("reason")} value={reason} change={setReason} focus />
         </Dialog>
