@@ -1,5 +1,6 @@
 #include "formats/payroll.hpp"
 
+#include "domain/beneficiaries/bank_account.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/pain001.hpp"
 #include "formats/table.hpp"
@@ -7,6 +8,7 @@
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>
@@ -25,7 +27,8 @@ enum Place : std::uint8_t {
   purpose,
   name,
   bank_account,
-  its_bank
+  its_bank,
+  paid_by
 };
 constexpr auto payroll_columns = std::to_array<TableColumn>({
     {.field = "msisdn", .holds = Holds::payee, .required = true, .or_else = {"bank_account"}},
@@ -37,6 +40,7 @@ constexpr auto payroll_columns = std::to_array<TableColumn>({
     {.field = "name", .holds = Holds::name},
     {.field = "bank_account", .holds = Holds::id, .decides = true},
     {.field = "bic"},
+    {.field = "method"},
 });
 
 // No list of the payee has "payer" or "sender", and none has "account" alone: that may be at a bank.
@@ -63,7 +67,10 @@ constexpr auto payroll_titles = std::to_array<Title>({
     {"bank_account", "iban", "", of_bank_account},
     {"bank_account", "rib", "", of_bank_account, true},
     {"bank_account", "account compte", "bank bancaire", of_bank_account, true},
+    {"bank_account", "account compte", "n no nr num numero number", of_bank_account, true},
     {"bic", "bic swift", "", of_bank_account},
+    {"bank_account", "coordonnees details", "bancaires bank", of_bank_account, true},
+    {"method", "method methode mode moyen", "paiement pay payment reglement"},
     {"id_type", "type", "id identifier identifiant", of_payee},
     {"id_type", "idtype partyidtype"},
     {"msisdn", "msisdn phone telephone tel mobile momo cell cellphone cellulaire portable gsm", "",
@@ -98,7 +105,8 @@ BulkCells corrected(BulkCells cells, const RowEdit& edit) {
                                     {purpose, &cells.purpose},
                                     {name, &cells.name},
                                     {bank_account, &cells.bank_account},
-                                    {its_bank, &cells.bank}})
+                                    {its_bank, &cells.bank},
+                                    {paid_by, &cells.method}})
     if (const auto typed = edit.find(std::string(payroll_columns.at(place).field)); typed != edit.end())
       *cell = typed->second;
   if (edit.contains("id_type")) cells.id_type = edit.at("id_type");
@@ -130,6 +138,20 @@ PayrollFile::PayrollFile(const FileBytes& content, std::string_view today, const
     transfers_ = std::make_unique<Pain001Stream>(content);
     return;
   }
+  open_table(content, choices);
+  if (refusal_ || table_->places(bank_account).empty()) return;
+  may_be_wallets_ = !choices.columns.contains("bank_account") &&
+                    !any_listed("bancaire bancaires bank banque iban rib",
+                                folded_words(table_->layout().titles.at("bank_account")));
+  // The first row of an account is as doubtful as the others.
+  std::size_t rows = 0;
+  for (auto cells = next_corrected(); cells && ++rows <= file_rows_max; cells = next_corrected())
+    holders_.note(*cells);
+  open_table(content, choices);
+}
+
+void PayrollFile::open_table(const FileBytes& content, const FileChoices& choices) {
+  edits_ = choices.edits;
   table_ = std::make_unique<TableReader>(content, payroll_form(), choices);
   refusal_ = table_->refusal();
 }
@@ -138,6 +160,12 @@ PayrollFile::~PayrollFile() = default;
 FileLayout PayrollFile::layout() const { return table_ ? table_->layout() : FileLayout{}; }
 
 std::optional<BulkCells> PayrollFile::next() {
+  auto cells = next_corrected();
+  if (cells) cells->account_also_in = holders_.rival_of(*cells);
+  return cells;
+}
+
+std::optional<BulkCells> PayrollFile::next_corrected() {
   if (refusal_) return std::nullopt;
   while (auto cells = table_ ? next_row() : next_transfer()) {
     const auto edit = edits_.extract(cells->number);
@@ -165,7 +193,22 @@ std::optional<BulkCells> PayrollFile::next_row() {
                   .unit = table_->unit(),
                   .decimal = row->decimal,
                   .bank_account = std::move(row->cells[bank_account]),
-                  .bank = std::move(row->cells[its_bank])};
+                  .bank = std::move(row->cells[its_bank]),
+                  .method = std::move(row->cells[paid_by])};
+  if (const auto& places = table_->places(bank_account); !places.empty()) {
+    cells.has_accounts = true;
+    if (auto rib = rib_around(row->written, places.front())) {
+      cells.bank_account = std::move(rib->number);
+      table_->use_columns(rib->first_column, rib_parts);
+    }
+  }
+  if (may_be_wallets_ && !cells.bank_account.empty() && cells.bank.empty() &&
+      !looks_like_iban(cells.bank_account)) {
+    refusal_ = {Errc::file_refused, "bank_account_column",
+                say_file("account_or_wallet", table_->layout().titles.at("bank_account"), cells.number),
+                say_file("choose_account_column")};
+    return std::nullopt;
+  }
   if (table_->layout().titles.contains("id_type")) cells.id_type = std::move(row->cells[id_type]);
   if (row->problem) cells.errors.push_back(cell_error("", "", *row->problem));
   return cells;

@@ -3,6 +3,7 @@
 #include "domain/bulk/bulk_check.hpp"
 #include "domain/bulk/file_bytes.hpp"
 #include "domain/bulk/file_choices.hpp"
+#include "formats/payroll_accounts.hpp"
 #include "formats/titles.hpp"
 
 #include <memory>
@@ -35,10 +36,15 @@ class PayrollFile {
   FileLayout layout() const;
 
  private:
+  std::optional<BulkCells> next_corrected();
   std::optional<BulkCells> next_row();
   std::optional<BulkCells> next_transfer();
 
+  void open_table(const FileBytes& content, const FileChoices& choices);
+
   std::string today_;
+  bool may_be_wallets_ = false;            // the title of the accounts names no bank
+  AccountHolders holders_;                 // of the whole file
   std::map<std::int64_t, RowEdit> edits_;  // of the rows that are still to come
   std::unique_ptr<TableReader> table_;
   std::unique_ptr<Pain001Stream> transfers_;

@@ -164,6 +164,7 @@ void check_rows(ReaderSelf self, const BulkFound& begun) {
     state.file = open_file(state, state.settings.stored_file(state.job));
   auto facts = state.settings.facts(state.job.currency);
   facts.country = state.job.choices.country;
+  facts.pay_to = state.job.choices.pay_to;
   facts.payer_tier = begun.found->payer_tier;
   state.check.emplace(std::move(facts));
   read_on(self);

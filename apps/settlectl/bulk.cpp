@@ -29,7 +29,7 @@ const std::string path = "/api/v1/bulk";
 constexpr std::size_t problems_shown = 20;
 
 struct BulkFlags {
-  std::string file, account, policy, country, replaces, out, pay_at;
+  std::string file, account, policy, country, replaces, out, pay_at, pay_to;
   std::vector<int> drop;
   std::vector<std::tuple<int, std::string, std::string>> set;  // row, field, text
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
@@ -58,7 +58,7 @@ json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
                filter(o.account.find_first_of("+0123456789") == 0 ? "sender_msisdn" : "account", o.account) +
                filter("policy", o.policy) + filter("country", o.country) + filter("replaces", o.replaces) +
                filter("pay_at", o.pay_at) + filter("sheet", choices.sheet) +
-               filter("decimal", o.reading.decimal);
+               filter("decimal", o.reading.decimal) + filter("pay_to", o.pay_to);
   for (const auto& [field, title] : choices.columns) query += filter((field + "_column").c_str(), title);
   // Sent again, the file is checked again. Only an approval pays.
   return parsed(send_file(context, client, path, query, content), client.url());
@@ -227,6 +227,7 @@ void add_bulk(CLI::App& app, Line& line) {
   c->add_option("--account", o->account, "The account that pays: acc_…, or the number of its wallet");
   c->add_option("--policy", o->policy, "If a row cannot be paid: continue, stop_on_error or all_or_nothing");
   c->add_option("--country", o->country, "The country code of numbers that have none, such as 221");
+  c->add_option("--pay-to", o->pay_to, "Which one is paid in a row that has both: msisdn or bank_account");
   c->add_option("--replaces", o->replaces, "The file that this one corrects: blk_…. It is stopped");
   c->add_option("--pay-at", o->pay_at, "Send no row before this day or time, in UTC");
   c->add_option("--set", o->set, "Correct a cell of a draft: --set 7 amount 150000")->allow_extra_args(false);

@@ -3,7 +3,7 @@
 #include "domain/account.hpp"
 #include "domain/bank.hpp"
 #include "domain/beneficiaries/bank_account.hpp"
-#include "domain/payouts/beneficiary.hpp"
+#include "domain/bulk/row_payee.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/card_numbers.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -48,7 +48,7 @@ std::string checked_text(std::string_view column, std::string text, std::size_t 
 
 void read_bank_account(const std::string& number, const BulkCells& cells, BulkRow& row) {
   row.operator_code = at_a_bank;
-  if (auto account = bank_account_from(number))
+  if (auto account = account_to_pay(number, cells))
     row.party = std::move(*account);
   else
     refuse(row, "bank_account", number, account.refusal());
@@ -75,7 +75,14 @@ BulkError cell_error(std::string_view column, std::string_view value, const Refu
 
 void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
   const std::string& cell = cells.payee;
-  if (cell.empty() && !cells.bank_account.empty()) return read_bank_account(cells.bank_account, cells, row);
+  const auto to_bank = is_paid_at_bank(cells, facts_.pay_to);
+  if (!to_bank) {
+    const std::string& cause = cells.method.empty() ? cells.bank_account : cells.method;
+    // The result file has one cell for it, and must not be read as the choice of the phone.
+    row.given_payee = excerpt(cell.empty() ? cells.bank_account : cell) + " / " + excerpt(cause);
+    return refuse(row, to_bank.refusal().field, cause, to_bank.refusal());
+  }
+  if (*to_bank) return read_bank_account(cells.bank_account, cells, row);
   if (cell.empty())
     return refuse(row, "msisdn", "",
                   {Errc::missing_field, "", say_file("cell_empty"), say_account("phone_form")});
@@ -156,7 +163,7 @@ BulkRow BulkCheck::read(BulkCells cells) const {
   row.purpose = checked_text("purpose", without_card_numbers(std::move(cells.purpose)), 140, row);
   row.name = checked_text("name", std::move(cells.name), 140, row);
   if (unreadable) row.errors.resize(errors);
-  if (row.payee_number() == 0)
+  if (row.payee_number() == 0 && row.given_payee.empty())
     row.given_payee = excerpt(cells.payee.empty() ? cells.bank_account : cells.payee);
   if (row.amount == 0) row.given_amount = excerpt(cells.amount);
   return row;

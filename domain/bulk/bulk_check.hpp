@@ -24,8 +24,11 @@ struct BulkCells {
   std::optional<std::string> id_type = {};  // nothing: the file has no such column
   std::string unit = {};                    // the currency in the title of the amount
   DecimalSign decimal = DecimalSign::unknown;
-  std::vector<BulkError> errors = {};        // what the reader of the file has found already
-  std::string bank_account = {}, bank = {};  // they count if `payee` is empty
+  std::vector<BulkError> errors = {};  // what the reader of the file has found already
+  std::string bank_account = {}, bank = {};
+  std::string method = {};           // "Virement", "Wave"
+  bool has_accounts = false;         // the file has such a column
+  std::int64_t account_also_in = 0;  // a row with this bank account and another name
 };
 
 /// An operator, and how many payments a second go over its connector, about.
@@ -45,6 +48,7 @@ struct BulkFacts {
   std::array<WalletLimits, 10> tiers;
   std::optional<std::int16_t> payer_tier;  // nothing: the account that pays is no wallet
   NumberPlans plans = known_number_plans();
+  std::string pay_to = {};  // as in FileChoices
 };
 
 class BulkCheck {

@@ -25,6 +25,7 @@ struct FileChoices {
   std::string country = {};                    // the code for phone numbers without one, such as "221"
   std::map<std::int64_t, RowEdit> edits = {};  // by the number of the row
   Micros pay_at = 0;                           // no row is sent before it
+  std::string pay_to = {};                     // "msisdn" or "bank_account", for a row that has both
 };
 
 struct FileLayout {

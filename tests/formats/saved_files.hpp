@@ -41,8 +41,11 @@ struct ReadPayroll {
 inline ReadPayroll read_payroll(const std::string& content, const FileChoices& choices = {},
                                 const char* currency = "XOF") {
   PayrollFile file(FileBytes(content), "2026-12-20", choices);
-  const BulkCheck check(
-      {.currency = *currency_from(currency), .country = choices.country, .limits = {}, .operators = {}});
+  const BulkCheck check({.currency = *currency_from(currency),
+                         .country = choices.country,
+                         .limits = {},
+                         .operators = {},
+                         .pay_to = choices.pay_to});
   ReadPayroll read;
   while (auto cells = file.next()) read.rows.push_back(check.read(std::move(*cells)));
   read.layout = file.layout();

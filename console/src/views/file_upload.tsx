@@ -157,6 +157,14 @@ export function Upload({ draft }: { draft?: Draft }) {
             </label>
           ))}
           <label class="field">
+            <span>{t("file_pay_to")}</span>
+            <select {...field("pay_to")}>
+              <option value="">{t("file_decimal_unknown")}</option>
+              <option value="bank_account">{t("file_pay_to_account")}</option>
+              <option value="msisdn">{t("file_pay_to_phone")}</option>
+            </select>
+          </label>
+          <label class="field">
             <span>{t("file_decimal")}</span>
             <select {...field("decimal")}>
               <option value="">{t("file_decimal_unknown")}</option>

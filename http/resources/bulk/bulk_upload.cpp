@@ -26,7 +26,7 @@ const std::vector<std::string_view>& upload_settings() {
   }();
   static const auto all = [] {
     std::vector<std::string_view> names{"account",  "sender_msisdn", "policy",  "country", "file_name",
-                                        "replaces", "sheet",         "decimal", "pay_at"};
+                                        "replaces", "sheet",         "decimal", "pay_at",  "pay_to"};
     names.insert(names.end(), columns.begin(), columns.end());
     return names;
   }();
@@ -91,6 +91,11 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, Ca
       upload.choices.country = *code;
     else
       refuse(say_payment("country_code_form"));
+  } else if (name == "pay_to") {
+    if (value == "msisdn" || value == "bank_account")
+      upload.choices.pay_to = value;
+    else
+      refuse(verbatim("msisdn, bank_account"));
   } else if (name == "pay_at") {
     if (const auto at = pay_time_from(value, call.now))
       upload.choices.pay_at = *at;

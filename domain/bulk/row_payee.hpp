@@ -1,0 +1,14 @@
+// Which payee a row of a payroll means. A row that can mean two, or a word in place of an account, is wrong.
+#pragma once
+#include "domain/bulk/bulk_check.hpp"
+
+namespace settled {
+
+/// True for the row's bank account, false for its other payee. `pay_to` is as in FileChoices. The field of a
+/// refusal is a column.
+Result<bool> is_paid_at_bank(const BulkCells& cells, std::string_view pay_to);
+
+/// As bank_account_from, but for a number that cannot be an account, or that is another person's too.
+Result<PartyId> account_to_pay(std::string_view number, const BulkCells& cells);
+
+}  // namespace settled

@@ -1,0 +1,35 @@
+// The bank accounts of a payroll: a RIB whose parts have a column each, and an account that several people
+// have.
+#pragma once
+#include "domain/bulk/bulk_check.hpp"
+#include "formats/sheet.hpp"
+
+#include <unordered_map>
+
+namespace settled {
+
+/// Bank, branch, account and key.
+inline constexpr std::size_t rib_parts = 4;
+struct JoinedRib {
+  std::string number;  // with the zeros that a spreadsheet drops. Its key is not checked yet
+  std::size_t first_column = 0;
+};
+/// Nothing unless this column is one of four that have the parts of a RIB.
+std::optional<JoinedRib> rib_around(const SheetRow& row, std::size_t column);
+
+class AccountHolders {
+ public:
+  /// REQUIRES: each row once, in their order.
+  void note(const BulkCells& row);
+  /// A row that has the account of this one under another name; or 0.
+  std::int64_t rival_of(const BulkCells& row) const;
+
+ private:
+  struct Holder {
+    std::uint64_t name = 0;
+    std::int64_t row = 0, other_row = 0;
+  };
+  std::unordered_map<std::uint64_t, Holder> by_account_;
+};
+
+}  // namespace settled

@@ -1,0 +1,82 @@
+// A payroll never guesses who is paid.
+#include "formats/csv.hpp"
+#include "tests/formats/saved_files.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+#include <sstream>
+
+BOOST_AUTO_TEST_SUITE(payroll_payee_test)
+using namespace settled;
+using namespace settled::tests;
+
+namespace {
+const std::string accounts = "Nom;BIC;Compte bancaire;Montant\n";
+}
+
+BOOST_AUTO_TEST_CASE(a_row_with_a_phone_and_an_account_is_wrong_until_something_says_which) {
+  const std::string both =
+      "Nom;Téléphone;Account Number;BIC;Montant\nAdjoa;+221770000001;0044556677;DAKRSNDA;5\n";
+  BOOST_TEST(read_payroll(both).text() == "row 2 is wrong");
+  BOOST_TEST(read_payroll(both, {.pay_to = "msisdn"}).text() == "+221770000001 5");
+  BOOST_TEST(read_payroll(both, {.pay_to = "bank_account"}).rows.at(0).party.id == "0044556677");
+}
+
+BOOST_AUTO_TEST_CASE(an_account_number_without_a_bank_may_be_a_wallet) {
+  const std::string file = "Name,Account Number,Amount\nAdjoa,221770000001,5\n";
+  BOOST_TEST(read_payroll(file).refusal.field == "bank_account_column");
+  BOOST_TEST(read_payroll(file, {.columns = {{"msisdn", "Account Number"}}}).text() == "+221770000001 5");
+}
+
+BOOST_AUTO_TEST_CASE(the_method_of_payment_chooses_and_cash_is_not_paid) {
+  const auto read = read_payroll(
+      "Nom;Téléphone;Mode de paiement;Compte bancaire;Montant\nA;+221770000001;Virement;0044556677;1\n"
+      "B;+221770000002;Orange Money;0044556688;2\nC;+221770000003;Espèces;;3\nD;+221770000004;Virement;;4\n");
+  BOOST_TEST(read.rows.at(0).party.id == "0044556677");
+  BOOST_TEST(read.says("+221770000002 2, row 4 is wrong, row 5 is wrong"), read.text());
+}
+
+BOOST_AUTO_TEST_CASE(a_rib_in_four_columns_is_joined_and_its_key_is_checked) {
+  for (const std::string titles :
+       {"Nom;RIB;;;;Montant\n", "Nom;Code banque;Code guichet;N° de compte;Clé;Montant\n"}) {
+    const auto read =
+        read_payroll(titles + "Adjoa;SN010;1520;48500007;7;5\nSekou;SN010;01520;000048500008;99;6\n");
+    BOOST_TEST(read.rows.at(0).party.id.ends_with("SN0100152000004850000707"), read.text());
+    BOOST_TEST(read.says("row 3 is wrong"));
+    BOOST_TEST(read.layout.columns_left_out.empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_word_or_a_part_of_a_number_is_no_account) {
+  for (const std::string cell :
+       {"NEANT", "En cours", "0000000000", "SN010", "A venir 2027", "voir RH 2026-12", "CHEQUE 1234567"})
+    BOOST_TEST(read_payroll(accounts + "Adjoa;DAKRSNDA;" + cell + ";5\n").text() == "row 2 is wrong", cell);
+}
+
+BOOST_AUTO_TEST_CASE(one_account_under_two_names_is_paid_to_neither) {
+  const auto first = accounts + "Adjoa Yao;DAKRSNDA;0044556677;5\n";
+  BOOST_TEST(read_payroll(first + "Sekou;DAKRSNDA;0044 5566 77;6\n").text() ==
+             "row 2 is wrong, row 3 is wrong");
+  BOOST_TEST(
+      !read_payroll(first + "YAO Adjoa;DAKRSNDA;0044556677;6\nSekou;BAMKMLBA;0044556677;7\n").says("wrong"));
+}
+
+BOOST_AUTO_TEST_CASE(an_account_that_we_write_is_read_again_with_all_its_digits) {
+  for (const std::string number : {"0123456789", "1441001234567891"}) {
+    std::ostringstream row;
+    CsvWriter csv(row, ';');
+    csv.text("Adjoa").text("DAKRSNDA").text(number).number("5").end_row();
+    BOOST_TEST(read_payroll(accounts + row.str()).rows.at(0).party.id == number);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_row_whose_way_is_open_is_wrong_again_as_the_result_names_it) {
+  for (const std::string file : {"Téléphone;Mode de paiement;Montant\n+221770000001;Chèque;5\n",
+                                 "Téléphone;Coordonnées bancaires;Montant\n+221770000001;0044556677;5\n"}) {
+    const auto named = read_payroll(file).rows.at(0).given_payee;
+    BOOST_TEST(named.starts_with("+221770000001"));
+    BOOST_TEST(read_payroll("phone;amount\n" + named + ";5\n").text() == "row 2 is wrong", named);
+  }
+}
+
+BOOST_AUTO_TEST_SUITE_END()
