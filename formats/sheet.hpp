@@ -22,7 +22,8 @@ struct SheetCell {
   };
   std::string text = {};  // UTF-8, with the blanks around it
   Kind kind = Kind::text;
-  bool hidden = false;  // with its column
+  bool hidden = false;    // with its column
+  std::string unit = {};  // the currency that the format of a number shows
 };
 
 struct SheetRow {

@@ -1,5 +1,6 @@
 #include "formats/workbook_values.hpp"
 
+#include "domain/written/written_amount.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/time.hpp"
 #include "text/words.hpp"
@@ -30,6 +31,19 @@ std::string signs_of(std::string_view code) {
   return signs;
 }
 
+/// Of `0\ "€"` and of `[$€-40C] 0`. Empty: it shows none.
+std::string currency_in(std::string_view code) {
+  code = code.substr(0, code.find(';'));
+  for (const auto& [before, ends] : {std::pair<std::string_view, const char*>("[$", "-]"), {"\"", "\""}})
+    if (const auto at = code.find(before); at != code.npos) {
+      const auto rest = code.substr(at + before.size());
+      if (const auto word = trimmed(rest.substr(0, rest.find_first_of(ends)));
+          !word.empty() && is_currency_word(word))
+        return std::string(word);
+    }
+  return code.find("€") == code.npos ? "" : "€";
+}
+
 std::string decimal_text(double number) {
   std::array<char, 64> text{};
   const auto print = [&](auto... form) {
@@ -55,7 +69,7 @@ std::string day_of_serial(double serial, bool with_time, bool from_1904) {
       !with_time ? 0
                  : std::min<std::int64_t>(std::llround((serial - std::floor(serial)) * seconds_a_day),
                                           seconds_a_day - 1);
-  const auto time = rfc3339(second * one_second).substr(11, 8);
+  auto time = rfc3339(second * one_second).substr(11, 8);
   if (with_time && serial > 0 && serial < 1) return time;
   // An earlier day is an amount that the spreadsheet has taken for a date.
   if (day <= serial_of_1970 || day >= last) return "#DATE";
@@ -75,14 +89,15 @@ NumberFormat format_with_code(std::string_view code) {
   if (signs.find_first_of("0#") == signs.npos)
     return {.date = signs.find_first_of("dmyDMY") != signs.npos,
             .time = signs.find_first_of("hH") != signs.npos};
-  if (signs.find_first_not_of("0# -") != signs.npos) return {};
+  if (signs.find_first_not_of("0# -") != signs.npos) return {.unit = currency_in(code)};
   const auto from_first_zero = std::string_view(signs).substr(std::min(signs.find('0'), signs.size()));
   const auto digits = std::ranges::count_if(from_first_zero, [](char c) { return c == '0' || c == '#'; });
-  return {.digits = static_cast<std::uint8_t>(std::min<std::ptrdiff_t>(digits, 30))};
+  return {.digits = static_cast<std::uint8_t>(std::min<std::ptrdiff_t>(digits, 30)),
+          .unit = currency_in(code)};
 }
 
-SheetCell number_cell(std::string_view value, NumberFormat format, bool dates_from_1904) {
-  SheetCell cell{std::string(value), SheetCell::Kind::number};
+SheetCell number_cell(std::string_view value, const NumberFormat& format, bool dates_from_1904) {
+  SheetCell cell{.text = std::string(value), .kind = SheetCell::Kind::number, .unit = format.unit};
   if (format.date || !all_digits(value) || value.size() > exact_digits) {
     double number = 0;
     const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);

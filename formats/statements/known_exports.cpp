@@ -33,7 +33,7 @@ std::vector<ShippedMapping> shipped_mappings() {
        {"TRANSFER_DATE", "TRANSFER_STATUS", "TRANSFER_ID"},
        {},
        R"({"statuses": "TS=booked,TF=failed,TI=pending", "columns": {
-         "bank_reference": "TRANSFER_ID", "status": "TRANSFER_STATUS"}})"},
+         "bank_reference": "TRANSFER_ID", "status": "TRANSFER_STATUS", "direction": "SERVICE_TYPE"}})"},
       {"Wave",
        {"Horodatage", "Identifiant de transaction", "Montant brut", "Frais", "Montant net"},
        {},

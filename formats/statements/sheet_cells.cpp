@@ -1,6 +1,7 @@
 #include "formats/statements/sheet_cells.hpp"
 
 #include "formats/statements/field_values.hpp"
+#include "formats/statements/sheet_unread.hpp"
 #include "formats/statements/sheet_words.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/sheets.hpp"
@@ -10,7 +11,6 @@
 
 #include <algorithm>
 #include <array>
-#include <set>
 
 namespace settled {
 namespace {
@@ -49,43 +49,15 @@ std::optional<SignedAmount> signed_amount(std::string_view cell) {
 }
 
 bool is_blank_amount(std::string_view cell) { return cell.empty() || cell == "-" || cell == "\u2013"; }
-
-struct CellExample {
-  std::string cell;
-  std::size_t row = 0;  // 0: there is none
-
-  void keep_first(std::string_view text, std::size_t number) {
-    if (row == 0) *this = {std::string(text), number};
-  }
-  Text named() const { return say_file("value_in_row", excerpt(cell), row); }
-};
-
-/// The words of a column that is not read as the status, and may be it.
-struct ColumnWords {
-  static constexpr std::size_t looked_at_max = 200;  // a column of statuses has few different ones
-
-  std::set<std::string, std::less<>> seen;
-  CellExample first, not_booked;
-  bool only_statuses = true, has_booked = false;
-
-  void take(std::string_view cell, std::size_t row) {
-    if (seen.size() == looked_at_max || seen.contains(cell)) return;
-    seen.emplace(cell.substr(0, looked_at_max));
-    const auto status = status_named(word_key(cell));
-    if (status != EntryStatus::booked) first.keep_first(cell, row);
-    if (says_not_booked(cell)) not_booked.keep_first(cell, row);
-    only_statuses = only_statuses && status;
-    has_booked = has_booked || status == EntryStatus::booked;
-  }
-};
+bool is_not_zero(std::string_view cell) { return cell.find_first_of("123456789") != cell.npos; }
 }  // namespace
 
 struct StatementCells::Survey {
   CellExample point, comma, open_amount;  // that prove this decimal sign; that needs to know it
   CellExample day_first, month_first, open_date;
-  bool is_dated = false;           // the row that is looked at
-  std::vector<bool> is_read;       // by column of the sheet, but for those of texts and directions
-  std::vector<ColumnWords> words;  // of the others
+  bool is_dated = false;             // the row that is looked at
+  std::vector<bool> is_read;         // by column of the sheet, but for those of texts and directions
+  std::vector<UnreadColumn> unread;  // the others
 };
 
 StatementCells::StatementCells(FoundTable table, SheetMapping mapping)
@@ -115,7 +87,7 @@ StatementCells::StatementCells(FoundTable table, SheetMapping mapping)
     if (survey.is_dated) look_at_words(*row, survey);
   }
   decide(survey);
-  if (!refusal_ && !mapping_.table.columns.contains("status")) look_for_status(survey);
+  ask_about_unread(survey);
 }
 
 void StatementCells::look_at_dates(const SheetRow& row, Survey& survey) {
@@ -154,8 +126,8 @@ void StatementCells::look_at_amounts(const SheetRow& row, Survey& survey) {
 void StatementCells::look_at_words(const SheetRow& row, Survey& survey) {
   if (!names_success_ && !cell(row, Column::status).empty())
     names_success_ = status(row) == EntryStatus::booked;
-  if (survey.words.size() < row.cells.size()) {
-    survey.words.resize(row.cells.size());
+  if (survey.unread.size() < row.cells.size()) {
+    survey.unread.resize(row.cells.size());
     survey.is_read.resize(std::max(survey.is_read.size(), row.cells.size()));
     left_out_.resize(survey.is_read.size());
   }
@@ -164,7 +136,12 @@ void StatementCells::look_at_words(const SheetRow& row, Survey& survey) {
     const auto written = survey.is_read[place] ? "" : plain_cell(row.cells[place].text);
     if (written.empty()) continue;
     if (place >= titles.size() || titles[place].empty()) left_out_[place] = true;
-    survey.words[place].take(written, row.number);
+    UnreadColumn& column = survey.unread[place];
+    column.take_words(written, row.number);
+    if (left_out_[place] && column.may_have_the_money() && is_not_zero(written) &&
+        !mapping_.rows.contains(row.number) && signed_amount(written))
+      column.take_amount(written, row.number,
+                         is_not_zero(cell(row, money_column())) || is_not_zero(cell(row, Column::credit)));
   }
 }
 
@@ -189,20 +166,29 @@ void StatementCells::decide(const Survey& survey) {
   }
 }
 
-void StatementCells::look_for_status(const Survey& survey) {
+void StatementCells::ask_about_unread(const Survey& survey) {
   const auto& titles = table_.heading.titles;
-  for (std::size_t place = 0; place < survey.words.size() && !refusal_; ++place) {
-    const ColumnWords& words = survey.words[place];
-    const std::string title = place < titles.size() ? titles[place] : "";
-    const bool is_text = std::ranges::count(places(Column::text), place) > 0;
-    const bool by_words = words.not_booked.row != 0 && (!is_text || words.only_statuses);
-    const bool by_title = words.first.row != 0 && !has(Column::status) &&
-                          (says_status(title) || (left_out_[place] && words.has_booked));
-    if (by_words || by_title)
-      refusal_ = {Errc::file_refused, "status_column",
-                  say_sheet("may_be_status", say_file("titled_column", excerpt(title), column_letters(place)),
-                            (by_words ? words.not_booked : words.first).named()),
-                  say_sheet("choose_status", column_letters(place))};
+  const auto is_open = [this](const char* field) { return !mapping_.table.columns.contains(field); };
+  for (std::size_t place = 0; place < survey.unread.size(); ++place) {
+    const UnreadColumn& column = survey.unread[place];
+    const std::string title = place < titles.size() ? titles[place] : "", letters = column_letters(place);
+    const auto ask = [&](const std::string& field, const CellExample* example) {
+      if (!example || refusal_) return;
+      refusal_ = {Errc::file_refused, field + "_column",
+                  say_sheet("may_be_field", say_file("titled_column", excerpt(title), letters), field,
+                            example->named()),
+                  field == "credit" ? say_sheet("choose_sides", example->row)
+                                    : say_sheet("choose_field", field, letters)};
+    };
+    if (is_open("status"))
+      ask("status", column.like_a_status(std::ranges::count(places(Column::text), place) > 0));
+    if (is_open("status") && !has(Column::status))
+      ask("status", column.like_an_unknown_status(title, !left_out_[place]));
+    if (!left_out_[place]) continue;
+    if (is_open("direction") && !has(Column::direction) && !two_columns_)
+      ask("direction", column.like_a_direction());
+    if (is_open("currency") && !has(Column::currency)) ask("currency", column.like_a_currency());
+    ask("credit", column.like_an_amount());
   }
 }
 
@@ -253,6 +239,7 @@ std::string StatementCells::day(std::string_view cell) const {
 std::optional<BankAmount> StatementCells::amount(const SheetCell& cell, std::string& unit) const {
   const auto found = signed_amount(plain_cell(cell.text));
   if (!found) return std::nullopt;
+  if (!cell.unit.empty()) unit = cell.unit;
   if (!found->digits.unit.empty()) unit = found->digits.unit;
   const auto number =
       found->digits.decided(cell.kind == SheetCell::Kind::number ? DecimalSign::point : decimal_);

@@ -28,7 +28,7 @@ class StatementCells {
   /// Reads the whole sheet once.
   StatementCells(FoundTable table, SheetMapping mapping);
 
-  /// What the sheet leaves open about its dates, its decimals or a column that may be the status.
+  /// What the sheet leaves open about its dates, its decimals or a column that is not read.
   const std::optional<Refusal>& refusal() const { return refusal_; }
   const FoundTable& table() const { return table_; }
   const SheetMapping& mapping() const { return mapping_; }
@@ -72,7 +72,7 @@ class StatementCells {
   void look_at_amounts(const SheetRow& row, Survey& survey);
   void look_at_words(const SheetRow& row, Survey& survey);
   void decide(const Survey& survey);
-  void look_for_status(const Survey& survey);
+  void ask_about_unread(const Survey& survey);
   std::optional<BankAmount> amount(const SheetCell& cell, std::string& unit) const;
   std::optional<Direction> direction(const SheetRow& row) const;
 

@@ -36,7 +36,7 @@ constexpr auto statement_columns = std::to_array<TableColumn>({
 });
 static_assert(statement_columns.size() == static_cast<std::size_t>(StatementColumn::payee_fee) + 1);
 
-constexpr std::string_view of_a_movement = "amount amt money montant mouvement mouvements paid";
+constexpr std::string_view of_a_movement = "amount amt money montant mouvement mouvements mvt mvts paid";
 constexpr std::string_view of_the_other =
     "beneficiaire beneficiary contrepartie correspondant counterparty payee tiers";
 constexpr auto statement_titles = std::to_array<Title>({
@@ -50,7 +50,7 @@ constexpr auto statement_titles = std::to_array<Title>({
      "after apres book closing comptable courant cumule final ledger new nouveau operation progressif "
      "running"},
     {"direction", "cd dc direction drcr sens sign signe", "", "operation"},
-    {"direction", "d debit dr", "c cr credit", "indicateur indicator mark type"},
+    {"direction", "d debit dr", "c cr credit", "ind indicateur indicator mark type"},
     {.field = "direction", .says = "type", .with = "operation transaction", .weak = true},
     {"debit", "debit debits dr out retrait retraits sortie sorties withdrawal withdrawals withdrawn", "",
      of_a_movement},
@@ -59,7 +59,7 @@ constexpr auto statement_titles = std::to_array<Title>({
     {"credit", "money paid", "in"},
     {"fee", "charge charges commission fee fees frais", "", "amount amt montant transaction"},
     {"amount", "amount amt montant", "", "net operation signe signed transaction transfer txn"},
-    {"currency", "ccy currency devise monnaie"},
+    {"currency", "ccy currency dev devise monnaie"},
     {"counterparty_account", "account compte iban msisdn number numero phone telephone", of_the_other},
     {"counterparty", of_the_other, "", "name nom"},
     {"account", "account compte iban", "", "n no number numero"},

@@ -24,10 +24,9 @@ void SheetGuesses::end(Stretch& stretch, bool is_proved) {
   for (std::size_t kind = 0; kind < kinds; ++kind) {
     const auto about = static_cast<About>(kind);
     const bool holds = is_proved && (about != About::debits || stretch.other_sign != BankAmount());
-    auto& question = stretch.questions.at(kind);
+    auto question = std::exchange(stretch.questions.at(kind), std::nullopt);
     if (holds && about != About::row && (question || about == About::debits)) proved_.at(kind) = true;
     if (!holds && !unproved_.at(kind)) unproved_.at(kind) = std::move(question);
-    question.reset();
   }
   stretch.other_sign = {};
 }

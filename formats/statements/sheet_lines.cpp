@@ -154,10 +154,13 @@ void note_guesses(const SheetRow& row, const RowMoney& money, const BankEntry& e
   if (const SignDoubt why = doubt_about_sign(money, cells, habits.debits)) {
     if (money.credit.is_negative()) guesses.weigh(money.credit);
     const bool is_credit = cells.has_two_columns() && money.debit == BankAmount();
-    guesses.add(About::debits, [&] {
+    // Without any sign, one row that the balances prove says nothing about another one.
+    const bool is_bare =
+        !cells.has_two_columns() && !cells.has(StatementColumn::direction) && !cells.has_signs();
+    guesses.add(is_bare ? About::row : About::debits, [&] {
       return question_about(
           "debits", why(written(is_credit ? StatementColumn::credit : cells.money_column()), row.number),
-          say_sheet("choose_debits"));
+          is_bare ? say_sheet("choose_bare") : say_sheet("choose_debits"));
     });
   }
   const bool is_signed = habits.debits == DebitSign::negative && (cells.has_signs() || mapping.debits);

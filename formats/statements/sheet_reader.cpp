@@ -68,6 +68,8 @@ class SheetReader {
         read_above_table(*row);
       else if (row->number > title_row)
         read_row(*row);
+      else
+        take_unit_of_amounts(title_row);
     if (const auto broken = rows->refusal()) builder_.refuse(*broken);
     end_statement(true);
   }
@@ -79,7 +81,8 @@ class SheetReader {
     std::string account = {}, currency_cell = {}, unit = {};  // as they are written
     std::string first_day = {}, last_day = {}, day_above = {};
     std::optional<Refusal> about_last_line = {};
-    std::optional<Refusal> about_heading = {};  // asked if a line follows
+    // Asked if a line follows; the second one only if no balance proves that line.
+    std::optional<Refusal> about_heading = {}, about_remark = {};
     /// Totals that stand above their lines.
     std::vector<std::pair<RowMoney, Refusal>> totals = {};
   };
@@ -92,7 +95,11 @@ class SheetReader {
     judge_.begin_statement();
     builder_.take_currency(choices_.currency, {row});
     take_unit(cells_.table().heading.unit, {row, cells_.title(cells_.money_column())});
-    if (!cells_.has(Column::currency) && choices_.currency.empty()) take_unit(cells_.unit(), {row});
+  }
+
+  void take_unit_of_amounts(std::size_t row) {
+    if (!cells_.has(Column::currency) && builder_.statement().currency.empty() && page_.unit.empty())
+      take_unit(cells_.unit(), {row});
   }
 
   void take_unit(std::string_view word, const FilePlace& place) {
@@ -120,6 +127,11 @@ class SheetReader {
       if (account.empty()) account = account_above_;
       if (title.field == "currency" && is_currency_word(text)) take_unit(text, {row.number});
       if (title.field == "amount") take_unit(title.unit, {row.number});
+      if (any_listed("milliers thousands", folded_words(label)) &&
+          !cells_.mapping().rows.contains(row.number))
+        builder_.refuse({Errc::file_refused, "rows/" + std::to_string(row.number),
+                         say_sheet("amounts_scaled", row.number, excerpt(label)),
+                         say_sheet("whole_amounts", row.number)});
       // "Solde au …" above the table may be that of the day of printing.
       const auto says = label_in(label);
       if (const auto amount = cells_.amount(value); amount && says >= RowLabel::Says::opening)
@@ -215,7 +227,8 @@ class SheetReader {
     if (!facts.day.empty() && !facts.label.is_total()) {
       if (!is_whole(row)) return;
       follow_account(row, facts);
-      if (cells_.has_money(row)) return take_line(row, facts);
+      if (cells_.has_money(row) || cells_.status(row) == EntryStatus::information)
+        return take_line(row, facts);
       builder_.warning({row.number, cells_.title(cells_.money_column())}, say_sheet("row_without_amount"));
     }
     const auto filled = std::ranges::count_if(
@@ -230,7 +243,25 @@ class SheetReader {
     if (cells_.has_money(row) || filled > 2) expect_same_table(row);
     if (!facts.label.is_total() && !page_.about_heading)
       page_.about_heading = question_about_heading(row, filled);
+    if (filled == 1 && !facts.label.is_total() && judge_.has_booked_lines() && !page_.about_remark)
+      page_.about_remark = question_about_remark(row);
     if (filled > 0) leave_out(row, facts.label.is_total() ? RowKind::total : RowKind::remark);
+  }
+
+  static Refusal about_heading(const SheetRow& row, std::string_view cell) {
+    return {Errc::file_refused, "rows/" + std::to_string(row.number),
+            say_sheet("heading_open", row.number, excerpt(cell)), say_sheet("choose_remark", row.number)};
+  }
+
+  /// Any words between two lines may be a heading. A day or a page has a number, and a value a colon.
+  std::optional<Refusal> question_about_remark(const SheetRow& row) const {
+    const bool has_sides = cells_.has_two_columns() || cells_.has(Column::direction) || cells_.has_signs();
+    if (has_sides && cells_.has(Column::status)) return std::nullopt;
+    for (const SheetCell& one : row.cells)
+      if (const auto cell = plain_cell(one.text);
+          !has_a_digit(cell) && !folded_words(cell).empty() && cell.find(':') == cell.npos)
+        return about_heading(row, cell);
+    return std::nullopt;
   }
 
   /// A remark may head lines that mean something else. A column that says the same of each line prevails.
@@ -250,10 +281,7 @@ class SheetReader {
       const bool other_status = filled <= 2 && !cells_.has(Column::status) && says_not_booked(cell);
       const bool other_side = filled == 1 && !cells_.has_two_columns() && !cells_.has(Column::direction) &&
                               (field == "debit" || field == "credit");
-      if (other_account || other_currency || other_status || other_side)
-        return Refusal{Errc::file_refused, "rows/" + std::to_string(row.number),
-                       say_sheet("heading_open", row.number, excerpt(cell)),
-                       say_sheet("choose_remark", row.number)};
+      if (other_account || other_currency || other_status || other_side) return about_heading(row, cell);
     }
     return std::nullopt;
   }
@@ -330,6 +358,7 @@ class SheetReader {
       const auto above = builder_.statement().account;
       end_statement(false);
       begin_statement(row.number);
+      take_unit_of_amounts(row.number);
       builder_.statement().account = above;
     }
     if (page_.account.empty() && !account.empty()) builder_.statement().account = page_.account = account;
@@ -358,6 +387,8 @@ class SheetReader {
     judge_.take_line(facts, is_booked, entry->amount);
     // A balance is that after its line. Below, in a sheet with the newest row first, is what came before.
     if (is_booked && habits_.newest_first) follow_balance(row, facts, entry->amount);
+    if (auto question = std::exchange(page_.about_remark, std::nullopt))
+      guesses_.add(SheetGuesses::About::row, [&] { return *question; });
     if (is_booked) note_guesses(row, facts.money, *entry, cells_, habits_, guesses_);
     if (is_booked && !habits_.newest_first) follow_balance(row, facts, entry->amount);
     entry_ = std::move(*entry);

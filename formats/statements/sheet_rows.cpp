@@ -60,7 +60,11 @@ RowVerdict RowJudge::judge_total(const RowFacts& row) const {
   const auto lines = lines_in_total(row.money);
   if (!row.day.empty() && row.has_id)
     return {RowKind::line, lines > 0 && says_only_total && !row.balance ? RowProof::needed : RowProof::given};
-  if (lines > 0 && (lacks_marks_of_a_line(row) || (says_only_total && lines > 1))) return {RowKind::total};
+  // Total also sells fuel, and round amounts add up by chance.
+  const bool may_be_paid = row.label.may_be_a_name && !row.day.empty() && !all_have_ids_ &&
+                           (row.money.debit == BankAmount() || row.money.credit == BankAmount());
+  if (lines > 0 && (lacks_marks_of_a_line(row) || (says_only_total && lines > 1 && !may_be_paid)))
+    return {RowKind::total};
   if (says_only_total)
     return {lines > 0 || row.day.empty() ? RowKind::total : RowKind::line, RowProof::needed};
   if (lines > 0 && !row.balance) return {row.day.empty() ? RowKind::total : RowKind::line, RowProof::needed};

@@ -89,8 +89,9 @@ std::optional<EntryStatus> status_named(std::string_view key) {
   // French words end as their subject does.
   while (key.ends_with('e') || key.ends_with('s')) key.remove_suffix(1);
   if (key.empty()) return std::nullopt;
-  if (listed_in("book booked cleared complet completed comptabili effectu execut ok posted reussi settled "
-                "succ succeeded successful termin valid",
+  if (listed_in("abouti book booked cleared complet completed comptabili effectu execut ok posted processed "
+                "reussi settled "
+                "succ succeeded successful termin trait valid",
                 key))
     return EntryStatus::booked;
   if (listed_in("attent enattent encour inprogr pdng pending processing", key)) return EntryStatus::pending;
@@ -111,14 +112,21 @@ bool says_not_booked(std::string_view cell) {
   const auto is_not_booked = [](const std::string& key) {
     return status_named(key).value_or(EntryStatus::booked) != EntryStatus::booked;
   };
-  return cell.size() <= label_bytes_max &&
-         (is_not_booked(word_key(cell)) || std::ranges::any_of(folded_words(cell), is_not_booked));
+  if (cell.size() > label_bytes_max) return false;
+  const auto words = folded_words(cell);
+  const auto denies = [](const std::string& word, const std::string& next) {
+    return listed_in("non not pas", word) && (status_named(next) || listed_in("paid paye payee", next));
+  };
+  return is_not_booked(word_key(cell)) || std::ranges::any_of(words, is_not_booked) ||
+         std::ranges::adjacent_find(words, denies) != words.end() ||
+         any_listed("impaye impayee impayes insufficient insuffisant insuffisante uncleared unpaid", words);
 }
 
 bool says_status(std::string_view title) {
   const auto key = word_key(title);
-  return key.find("statu") != key.npos || status_named(key) ||
-         any_listed("erreur error etat outcome result resultat", folded_words(title));
+  return key.find("statu") != key.npos || status_named(key) || says_not_booked(title) ||
+         any_listed("erreur error etat outcome reponse response result resultat situation",
+                    folded_words(title));
 }
 
 bool is_main_wallet(std::string_view cell) { return listed_in("main none normal principal", word_key(cell)); }
@@ -134,7 +142,8 @@ RowLabel::Says label_in(std::string_view cell) {
 RowLabel label_of(const SheetRow& row) {
   RowLabel label;
   for (std::size_t place = 0; place < row.cells.size(); ++place)
-    if (const auto says = label_in(row.cells[place].text); says > label.says) label = {says, place};
+    if (const auto says = label_in(row.cells[place].text); says > label.says)
+      label = {says, place, folded_words(row.cells[place].text).size() == 1};
   return label;
 }
 

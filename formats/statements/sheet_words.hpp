@@ -28,6 +28,7 @@ struct RowLabel {
   };
   Says says = Says::nothing;
   std::size_t place = 0;
+  bool may_be_a_name = false;  // it is one word
 
   bool is_total() const { return says == Says::total || says == Says::total_among_words; }
   bool is_balance() const { return says >= Says::balance; }

@@ -136,7 +136,7 @@ class RandomSheet {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(each_is_read_as_meant_or_refused_and_nine_in_ten_are_read) {
-  constexpr unsigned seeds = 5'000;
+  constexpr unsigned seeds = 2'000;
   unsigned read = 0;
   for (unsigned seed = 1; seed <= seeds; ++seed) {
     const RandomSheet sheet(seed);

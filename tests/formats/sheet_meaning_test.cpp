@@ -1,6 +1,7 @@
 // A sheet is read as it was meant, or its reader asks.
 #include "formats/statements/sheet_form.hpp"
 #include "formats/workbook.hpp"
+#include "formats/workbook_values.hpp"
 #include "formats/zip_file.hpp"
 #include "tests/formats/statement_files.hpp"
 #include "text/json/json_value.hpp"
@@ -48,7 +49,9 @@ BOOST_AUTO_TEST_CASE(amounts_without_a_direction_are_not_taken_for_credits) {
   BOOST_TEST(reading_of(bare, answered({{"debits", "negative"}})) == "5");
   BOOST_TEST(reading_of(bare, answered({{"debits", "positive"}})) == "-5");
   BOOST_TEST(reading_of(bare + "2026-03-16,-7\n", answered({{"debits", "positive"}})) == "asks debits");
-  BOOST_TEST(reading_of("Date,Amount,Balance\n2026-03-16,5,95\n2026-03-16,7,88\n") == "100 to 88: -5 -7");
+  const std::string with_balances = "Date,Amount,Balance\n2026-03-16,5,95\n2026-03-16,7,88\n";
+  BOOST_TEST(reading_of(with_balances) == "asks debits");
+  BOOST_TEST(reading_of("Opening balance,100\n" + with_balances) == "100 to 88: -5 -7");
   BOOST_TEST(reading_of(typed) == "asks directions/cashout");
   BOOST_TEST(reading_of(typed, answered({{"directions", "Cash out=debit"}})) == "-5");
 }
@@ -79,12 +82,13 @@ BOOST_AUTO_TEST_CASE(a_failed_row_is_never_booked_whatever_its_column_is_called)
 }
 
 BOOST_AUTO_TEST_CASE(a_payers_words_do_not_remove_a_line) {
-  for (const std::string words : {"Solde final", "Previous balance", "Solde au 30 novembre", "Total"})
+  for (const char* words : {"Solde final", "Previous balance", "Solde au 30 novembre", "Total"})
     BOOST_TEST(reading_of(with_ids + "2026-03-16;A1;Facture;;250\n2026-03-16;A2;" + words +
                           ";;400\n2026-03-16;A3;Frais;5;\n") == "250 400 -5",
                words);
   BOOST_TEST(
-      reading_of("Date;Libellé;Montant;Solde\n2026-03-16;Ancien solde;25;125\n2026-03-16;Facture;40;165\n") ==
+      reading_of(
+          "Date;Libellé;Débit;Crédit;Solde\n2026-03-16;Ancien solde;;25;125\n2026-03-16;Facture;;40;165\n") ==
       "100 to 165: 25 40");
   const std::string undated = two_sides + "2026-03-16;Loyer;10;\n;TOTAL NIGER;450;\n";
   BOOST_TEST(reading_of(undated) == "asks rows/3");
@@ -93,7 +97,7 @@ BOOST_AUTO_TEST_CASE(a_payers_words_do_not_remove_a_line) {
 }
 
 BOOST_AUTO_TEST_CASE(dated_balances_and_totals_are_no_lines_if_the_sums_show_it) {
-  for (const std::string opening : {"SOLDE REPORTE", "Report à nouveau", "B/F"}) {
+  for (const char* opening : {"SOLDE REPORTE", "Report à nouveau", "B/F"}) {
     const auto above = two_sides + "2026-03-16;" + opening + ";;9000\n2026-03-16;Frais;10;\n";
     BOOST_TEST(
         reading_of(above + "2026-03-16;Total des mouvements;10;\n2026-03-16;Solde à reporter;;8990\n") ==
@@ -101,6 +105,13 @@ BOOST_AUTO_TEST_CASE(dated_balances_and_totals_are_no_lines_if_the_sums_show_it)
         opening);
     BOOST_TEST(reading_of(above) == "asks rows/2", opening);
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_dated_row_for_total_that_equals_the_sum_is_a_question) {
+  const std::string lines = two_sides + "2026-03-16;a;10;\n2026-03-16;b;20;\n";
+  BOOST_TEST(reading_of(lines + "2026-03-16;TOTAL;30;\n2026-03-16;c;;5\n") == "asks rows/4");
+  BOOST_TEST(reading_of(lines + "2026-03-16;TOTAL;30;\n", answered({{"rows", "4=line"}})) == "-10 -20 -30");
+  BOOST_TEST(reading_of(lines + "2026-03-16;Total du jour;30;\n") == "-10 -20");
 }
 
 BOOST_AUTO_TEST_CASE(a_total_that_fits_nothing_refuses_the_file) {
@@ -251,11 +262,35 @@ BOOST_AUTO_TEST_CASE(a_heading_that_may_change_the_lines_below_it_is_a_question)
            "\n2026-03-17;Eau;90\n";
   };
   for (const std::string heading :
-       {"Compte : 4400999", "Devise : EUR", "Failed payments", "Opérations en attente", "Débits"})
+       {"Compte : 4400999", "Devise : EUR", "Failed payments", "Opérations en attente", "Débits",
+        "Opérations à venir", "UNCLEARED ITEMS", "Décaissements"})
     BOOST_TEST(reading_of(under(heading)) == "asks rows/6", heading);
   for (const std::string heading : {"Compte : 4400123", "Devise : FCFA", "Page 2", "Date;Libellé;Montant"})
     BOOST_TEST(reading_of(under(heading)) == "-800 90", heading);
   BOOST_TEST(reading_of(under("Débits"), answered({{"rows", "6=remark"}})) == "-800 90");
+}
+
+BOOST_AUTO_TEST_CASE(directions_currencies_and_amounts_in_a_column_that_is_left_out_are_a_question) {
+  const auto with = [](const std::string& first, const std::string& second) {
+    return "Date;Montant;Divers\n2026-03-16;" + first + "\n2026-03-17;" + second + '\n';
+  };
+  BOOST_TEST(reading_of(with("500;Débit", "-30;Débit")) == "asks direction_column");
+  BOOST_TEST(reading_of(with("-500;XOF", "30;EUR")) == "asks currency_column");
+  BOOST_TEST(reading_of(with("-500;", ";70")) == "asks credit_column");
+  BOOST_TEST(reading_of(with("-500;", ";70"), answered({{"debit_column", "B"}, {"credit_column", "C"}})) ==
+             "-500 70");
+  BOOST_TEST(reading_of(with("-500;1", "30;2")) == "-500 30");
+}
+
+BOOST_AUTO_TEST_CASE(amounts_in_thousands_are_refused) {
+  BOOST_TEST(reading_of("Montants en milliers de FCFA\nDate;Montant\n2026-03-16;-5\n") == "asks rows/1");
+}
+
+BOOST_AUTO_TEST_CASE(the_format_of_a_number_names_its_currency) {
+  for (const char* code : {R"(#,##0.00\ "€")", "[$€-40C] 0", "0 €"})
+    BOOST_TEST(number_cell("7", format_with_code(code), false).unit == "€", code);
+  for (const char* code : {"#,##0", "[$-40C]0", R"(0 "kg")"})
+    BOOST_TEST(number_cell("7", format_with_code(code), false).unit == "", code);
 }
 
 BOOST_AUTO_TEST_CASE(a_failure_under_any_title_is_a_question) {
@@ -263,6 +298,11 @@ BOOST_AUTO_TEST_CASE(a_failure_under_any_title_is_a_question) {
                                          {"Success", "true", "false"},
                                          {"Annulé", "Non", "Oui"},
                                          {"Remarque", "Effectué", "Non abouti"},
+                                         {"Message", "Transaction réussie", "Transaction échouée"},
+                                         {"Message", "Transaction effectuée", "Solde insuffisant"},
+                                         {"Issue", "Payé", "Impayé"},
+                                         {"Motif du rejet", "", "Compte clos"},
+                                         {"Response code", "00", "51"},
                                          {"Error message", "", "Insufficient funds"}}) {
     std::string sheet = "Date;Libellé;Montant;";
     sheet.append(title)

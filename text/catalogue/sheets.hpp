@@ -33,6 +33,12 @@ inline constexpr auto sheet_catalogue = std::to_array<Phrase>({
      "debits=positive "
      "si elle n'en a pas (settlectl : --debits negative). Si une colonne indique débit ou crédit, nommez-la "
      "(--column direction=TITRE)"},
+    {"choose_bare",
+     "the column that tells money in from money out (settlectl: --column direction=TITLE). Only if all rows "
+     "go one way: debits=negative for money in, debits=positive for money out (--debits negative)",
+     "la colonne qui distingue les entrées des sorties (settlectl : --column direction=TITRE). Seulement si "
+     "toutes les lignes vont dans un sens : debits=negative pour des entrées, debits=positive pour des "
+     "sorties (--debits negative)"},
     {"direction_open", "\"{value}\" in row {row} does not say whether the amount is a debit or a credit.",
      "« {value} » à la ligne {row} n'indique pas si le montant est un débit ou un crédit."},
     {"choose_directions",
@@ -59,13 +65,25 @@ inline constexpr auto sheet_catalogue = std::to_array<Phrase>({
      "'{word}=…')",
      "booked, pending ou failed pour ce mot, dans le paramètre statuses (settlectl : --statuses "
      "'{word}=…')"},
-    {"may_be_status", "{column} is not read as the status, but has {word}.",
-     "{column} n'est pas lue comme le statut, mais contient {word}."},
-    {"choose_status",
-     "the column of the status, as the parameter status_column (settlectl: --column status={letter}). If the "
-     "sheet has none, status=none",
-     "la colonne du statut, dans le paramètre status_column (settlectl : --column status={letter}). Si la "
-     "feuille n'en a pas, status=none"},
+    {"may_be_field", "{column} is not read as the {field}, but has {word}.",
+     "{column} n'est pas lue comme le champ {field}, mais contient {word}."},
+    {"choose_field",
+     "the right column, as the parameter {field}_column (settlectl: --column {field}={letter}). If the sheet "
+     "has none, {field}=none",
+     "la bonne colonne, dans le paramètre {field}_column (settlectl : --column {field}={letter}). Si la "
+     "feuille n'en a pas, {field}=none"},
+    {"choose_sides",
+     "the columns of both sides, as debit_column and credit_column (settlectl: --column debit=TITLE --column "
+     "credit=TITLE). If that row is no payment, --rows {row}=remark",
+     "les colonnes des deux sens, dans debit_column et credit_column (settlectl : --column debit=TITRE "
+     "--column credit=TITRE). Si cette ligne n'est pas un paiement, --rows {row}=remark"},
+    {"amounts_scaled", "Row {row} has \"{words}\", so the amounts may not be whole.",
+     "La ligne {row} contient « {words} » : les montants ne sont peut-être pas entiers."},
+    {"whole_amounts",
+     "an export with whole amounts. If these are whole, remark in the parameter rows (settlectl: --rows "
+     "{row}=remark)",
+     "un export aux montants entiers. S'ils le sont, remark dans le paramètre rows (settlectl : --rows "
+     "{row}=remark)"},
     {"total_fits_nothing",
      "Row {row} says \"{label}\", but {amount} is not the sum of the other rows. One may be missing.",
      "La ligne {row} indique « {label} », mais {amount} n'est pas la somme des autres lignes. Il en manque "
