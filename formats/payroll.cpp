@@ -1,6 +1,7 @@
 #include "formats/payroll.hpp"
 
 #include "domain/beneficiaries/bank_account.hpp"
+#include "domain/bulk/row_payee.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/pain001.hpp"
 #include "formats/table.hpp"
@@ -126,6 +127,30 @@ std::string shortened(const std::string& whole) {
     }
   return std::string(without_outer_blanks(text));
 }
+
+/// A column of any title may say that this row is not paid to its phone number.
+std::optional<Refusal> question_about_unread(const TableReader& table, const SheetRow& row,
+                                             const BulkCells& read) {
+  for (std::size_t place = 0; place < row.cells.size(); ++place) {
+    const auto cell = plain_cell(row.cells[place].text);
+    if (cell.empty() || table.is_read(place)) continue;
+    const auto ask = [&](const std::string& field) {
+      const auto letters = column_letters(place);
+      return Refusal{
+          Errc::file_refused, field + "_column",
+          say_file("may_name_payee", say_file("titled_column", table.name_of_column(place), letters),
+                   say_file("value_in_row", excerpt(cell), row.number)),
+          field == "msisdn" ? say_file("choose_column", field) : say_file("read_or_leave", field, letters)};
+    };
+    const auto number = field_of_number(table.name_of_column(place), cell, read.payee);
+    if (number == "msisdn" && !table.is_chosen("msisdn")) return ask("msisdn");
+    if (read.bank_account.empty() && !table.is_chosen("bank_account") &&
+        (number == "bank_account" || (looks_like_iban(cell) && iban_from(cell)) || rib_around(row, place)))
+      return ask("bank_account");
+    if (read.method.empty() && !table.is_chosen("method") && rules_out_a_wallet(cell)) return ask("method");
+  }
+  return std::nullopt;
+}
 }  // namespace
 
 TableForm payroll_form() { return {payroll_columns, payroll_titles}; }
@@ -209,6 +234,8 @@ std::optional<BulkCells> PayrollFile::next_row() {
                 say_file("choose_account_column")};
     return std::nullopt;
   }
+  refusal_ = question_about_unread(*table_, row->written, cells);
+  if (refusal_) return std::nullopt;
   if (table_->layout().titles.contains("id_type")) cells.id_type = std::move(row->cells[id_type]);
   if (row->problem) cells.errors.push_back(cell_error("", "", *row->problem));
   return cells;

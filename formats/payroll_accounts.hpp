@@ -11,11 +11,15 @@ namespace settled {
 /// Bank, branch, account and key.
 inline constexpr std::size_t rib_parts = 4;
 struct JoinedRib {
-  std::string number;  // with the zeros that a spreadsheet drops. Its key is not checked yet
+  std::string number;  // with the zeros that a spreadsheet drops. Its key may be wrong or missing
   std::size_t first_column = 0;
 };
 /// Nothing unless this column is one of four that have the parts of a RIB.
 std::optional<JoinedRib> rib_around(const SheetRow& row, std::size_t column);
+
+/// "msisdn" or "bank_account", if this cell of a column that is not read may be another number to pay than
+/// `payee`. Otherwise empty.
+std::string_view field_of_number(std::string_view title, std::string_view cell, std::string_view payee);
 
 class AccountHolders {
  public:

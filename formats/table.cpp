@@ -66,6 +66,11 @@ std::string TableReader::name_of_column(std::size_t column) const {
   return titled ? excerpt(heading_.titles[column]) : '(' + column_letters(column) + ')';
 }
 
+bool TableReader::is_read(std::size_t column_of_sheet) const {
+  return std::ranges::any_of(
+      heading_.places, [&](const auto& places) { return std::ranges::count(places, column_of_sheet) > 0; });
+}
+
 void TableReader::use_columns(std::size_t first, std::size_t count) {
   for (auto column = first; column < first + count; ++column)
     std::erase(layout_.columns_left_out, name_of_column(column));
@@ -145,8 +150,7 @@ std::optional<Refusal> TableReader::unseen_cell(const SheetRow& row) const {
             say_file("formula_without_value", column_letters(place) + std::to_string(row.number)),
             say_file("calculate_and_save"));
       const std::string field(form_.columns[i].field);
-      if (row.cells[place].hidden && form_.columns[i].decides && i != currency_ &&
-          !choices_.columns.contains(field))
+      if (row.cells[place].hidden && form_.columns[i].decides && i != currency_ && !is_chosen(field))
         return Refusal{Errc::file_refused, field + "_column",
                        say_file("column_hidden",
                                 say_file("titled_column", name_of_column(place), column_letters(place))),

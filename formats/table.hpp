@@ -42,6 +42,11 @@ class TableReader {
   bool is_workbook() const { return sheet_.delimiter == 0; }
   /// The columns of the sheet that have this one of the form.
   const std::vector<std::size_t>& places(std::size_t column) const { return heading_.places[column]; }
+  bool is_read(std::size_t column_of_sheet) const;
+  /// A person has named the column of this field, or said that there is none.
+  bool is_chosen(const std::string& field) const { return choices_.columns.contains(field); }
+  /// Its title, or else its letters.
+  std::string name_of_column(std::size_t column) const;
   /// These columns were read although no field has them.
   void use_columns(std::size_t first, std::size_t count);
   /// A cell with the blanks around it.
@@ -70,7 +75,6 @@ class TableReader {
   DecimalSign decimal_sign(const SheetRow& row, const WrittenAmount& amount);
   void add_to_sums(const TableRow& row, const std::optional<std::string>& amount);
   void leave_out(std::size_t column);
-  std::string name_of_column(std::size_t column) const;
 
   const TableForm form_;
   const FileChoices choices_;

@@ -1102,6 +1102,8 @@ export const all = {
   file_sheet: ["Sheet", "Feuille"],
   file_phone_column: ["Column of the phone numbers", "Colonne des téléphones"],
   file_amount_column: ["Column of the amounts", "Colonne des montants"],
+  file_account_column: ["Column of the bank accounts, or none", "Colonne des comptes bancaires, ou none"],
+  file_method_column: ["Column of the method of payment, or none", "Colonne du mode de paiement, ou none"],
   file_pay_to: ["A row with both is paid to", "Une ligne qui a les deux est payée"],
   file_pay_to_account: ["its bank account", "sur son compte bancaire"],
   file_pay_to_phone: ["its wallet", "sur son portefeuille"],

@@ -11,11 +11,13 @@ namespace settled {
 namespace {
 enum class PaidBy : std::uint8_t { unsaid, wallet, bank, hand };
 
+bool has_one_of(const std::vector<std::string>& words, std::initializer_list<std::string_view> some) {
+  return std::ranges::find_first_of(words, some) != words.end();
+}
+
 PaidBy method_named(std::string_view cell) {
   const auto words = folded_words(cell);
-  const auto has = [&words](std::initializer_list<std::string_view> some) {
-    return std::ranges::find_first_of(words, some) != words.end();
-  };
+  const auto has = [&words](std::initializer_list<std::string_view> some) { return has_one_of(words, some); };
   // "Virement Wave" goes to a wallet.
   if (has({"airtel", "flooz", "mobile", "momo", "moov", "msisdn", "mtn", "om", "orange", "telecel", "tmoney",
            "wallet", "wave"}))
@@ -29,7 +31,11 @@ bool can_be_account(std::string_view number) {
   constexpr std::size_t digits_min = 5;
   constexpr std::size_t letters_of_a_word = 4;
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
-  if (!std::ranges::search_n(number, letters_of_a_word, false, {}, is_digit).empty()) return false;
+  std::size_t letters = 0;
+  for (const char c : number) {
+    letters = is_digit(c) ? 0 : letters + 1;
+    if (letters == letters_of_a_word) return false;
+  }
   std::string digits;
   std::ranges::copy_if(number, std::back_inserter(digits), is_digit);
   return digits.size() >= digits_min && digits.size() * 2 >= number.size() &&
@@ -37,12 +43,23 @@ bool can_be_account(std::string_view number) {
 }
 }  // namespace
 
+bool rules_out_a_wallet(std::string_view cell) {
+  constexpr std::size_t bytes_max = 60;
+  if (cell.size() > bytes_max || method_named(cell) == PaidBy::wallet) return false;
+  const auto words = folded_words(cell);
+  return has_one_of(words, {"billetage", "cash", "cheque", "espece", "especes"}) ||
+         (words.size() > 1 && has_one_of(words, {"transfer", "virement"}));
+}
+
 Result<bool> is_paid_at_bank(const BulkCells& cells, std::string_view pay_to) {
   const bool has_phone = !cells.payee.empty(), has_account = !cells.bank_account.empty();
   const PaidBy method = method_named(cells.method);
-  // In a list of phone numbers alone, a transfer is one to the wallet.
+  // In a list of phone numbers alone, a bare "Virement" goes to the wallet.
+  const auto words = folded_words(cells.method);
+  const bool is_bare =
+      !cells.has_accounts && words.size() == 1 && !has_one_of(words, {"bancaire", "bank", "banque"});
   if (method == PaidBy::hand || (method == PaidBy::wallet && !has_phone && has_account) ||
-      (method == PaidBy::bank && !has_account && has_phone && cells.has_accounts))
+      (method == PaidBy::bank && !has_account && has_phone && !is_bare))
     return Refusal{Errc::invalid_value, "method", say_file("other_method", excerpt(cells.method)),
                    say_file("payee_of_method")};
   if (!has_phone || !has_account) return has_account;
@@ -54,7 +71,8 @@ Result<bool> is_paid_at_bank(const BulkCells& cells, std::string_view pay_to) {
 Result<PartyId> account_to_pay(std::string_view number, const BulkCells& cells) {
   auto account = bank_account_from(number);
   if (!account) return account;
-  if (account->type != IdType::IBAN && !can_be_account(account->id))
+  if (account->type != IdType::IBAN &&
+      (!can_be_account(account->id) || method_named(number) == PaidBy::wallet))
     return Refusal{Errc::invalid_value, "", say_file("no_bank_account", excerpt(number)),
                    say_file("whole_account")};
   if (cells.account_also_in != 0)

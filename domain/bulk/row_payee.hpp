@@ -8,6 +8,9 @@ namespace settled {
 /// refusal is a column.
 Result<bool> is_paid_at_bank(const BulkCells& cells, std::string_view pay_to);
 
+/// True for "Espèces" and "Virement bancaire", and not for a department such as "Caisse".
+bool rules_out_a_wallet(std::string_view cell);
+
 /// As bank_account_from, but for a number that cannot be an account, or that is another person's too.
 Result<PartyId> account_to_pay(std::string_view number, const BulkCells& cells);
 

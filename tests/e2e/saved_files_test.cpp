@@ -121,6 +121,15 @@ BOOST_AUTO_TEST_CASE(an_error_has_the_clerks_title_and_the_employees_name_in_the
     BOOST_TEST(send_file(file).text("needed") == "7");
 }
 
+BOOST_AUTO_TEST_CASE(a_wrong_row_is_wrong_again_when_its_result_comes_back) {
+  const auto job = send_file(
+      "Nom,Téléphone,Devise,Montant\nAwa,+2250700000001,XOF,150,000\nBa,+2250700000002,EUR,151\nKo,+"
+      "2250700000003,XOF,7\n");
+  BOOST_TEST(job.text("needed") == "7");
+  for (const char* lang : {"/result?lang=fr", "/result"})
+    BOOST_TEST(send_file(job_now(job, lang).body).text("needed") == "7", lang);
+}
+
 BOOST_AUTO_TEST_CASE(the_template_is_read_when_it_is_filled_in) {
   for (const std::string lang : {"en", "fr"}) {
     auto filled = api().get("/api/v1/bulk/template?lang=" + lang).body + "Awa;M-1;+2250700000001;9;Prime\n";

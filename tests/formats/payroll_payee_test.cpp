@@ -36,6 +36,44 @@ BOOST_AUTO_TEST_CASE(the_method_of_payment_chooses_and_cash_is_not_paid) {
   BOOST_TEST(read.says("+221770000002 2, row 4 is wrong, row 5 is wrong"), read.text());
 }
 
+BOOST_AUTO_TEST_CASE(accounts_and_methods_under_an_unknown_title_are_a_question) {
+  const auto with = [](const std::string& cells) {
+    return "Téléphone;Montant;Divers;b;c;d\n+221770000001;5;" + cells + '\n';
+  };
+  for (const std::string account : {"SN08SN0100152000048500003035;;;", "SN010;1520;48500007;7"}) {
+    BOOST_TEST(read_payroll(with(account)).refusal.field == "bank_account_column", account);
+    BOOST_TEST(read_payroll(with(account), {.columns = {{"bank_account", "none"}}}).text() ==
+               "+221770000001 5");
+  }
+  for (const std::string method : {"Espèces;;;", "Virement bancaire;;;"}) {
+    BOOST_TEST(read_payroll(with(method)).refusal.field == "method_column", method);
+    BOOST_TEST(read_payroll(with(method), {.columns = {{"method", "Divers"}}}).text() == "row 2 is wrong");
+  }
+  BOOST_TEST(read_payroll(with("Caisse;;;")).text() == "+221770000001 5");
+}
+
+BOOST_AUTO_TEST_CASE(another_number_to_pay_in_a_column_that_is_not_read_is_a_question) {
+  const auto with = [](const std::string& title, const std::string& cell) {
+    return read_payroll("Téléphone;Montant;" + title + "\n+221770000001;5;" + cell + '\n');
+  };
+  for (const char* title : {"N° Wave", "Orange Money", "Numéro de paiement"})
+    BOOST_TEST(with(title, "77 000 00 02").refusal.field == "msisdn_column", title);
+  for (const char* title : {"A/C No", "Compte", "Domiciliation"})
+    BOOST_TEST(with(title, "0011223344501").refusal.field == "bank_account_column", title);
+  for (const char* method : {"Virement BOA", "Payé en espèces"})
+    BOOST_TEST(with("Observations", method).refusal.field == "method_column", method);
+  BOOST_TEST(with("Mode de paiement", "Banque").text() == "row 2 is wrong");
+  BOOST_TEST(with("N° Wave", "77 000 00 01").text() == "+221770000001 5");
+  BOOST_TEST(with("N° CNSS", "0011223344501").text() == "+221770000001 5");
+}
+
+BOOST_AUTO_TEST_CASE(a_rib_without_its_key_is_wrong) {
+  BOOST_TEST(
+      read_payroll(
+          "Nom;BIC;Montant;Code banque;Code guichet;N° de compte\nAdjoa;DAKRSNDA;5;SN010;1520;48500007\n")
+          .text() == "row 2 is wrong");
+}
+
 BOOST_AUTO_TEST_CASE(a_rib_in_four_columns_is_joined_and_its_key_is_checked) {
   for (const std::string titles :
        {"Nom;RIB;;;;Montant\n", "Nom;Code banque;Code guichet;N° de compte;Clé;Montant\n"}) {
@@ -48,8 +86,8 @@ BOOST_AUTO_TEST_CASE(a_rib_in_four_columns_is_joined_and_its_key_is_checked) {
 }
 
 BOOST_AUTO_TEST_CASE(a_word_or_a_part_of_a_number_is_no_account) {
-  for (const std::string cell :
-       {"NEANT", "En cours", "0000000000", "SN010", "A venir 2027", "voir RH 2026-12", "CHEQUE 1234567"})
+  for (const char* cell : {"NEANT", "En cours", "0000000000", "SN010", "A venir 2027", "voir RH 2026-12",
+                           "CHEQUE 1234567", "OM 0707000001"})
     BOOST_TEST(read_payroll(accounts + "Adjoa;DAKRSNDA;" + cell + ";5\n").text() == "row 2 is wrong", cell);
 }
 

@@ -181,6 +181,13 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "--column bank_account=TITLE)",
      "un BIC dans chaque ligne ; ou ce titre dans le paramètre bank_account_column ou msisdn_column "
      "(settlectl : --column bank_account=TITRE)"},
+    {"may_name_payee", "{column} is not read, but has {word}, which may say how that row is paid.",
+     "{column} n'est pas lue, mais contient {word}, ce qui peut indiquer comment cette ligne est payée."},
+    {"read_or_leave",
+     "this column as the parameter {field}_column (settlectl: --column {field}={letter}). If it says nothing "
+     "about the payee, {field}=none",
+     "cette colonne dans le paramètre {field}_column (settlectl : --column {field}={letter}). Si elle ne dit "
+     "rien du bénéficiaire, {field}=none"},
     {"no_bank_account", "\"{value}\" is not the number of a bank account.",
      "« {value} » n'est pas un numéro de compte bancaire."},
     {"whole_account", "the whole IBAN, RIB or account number, with at least 5 digits",

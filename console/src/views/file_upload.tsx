@@ -26,6 +26,8 @@ const choices: [string, TextId][] = [
   ["sheet", "file_sheet"],
   ["msisdn_column", "file_phone_column"],
   ["amount_column", "file_amount_column"],
+  ["bank_account_column", "file_account_column"],
+  ["method_column", "file_method_column"],
 ];
 
 function firstSaid(draft?: Draft): Said {

@@ -67,6 +67,14 @@ void write_result_titles(CsvWriter& csv, bool with_banks, Lang lang) {
   csv.end_row();
 }
 
+/// The result has the job's currency, one type of payee and no hidden row, so it would hide these errors.
+bool would_pass_again(const BulkRow& row) {
+  return std::ranges::any_of(row.errors, [&row](const BulkError& error) {
+    return error.column == "currency" || error.column == "id_type" || error.code == Errc::currency_mismatch ||
+           (error.column.empty() && row.amount == 0);
+  });
+}
+
 void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const BulkItem& item, Lang lang) {
   const BulkRow& row = item.row;
   const bool to_bank = with_banks && row.operator_code == at_a_bank;
@@ -79,7 +87,9 @@ void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const
     csv.text("");
   else
     csv.text(row.party ? row.party.text() : row.given_payee);
-  if (row.amount != 0)
+  if (would_pass_again(row))
+    csv.text("?");
+  else if (row.amount != 0)
     csv.number(format_amount(row.amount, job.currency));
   else
     csv.text(row.given_amount);
