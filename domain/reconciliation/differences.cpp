@@ -20,7 +20,7 @@ class Explainer {
       if (item.name.of == ItemName::Of::line && item.payment.id && !goes_with_payment(item))
         taken_back_.insert(item.payment.id);
     for (const LeftItem& item : left.items)
-      if (item.taken_back) funded_in_doubt_.insert(item.beneficiary.account);
+      if (item.lacks_line) funded_in_doubt_.insert(item.beneficiary.account);
   }
 
   Consequences run() {
@@ -66,7 +66,8 @@ class Explainer {
            (line.evidence ? ". " : ", by a file that was not accepted when this was found. ") +
            (line.may_repeat == 0
                 ? ""
-                : "It may be line " + std::to_string(line.may_repeat) + " again: ask the bank. ");
+                : "It may be line " + std::to_string(line.may_repeat) + " again: ask the bank. ") +
+           (line.has_failed_elsewhere ? "Another file says that it has failed: ask the bank. " : "");
   }
 
   StatementBreak& add(const char* kind, const LeftItem& item, std::string detail) {
@@ -176,7 +177,11 @@ class Explainer {
       return;
     }
 
-    if (now.open() < 0 && now.surplus == 0 && compensation_has_time(s)) return;
+    // Its debit finds no entry if people have compensated it as never paid. Then no return will come.
+    const bool is_belied = now.came_back == 0 && std::ranges::any_of(way.debits, [](const LeftItem* debit) {
+                             return debit->evidence && debit->standing == ItemStanding::alone;
+                           });
+    if (now.open() < 0 && now.surplus == 0 && !is_belied && compensation_has_time(s)) return;
 
     const auto first_of =
         [](std::initializer_list<const std::vector<const LeftItem*>*> lists) -> const LeftItem* {
@@ -277,10 +282,11 @@ class Explainer {
         add(difference::not_at_bank, entry,
             money(entry.amount) + (entry.amount > 0 ? " left" : " reached") +
                 " this account in our books on " + day_text(entry.day) +
-                (entry.taken_back   ? ". It followed from a file that was taken back. Import and accept the "
-                                      "right one before you book this."
-                 : entry.lacks_line ? ". The bank has advised it, and its final statement does not have it."
-                                    : ", and no statement has it."));
+                (entry.taken_back ? ". It followed from a file that was taken back. Import and accept the "
+                                    "right one before you book this."
+                 : entry.lacks_line
+                     ? ". The bank has advised it, and a later statement lacks it or says that it has failed."
+                     : ", and no statement has it."));
     if (!entry.lacks_line) return;
     found.book_to = entry.beneficiary.account;
     // That line was the only word that it is paid.
@@ -385,18 +391,28 @@ class Explainer {
 
   void explain_incoming(const LeftItem& line) {
     using enum Beneficiary::Funded;
-    const auto& [account, funded] = line.beneficiary;
+    const auto& [account, funded, rival] = line.beneficiary;
     StatementBreak& open =
         add(difference::unknown_to_us, line, booking(line) + "It names the account " + account.text() + '.');
-    open.book_to = funded == by_hand ? left_.clearing : funded == by_statement ? AccountId{} : account;
+    const bool may_be_no_money = rival != 0 || line.may_repeat != 0 || line.has_failed_elsewhere;
+    if (!may_be_no_money && funded != by_statement)
+      open.book_to = funded == by_hand ? left_.clearing : account;
+    if (rival != 0)
+      open.detail +=
+          " Line " + std::to_string(rival) + " of another file names it too, and may be the same money.";
+    if (may_be_no_money)
+      open.detail +=
+          " If the bank confirms it as a payment of its own, book it to that account. Otherwise book "
+          "nothing.";
     if (funded == by_statement) open.detail += " Another line with this reference has funded it already.";
     if (funded == by_hand)
       open.detail += " A person has recorded this funding, but not its arrival at the bank.";
     if (funded == perhaps) open.detail += " That has a funding of the same amount: it may be this one.";
-    if (funded == by_statement || line.reference.empty()) open.reference = line.name.text();
-    const bool may_be_misread = funded_in_doubt_.contains(account);
-    if (may_be_misread) open.detail += " A file that was taken back has funded that account.";
-    if (line.evidence && funded == no && !line.disputed && !may_be_misread)
+    if (funded == by_statement || funded == taken_back || line.reference.empty())
+      open.reference = line.name.text();
+    const bool may_be_misread = funded == taken_back || funded_in_doubt_.contains(account);
+    if (may_be_misread) open.detail += " A line that counts no more has funded that account.";
+    if (line.evidence && funded == no && !line.disputed && !may_be_no_money && !may_be_misread)
       out_.incoming.push_back({line.name.id, line.amount, account, open.reference, line.payer, line.day});
   }
 

@@ -40,10 +40,12 @@ struct Beneficiary {
   AccountId account = {};  // none: it names no open account in this currency
   enum class Funded : std::uint8_t {
     no,
-    perhaps,      // a person has recorded a funding of this amount in these days
-    by_hand,      // a person has recorded one with this reference
-    by_statement  // another line with this reference has funded it
+    perhaps,       // a person has recorded a funding of this amount in these days
+    by_hand,       // a person has recorded one with this reference
+    by_statement,  // another line with this reference has funded it
+    taken_back     // the same, but that funding does not stand
   } funded = Funded::no;
+  std::int64_t rival = 0;  // a line of another file that may be the same money
 };
 
 /// A line or an entry that is not matched, or several that share a reference and do not add up.
@@ -66,7 +68,8 @@ struct LeftItem {
   Beneficiary beneficiary = {};  // also of an entry that has funded an account
   bool is_part = false;          // the line is the sum of several payments, and this is one of them
 
-  std::int64_t may_repeat = 0;  // an earlier line that it can be, or not
+  std::int64_t may_repeat = 0;        // an earlier line that it can be, or not
+  bool has_failed_elsewhere = false;  // in another file of evidence
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
 };

@@ -131,7 +131,7 @@ Matcher::Matcher(const MatchInput& input) : in(input) {
 }
 
 bool Matcher::awaits_evidence(Places of_lines, Places of_entries) const {
-  return std::ranges::any_of(of_entries, [this](auto place) { return entries[place].taken_back; }) &&
+  return std::ranges::any_of(of_entries, [this](auto place) { return entries[place].lacks_line; }) &&
          std::ranges::any_of(of_lines, [this](auto place) { return !lines[place].evidence; });
 }
 

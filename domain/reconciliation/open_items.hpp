@@ -37,8 +37,9 @@ struct OpenItem {
   bool reversal = false, charge = false, evidence = false;
   // Of an entry.
   bool funding = false;
-  bool lacks_line = false;  // its line counts no more, as one of an advice that the final statement lacks
-  bool taken_back = false;  // it followed from a file that was taken back, so only evidence can match it
+  /// Its line counts no more, as one of an advice that the final statement lacks. Only evidence can match it.
+  bool lacks_line = false;
+  bool taken_back = false;  // that is because its file was taken back
 };
 
 struct OpenItems {

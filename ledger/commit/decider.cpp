@@ -465,8 +465,9 @@ std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
   if (!open || !s->id || !ends_by_compensation(open->kind, open->subject.difference.posting, to, s))
     return book_.break_desk.close_break(request, batch_.rows, std::move(*known));
   if (!request.caller.person) return ActionAnswered{.refusal = not_a_person(request.caller)};
-  return book_.people.propose({new_id_()},
-                              {request.caller, ActionKind::compensate, s->id, "", request.reason, ""},
+  // The second person sees the action, and not the break.
+  const auto reason = request.reason + " (it closes the break " + request.id.text() + ", " + open->kind + ')';
+  return book_.people.propose({new_id_()}, {request.caller, ActionKind::compensate, s->id, "", reason, ""},
                               known->payment, batch_.rows);
 }
 

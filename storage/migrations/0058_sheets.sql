@@ -8,6 +8,7 @@ alter table bank_statements add column credit_count bigint, add column debit_cou
 alter table bank_statement_lines
   add column time       text not null default '',  -- HH:MM
   add column may_repeat bigint;                    -- an earlier line that it can be, or not
+create index failed_lines on bank_statement_lines (hashtext(bank_reference)) where status = 'information';
 
 alter table reconciliation_open_items add column taken_back boolean not null default false;  -- OpenItem
 create index entries_taken_back on reconciliation_open_items (account_id) where taken_back;

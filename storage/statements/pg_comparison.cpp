@@ -144,7 +144,7 @@ class Comparison {
                   where s.account_id = $1 and s.stage <> 'apart' and s.last_day = $2::date)
                 select coalesce(sum(l.minor), 0) from known s join bank_statement_lines l on l.id between s.first_line and s.last_line
                 where not (s.final and s.evidence) and greatest(coalesce(l.booking_date, l.value_date, s.last_day), s.first_day) >= $2::date
-                  and s.id > (select id from known where final order by evidence desc, id desc limit 1)
+                  and s.id > (select id from known where final and closing is not null order by evidence desc, id desc limit 1)
                   and (not s.final or exists (select from known where final and evidence))
                   and not exists (select from bank_statement_repeats r where r.line = l.id))
         from reconciliation_matches where account_id = $1 and reason = 'unexplained' and state = 'matched')",

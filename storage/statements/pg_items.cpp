@@ -44,6 +44,19 @@ std::string best_lines_of(const std::string& ids) {
                      ids, lines_sql);
 }
 
+// Only the bank's id shows it: a second try has the reference of the first.
+std::string failures_of_line() {
+  return fmt::format(R"( from {} w
+      where w.status = 'information' and hashtext(w.bank_reference) = hashtext(v.bank_reference)
+        and (w.bank_reference, w.account_id) = (v.bank_reference, v.account_id)
+        and v.bank_reference ~ '\d' and v.bank_reference !~ '^0*\d{{1,5}}$'
+        and w.evidence and w.format in ('csv','xlsx') and w.file_id <> v.file_id
+        and not exists (select from bank_statement_repeats r
+                        where r.first = coalesce((select first from bank_statement_repeats where line = v.id), v.id)
+                          and r.statement_id = w.statement_id) )",
+                     lines_sql);
+}
+
 std::string bounded(const std::string& sum) {
   return "greatest(-1e18, least(1e18, coalesce(" + sum + ", 0)))::bigint";
 }

@@ -47,6 +47,9 @@ extern const std::string entries_sql;
 /// "from …": each line `i.id` of the query `ids` as `v`, with the facts of the statement that speaks for it.
 std::string best_lines_of(const std::string& ids);
 
+/// "from … where …": each row `w` of another file of evidence which says that the line `v` has failed.
+std::string failures_of_line();
+
 /// A sum that fits into our numbers, whatever a file says. Null becomes 0.
 std::string bounded(const std::string& sum);
 /// The DayNumber of a date, and the date of a parameter that is one.

@@ -295,8 +295,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
                     Leftovers& left, const std::string& ids) {
   const auto id = to_string(account.id.uuid);
   look_up_payments(work, id, ids);
-  const auto query =
-      fmt::format(R"(
+  const auto query = fmt::format(R"(
       select i.id, v.file_id, v.final, v.evidence, v.ours and strpos(v.keys, ' ') = 0 as ours, v.takes_back, v.charge, v.minor,
              {1} as charges, v.counterparty_name, {7} as words,
              case when v.ours then split_part(v.keys, ' ', 1)
@@ -304,14 +303,16 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
              case when not v.ours then left(v.bank_reference, {0}) end as of_bank, twin.id as may_repeat,
              exists (select from hub_evidence h where h.line = i.id) as of_hub_notice,
              v.evidence and (twin.id is not null or i.id in ({2}) or {3}) as disputed,
+             exists (select {8} offset 0) as has_failed,
              {4}
       {5} left join settlement_transactions s on s.id = i.settlement_id and {6}
       left join lateral (select t.id from bank_statement_lines own
                          join bank_statement_lines t on t.id = own.may_repeat and t.minor is not null
                          join bank_statements ts on ts.id = t.statement_id and ts.stage <> 'apart'
                          where own.id = i.id) twin on true)",
-                  funding_reference_max, bounded("v.charges * v.scale"), decided_lines, may_be_taken_back(),
-                  payment_columns(), best_lines_of(asked_lines), has_its_reference, words_of_line);
+                                 funding_reference_max, bounded("v.charges * v.scale"), decided_lines,
+                                 may_be_taken_back(), payment_columns(), best_lines_of(asked_lines),
+                                 has_its_reference, words_of_line, failures_of_line());
   std::set<ItemName> early;
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});
@@ -324,7 +325,8 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
     line.reversal = row["takes_back"].as<bool>();
     line.charge = row["charge"].as<bool>();
     line.of_hub_notice = row["of_hub_notice"].as<bool>();
-    line.disputed = row["disputed"].as<bool>();
+    line.has_failed_elsewhere = row["has_failed"].as<bool>();
+    line.disputed = row["disputed"].as<bool>() || line.has_failed_elsewhere;
     line.line_amount = number_in(row["minor"]);
     line.charges = number_in(row["charges"]);
     line.payer = row["counterparty_name"].c_str();
@@ -373,6 +375,7 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
   };
   if (const auto lines = ids_of(ItemName::Of::line); !lines.empty())
     describe_lines(work, account, rule, left, array_text(lines));
+  find_rival_credits(work, account, rule, left);
   std::vector<LeftItem*> named_by_key;
   for (const auto& row : work.run(fmt::format(R"(
          select version, reference, settlement_id, booked_for, {}

@@ -104,6 +104,13 @@ Result<MatchView> make_match(StatementWork& work, HandMatch wish, const std::str
           .as<bool>(false))
     return Refusal{Errc::invalid_value, "/lines", say_reconciliation("evidence_against_a_file"),
                    say_reconciliation("accept_it_first")};
+  if (!work.run("select" + best_lines_of(listed_ids) + R"(
+          join reconciliation_open_items o on o.account_id = $1 and not o.is_line and o.id = any($3::bigint[])
+          where o.lacks_line and not v.evidence)",
+                id, lines, entries)
+           .empty())
+    return Refusal{Errc::invalid_value, "/lines", say_reconciliation("entry_needs_evidence"),
+                   say_reconciliation("accept_it_first")};
   const auto at_bank = number_in(sums[0]), in_books = number_in(sums[1]);
   if (at_bank != in_books)
     return Refusal{Errc::invalid_value, "/lines",

@@ -16,6 +16,10 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
 /// Fills the owners of `in`, if it has entries that are taken back.
 void read_owners(StatementWork& work, const Account& account, MatchInput& in);
 
+/// pg_rival_credits.cpp. Completes the beneficiaries of the lines.
+void find_rival_credits(StatementWork& work, const Account& account, const ReconciliationRule& rule,
+                        Leftovers& left);
+
 // pg_hub_evidence.cpp
 void find_hub_evidence(StatementWork& work);
 /// Matches the open lines of each settlement of the hub that add up to zero. Returns their ids, in order.

@@ -62,6 +62,14 @@ void set_lines_aside_anew(StatementWork& work, const std::string& statements) {
     set_lines_aside(work, number_in(row[0]));
 }
 
+bool repeats_a_line_aside(StatementWork& work, const std::string& file) {
+  return !work.run(R"(
+      select from bank_statements s join bank_statement_repeats r on r.line between s.first_line and s.last_line
+      join bank_statement_lines l on l.id = r.first where s.file_id = $1 and l.minor is null limit 1)",
+                   file)
+              .empty();
+}
+
 void take_out_file(StatementWork& work, const std::string& file) {
   work.run("update bank_statements_raw set standing = 'withdrawn' where id = $1", file);
   // The last one first, because it may repeat an earlier one of the same file.
@@ -130,6 +138,7 @@ void follow_decisions_on_files(StatementWork& work) {
     count_lines_again(
         work, work.one("select array(select id from bank_statements where file_id = $1)", id)[0].c_str());
     count_statements_of(work, {uuid_in(file[0])});
+    if (repeats_a_line_aside(work, id)) set_lines_aside_anew(work, statements_near(work, id));
   }
 }
 

@@ -39,9 +39,10 @@ struct SheetHouse : StatementHouse {
     call("POST", "/reconciliations", {{"account", nostro}});
     BOOST_TEST(read("/bank-statements/" + id).at("standing") == "withdrawn");
   }
-  void book_as_proposed(const json& open) const {
+  void book_as_proposed(const json& open) const { book(open, {{"reason", "as proposed"}}); }
+  void book(const json& open, const json& how) const {
     const std::string id = open.at("id");
-    BOOST_REQUIRE(call("POST", "/breaks/" + id + "/close", {{"reason", "as proposed"}}).status == 202);
+    BOOST_REQUIRE(call("POST", "/breaks/" + id + "/close", how).status == 202);
     approve("break_closing/" + id);
     call("POST", "/reconciliations", {{"account", nostro}});
   }
@@ -106,6 +107,154 @@ BOOST_AUTO_TEST_CASE(a_sum_of_the_day_and_its_parts_are_one_fact_in_either_order
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_sum_and_its_parts_in_a_sheet_count_once_in_whatever_order_they_are_accepted) {
+  for (const auto* bank : {"LLLLNENI", "MMMMNENI"}) {
+    const SheetHouse house(bank);
+    const auto row = [](const std::string& cells, int moved) {
+      return cells + ';' + std::to_string(SheetHouse::funds + moved);
+    };
+    const auto parts =
+        house
+            .send(house.sheet("Libellé;Montant;Solde",
+                              {row("Depot @;500", 500), row("Depot @;300", 800), row("Loyer;-5", 795)}))
+            .json();
+    const auto sum = house.import(
+        house.statement({{.amount = 800, .text = "REMISE " + house.vostro}, {.amount = -5, .text = "Loyer"}}),
+        StatementFormat::camt053);
+    house.accept(bank[0] == 'L' ? parts : sum);
+    house.accept(bank[0] == 'L' ? sum : parts);
+    BOOST_TEST(house.funded() == 800, bank);
+    BOOST_TEST(house.kinds_of_breaks() == "unknown_to_us 1", bank << house.breaks());
+    BOOST_TEST(house.proof().at("unexplained") == "0");
+    house.books_are_right();
+  }
+}
+
+BOOST_AUTO_TEST_CASE(money_that_another_file_has_in_another_form_funds_nothing_even_as_proposed) {
+  SheetHouse house("RRRRNENI");
+  house.accepted(
+      house.sheet("Transaction ID;Libellé;Montant", {"T_400001;Depot @;500", "T_400002;Depot @;700"}),
+      "&debits=negative");
+  house.accepted(house.sheet("Libellé;Débit;Crédit", {"Collectes du jour @;;1200"}));
+  house.accept(house.import(
+      house.statement({{.amount = 495, .bank_reference = "B400003", .text = "Net " + house.vostro}}),
+      StatementFormat::camt054));
+  BOOST_REQUIRE(house.kinds_of_breaks() == "unknown_to_us 2");
+  for (const json& open : house.breaks()) house.book_as_proposed(open);
+  BOOST_TEST(house.funded() == 1200);
+  house.books_are_right();
+}
+
+BOOST_AUTO_TEST_CASE(an_upload_does_not_replace_an_advised_line_that_the_final_statement_lacks) {
+  SheetHouse house("SSSSNENI");
+  const auto day =
+      house.statement({{.amount = 500, .reference = "VIR-400004", .text = "Depot " + house.vostro}});
+  house.accept(house.import(day, StatementFormat::camt054));
+  house.accept(house.import(house.statement({}), StatementFormat::camt053));
+  BOOST_REQUIRE(house.kinds_of_breaks() == "not_at_bank 1");
+  const std::string upload = house.import(day).at("id");
+  BOOST_TEST(house.kinds_of_breaks().starts_with("not_at_bank 1"));
+  BOOST_REQUIRE(house.call("POST", "/bank-statements/" + upload + "/withdraw", json::object()).status == 200);
+  BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1");
+  house.books_are_right();
+}
+
+BOOST_AUTO_TEST_CASE(an_earlier_upload_vouches_for_an_advised_line_only_when_it_is_accepted) {
+  for (const auto* bank : {"UUUUNENI", "VVVVNENI"}) {
+    const SheetHouse house(bank);
+    const auto day =
+        house.statement({{.amount = 500, .reference = "VIR-400006", .text = "Depot " + house.vostro}});
+    json upload;
+    if (bank[0] == 'U') upload = house.import(day);
+    house.accept(house.import(day, StatementFormat::camt054));
+    if (bank[0] == 'V') upload = house.import(day);
+    house.accept(house.import(house.statement({}), StatementFormat::camt053));
+    BOOST_TEST(house.kinds_of_breaks().starts_with("not_at_bank 1"), bank);
+    house.accept(upload);
+    BOOST_TEST(house.kinds_of_breaks().find("not_at_bank") == std::string::npos, bank);
+    BOOST_TEST(house.funded() == 500);
+    house.books_are_right();
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_failure_is_a_break_also_without_its_amount_and_after_a_person_has_undone_the_match) {
+  const SheetHouse house("WWWWNENI");
+  const std::string titles = "Transaction ID;Libellé;Montant;Statut";
+  house.accepted(house.sheet(titles, {"T_600001;Depot @;800;Successful"}), "&debits=negative");
+  for (const json& match : house.matches("matched"))
+    if (match.at("reason") == "booked")
+      BOOST_REQUIRE(
+          house.call("POST", "/matches/" + match.at("id").dump() + "/undo", json::object()).status == 200);
+  BOOST_TEST(house.matches("undone").size() == 1U);
+  house.accepted(house.sheet(titles, {"T_600001;Depot @;;Failed"}), "&debits=negative");
+  BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1");
+  house.books_are_right();
+}
+
+BOOST_AUTO_TEST_CASE(the_proposals_give_the_right_amount_after_a_wrong_one_is_taken_back) {
+  const SheetHouse house("TTTTNENI");
+  const auto bytes = house.sheet("Transaction ID;Libellé;Montant;Frais", {"T_400005;Depot @;500;5"});
+  house.retract(house.accepted(bytes, "&debits=negative&fees=inside"));
+  house.accepted(bytes, "&debits=negative&fees=beside");
+  BOOST_REQUIRE(house.kinds_of_breaks() == "not_at_bank 1, unknown_to_us 1");
+  for (const json& open : house.breaks()) house.book_as_proposed(open);
+  BOOST_TEST(house.funded() == 495);
+  BOOST_TEST(house.kinds_of_breaks() == "");
+  house.books_are_right();
+}
+
+BOOST_AUTO_TEST_CASE(a_second_export_of_a_day_without_balances_leaves_nothing_unexplained) {
+  const SheetHouse house("NNNNNENI");
+  const std::string titles = "Transaction ID;Libellé;Montant";
+  house.accepted(house.sheet(titles, {"T_500001;Depot @;800"}), "&debits=negative");
+  house.send(house.sheet(titles, {"T_500002;Depot @;800"}), "&debits=negative");
+  BOOST_TEST(house.kinds_of_breaks() == "unknown_to_us 1");
+}
+
+BOOST_AUTO_TEST_CASE(a_funding_that_a_later_export_calls_failed_is_a_break_until_that_is_taken_back) {
+  const SheetHouse house("OOOONENI");
+  const std::string titles = "Transaction ID;Libellé;Montant;Statut";
+  house.accepted(house.sheet(titles, {"T_600001;Depot @;800;Successful"}), "&debits=negative");
+  const auto later =
+      house.send(house.sheet(titles, {"T_600001;Depot @;800;Failed"}), "&debits=negative").json();
+  BOOST_TEST(house.kinds_of_breaks() == "");
+  house.accept(later);
+  BOOST_REQUIRE(house.kinds_of_breaks() == "not_at_bank 1");
+  BOOST_TEST(house.breaks().at(0).at("book_to_account") == house.vostro);
+  const auto again = house.sheet(titles, {"T_600001;Depot @;800;OK"});
+  const auto first_upload = house.send(again, "&debits=negative").text("id");
+  BOOST_REQUIRE(house.call("POST", "/bank-statements/" + first_upload + "/withdraw", json::object()).status ==
+                200);
+  const auto upload = house.send(again, "&debits=negative").json();
+  BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1");
+  house.accept(upload);
+  BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1");
+  house.books_are_right();
+  house.retract(upload);
+  house.retract(later);
+  BOOST_TEST(house.kinds_of_breaks() == "");
+  BOOST_TEST(house.funded() == 800);
+  house.books_are_right();
+}
+
+BOOST_AUTO_TEST_CASE(a_line_that_an_earlier_export_calls_failed_funds_nothing_and_a_second_try_does) {
+  const SheetHouse house("QQQQNENI");
+  const std::string titles = "Transaction ID;Référence;Libellé;Montant;Statut";
+  house.accepted(
+      house.sheet(titles, {"T_600001;F-770001;Depot @;800;Failed", "T_600002;F-770002;Depot @;50;Failed"}),
+      "&debits=negative");
+  house.accepted(house.sheet(titles, {"T_600001;F-770001;Depot @;800;OK", "T_600003;F-770002;Depot @;50;OK"}),
+                 "&debits=negative");
+  BOOST_TEST(house.funded() == 50);
+  BOOST_REQUIRE(house.kinds_of_breaks() == "unknown_to_us 1");
+  BOOST_TEST(house.breaks().dump().find("says that it has failed") != std::string::npos);
+  BOOST_TEST(house.breaks().at(0).at("book_to_account") != house.vostro);
+  house.book(house.breaks().at(0), {{"reason", "the bank confirms it"}, {"book_to", house.vostro}});
+  BOOST_TEST(house.funded() == 850);
+  BOOST_TEST(house.kinds_of_breaks() == "");
+  house.books_are_right();
+}
+
 BOOST_AUTO_TEST_CASE(a_funding_from_a_misread_file_becomes_a_break_that_takes_it_back) {
   const SheetHouse house("EEEENENI");
   const auto bytes = house.sheet("Libellé;Montant", {"Transfert vers @;800"});
@@ -159,12 +308,21 @@ BOOST_AUTO_TEST_CASE(a_payment_that_only_a_misread_row_has_proved_is_compensated
   const auto compensation = house.call("POST", "/breaks/" + open[0].at("id").get<std::string>() + "/close",
                                        {{"reason", "not paid"}});
   BOOST_TEST(house.funded() == -350);
+  BOOST_TEST(compensation.body.find(open[0].at("id").get<std::string>()) != std::string::npos,
+             compensation.body);
   const auto approved = house.call("POST", "/actions/" + compensation.text("id") + "/approve",
                                    {{"digest", compensation.text("digest")}}, house.second_key());
   BOOST_REQUIRE_MESSAGE(approved.status == 200, approved.body);
   BOOST_TEST(house.funded() == -50);
   house.accepted(bytes, "&statuses=00%3Dbooked,51%3Dfailed");
   BOOST_TEST(house.kinds_of_breaks() == "");
+  house.books_are_right();
+
+  // If evidence shows the debit after all, nobody waits for a return.
+  house.accepted(house.sheet("Reference;Montant", {house.line_of(id).reference + ";-300"}));
+  BOOST_REQUIRE_MESSAGE(house.kinds_of_breaks() == "not_at_bank 1", house.breaks());
+  house.book_as_proposed(house.breaks().at(0));
+  BOOST_TEST(house.funded() == -350);
   house.books_are_right();
 }
 
