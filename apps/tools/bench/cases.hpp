@@ -26,6 +26,7 @@ std::vector<Result> bulk(Lab& lab);
 std::vector<Result> files(Lab& lab);
 std::vector<Result> reconcile(Lab& lab);
 std::vector<Result> statement_readers(Lab& lab);
+std::vector<Result> statement_sheets(Lab& lab);
 std::vector<Result> transfers(Lab& lab);
 std::vector<Result> payments(Lab& lab);
 std::vector<Result> payouts(Lab& lab);

@@ -42,6 +42,7 @@ const std::vector<Case>& all_cases() {
       {"grpc", "single orders and batches over gRPC, next to REST", false, over_grpc},
       {"webhooks", "deliveries to one receiver; payments beside 100 dead ones", false, webhooks},
       {"readers", "the readers of statements, against aqbanking-cli and mt940js", false, statement_readers},
+      {"sheets", "a statement of 200,000 lines in CSV, against one of 20,000", false, statement_sheets},
       {"transfers", "between wallets of the ledger, against http-single", false, transfers},
       {"payments", "over operators of wallets, against two-phase", false, payments},
       {"consoles", "http-single with ten open consoles", false, consoles},

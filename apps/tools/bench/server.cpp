@@ -93,8 +93,10 @@ std::unique_ptr<tools::Web> Server::web(std::chrono::seconds patience) const {
   return std::make_unique<tools::Web>(url_, api_key_, patience);
 }
 
-double Server::take_peak_mib() const {
-  const auto own = "/proc/" + std::to_string(pid());
+double Server::take_peak_mib() const { return take_peak_mib_of(pid()); }
+
+double take_peak_mib_of(pid_t process) {
+  const auto own = "/proc/" + std::to_string(process);
   std::ifstream status(own + "/status");
   double kib = 0;
   for (std::string word; status >> word;)

@@ -86,4 +86,7 @@ class Bank {
 tools::Reply must(tools::Reply reply, int status);
 void sleep_ms(long ms);
 
+/// As Server::take_peak_mib. 0 if the process has ended.
+double take_peak_mib_of(pid_t process);
+
 }  // namespace settled::bench
