@@ -162,6 +162,14 @@ export async function call<T>(method: string, path: string, body?: unknown, head
 export const tryOut = async <T>(path: string, body: unknown, headers?: Record<string, string>): Promise<T> =>
   bodyOf<T>(await request("POST", path, body, headers));
 
+/** An upload, with those of its settings that are not empty. */
+export function formOf(file: File, settings: Record<string, string>): FormData {
+  const form = new FormData();
+  for (const [name, value] of Object.entries(settings)) if (value) form.append(name, value);
+  form.append("file", file);
+  return form;
+}
+
 export const bytesOf = async (path: string): Promise<Blob> => (await request("GET", path)).blob().catch(cutOff);
 
 /** Unlike a link, it can tell of a refusal. The file passes through memory. */

@@ -1,7 +1,7 @@
 // A file of salaries is dropped, or chosen. Nothing is paid before a person has approved it.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Account, call, type Refusal } from "../api";
+import { type Account, call, formOf, type Refusal } from "../api";
 import { Control } from "../kit/fields";
 import { go, to } from "../route";
 import { useAsked } from "../store";
@@ -83,11 +83,8 @@ export function Upload({ draft }: { draft?: Draft }) {
     if (!draft && !payer) return setRefused({ file, words: t("file_no_account") });
     setBusy(true);
     setRefused(null);
-    const form = new FormData();
-    for (const [name, value] of Object.entries(said)) if (value) form.append(name, value);
-    form.append("file", file);
     try {
-      go(to("files", (await call<{ id: string }>("POST", path, form)).id));
+      go(to("files", (await call<{ id: string }>("POST", path, formOf(file, said))).id));
     } catch (error) {
       const { message, pointer, allowed } = error as Refusal;
       const asks = choices.some(([name]) => name === pointer) ? pointer : undefined;

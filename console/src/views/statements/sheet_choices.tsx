@@ -1,6 +1,6 @@
 // The answers to what a sheet leaves open, by their names in the API.
 import { useState } from "preact/hooks";
-import { call, type Refusal, type StatementFile } from "../../api";
+import { call, formOf, type Refusal, type StatementFile } from "../../api";
 import { go, to } from "../../route";
 import { known, t } from "../../text";
 
@@ -35,11 +35,8 @@ export function useImport() {
     if (!file || busy) return;
     setBusy(true);
     setRefused(null);
-    const form = new FormData();
-    for (const [name, value] of Object.entries(said)) if (value) form.append(name, value);
-    form.append("file", file);
     try {
-      const { id, duplicate } = await call<StatementFile>("POST", path, form);
+      const { id, duplicate } = await call<StatementFile>("POST", path, formOf(file, said));
       go(to("statements", id, { known: duplicate ? "yes" : "" }));
     } catch (error) {
       const { message, pointer = "", allowed } = error as Refusal;
