@@ -15,8 +15,7 @@ bool has_one_of(const std::vector<std::string>& words, std::initializer_list<std
   return std::ranges::find_first_of(words, some) != words.end();
 }
 
-PaidBy method_named(std::string_view cell) {
-  const auto words = folded_words(cell);
+PaidBy method_named(const std::vector<std::string>& words) {
   const auto has = [&words](std::initializer_list<std::string_view> some) { return has_one_of(words, some); };
   // "Virement Wave" goes to a wallet.
   if (has({"airtel", "flooz", "mobile", "momo", "moov", "msisdn", "mtn", "om", "orange", "telecel", "tmoney",
@@ -45,17 +44,18 @@ bool can_be_account(std::string_view number) {
 
 bool rules_out_a_wallet(std::string_view cell) {
   constexpr std::size_t bytes_max = 60;
-  if (cell.size() > bytes_max || method_named(cell) == PaidBy::wallet) return false;
+  if (cell.size() > bytes_max) return false;
   const auto words = folded_words(cell);
+  if (method_named(words) == PaidBy::wallet) return false;
   return has_one_of(words, {"billetage", "cash", "cheque", "espece", "especes"}) ||
          (words.size() > 1 && has_one_of(words, {"transfer", "virement"}));
 }
 
 Result<bool> is_paid_at_bank(const BulkCells& cells, std::string_view pay_to) {
   const bool has_phone = !cells.payee.empty(), has_account = !cells.bank_account.empty();
-  const PaidBy method = method_named(cells.method);
-  // In a list of phone numbers alone, a bare "Virement" goes to the wallet.
   const auto words = folded_words(cells.method);
+  const PaidBy method = method_named(words);
+  // In a list of phone numbers alone, a bare "Virement" goes to the wallet.
   const bool is_bare =
       !cells.has_accounts && words.size() == 1 && !has_one_of(words, {"bancaire", "bank", "banque"});
   if (method == PaidBy::hand || (method == PaidBy::wallet && !has_phone && has_account) ||
@@ -72,7 +72,7 @@ Result<PartyId> account_to_pay(std::string_view number, const BulkCells& cells) 
   auto account = bank_account_from(number);
   if (!account) return account;
   if (account->type != IdType::IBAN &&
-      (!can_be_account(account->id) || method_named(number) == PaidBy::wallet))
+      (!can_be_account(account->id) || method_named(folded_words(number)) == PaidBy::wallet))
     return Refusal{Errc::invalid_value, "", say_file("no_bank_account", excerpt(number)),
                    say_file("whole_account")};
   if (cells.account_also_in != 0)
