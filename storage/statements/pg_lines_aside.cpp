@@ -115,9 +115,8 @@ void stop_counting(StatementWork& work, const std::string& account, const std::s
   const std::string entries = end_matches_of(work, lines);
   if (were_not_booked)
     work.run(
-        "update reconciliation_open_items set lacks_line = true where account_id = $1 and not is_line and id "
-        "= "
-        "any($2::bigint[])",
+        "update reconciliation_open_items set lacks_line = true "
+        "where account_id = $1 and not is_line and id = any($2::bigint[])",
         account, entries);
   work.run(
       "delete from reconciliation_open_items where account_id = $1 and is_line and id = any($2::bigint[])",
@@ -154,15 +153,13 @@ std::string end_matches_of(StatementWork& work, const std::string& lines) {
 void set_lines_aside(StatementWork& work, std::int64_t statement) {
   const std::string account =
       work.one("select account_id from bank_statements where id = $1", statement)[0].c_str();
-  stop_counting(work, account, work.one(fmt::format(lacking_lines, lines_sql), statement)[0].c_str(), true);
-  if (has_failed_rows(work, statement))
-    stop_counting(work, account,
-                  work.one(fmt::format(failed_lines, lines_sql, failures_of_line()), statement)[0].c_str(),
-                  true);
+  const auto not_booked = [&](const std::string& query) {
+    stop_counting(work, account, work.one(query, statement)[0].c_str(), true);
+  };
+  not_booked(fmt::format(lacking_lines, lines_sql));
+  if (has_failed_rows(work, statement)) not_booked(fmt::format(failed_lines, lines_sql, failures_of_line()));
   if (has_sheets_near(work, statement))
-    stop_counting(
-        work, account,
-        work.one(fmt::format(failed_lines_again, lines_sql, failures_of_line()), statement)[0].c_str(), true);
+    not_booked(fmt::format(failed_lines_again, lines_sql, failures_of_line()));
   const std::string others = work.one(R"(
           select array_agg(t.id) from bank_statements s, bank_statements t
           where s.id = $1 and t.id = any(nullif($2, '')::bigint[]) and (t.format <> s.format or t.closing = s.closing))",
