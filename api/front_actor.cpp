@@ -25,6 +25,7 @@ void note_banks(Self self) {
 
 FrontActor::behavior_type front_actor(Self self, const FrontActorSettings& settings) {
   self->state.limits = settings.limits;
+  self->state.stream_shares = Shares(settings.limits.streams_max);
   self->state.turn = settings.turn;
   self->state.turn->waits_since(std::nullopt);  // the orders of an actor that has failed
   self->state.keys = settings.keys;

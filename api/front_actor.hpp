@@ -131,12 +131,14 @@ struct FrontState {
   std::shared_ptr<const KeyRing> keys;
   std::unique_ptr<EventFeed> feed;
   std::deque<GatheredOrders> gathered;
-  std::shared_ptr<Turn> turn;                         // of the oldest of these
+  std::shared_ptr<Turn> turn;  // of the oldest of these
+  ShareTurns gathered_turns;
   bool handing = false;                               // a HandGathered is on its way
   std::deque<std::shared_ptr<GatheredOrders>> asked;  // at the intake, the oldest first
   std::uint64_t last_reader = 0;
   std::shared_ptr<std::size_t> streams = std::make_shared<std::size_t>(0);  // open or asked for
   std::unordered_map<std::uint64_t, std::shared_ptr<void>> stream_places;   // of the open ones, by reader
+  Shares stream_shares;
   SearchQueue searches;
   std::unordered_map<std::uint64_t, std::function<void(const SettlementPtr*)>> waits;  // see Desk::await
   std::uint64_t last_wait = 0;

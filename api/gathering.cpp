@@ -29,8 +29,11 @@ void hand_gathered(Desk::Self self) {
   auto& state = self->state;
   state.handing = false;
   while (!state.gathered.empty() && state.asked.size() < state.limits.submissions_max) {
-    const auto asked = std::make_shared<GatheredOrders>(std::move(state.gathered.front()));
-    state.gathered.pop_front();
+    const auto next = state.gathered_turns.next_in(
+        state.gathered,
+        [](const GatheredOrders& one) -> const std::string& { return one.question.caller.participant; });
+    const auto asked = std::make_shared<GatheredOrders>(std::move(*next));
+    state.gathered.erase(next);
     if (!state.actors.intake) {
       for (const auto& call : asked->calls) call.requester->fail(NoAnswer::away);
       continue;
@@ -60,9 +63,10 @@ void gather(Desk::Self self, const RequesterPtr& requester, SubmitSettlements& a
   auto& state = self->state;
   const auto count = asked.orders.size();
   if (count == 0) return requester->recorded(self, {});  // no order of the batch was well formed
-  auto* open = state.gathered.empty() ? nullptr : &state.gathered.back();
-  if (!open || open->question.caller != asked.caller ||
-      open->question.orders.size() + count > state.limits.gathered_max) {
+  const auto newest = std::find_if(state.gathered.rbegin(), state.gathered.rend(),
+                                   [&](const auto& one) { return one.question.caller == asked.caller; });
+  auto* open = newest == state.gathered.rend() ? nullptr : &*newest;
+  if (!open || open->question.orders.size() + count > state.limits.gathered_max) {
     open = &state.gathered.emplace_back();
     open->question.caller = asked.caller;
     open->since = std::chrono::steady_clock::now();

@@ -135,6 +135,14 @@ KeyRing::Found KeyRing::find(const Digest& key, Micros now) const {
   return {holder.client, {}};
 }
 
+std::string KeyRing::open_session(const Digest& key, Micros now) const {
+  return sessions_->open(key, now, [this](const Digest& of_session) -> std::shared_ptr<const Client> {
+    const Holders& holders = holders_.get();
+    const auto at = holders.find(of_session);
+    return at == holders.end() || at->second.revoked_at != 0 ? nullptr : at->second.client;
+  });
+}
+
 Micros KeyRing::last_used(const std::string& key_id) const {
   const std::lock_guard lock(uses_mutex_);
   const auto at = uses_.find(key_id);

@@ -64,6 +64,8 @@ class KeyRing {
   /// To the minute, since this process has started; 0: not since then.
   Micros last_used(const std::string& key_id) const;
 
+  /// Returns the text of its cookie.
+  std::string open_session(const Digest& key, Micros now) const;
   SessionTable& sessions() const { return *sessions_; }
 
  private:

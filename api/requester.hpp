@@ -41,6 +41,7 @@ class Requester {
 
   const Viewer viewer;
   std::shared_ptr<Turn::Place> place;  // where its orders wait; given up when they are handed on
+  Shares::Place of_share;              // among the waiting requests
 };
 using RequesterPtr = std::shared_ptr<Requester>;
 

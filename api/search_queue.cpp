@@ -17,8 +17,10 @@ void SearchQueue::ended() {
 void SearchQueue::next() {
   if (under_way_ || waiting_.empty()) return;
   under_way_ = true;
-  const auto begin = std::move(waiting_.front().begin);
-  waiting_.pop_front();
+  const auto search = turns_.next_in(
+      waiting_, [](const Search& one) -> const std::string& { return one.requester->viewer.owner; });
+  const auto begin = std::move(search->begin);
+  waiting_.erase(search);
   begin();
 }
 

@@ -28,6 +28,7 @@ class SearchQueue {
   void next();
 
   std::deque<Search> waiting_;
+  ShareTurns turns_;
   bool under_way_ = false;
 };
 

@@ -1,19 +1,54 @@
 #include "api/session_table.hpp"
 
+#include "domain/shares.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace settled {
 
-std::string SessionTable::open(const Digest& key, Micros now) {
+namespace {
+bool is_over(const BrowserSession& session, Micros now) {
+  return now - session.opened_at >= SessionTable::lasts_max ||
+         now - session.used_at >= SessionTable::idle_max;
+}
+}  // namespace
+
+void SessionTable::close_least_used(const std::function<bool(const Digest& key)>& among) {
+  sessions_.erase(std::ranges::min_element(
+      sessions_, {}, [&](const auto& one) { return std::pair(!among(one.second.key), one.second.used_at); }));
+}
+
+void SessionTable::make_room(Micros now, const ClientOf& client_of) {
+  std::erase_if(sessions_,
+                [&](const auto& one) { return is_over(one.second, now) || !client_of(one.second.key); });
+  if (sessions_.size() < sessions_max) return;
+  std::map<std::string, std::size_t> of_share;
+  std::map<std::string, std::map<std::string, std::size_t>> of_client;
+  for (const auto& [cookie, session] : sessions_)
+    if (const auto client = client_of(session.key)) {
+      ++of_share[client->only_owner()];
+      ++of_client[client->only_owner()][client->id];
+    }
+  const auto& clients = of_client.at(share_to_give_way(of_share, sessions_max));
+  const auto& largest =
+      std::ranges::max_element(clients, {}, [](const auto& one) { return one.second; })->first;
+  close_least_used([&](const Digest& key) {
+    const auto client = client_of(key);
+    return client && client->id == largest;
+  });
+}
+
+std::string SessionTable::open(const Digest& key, Micros now, const ClientOf& client_of) {
   auto text = make_session_text();
   const std::lock_guard lock(mutex_);
-  if (sessions_.size() >= sessions_max)
-    sessions_.erase(std::min_element(sessions_.begin(), sessions_.end(), [](const auto& a, const auto& b) {
-      return a.second.used_at < b.second.used_at;
-    }));
+  const auto own = std::ranges::count(sessions_, key, [](const auto& one) { return one.second.key; });
+  if (std::cmp_greater_equal(own, of_one_key_max))
+    close_least_used([&](const Digest& other) { return other == key; });
+  else if (sessions_.size() >= sessions_max)
+    make_room(now, client_of);
   sessions_.insert_or_assign(sha256(text), BrowserSession{key, now, now});
   return text;
 }
@@ -28,7 +63,7 @@ std::optional<SessionTable::Found> SessionTable::find(const Digest& session, Mic
   const auto at = sessions_.find(session);
   if (at == sessions_.end()) return std::nullopt;
   BrowserSession& found = at->second;
-  if (now - found.opened_at >= lasts_max || now - found.used_at >= idle_max) {
+  if (is_over(found, now)) {
     sessions_.erase(at);
     return std::nullopt;
   }

@@ -4,6 +4,7 @@
 // A single process has them in memory only: after a restart, people sign in again. The nodes of a cluster
 // share them.
 #pragma once
+#include "domain/access/access.hpp"
 #include "domain/digest.hpp"
 #include "domain/records/record.hpp"
 #include "messages/cluster.hpp"
@@ -23,8 +24,10 @@ class SessionTable {
   /// Without a request. An open console sends one each few seconds.
   static constexpr Micros idle_max = 30 * 60'000'000LL;
 
+  /// Null: the key is no longer valid.
+  using ClientOf = std::function<std::shared_ptr<const Client>(const Digest& key)>;
   /// Returns the text of the cookie.
-  std::string open(const Digest& key, Micros now);
+  std::string open(const Digest& key, Micros now, const ClientOf& client_of);
   /// `session` is the SHA-256 of the cookie's text, here and below.
   void close(const Digest& session);
   struct Found {
@@ -39,8 +42,11 @@ class SessionTable {
   void share(const std::function<std::optional<BrowserSessions>(const SessionChanges&)>& exchange);
 
  private:
-  /// Beyond it, the session that was not used for longest is closed.
-  static constexpr std::size_t sessions_max = 1'000;
+  static constexpr std::size_t sessions_max = 1'000, of_one_key_max = 100;
+  /// Closes the session that was not used for longest, of the client that has most in the share that has
+  /// most. REQUIRES: the caller holds the mutex.
+  void make_room(Micros now, const ClientOf& client_of);
+  void close_least_used(const std::function<bool(const Digest& key)>& among);
   /// What is different in `sessions_`. REQUIRES: the caller holds the mutex.
   SessionChanges changes_since(const BrowserSessions& before) const;
 

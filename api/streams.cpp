@@ -13,9 +13,14 @@ std::shared_ptr<void> take_stream_place(const Desk& desk, Requester& requester) 
     requester.decline({Errc::overloaded, "", say_account("no_stream_left")});
     return nullptr;
   }
+  const Shares& shares = desk.self->state.stream_shares;
+  if (!shares.has_room(requester.viewer.owner)) {
+    requester.decline({Errc::overloaded, "", say_request("share_of_streams")});
+    return nullptr;
+  }
   // Counted from now on: many may be asked for before the first has its answer.
   ++*streams;
-  return {streams.get(), [streams](void*) { --*streams; }};
+  return {streams.get(), [streams, of_share = shares.take(requester.viewer.owner)](void*) { --*streams; }};
 }
 
 StreamSignals keep_stream_place(const Desk& desk, std::shared_ptr<void> place) {

@@ -1,6 +1,8 @@
 // How many orders wait until the intake takes them, and since when the oldest does. The port's threads ask
 // before they read a further one, and turn it away by its head.
 #pragma once
+#include "domain/shares.hpp"
+
 #include <atomic>
 #include <chrono>
 #include <cstddef>
@@ -17,7 +19,8 @@ class Turn : public std::enable_shared_from_this<Turn> {
   /// Of the orders of one call, from when they were read until they are handed to the intake or dropped.
   class Place {
    public:
-    Place(std::shared_ptr<Turn> turn, std::size_t orders) : turn_(std::move(turn)), orders_(orders) {
+    Place(std::shared_ptr<Turn> turn, std::size_t orders, Shares::Place of_share)
+        : turn_(std::move(turn)), orders_(orders), of_share_(std::move(of_share)) {
       turn_->orders_.fetch_add(orders_, std::memory_order_relaxed);
     }
     ~Place() { turn_->orders_.fetch_sub(orders_, std::memory_order_relaxed); }
@@ -27,9 +30,10 @@ class Turn : public std::enable_shared_from_this<Turn> {
    private:
     std::shared_ptr<Turn> turn_;
     const std::size_t orders_;
+    const Shares::Place of_share_;
   };
-  std::shared_ptr<Place> take_place(std::size_t orders) {
-    return std::make_shared<Place>(shared_from_this(), orders);
+  std::shared_ptr<Place> take_place(std::size_t orders, Shares::Place of_share) {
+    return std::make_shared<Place>(shared_from_this(), orders, std::move(of_share));
   }
 
   /// Since when the oldest gathered order waits.

@@ -40,6 +40,7 @@ struct Front::Impl {
   std::optional<Response> screen_for_another(Request& request);
   void handle(Request request, Responder responder);
   Response refused(const Request& request, const Problem& problem);
+  std::optional<Problem> without_its_key(Request& request) const;
   bool has_a_receipt(const Request& request) const;
   /// Of a single order; nothing for other requests.
   static std::optional<ReplayKey> replay_key(const Request& request);
@@ -109,6 +110,18 @@ std::optional<ReplayKey> Front::Impl::replay_key(const Request& request) {
   return ReplayKey{.caller = request.caller, .key = *std::move(key), .lang = lang_from(request)};
 }
 
+/// The key may have been revoked while a slow body came.
+std::optional<Problem> Front::Impl::without_its_key(Request& request) const {
+  constexpr std::chrono::milliseconds at_once{20};
+  if (!request.client || std::chrono::steady_clock::now() - request.received_at < at_once)
+    return std::nullopt;
+  // A large file may take longer than its token lasts.
+  const auto found = door.keys->find(credential_of(request).key, settings.now());
+  auto why = found.client ? not_admitted(*found.client, route_of(request).needs, route_of(request).by_person)
+                          : Refusal{Errc::unauthorized, "header:X-API-Key", found.why_not};
+  return why ? std::optional(problem_of(std::move(*why), MoneyState::untouched)) : std::nullopt;
+}
+
 /// Of this key: then memory may answer it.
 bool Front::Impl::has_a_receipt(const Request& request) const {
   const auto key = replay_key(request);
@@ -116,32 +129,41 @@ bool Front::Impl::has_a_receipt(const Request& request) const {
 }
 
 std::optional<Response> Front::Impl::screen(Request& request) {
+  request.share = share_of_strangers;
   if (auto page = pages->answer(request)) return seen(request, std::move(*page));
   // In a cluster, the client's node has done that.
   if (auto preflight = settings.pass_on ? std::nullopt : check_origin(request, settings.allowed_origins))
     return seen(request, std::move(*preflight));
-  if (auto problem = pass_gate(request, settings.gate, *door.keys, settings.now()))
-    return refused(request, *problem);
+  const auto problem = pass_gate(request, settings.gate, *door.keys, settings.now());
+  if (request.client) request.share = share_of(*request.client, request.token.get());
+  if (problem) return refused(request, *problem);
   const Route& asked = route_of(request);
   request.takes_file = asked.file_body;
+  request.is_probe = asked.is_probe();
   if (asked.about_health) return std::nullopt;
   if (auto too_many = throttle->count(request)) return seen(request, std::move(*too_many));
-  if (const auto closed = door.closed_to(asked.doubt())) return refused(request, *closed);
+  if (const auto closed = door.closed_to(asked.doubt(), request.share)) return refused(request, *closed);
   // By its head alone: to understand an order that has no place costs more than to refuse it.
-  if (const auto full = asked.read_orders ? door.no_turn() : std::nullopt; full && !has_a_receipt(request))
+  if (const auto full = asked.read_orders ? door.no_turn(request.share) : std::nullopt;
+      full && !has_a_receipt(request))
     return refused(request, *full);
   return std::nullopt;
 }
 
-/// The front that takes the request decides. This one only keeps strangers from making it store large bodies.
+/// The front that takes the request decides. This one finds its share, and keeps strangers from making it
+/// store large bodies.
 std::optional<Response> Front::Impl::screen_for_another(Request& request) {
+  request.share = door.share_of(key_of(request), presented_key(request).value_or(""));
   if (auto preflight = check_origin(request, settings.allowed_origins))
     return seen(request, std::move(*preflight));
   const Route* route = match_route(request.method, request.path).route;
-  if (!route || !(route->file_body || route->large_body)) return std::nullopt;
-  request.takes_file = route->file_body;
+  request.takes_file = route && route->file_body;
+  request.is_probe = route && route->is_probe();
+  const bool stranger = request.share == share_of_strangers;
+  if (!stranger && !(route && (route->file_body || route->large_body))) return std::nullopt;
   const auto* length = request.header("content-length");
-  if (length && std::strtoull(length->c_str(), nullptr, 10) <= settings.limits.body_bytes)
+  const auto most = stranger ? settings.limits.stranger_body_bytes : settings.limits.body_bytes;
+  if (length ? std::strtoull(length->c_str(), nullptr, 10) <= most : !request.header("transfer-encoding"))
     return std::nullopt;
   Request head = request;
   const auto problem = pass_gate(head, settings.gate, *door.keys, settings.now());
@@ -152,9 +174,13 @@ std::optional<Response> Front::Impl::screen_for_another(Request& request) {
 
 void Front::Impl::handle(Request request, Responder responder) {
   const Route& route = route_of(request);
+  if (const auto problem = without_its_key(request)) {
+    responder(refused(request, *problem));
+    return;
+  }
   if (route.answer_at_once) {
-    if (auto response = route.answer_at_once(
-            request, {door.draining, settings.metrics_text, settings.gate, *door.keys, settings.now()})) {
+    if (auto response = route.answer_at_once(request, {door.draining, settings.metrics_text, settings.gate,
+                                                       *door.keys, door.rates, settings.now()})) {
       responder(seen(request, std::move(*response)));
       return;
     }
@@ -185,12 +211,12 @@ void Front::Impl::handle(Request request, Responder responder) {
     orders->replays = replays;
   }
   // Since its head was seen; or its key was known, and memory has no answer.
-  if (const auto full = orders ? door.no_turn() : std::nullopt) {
+  if (const auto full = orders ? door.no_turn(request.share) : std::nullopt) {
     responder(refused(request, *full));
     return;
   }
   auto ticket = std::make_shared<Ticket>(request, std::move(responder), door.pending, settings.on_request);
-  if (orders) ticket->place = door.turn->take_place(orders->orders.orders.size());
+  door.let_in(*ticket, request.share, orders ? orders->orders.orders.size() : 0);
   ticket->orders = std::move(orders);
   ticket->task = std::move(task);
   caf::anon_send(door.actor, RequesterPtr(std::move(ticket)));
@@ -201,6 +227,8 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
   impl_->pages.emplace(impl_->settings.pages_folder);
   impl_->replays = std::make_shared<Replays>(impl_->settings.front_limits.replays_max);
   impl_->door.limits = impl_->settings.front_limits;
+  impl_->door.requests = Shares(impl_->door.limits.tickets_max);
+  impl_->door.orders = Shares(impl_->door.limits.turn_orders_max);
   impl_->door.tokens = impl_->settings.gate.tokens;
   impl_->door.on_request = impl_->settings.on_request;
   impl_->door.now = impl_->settings.now;
@@ -254,8 +282,8 @@ void Front::start(FrontActors actors) {
   server.limits = impl.settings.limits;
   server.upload_folder = impl.settings.upload_folder;
   server.body_max = [usual = impl.settings.limits.body_bytes, large = large_bodies(impl.settings.limits),
-                     callback = impl.settings.limits.callback_body_bytes](const Request& request) {
-    if (request.path.starts_with(callback_paths)) return callback;
+                     small = impl.settings.limits.stranger_body_bytes](const Request& request) {
+    if (request.share == share_of_strangers) return small;
     const auto at =
         std::find_if(large.begin(), large.end(), [&](const auto& one) { return one.first == request.path; });
     return at == large.end() ? usual : at->second;

@@ -23,6 +23,7 @@ struct Call;       // http/call.hpp
 struct NewOrders;  // http/ticket.hpp
 class Desk;        // api/desk.hpp
 class Ticket;      // http/ticket.hpp
+class Rates;       // api/rates.hpp
 struct GateRules;  // http/gate.hpp
 using TicketPtr = std::shared_ptr<Ticket>;
 
@@ -36,6 +37,7 @@ struct FrontStatus {
   const std::function<std::string()>& metrics_text;
   const GateRules& gate;
   const KeyRing& keys;
+  Rates& rates;
   std::int64_t now = 0;  // microseconds since 1970
 };
 
@@ -103,6 +105,7 @@ struct Route {
   static constexpr std::string_view cancellation = "Cancellation";
 
   bool needs_key() const { return needs.scope != Scope::open; }
+  bool is_probe() const { return about_health && !needs_key(); }
   /// Something is different afterwards: a doubt about the answer is a doubt about what is recorded.
   bool changes() const { return method != "GET"; }
   /// How sure we are when the answer to a change does not come.

@@ -49,7 +49,7 @@ class LedgerBook {
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_, screener_};
   WayChooser ways{settings_, core_, records_, rules_};
-  const Slicer slicer{settings_, core_, records_, rules_, open_};
+  const Slicer slicer{settings_, core_, records_, rules_, funds_};
   const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
 
   SettlementSteps steps{settings_, core_,      records_, open_,     actions_, breaks_,

@@ -35,6 +35,9 @@ namespace http = boost::beast::http;
 using asio::ip::tcp;
 using boost::system::error_code;
 
+/// Each connection that waits has a buffer of the size of its last read.
+constexpr std::size_t small_read = 8 * 1024, large_read = 64 * 1024;
+
 // Keeps a body up to the parser's limit, or drops it as it arrives.
 struct CountedBody {
   struct value_type {
@@ -109,12 +112,14 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   }
 
  private:
-  enum class Body : std::uint8_t { read, too_large, unreadable, gone };
+  enum class Body : std::uint8_t { read, too_large, no_room, unreadable, gone };
 
   PortTask<bool> read_more(std::size_t most);
   PortTask<std::size_t> wait_for_head(std::optional<HeadRefusal>& refusal);
   PortTask<bool> serve_one();
-  PortTask<Body> read_body(http::request_parser<CountedBody>& parser);
+  PortTask<Body> read_body(http::request_parser<CountedBody>& parser, std::string_view share);
+  /// From now on the connection counts for the request's share, and does not give way. Otherwise the refusal.
+  std::optional<Response> take_place(const Request& request);
   PortTask<bool> answer_request(Request request, bool keep_alive, bool reads_chunks);
   void ask_for_answer(const std::function<void(Responder)>& ask);
   PortTask<void> wait_for_answer();
@@ -125,8 +130,8 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   PortTask<bool> write(Response response, bool keep_alive, bool with_body);
   PortTask<void> write_last(Response response, bool with_body);
   PortTask<void> run_stream(Response head);
-  PortTask<bool> let_in(bool has_room);
-  PortTask<void> serve(bool has_room);
+  PortTask<bool> let_in();
+  PortTask<void> serve();
   void watch_for_close();
   Response refused(int status, Text detail, const Request* request = nullptr) const {
     return shared_->settings.refuse(status, std::move(detail), request);
@@ -137,7 +142,7 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
     return head_text(response, request_id_, keep_alive, has_length);
   }
   void give_way() {
-    if (has_request_) return shared_->waiting.gone();
+    if (has_request_ || gives_way_) return shared_->waiting.gone();
     gives_way_ = true;
     close();
   }
@@ -146,8 +151,15 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
     if (yes)
       shared_->waiting.leave(guest_);
     else
-      shared_->waiting.enter(guest_, !was_let_in_);
+      wait_as(was_let_in_ ? WaitingRoom::As::client : WaitingRoom::As::stranger);
   }
+  /// One that came to a full port has no place to give up.
+  void wait_as(WaitingRoom::As as) {
+    has_request_ = false;
+    if (share_ == share_of_strangers) place_.reset();
+    if (has_room_) shared_->waiting.enter(guest_, as);
+  }
+  std::chrono::seconds first_head_max() const { return has_room_ ? limits_.head_max : limits_.linger_max; }
   void close() {
     error_code ignored;
     stream_.socket().close(ignored);
@@ -169,8 +181,13 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   std::shared_ptr<Sink> sink_;
   WaitingRoom::Guest guest_;
   bool had_a_head_ = false;
-  bool was_let_in_ = false;   // one of its requests has passed the screen
-  bool has_request_ = false;  // such a request is in progress
+  bool has_room_ = true;
+  std::string share_;  // of `place_`
+  Shares::Place place_;
+  std::vector<Shares::Place> body_places_;
+  bool of_stranger_ = false;  // its present request
+  bool was_let_in_ = false;   // one of its requests has passed the screen with a key
+  bool has_request_ = false;  // a request that was let in is in progress
   bool gives_way_ = false;
   bool idle_ = false;
   bool abandoned_ = false;
@@ -197,19 +214,43 @@ PortTask<std::size_t> Connection::wait_for_head(std::optional<HeadRefusal>& refu
       refusal = HeadRefusal{431, say_request("http_head_size", limits_.head_bytes)};
       co_return 0;
     }
-    if (!co_await read_more(8192)) co_return 0;
+    const auto step = std::min(small_read, limits_.head_bytes - buffer_.size());
+    if (!co_await read_more(step)) co_return 0;
   }
 }
 
-PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBody>& parser) {
-  std::size_t more_time_at = 0;
+std::optional<Response> Connection::take_place(const Request& request) {
+  if (request.is_probe) {
+    place_.reset();
+  } else if (!place_ || share_ != request.share) {
+    place_.reset();
+    if (!shared_->places.has_room(request.share))
+      return refused(503, say_request("http_share_of_connections"), &request);
+    share_ = request.share;
+    place_ = shared_->places.take(share_);
+  }
+  was_let_in_ = was_let_in_ || !of_stranger_;
+  has_request(true);
+  return std::nullopt;
+}
+
+PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBody>& parser,
+                                                 std::string_view share) {
+  const auto& body = parser.get().body();
+  std::size_t more_time_at = 0, counted = limits_.stranger_body_bytes;
   while (!parser.is_done()) {
+    if (body.text.size() > counted) {
+      const auto more = body.text.size() - std::exchange(counted, body.text.size());
+      if (!shared_->bytes.has_room(share, more)) co_return Body::no_room;
+      body_places_.push_back(shared_->bytes.take(share, more));
+    }
+    const auto step = std::clamp(body.kept, small_read, large_read);
     // Each MiB has its own time limit, because a file comes over slow lines, too.
-    if (parser.get().body().kept >= more_time_at) {
+    if (body.kept >= more_time_at) {
       stream_.expires_after(limits_.body_max);
       more_time_at += limits_.body_bytes;
     }
-    if (buffer_.size() == 0 && !co_await read_more(64 * 1024)) co_return Body::gone;
+    if (buffer_.size() == 0 && !co_await read_more(step)) co_return Body::gone;
     error_code ec;
     const auto used = parser.put(buffer_.data(), ec);
     buffer_.consume(used);
@@ -218,7 +259,7 @@ PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBod
     if (parser.is_done() || used > 0) continue;
     // The header of a chunk is short. If it has not ended by now, the body is not well formed.
     if (buffer_.size() >= limits_.head_bytes) co_return Body::unreadable;
-    if (!co_await read_more(64 * 1024)) co_return Body::gone;
+    if (!co_await read_more(step)) co_return Body::gone;
   }
   co_return Body::read;
 }
@@ -226,6 +267,7 @@ PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBod
 PortTask<bool> Connection::write(Response response, bool keep_alive, bool with_body) {
   const auto text = head_of(response, keep_alive, true);
   if (!with_body) response.body.clear();
+  if (of_stranger_ && response.body.size() > limits_.stranger_body_bytes) wait_as(WaitingRoom::As::burden);
   error_code ec;
   stream_.expires_after(limits_.write_max);
   co_await wire_.write(text, response.body, ec);
@@ -237,13 +279,14 @@ PortTask<bool> Connection::write(Response response, bool keep_alive, bool with_b
 // lose the answer.
 PortTask<void> Connection::write_last(Response response, bool with_body) {
   if (!co_await write(std::move(response), false, with_body)) co_return;
+  if (of_stranger_) has_request(false);
   co_await wire_.end_tls();
   error_code ignored;
   stream_.socket().shutdown(PortSocket::shutdown_send, ignored);
   stream_.expires_after(limits_.linger_max);
   for (std::size_t dropped = buffer_.size(); dropped < limits_.discard_undeclared_bytes;) {
     buffer_.clear();
-    if (!co_await read_more(64 * 1024)) break;
+    if (!co_await read_more(small_read)) break;
     dropped += buffer_.size();
   }
 }
@@ -357,17 +400,28 @@ PortTask<bool> Connection::serve_one() {
   const auto length = head.content_length.value_or(0);
   const bool has_body = head.chunked || length > 0;
   const bool with_body = request.method != "HEAD";
-  const auto most = settings.body_max ? settings.body_max(request) : limits_.body_bytes;
   auto screened = settings.screen ? settings.screen(request) : std::nullopt;
+  const auto most = settings.body_max ? settings.body_max(request) : limits_.body_bytes;
+  of_stranger_ = request.share == share_of_strangers;
   answer_headers_ = std::move(request.answer_headers);
   const auto too_large = [&] { return refused(413, say_request("http_body_size", most), &request); };
   if (!screened && length > most) screened = refused(413, say_file("body_size", most, length), &request);
-  if (!screened) {
-    was_let_in_ = true;
-    has_request(true);
+  if (!has_room_) {
+    head.keep_alive = false;
+    if (!request.is_probe || has_body) {
+      auto full = refused(503, say_request("http_full"), &request);
+      co_await write_last(std::move(full), with_body);
+      co_return false;
+    }
   }
+  const auto let_request_in = [&] {
+    screened = take_place(request);
+    if (screened) head.keep_alive = false;
+  };
+  if (!screened && !of_stranger_) let_request_in();
 
   if (has_body) {
+    if (of_stranger_ && (head.chunked || buffer_.size() < length)) wait_as(WaitingRoom::As::burden);
     const bool waits = head.expects_continue && buffer_.size() == 0;
     auto& body = parser.get().body();
     if (!screened && request.takes_file && (head.chunked || length > limits_.body_bytes))
@@ -390,11 +444,16 @@ PortTask<bool> Connection::serve_one() {
     }
     body.discard = screened.has_value();
     parser.body_limit(!screened ? most : length > 0 ? length : limits_.discard_undeclared_bytes);
-    const auto outcome = co_await read_body(parser);
+    const auto outcome = co_await read_body(parser, request.share);
     if (outcome == Body::gone) co_return false;
     if (outcome == Body::unreadable) screened = refused(400, say_request("http_chunks"), &request);
     if (outcome == Body::too_large && !screened) screened = too_large();
+    if (outcome == Body::no_room) screened = refused(503, say_request("http_share_of_bytes"), &request);
     if (outcome != Body::read) {
+      std::string().swap(body.text);
+      body_places_.clear();
+      buffer_.clear();
+      buffer_.shrink_to_fit();
       co_await write_last(std::move(*screened), with_body);
       co_return false;
     }
@@ -404,6 +463,7 @@ PortTask<bool> Connection::serve_one() {
     else if (!screened)
       request.file = body.file ? body.file->content() : FileBytes(std::move(body.text));
   }
+  if (!screened && of_stranger_) let_request_in();
   if (screened) {
     if (head.keep_alive && !loop_.stopping) co_return co_await write(std::move(*screened), true, with_body);
     co_await write_last(std::move(*screened), with_body);
@@ -451,20 +511,19 @@ PortTask<void> Connection::run_stream(Response head) {
 }
 
 // All that comes before the first request. Returns false to end the connection.
-PortTask<bool> Connection::let_in(bool has_room) {
+PortTask<bool> Connection::let_in() {
   const PortAccess& access = shared_->settings.access;
   std::optional<Response> refusal;
   if (access.tls) {
-    if (has_room) has_request(false);  // a client that never ends its handshake gives way, too
+    has_request(false);  // a client that never ends its handshake gives way, too
     idle_ = true;
-    stream_.expires_after(limits_.head_max);
+    stream_.expires_after(first_head_max());
     const auto context = access.tls();
     const auto handshake = co_await wire_.begin_tls(context);
     idle_ = false;
     if (handshake == Wire::Handshake::failed) co_return false;
     if (handshake == Wire::Handshake::plain_http) refusal = refused(400, say_request("http_wants_tls"));
   }
-  if (!has_room) refusal = refused(503, say_request("http_full"));
   if (access.admits && !access.admits(peer_)) refusal = refused(403, say_request("http_not_a_proxy", peer_));
   if (!refusal) co_return true;
   request_id_ = make_request_id();
@@ -472,7 +531,7 @@ PortTask<bool> Connection::let_in(bool has_room) {
   co_return false;
 }
 
-PortTask<void> Connection::serve(bool has_room) {
+PortTask<void> Connection::serve() {
   error_code ec;
   stream_.socket().set_option(tcp::no_delay(true), ec);
   if (const auto peer = stream_.socket().remote_endpoint(ec); !ec) {
@@ -487,14 +546,15 @@ PortTask<void> Connection::serve(bool has_room) {
         shared->waiting.gone();
     });
   };
-  bool open = co_await let_in(has_room);
+  bool open = co_await let_in();
   while (open && !loop_.stopping) {
     has_request(false);
+    body_places_.clear();
     if (buffer_.size() == 0) {
-      if (buffer_.capacity() > 8192) buffer_.shrink_to_fit();
+      if (buffer_.capacity() > small_read) buffer_.shrink_to_fit();
       idle_ = true;
-      stream_.expires_after(had_a_head_ ? limits_.idle_max : limits_.head_max);
-      const bool more = co_await read_more(8192);
+      stream_.expires_after(had_a_head_ ? limits_.idle_max : first_head_max());
+      const bool more = co_await read_more(small_read);
       idle_ = false;
       if (!more) break;
     }
@@ -505,8 +565,8 @@ PortTask<void> Connection::serve(bool has_room) {
 PortTask<void> Connection::run([[maybe_unused]] std::shared_ptr<Connection> self, bool full) {
   loop_.connections.insert(this);
   try {
-    const bool has_room = !full || shared_->waiting.make_room();
-    co_await serve(has_room);
+    has_room_ = !full || shared_->waiting.make_room();
+    co_await serve();
   } catch (const std::exception&) {
     // Out of memory, for example: only this connection ends.
   }

@@ -1,5 +1,6 @@
 // One connection of the port, from its first byte to its last.
 #pragma once
+#include "domain/shares.hpp"
 #include "port/port_exchange.hpp"
 #include "port/server.hpp"
 #include "port/upload_file.hpp"
@@ -34,6 +35,7 @@ struct PortShared {
   std::condition_variable gone;
   std::atomic<std::size_t> connections{0};
   WaitingRoom waiting;
+  Shares places, bytes;  // of connections, and of the bodies in memory
   UploadFile::OpenCount uploads = std::make_shared<std::atomic<std::size_t>>(0);
 
   void left() {
@@ -45,7 +47,7 @@ struct PortShared {
 };
 
 /// Serves a socket on the loop's thread, until the client or the server ends the connection. If the port is
-/// `full`, another connection has to give way. If none can, this client gets a 503.
+/// `full`, another connection has to give way. If none can, this client gets a 503, unless it is a probe.
 ///
 /// REQUIRES: the caller has counted the connection in `shared->connections`. Its end is counted here.
 void serve_connection(PortSocket socket, Loop& loop, std::shared_ptr<PortShared> shared, bool full);

@@ -44,6 +44,8 @@ struct Request {
   std::string caller;                    // its id
   std::string trace_id;
   bool takes_file = false;
+  std::string share = {};                     // domain/shares.hpp
+  bool is_probe = false;                      // it is answered when the port is full
   std::shared_ptr<const CheckedToken> token;  // null: it has a key or a cookie
   /// The port adds them to the answer, whoever makes it.
   std::vector<Header> answer_headers;

@@ -11,8 +11,10 @@ struct HttpLimits {
   std::size_t headers = 64;
   /// A body with one order or account. A larger one gets a 413.
   std::size_t body_bytes = 1 << 20;
-  /// A call-back of a wallet operator, which needs no key.
-  std::size_t callback_body_bytes = 16 * 1024;
+  /// A request without a key, such as a sign-in or the call-back of a wallet operator.
+  std::size_t stranger_body_bytes = 16 * 1024;
+  /// The participants share this for the larger bodies that are in memory (domain/shares.hpp).
+  std::size_t all_bodies_bytes = 64 << 20;
   /// A body with up to 1,000 orders.
   std::size_t batch_body_bytes = 4 << 20;
   /// A file of payments. 100,000 rows have about 8 MB as CSV, and 30 to 100 MB as pain.001.
@@ -28,7 +30,8 @@ struct HttpLimits {
   /// closed early.
   std::size_t discard_declared_bytes = 16 << 20;
   std::size_t discard_undeclared_bytes = 1 << 20;
-  /// Beyond this, an idle connection has to give way, or the new one gets a 503 and is closed.
+  /// Beyond this, an idle connection has to give way, or the new one gets a 503 and is closed. Each
+  /// participant has a share of them.
   std::size_t connections = 4096;
   /// How much text may wait for a slow reader of a stream. Beyond this, the stream is cut.
   std::size_t stream_buffer_bytes = 256 * 1024;

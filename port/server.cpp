@@ -75,7 +75,12 @@ struct Server::Impl {
 };
 
 Server::Server(ServerSettings settings) : impl_(std::make_unique<Impl>()) {
-  impl_->shared->settings = std::move(settings);
+  PortShared& shared = *impl_->shared;
+  shared.settings = std::move(settings);
+  const HttpLimits& limits = shared.settings.limits;
+  shared.waiting.set_size_of_port(limits.connections);
+  shared.places = Shares(limits.connections);
+  shared.bytes = Shares(limits.all_bodies_bytes);
 }
 
 Server::~Server() { stop(std::chrono::milliseconds(0)); }

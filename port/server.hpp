@@ -24,7 +24,7 @@ struct ServerSettings {
   HttpLimits limits;
   /// For the large bodies of requests that take a file.
   std::string upload_folder = "/tmp";
-  /// The largest body that this request may have. Not set: limits.body_bytes.
+  /// The largest body that this request may have, once it is screened. Not set: limits.body_bytes.
   std::function<std::size_t(const Request&)> body_max;
   /// Checks the head before the body is read. An answer here refuses the request, and its body is dropped. So
   /// only known clients can make us keep bytes.

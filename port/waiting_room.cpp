@@ -1,35 +1,60 @@
 #include "port/waiting_room.hpp"
 
+#include <algorithm>
+
 namespace settled {
 
-void WaitingRoom::enter(Guest& guest, bool stranger) {
-  guest.since = std::chrono::steady_clock::now();
-  const std::lock_guard lock(mutex_);
-  guest.unlink();
-  (stranger ? strangers_ : clients_).push_back(guest);
+void WaitingRoom::set_size_of_port(std::size_t connections) {
+  strangers_max_ = connections / 4;
+  burdens_max_ = std::max<std::size_t>(connections / 64, 4);
+}
+
+void WaitingRoom::unlink(Guest& guest) {
+  if (guest.is_linked()) guests(guest.as).erase(guests(guest.as).iterator_to(guest));
+}
+
+bool WaitingRoom::has_silent_stranger() {
+  // A younger stranger may be about to send its first request.
+  constexpr std::chrono::seconds young{1};
+  const Guests& strangers = guests(As::stranger);
+  return !strangers.empty() && std::chrono::steady_clock::now() - strangers.front().since > young;
+}
+
+void WaitingRoom::send_away(As as, std::unique_lock<std::mutex>& lock) {
+  const auto give_way = guests(as).front().give_way;
+  guests(as).pop_front();
+  ++going_;
+  lock.unlock();
+  give_way();
+}
+
+void WaitingRoom::enter(Guest& guest, As as) {
+  const auto now = std::chrono::steady_clock::now();
+  std::unique_lock lock(mutex_);
+  unlink(guest);
+  guest.since = now;
+  guest.as = as;
+  guests(as).push_back(guest);
+  const std::size_t count = guests(as).size();
+  if (as == As::burden ? count > burdens_max_
+                       : as == As::stranger && count > strangers_max_ && has_silent_stranger())
+    send_away(as, lock);
 }
 
 void WaitingRoom::leave(Guest& guest) {
   const std::lock_guard lock(mutex_);
-  guest.unlink();
+  unlink(guest);
 }
 
 bool WaitingRoom::make_room() {
-  // A younger stranger may be about to send its first request.
-  constexpr std::chrono::seconds young{1};
-  std::function<void()> give_way;
-  {
-    const std::lock_guard lock(mutex_);
-    const bool silent =
-        !strangers_.empty() && std::chrono::steady_clock::now() - strangers_.front().since > young;
-    auto& from = silent || clients_.empty() ? strangers_ : clients_;
-    if (from.empty()) return false;
-    give_way = from.front().give_way;
-    from.front().unlink();
-    ++going_;
-  }
-  give_way();
-  return true;
+  std::unique_lock lock(mutex_);
+  const bool strangers_first = has_silent_stranger() || guests(As::stranger).size() > strangers_max_;
+  for (const As as : {strangers_first ? As::stranger : As::burden, As::client, As::stranger})
+    if (!guests(as).empty()) {
+      send_away(as, lock);
+      return true;
+    }
+  return false;
 }
 
 }  // namespace settled

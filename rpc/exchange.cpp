@@ -112,6 +112,11 @@ std::string Exchange::address() const {
   return peer.starts_with(bracket) ? peer.substr(bracket.size(), peer.size() - 2 * bracket.size()) : peer;
 }
 
+std::string Exchange::connection() const {
+  const auto peer = context.peer();
+  return address() + ' ' + peer.substr(peer.rfind(':') + 1);
+}
+
 bool Exchange::mark_ended() {
   if (std::exchange(ended_, true)) return false;
   if (on_end) on_end();

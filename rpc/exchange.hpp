@@ -18,6 +18,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   explicit Exchange(bool streams) : streams_(streams) {}
 
   Request as_request(std::string_view path) const;
+  /// The client's address, a blank, and its port.
+  std::string connection() const;
   void add_metadata(const Response& answer);
 
   // Only the first end counts.

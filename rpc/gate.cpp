@@ -60,8 +60,9 @@ std::optional<Problem> stopped(Head& head, const Request& request, Door& door) {
     head.answer_metadata = {{"ratelimit-policy", rate.policy_field()}, {"ratelimit", rate.limit_field()}};
   }
   if (!rate.count.allowed) return rate.problem(doubt);
-  if (auto closed = door.closed_to(doubt)) return closed;
-  return doubt == MoneyState::doubt ? door.no_turn() : std::nullopt;
+  const auto share = head.who.client->only_owner();
+  if (auto closed = door.closed_to(doubt, share)) return closed;
+  return doubt == MoneyState::doubt ? door.no_turn(share) : std::nullopt;
 }
 
 class ReadinessProbe final : public Requester, public std::enable_shared_from_this<ReadinessProbe> {
@@ -85,6 +86,11 @@ class ReadinessProbe final : public Requester, public std::enable_shared_from_th
 const Method* method_at(std::string_view path) {
   const auto* at = std::ranges::find(methods, path, &Method::path);
   return at == methods.end() ? nullptr : at;
+}
+
+std::string share_of(const Request& request, const Door& door) {
+  const auto key = presented_key(request);
+  return door.share_of(digest_of_key(key), key);
 }
 
 bool may_change(const Request& request) { return method_at(request.path)->doubt != MoneyState::none; }
@@ -121,7 +127,7 @@ void take_call(const Request& request, const Responder& responder, Door& door) {
     if (!call->errors.empty())
       return call->refuse(problem_of(
           call->errors, method.doubt == MoneyState::none ? MoneyState::none : MoneyState::untouched));
-    if (call->orders > 0) call->place = door.turn->take_place(call->orders);
+    door.let_in(*call, call->viewer.owner, call->orders);
     caf::anon_send(door.actor, RequesterPtr(call));
   });
 }

@@ -8,6 +8,8 @@ namespace settled::rpc {
 /// From any thread. The call gets an answer, whatever happens.
 void take_call(const Request& request, const Responder& responder, Door& door);
 
+/// See domain/shares.hpp.
+std::string share_of(const Request& request, const Door& door);
 /// False if the call only reads.
 bool may_change(const Request& request);
 /// See `without_owner` in api/problem.hpp.

@@ -4,6 +4,7 @@
 #include "rpc/call.hpp"
 #include "rpc/exchange.hpp"
 #include "rpc/gate.hpp"
+#include "rpc/listener.hpp"
 #include "rpc/tls.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/requests.hpp"
@@ -35,7 +36,8 @@ void set_limits(grpc::ServerBuilder& builder) {
   // A small message could unpack to any size.
   for (const auto coding : {GRPC_COMPRESS_DEFLATE, GRPC_COMPRESS_GZIP})
     builder.SetCompressionAlgorithmSupportStatus(coding, false);
-  builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);  // or a second process would get half of the calls
+  // gRPC counts 32 bytes more for each header than REST does.
+  builder.AddChannelArgument(GRPC_ARG_MAX_METADATA_SIZE, int{as_rest.head_bytes + 32 * as_rest.headers});
   builder.AddChannelArgument(GRPC_ARG_ENABLE_CHANNELZ, 0);
   builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, 1'024);
   builder.AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS,
@@ -50,7 +52,9 @@ class Server::Impl {
  public:
   explicit Impl(ServerSettings settings)
       : settings_(std::move(settings)),
-        credentials_(settings_.tls ? renewing_tls(settings_.tls) : grpc::InsecureServerCredentials()) {
+        credentials_(settings_.tls ? renewing_tls(settings_.tls) : grpc::InsecureServerCredentials()),
+        listener_(settings_.address) {
+    if (listener_.port() == 0) return;
     // Strangers can cause these lines.
     gpr_set_log_function([](gpr_log_func_args* line) { log_debug("grpc", {{"what", line->message}}); });
     google::protobuf::SetLogHandler(nullptr);
@@ -59,7 +63,8 @@ class Server::Impl {
     grpc::reflection::InitProtoReflectionServerBuilderPlugin();
     grpc::ServerBuilder builder;
     set_limits(builder);
-    builder.AddListeningPort(settings_.address, credentials_, &port_).RegisterService(&service_);
+    acceptor_ = builder.RegisterService(&service_).experimental().AddExternalConnectionAcceptor(
+        grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_);
     loop_ = std::make_shared<Loop>(builder.AddCompletionQueue());
     server_ = builder.BuildAndStart();
     if (!server_) return;
@@ -67,11 +72,18 @@ class Server::Impl {
     for (int i = 0; i < service.method_count(); ++i)
       await_call(*service.method(i), *method_at('/' + service.full_name() + '/' + service.method(i)->name()));
     loop_->start([this] { ask_readiness(); });
+    listener_.start([this](int listener, int connection) {
+      grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters accepted;
+      accepted.listener_fd = listener;
+      accepted.fd = connection;
+      acceptor_->HandleNewConnection(&accepted);
+    });
   }
 
   ~Impl() {
     using namespace std::chrono_literals;
     if (!server_) return;
+    listener_.stop();
     std::jthread no_new_calls(
         [this] { server_->Shutdown(std::chrono::system_clock::now() + settings_.grace + 500ms); });
     for (auto waited = 0ms; unanswered_ > 0 && waited < settings_.grace; waited += 10ms)
@@ -86,7 +98,7 @@ class Server::Impl {
   Impl(const Impl&) = delete;
   Impl& operator=(const Impl&) = delete;
 
-  std::uint16_t port() const { return static_cast<std::uint16_t>(port_); }
+  std::uint16_t port() const { return server_ ? listener_.port() : std::uint16_t{0}; }
 
  private:
   void await_call(const google::protobuf::MethodDescriptor& described, const Method& method) {
@@ -108,6 +120,7 @@ class Server::Impl {
         open_.erase(call.lock());
       };
       auto request = exchange->as_request(method.path);
+      listener_.saw_call(exchange->connection(), [&] { return settings_.share_of(request); });
       const Lang lang = lang_of(request);
       const auto responder = responder_for(remote, lang);
       if (!settings_.admits || settings_.admits(request.peer))
@@ -137,9 +150,10 @@ class Server::Impl {
 
   const ServerSettings settings_;
   const std::shared_ptr<grpc::ServerCredentials> credentials_;
-  int port_ = 0;
+  Listener listener_;
   RawService service_;
   std::shared_ptr<Loop> loop_;
+  std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> acceptor_;
   std::unique_ptr<grpc::Server> server_;
   /// With what the loss of their answer means. For the loop's thread.
   std::unordered_map<std::shared_ptr<Exchange>, MoneyState> open_;

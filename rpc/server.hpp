@@ -16,6 +16,7 @@ struct ServerSettings {
   std::function<TlsTexts()> tls = {};                        // not set: plain text
   std::function<bool(const std::string& peer)> admits = {};  // not set: all are let in
   RequestHandler handle = {};
+  std::function<std::string(const Request&)> share_of = {};  // domain/shares.hpp
   /// Calls its argument, from any thread.
   std::function<void(const std::function<void(bool)>&)> ask_readiness = {};
   /// For the calls that are open at the end.

@@ -75,15 +75,16 @@ std::string System::Impl::open_grpc_port() {
   ServerConfig server = config.server;
   if (!server.grpc_enabled) return {};
   if (!process.certificate && !is_this_machine(server.http_host)) server.http_host = "127.0.0.1";
-  rpc::ServerSettings settings{.address = port_address(server, server.grpc_port),
-                               .admits = access_to(server, nullptr).admits,
-                               .handle = std::bind_front(&Impl::take, this),
-                               .ask_readiness =
-                                   [this](const auto& tell) {
-                                     node ? tell(node->view().serves)
-                                          : rpc::ask_readiness(front->door(), tell);
-                                   },
-                               .grace = port_grace};
+  rpc::ServerSettings settings{
+      .address = port_address(server, server.grpc_port),
+      .admits = access_to(server, nullptr).admits,
+      .handle = std::bind_front(&Impl::take, this),
+      .share_of = [this](const Request& call) { return rpc::share_of(call, front->door()); },
+      .ask_readiness =
+          [this](const auto& tell) {
+            node ? tell(node->view().serves) : rpc::ask_readiness(front->door(), tell);
+          },
+      .grace = port_grace};
   if (node) settings.handle = std::bind_front(&Node::pass_on, node);
   if (process.certificate) settings.tls = [this] { return process.certificate->texts(); };
   grpc = std::make_unique<rpc::Server>(settings);

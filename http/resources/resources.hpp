@@ -53,7 +53,4 @@ Resource callback_resource();
 Resource bank_statement_resource();
 Resource reconciliation_resource();
 
-/// Everybody may send to these paths, and nobody reads what.
-inline constexpr std::string_view callback_paths = "/api/v1/callbacks/";
-
 }  // namespace settled

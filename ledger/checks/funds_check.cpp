@@ -20,8 +20,20 @@ std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& 
                       core_.owned_by_others(order.owner, account.currency), settings_.clock());
 }
 
+std::int64_t FundsCheck::left_for_payout(const AccountRow& treasury, const SettlementOrder& order) const {
+  const Micros now = settings_.clock();
+  const auto free = available(treasury) - open_.slices().due(treasury.id, now);
+  if (settings_.controls < 2 || order.owner.empty() || order.job) return free;
+  const auto own = open_.slices().due(treasury.id, now, order.owner);
+  const auto of_others =
+      core_.owned_by_others(order.owner, treasury.currency) + core_.owned_by_customers(treasury.currency);
+  return shares_.left(order.owner, treasury.id, free + own, settings_.operator_share_percent, of_others,
+                      now) -
+         own;
+}
+
 void FundsCheck::count_share(const Settlement& s, int sign) {
-  if (s.order.owner.empty() || !at_operators(s.order)) return;
+  if (s.order.owner.empty() || !(at_operators(s.order) || is_slice(s.order))) return;
   shares_.use(s.order.owner, needs_approval(s.order) ? s.debit_account : s.credit_account,
               sign * s.order.amount.minor, settings_.clock());
 }

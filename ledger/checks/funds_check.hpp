@@ -19,6 +19,8 @@ class FundsCheck {
   /// What the account has for this order: without what is in transit for others, and within the share of the
   /// order's participant.
   std::int64_t spendable(const AccountRow& account, const Settlement& s) const;
+  /// What a treasury account has for a new payout, after the payouts that wait and are due.
+  std::int64_t left_for_payout(const AccountRow& treasury, const SettlementOrder& order) const;
   /// The first account that cannot pay its part of the order; null: all can.
   const AccountRow* short_account(const Settlement& s) const;
   /// Whose funds the order has to wait for; null: none. If the order may wait, it also waits for an account
@@ -29,8 +31,8 @@ class FundsCheck {
   Refusal insufficient(const AccountRow& account, const Settlement& s) const;
   /// Why these entries cannot be posted now: an account lacks funds, or would have too much.
   std::optional<Refusal> cannot_post(const Postings& postings) const;
-  /// Counts a payment at an operator for its participant's share. `sign`: 1 it uses our funds, -1 it adds to
-  /// them.
+  /// Counts a payment at an operator, or a slice, for its participant's share. `sign`: 1 it uses our funds,
+  /// -1 it adds to them.
   void count_share(const Settlement& s, int sign);
 
   /// Is the amount more than the sender's tier may send?

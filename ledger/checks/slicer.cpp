@@ -114,7 +114,7 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
       if (!order.payer.id) continue;
       auto objection = objection_of(*rail, order, directory_of(country_of_account(order)));
       if (!objection)
-        sources.push_back({rail->connector, id, available(account) - open_.slices().promised(id), limit,
+        sources.push_back({rail->connector, id, funds_.left_for_payout(account, order), limit,
                            settings_.works(rail->connector)});
       else if (!first_objection)
         first_objection = std::move(objection);

@@ -3,9 +3,9 @@
 #include "domain/beneficiaries/bank_directory.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/rules/rules.hpp"
+#include "ledger/checks/funds_check.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
-#include "ledger/state/open_orders.hpp"
 #include "ledger/state/record_book.hpp"
 
 #include <map>
@@ -15,8 +15,8 @@ namespace settled {
 class Slicer {
  public:
   Slicer(const LedgerBookSettings& settings, const LedgerCore& core, const RecordBook& records,
-         const Rules& rules, const OpenOrders& open)
-      : settings_(settings), core_(core), records_(records), rules_(rules), open_(open) {}
+         const Rules& rules, const FundsCheck& funds)
+      : settings_(settings), core_(core), records_(records), rules_(rules), funds_(funds) {}
 
   /// Notes the BIC that the directory has for the account, or compares the order's with it.
   std::optional<Refusal> find_bank(SettlementOrder& order) const;
@@ -40,7 +40,7 @@ class Slicer {
   const LedgerCore& core_;
   const RecordBook& records_;
   const Rules& rules_;
-  const OpenOrders& open_;
+  const FundsCheck& funds_;
   mutable std::map<std::string, std::pair<std::int64_t, BankDirectory>>
       directories_;  // by country, with the version
 };

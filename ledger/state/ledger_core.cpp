@@ -32,9 +32,12 @@ LedgerCore::LedgerCore(AccountTable accounts, const EventChain& chain)
 }
 
 void LedgerCore::count_owned(const AccountRow& a, std::int64_t change) {
-  if (a.kind != AccountKind::wallet || !accounts_.has_owners()) return;
-  const std::string owner(accounts_.owner(&a));
-  if (owner.empty()) return;
+  if (a.kind != AccountKind::wallet) return;
+  const std::string owner(accounts_.has_owners() ? accounts_.owner(&a) : std::string_view());
+  if (owner.empty()) {
+    of_customers_[a.currency] += change;
+    return;
+  }
   owned_[{owner, a.currency}] += change;
   owned_[{"", a.currency}] += change;
 }
@@ -45,6 +48,11 @@ std::int64_t LedgerCore::owned_by_others(const std::string& owner, Currency curr
     return at == owned_.end() ? 0 : at->second;
   };
   return of("") - of(owner);
+}
+
+std::int64_t LedgerCore::owned_by_customers(Currency currency) const {
+  const auto at = of_customers_.find(currency);
+  return at == of_customers_.end() ? 0 : at->second;
 }
 
 void LedgerCore::index(const AccountRow& a) {

@@ -40,6 +40,8 @@ class LedgerCore {
   AccountId own_account(AccountKind kind, Currency currency, const Ids& ids, Micros at, LedgerBatch& batch);
   /// What the wallets of all participants but this one have together.
   std::int64_t owned_by_others(const std::string& owner, Currency currency) const;
+  /// What the wallets without a participant have together.
+  std::int64_t owned_by_customers(Currency currency) const;
 
   /// REQUIRES: `account` has its id, and none of its kind that may exist only once.
   void open_account(const Account& account, Micros at, LedgerBatch& batch);
@@ -102,6 +104,7 @@ class LedgerCore {
   std::unordered_map<std::uint8_t, AccountId> default_nostros_;  // by currency
   std::map<std::pair<AccountKind, std::uint8_t>, AccountId> house_accounts_;
   std::map<std::pair<std::string, Currency>, std::int64_t> owned_;  // by participant; by "": of all of them
+  std::map<Currency, std::int64_t> of_customers_;
 };
 
 }  // namespace settled

@@ -16,6 +16,13 @@ std::int64_t sum_at(const auto& sums, const auto& key) {
   return at == sums.end() ? 0 : at->second;
 }
 
+/// 0: at once.
+Micros due_from(const Settlement& s) {
+  if (s.waiting != Waiting::window && s.waiting != Waiting::compliance) return 0;
+  const Micros day = time_from(s.order.settlement_date).value_or(0);
+  return day > s.created_at ? day : 0;
+}
+
 }  // namespace
 
 void SliceLoad::count(const Settlement& s, int sign) {
@@ -25,7 +32,10 @@ void SliceLoad::count(const Settlement& s, int sign) {
     add_to(at_connector_, s.connector, sign);
     return add_to(on_account_, s.credit_account, sign);
   }
-  add_to(promised_, s.credit_account, sign * s.order.amount.minor);
+  const Micros from = due_from(s);
+  add_to(due_, std::tuple(s.credit_account, std::string(), from), sign * s.order.amount.minor);
+  if (!s.order.owner.empty())
+    add_to(due_, std::tuple(s.credit_account, s.order.owner, from), sign * s.order.amount.minor);
   add_to(promised_, s.debit_account, sign * (s.order.amount.minor + s.fee));
   if (s.waiting == Waiting::bank) add_to(in_line_, s.connector, sign);
 }
@@ -37,5 +47,13 @@ bool SliceLoad::is_full(const Settlement& slice, const PayoutOffer& offer) const
 
 bool SliceLoad::has_line(const std::string& connector) const { return in_line_.contains(connector); }
 
-std::int64_t SliceLoad::promised(AccountId account) const { return sum_at(promised_, account); }
+std::int64_t SliceLoad::promised(AccountId payer) const { return sum_at(promised_, payer); }
+
+std::int64_t SliceLoad::due(AccountId treasury, Micros now, const std::string& owner) const {
+  std::int64_t sum = 0;
+  for (auto at = due_.lower_bound({treasury, owner, 0}), end = due_.upper_bound({treasury, owner, now});
+       at != end; ++at)
+    sum += at->second;
+  return sum;
+}
 }  // namespace settled

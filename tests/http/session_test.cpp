@@ -1,4 +1,5 @@
 // A browser signs in with a key once, and its cookie stands for the key from then on.
+#include "api/rates.hpp"
 #include "http/gate.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
@@ -40,7 +41,7 @@ struct Port {
     if (const auto problem = pass_gate(request, rules, keys, now)) return problem_response(*problem, {});
     const auto& route = route_of(request);
     if (route.pattern != "/api/v1/session") return {.status = 200, .body = request.caller};
-    return route.answer_at_once(request, {false, no_metrics, rules, keys, now}).value();
+    return route.answer_at_once(request, {false, no_metrics, rules, keys, rates, now}).value();
   }
   static std::string cookie_of(const Response& response) {
     for (const auto& [name, value] : response.headers)
@@ -59,6 +60,7 @@ struct Port {
   GateRules rules{.keys = {{"default", sha256("first")}}};
   Records records;
   KeyRing keys{rules.keys, false};
+  Rates rates;
   std::string awa;
   AccessKey awa_key;
   std::function<std::string()> no_metrics;

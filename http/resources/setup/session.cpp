@@ -1,6 +1,7 @@
 // Who uses the API, and the session of a browser: its cookie stands for an API key (api/session_table.hpp).
 #include "http/resources/setup/session.hpp"
 
+#include "api/rates.hpp"
 #include "http/answers.hpp"
 #include "http/gate.hpp"
 #include "http/json/json_values.hpp"
@@ -48,7 +49,11 @@ Response shown(const Client& client, Micros ends_at, const FrontStatus& status) 
 /// Opens a session for the key, or says why the key is not valid.
 Response signed_in(const Request& request, const Digest& key, const FrontStatus& status) {
   auto found = status.keys.find(key, status.now);
-  if (!found.client) return not_signed_in(request, std::move(found.why_not));
+  // A cookie is no key: its sessions would count for no client.
+  if (!found.client || found.session_ends_at != 0)
+    return not_signed_in(request, found.client ? say_request("api_key_unknown") : std::move(found.why_not));
+  if (const auto rate = status.rates.of_client(found.client->id, request.received_at); !rate.count.allowed)
+    return refuse(request, rate.problem(MoneyState::none));
   auto response = shown(*found.client, status.now + SessionTable::lasts_max, status);
   open_session(response, request, key, status.keys, status.now);
   return response;
@@ -107,7 +112,7 @@ void set_cookie(Response& response, const Request& request, const std::string& n
 
 void open_session(Response& response, const Request& request, const Digest& key, const KeyRing& keys,
                   Micros now) {
-  set_cookie(response, request, session_cookie(request), keys.sessions().open(key, now),
+  set_cookie(response, request, session_cookie(request), keys.open_session(key, now),
              SessionTable::lasts_max);
 }
 
