@@ -9,7 +9,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${proto})
 file(MAKE_DIRECTORY ${made}/new)
 execute_process(COMMAND ${PROTOC} -I ${CMAKE_SOURCE_DIR}/proto --cpp_out=${made}/new --grpc_out=${made}/new
                         --plugin=protoc-gen-grpc=${GRPC_PLUGIN} ${proto} COMMAND_ERROR_IS_FATAL ANY)
-# gRPC serves its health calls without their description, which reflection needs.
+# The messages of the health calls.
 execute_process(COMMAND ${PROTOC} -I /usr/share/grpc-proto/grpc/health/v1 --cpp_out=${made}/new health.proto
                 COMMAND_ERROR_IS_FATAL ANY)
 foreach(name settlement.pb settlement.grpc.pb health.pb)

@@ -130,6 +130,8 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
   PortTask<bool> write(Response response, bool keep_alive, bool with_body);
   PortTask<void> write_last(Response response, bool with_body);
   PortTask<void> run_stream(Response head);
+  /// Reads so many bytes, and keeps none. Returns false if the client has gone or is too slow.
+  PortTask<bool> drop(std::size_t size);
   PortTask<bool> let_in();
   PortTask<void> serve();
   void watch_for_close();
@@ -151,7 +153,9 @@ class Connection : public PortConnection, public std::enable_shared_from_this<Co
     if (yes)
       shared_->waiting.leave(guest_);
     else
-      wait_as(was_let_in_ ? WaitingRoom::As::client : WaitingRoom::As::stranger);
+      wait_as(was_let_in_       ? WaitingRoom::As::client
+              : wire_.has_tls() ? WaitingRoom::As::costly
+                                : WaitingRoom::As::stranger);
   }
   /// One that came to a full port has no place to give up.
   void wait_as(WaitingRoom::As as) {
@@ -201,6 +205,20 @@ PortTask<bool> Connection::read_more(std::size_t most) {
   co_return !ec && n > 0;
 }
 
+PortTask<bool> Connection::drop(std::size_t size) {
+  // Nobody reads it, so all connections of a thread can share it.
+  thread_local std::vector<char> bin(4 * large_read);
+  size -= std::min(size, buffer_.size());
+  buffer_.clear();
+  buffer_.shrink_to_fit();
+  for (error_code ec; size > 0;) {
+    const auto n = co_await wire_.read_some(asio::buffer(bin, size), ec);
+    if (ec || n == 0) co_return false;
+    size -= n;
+  }
+  co_return true;
+}
+
 // Returns the size of the head, or 0. With `refusal` set: answer, then close. Without: the client is gone or
 // too slow; close without an answer, because a client that sends very slowly may be an attacker.
 PortTask<std::size_t> Connection::wait_for_head(std::optional<HeadRefusal>& refusal) {
@@ -214,6 +232,7 @@ PortTask<std::size_t> Connection::wait_for_head(std::optional<HeadRefusal>& refu
       refusal = HeadRefusal{431, say_request("http_head_size", limits_.head_bytes)};
       co_return 0;
     }
+    if (buffer_.size() >= small_read && !was_let_in_) wait_as(WaitingRoom::As::burden);
     const auto step = std::min(small_read, limits_.head_bytes - buffer_.size());
     if (!co_await read_more(step)) co_return 0;
   }
@@ -237,7 +256,7 @@ std::optional<Response> Connection::take_place(const Request& request) {
 PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBody>& parser,
                                                  std::string_view share) {
   const auto& body = parser.get().body();
-  std::size_t more_time_at = 0, counted = limits_.stranger_body_bytes;
+  std::size_t more_time_at = 0, counted = of_stranger_ ? limits_.stranger_body_bytes : small_read;
   while (!parser.is_done()) {
     if (body.text.size() > counted) {
       const auto more = body.text.size() - std::exchange(counted, body.text.size());
@@ -284,11 +303,7 @@ PortTask<void> Connection::write_last(Response response, bool with_body) {
   error_code ignored;
   stream_.socket().shutdown(PortSocket::shutdown_send, ignored);
   stream_.expires_after(limits_.linger_max);
-  for (std::size_t dropped = buffer_.size(); dropped < limits_.discard_undeclared_bytes;) {
-    buffer_.clear();
-    if (!co_await read_more(small_read)) break;
-    dropped += buffer_.size();
-  }
+  co_await drop(limits_.discard_undeclared_bytes);
 }
 
 void Connection::ask_for_answer(const std::function<void(Responder)>& ask) {
@@ -444,6 +459,14 @@ PortTask<bool> Connection::serve_one() {
     }
     body.discard = screened.has_value();
     parser.body_limit(!screened ? most : length > 0 ? length : limits_.discard_undeclared_bytes);
+    // A client that never ends its body still learns why it is refused.
+    if (screened && length > buffer_.size()) {
+      const bool goes_on = head.keep_alive && !loop_.stopping;
+      if (!co_await write(std::move(*screened), goes_on, with_body)) co_return false;
+      stream_.expires_after(limits_.body_max);
+      if (!co_await drop(length)) co_return false;
+      co_return goes_on;
+    }
     const auto outcome = co_await read_body(parser, request.share);
     if (outcome == Body::gone) co_return false;
     if (outcome == Body::unreadable) screened = refused(400, say_request("http_chunks"), &request);
@@ -518,8 +541,12 @@ PortTask<bool> Connection::let_in() {
     has_request(false);  // a client that never ends its handshake gives way, too
     idle_ = true;
     stream_.expires_after(first_head_max());
+    // A session takes 90 KB, so a silent connection gets none.
+    if (!co_await read_more(small_read)) co_return false;
+    wait_as(WaitingRoom::As::costly);
     const auto context = access.tls();
-    const auto handshake = co_await wire_.begin_tls(context);
+    const auto handshake = co_await wire_.begin_tls(context, buffer_.data());
+    buffer_.clear();
     idle_ = false;
     if (handshake == Wire::Handshake::failed) co_return false;
     if (handshake == Wire::Handshake::plain_http) refusal = refused(400, say_request("http_wants_tls"));

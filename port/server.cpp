@@ -47,7 +47,10 @@ struct Server::Impl {
       const auto& loop = loops[next % loops.size()];
       PortSocket socket(loop->io);
       error_code ec;
-      co_await acceptor->async_accept(socket, asio::redirect_error(use_task, ec));
+      // A busy loop comes back here too seldom to keep the kernel's queue from overflowing.
+      constexpr std::size_t in_one_turn = 32;
+      if (next % in_one_turn != 0) acceptor->accept(socket, ec);
+      if (!socket.is_open()) co_await acceptor->async_accept(socket, asio::redirect_error(use_task, ec));
       if (ec == asio::error::operation_aborted || !acceptor->is_open()) co_return;
       if (ec) {  // no descriptors left, or the client is gone already
         if (ec == asio::error::no_descriptors) shared->waiting.make_room();
@@ -94,6 +97,7 @@ void Server::start() {
   s.acceptor = std::make_unique<Acceptor>(s.loops.front()->io);
   s.acceptor->open(at.protocol());
   s.acceptor->set_option(Acceptor::reuse_address(true));
+  s.acceptor->non_blocking(true);
   s.acceptor->bind(at);
   s.acceptor->listen(static_cast<int>(settings.limits.connections));
   s.port = s.acceptor->local_endpoint().port();

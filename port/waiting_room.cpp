@@ -13,10 +13,10 @@ void WaitingRoom::unlink(Guest& guest) {
   if (guest.is_linked()) guests(guest.as).erase(guests(guest.as).iterator_to(guest));
 }
 
-bool WaitingRoom::has_silent_stranger() {
+bool WaitingRoom::has_silent(As as) {
   // A younger stranger may be about to send its first request.
   constexpr std::chrono::seconds young{1};
-  const Guests& strangers = guests(As::stranger);
+  const Guests& strangers = guests(as);
   return !strangers.empty() && std::chrono::steady_clock::now() - strangers.front().since > young;
 }
 
@@ -36,8 +36,9 @@ void WaitingRoom::enter(Guest& guest, As as) {
   guest.as = as;
   guests(as).push_back(guest);
   const std::size_t count = guests(as).size();
-  if (as == As::burden ? count > burdens_max_
-                       : as == As::stranger && count > strangers_max_ && has_silent_stranger())
+  if (as == As::burden
+          ? count > burdens_max_
+          : count > strangers_max_ && (as == As::costly || (as == As::stranger && has_silent(as))))
     send_away(as, lock);
 }
 
@@ -48,8 +49,9 @@ void WaitingRoom::leave(Guest& guest) {
 
 bool WaitingRoom::make_room() {
   std::unique_lock lock(mutex_);
-  const bool strangers_first = has_silent_stranger() || guests(As::stranger).size() > strangers_max_;
-  for (const As as : {strangers_first ? As::stranger : As::burden, As::client, As::stranger})
+  const auto goes_first = [&](As as) { return has_silent(as) || guests(as).size() >= strangers_max_; };
+  const As first = goes_first(As::stranger) ? As::stranger : goes_first(As::costly) ? As::costly : As::burden;
+  for (const As as : {first, As::client, As::stranger, As::costly})
     if (!guests(as).empty()) {
       send_away(as, lock);
       return true;

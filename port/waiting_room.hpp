@@ -17,7 +17,8 @@ class WaitingRoom {
   enum class As : std::uint8_t {
     client,    // between two requests
     stranger,  // none of its requests has had a valid key
-    burden     // a request without a valid key whose body we wait for, or whose long answer is not taken yet
+    costly,    // the same, and it has a session of TLS
+    burden  // a request without a valid key whose body or long head we wait for, or whose long answer waits
   };
   /// One connection's place. REQUIRES: it has left the room before it is destroyed.
   struct Guest : boost::intrusive::list_base_hook<> {
@@ -47,13 +48,13 @@ class WaitingRoom {
   // These three need the mutex.
   Guests& guests(As as) { return guests_.at(static_cast<std::size_t>(as)); }
   void unlink(Guest& guest);
-  bool has_silent_stranger();
+  bool has_silent(As as);
   /// Unlocks, and lets the oldest of these give way.
   void send_away(As as, std::unique_lock<std::mutex>& lock);
 
   std::size_t strangers_max_ = 0, burdens_max_ = 0;
   std::mutex mutex_;
-  std::array<Guests, 3> guests_;
+  std::array<Guests, 4> guests_;
   std::atomic<std::size_t> going_{0};
 };
 

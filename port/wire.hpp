@@ -22,19 +22,22 @@ class Wire {
   /// The stream's time limit holds for each of these functions.
   explicit Wire(Stream& stream) : stream_(stream) {}
 
-  /// After `plain_http` the wire is plain again, so that the client can be told.
-  PortTask<Handshake> begin_tls(std::shared_ptr<SSL_CTX> context) {
+  /// After `plain_http` the wire is plain again, so that the client can be told. `first`: what was read
+  /// already.
+  PortTask<Handshake> begin_tls(std::shared_ptr<SSL_CTX> context, boost::asio::const_buffer first) {
     SSL* session = SSL_new(context.get());
     if (!session) throw std::bad_alloc();
     tls_ = std::make_unique<Tls>(stream_, session);
     Error ec;
-    co_await tls_->async_handshake(Tls::server, boost::asio::redirect_error(use_task, ec));
+    co_await tls_->async_handshake(Tls::server, first, boost::asio::redirect_error(use_task, ec));
     if (!ec) co_return Handshake::done;
     tls_.reset();
     const bool plain = ec.category() == boost::asio::error::get_ssl_category() &&
                        ERR_GET_REASON(static_cast<unsigned long>(ec.value())) == SSL_R_HTTP_REQUEST;
     co_return plain ? Handshake::plain_http : Handshake::failed;
   }
+
+  bool has_tls() const { return tls_ != nullptr; }
 
   /// Tells the client that nothing was cut off, without waiting for its answer. The wire is then plain.
   PortTask<void> end_tls() {

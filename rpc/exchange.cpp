@@ -7,12 +7,12 @@
 
 namespace settled::rpc {
 
-namespace {
 grpc::ByteBuffer buffer_of(const std::string& bytes) {
   const grpc::Slice slice(bytes);
   return {&slice, 1};
 }
 
+namespace {
 class MessageSink final : public StreamSink {
  public:
   MessageSink(Remote remote, Lang lang, Response head, StreamEvents events)
@@ -88,6 +88,12 @@ Responder responder_for(const Remote& remote, Lang lang) {
   return Responder(std::make_shared<WayBack>(remote, lang));
 }
 
+void Exchange::read(Loop::Work then) {
+  wire.Read(&request, Loop::tag([self = shared_from_this(), then = std::move(then)](bool) {
+    if (!self->ended_) then();
+  }));
+}
+
 Request Exchange::as_request(std::string_view path) const {
   Request out{.path = std::string(path), .peer = address(), .grpc = true};
   for (const auto& [name, value] : context.client_metadata())
@@ -128,20 +134,20 @@ Loop::Done* Exchange::keep_until_done() {
 }
 
 void Exchange::answer(const grpc::ByteBuffer& message) {
-  if (mark_ended()) one.Finish(message, grpc::Status::OK, keep_until_done());
+  if (mark_ended()) wire.WriteAndFinish(message, {}, grpc::Status::OK, keep_until_done());
 }
 
 void Exchange::end(const grpc::Status& status) {
   if (!mark_ended()) return;
   // A status would wait behind the message, for ever if the client does not read.
   if (writing_) return context.TryCancel();
-  streams_ ? many.Finish(status, keep_until_done()) : one.FinishWithError(status, keep_until_done());
+  wire.Finish(status, keep_until_done());
 }
 
 void Exchange::open_stream(std::function<void(std::size_t)> on_written) {
   if (ended_) return;
   on_written_ = std::move(on_written);
-  many.SendInitialMetadata(then_write_on(0));
+  wire.SendInitialMetadata(then_write_on(0));
 }
 
 void Exchange::write(const grpc::ByteBuffer& message) {
@@ -151,7 +157,7 @@ void Exchange::write(const grpc::ByteBuffer& message) {
 
 void Exchange::write_next() {
   if (ended_ || writing_ || unwritten_.empty()) return;
-  many.Write(unwritten_.front(), then_write_on(unwritten_.front().Length()));
+  wire.Write(unwritten_.front(), then_write_on(unwritten_.front().Length()));
   unwritten_.pop_front();
 }
 

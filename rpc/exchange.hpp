@@ -7,16 +7,17 @@
 #include <atomic>
 #include <grpcpp/server_context.h>
 #include <grpcpp/support/async_stream.h>
-#include <grpcpp/support/async_unary_call.h>
 #include <list>
 
 namespace settled::rpc {
 
+grpc::ByteBuffer buffer_of(const std::string& bytes);
+
 /// For the loop's thread only.
 class Exchange : public std::enable_shared_from_this<Exchange> {
  public:
-  explicit Exchange(bool streams) : streams_(streams) {}
-
+  /// `then` follows when the one message of the client has come, or will not come. Not if the call has ended.
+  void read(Loop::Work then);
   Request as_request(std::string_view path) const;
   /// The client's address, a blank, and its port.
   std::string connection() const;
@@ -32,8 +33,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
 
   grpc::ServerContext context;
   grpc::ByteBuffer request;
-  grpc::ServerAsyncResponseWriter<grpc::ByteBuffer> one{&context};
-  grpc::ServerAsyncWriter<grpc::ByteBuffer> many{&context};
+  grpc::ServerAsyncReaderWriter<grpc::ByteBuffer, grpc::ByteBuffer> wire{&context};
   Loop::Work on_end;
 
  private:
@@ -45,7 +45,6 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   Loop::Done* then_write_on(std::size_t written);
   void write_next();
 
-  const bool streams_;
   bool ended_ = false, writing_ = false;
   std::list<grpc::ByteBuffer> unwritten_;
   std::function<void(std::size_t)> on_written_;

@@ -86,7 +86,7 @@ void Listener::start(std::function<void(int, int)> hand_over) {
       if (::poll(&waiting, 1, has_strangers ? static_cast<int>(look_every.count()) : -1) > 0)
         accept_one(hand_over);
       const std::lock_guard lock(mutex_);
-      look_at_connections();
+      look_at_strangers();
       has_strangers = std::ranges::any_of(
           connections_, [](const auto& one) { return one.second.share == share_of_strangers; });
     }
@@ -117,18 +117,28 @@ void Listener::accept_one(const std::function<void(int, int)>& hand_over) {
   hand_over(socket_, connection);
 }
 
-void Listener::saw_call(const std::string& connection, const std::function<std::string()>& share_of_call) {
+std::string Listener::saw_call(const std::string& connection,
+                               const std::function<std::string()>& share_of_call) {
   const std::lock_guard lock(mutex_);
   const auto at = connections_.find(connection);
-  if (at != connections_.end() && at->second.share == share_of_strangers) at->second.share = share_of_call();
+  if (at == connections_.end()) return std::string(share_of_strangers);
+  if (at->second.share == share_of_strangers) at->second.share = share_of_call();
+  return at->second.share;
 }
 
-void Listener::look_at_connections() {
+void Listener::forget_closed() {
+  const auto now = std::chrono::steady_clock::now();
+  if (now < next_sweep_) return;
+  next_sweep_ = now + 10 * look_every;
+  std::erase_if(connections_,
+                [](const auto& one) { return inode_of(one.second.descriptor) != one.second.inode; });
+}
+
+void Listener::look_at_strangers() {
   const auto now = std::chrono::steady_clock::now();
   if (now < next_look_) return;
   next_look_ = now + look_every;
-  std::erase_if(connections_,
-                [](const auto& one) { return inode_of(one.second.descriptor) != one.second.inode; });
+  forget_closed();
 
   std::vector<std::pair<std::uint64_t, Connections::iterator>> strangers;
   for (auto at = connections_.begin(); at != connections_.end(); ++at)
@@ -143,11 +153,14 @@ void Listener::look_at_connections() {
 }
 
 void Listener::make_room() {
-  look_at_connections();
-  if (connections_.size() < connections_max) return;
+  forget_closed();
+  if (connections_.size() < strangers_max) return;
   std::map<std::string, std::size_t> used;
   for (const auto& [name, one] : connections_) ++used[one.share];
-  const auto share = share_to_give_way(used, connections_max);
+  const std::string strangers(share_of_strangers);
+  const bool many_strangers = used.contains(strangers) && used.at(strangers) >= strangers_max;
+  if (!many_strangers && connections_.size() < connections_max) return;
+  const auto share = many_strangers ? strangers : share_to_give_way(used, connections_max);
   cut(std::ranges::min_element(connections_, {}, [&](const auto& one) {
     return std::pair(one.second.share != share, one.second.number);
   }));

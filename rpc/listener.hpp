@@ -15,9 +15,8 @@ namespace settled::rpc {
 
 class Listener {
  public:
-  static constexpr std::size_t connections_max = 1'024;
-  /// gRPC reads a whole message before we see its key. So much may come over all connections that have shown
-  /// none.
+  static constexpr std::size_t connections_max = 1'024, strangers_max = 256;
+  /// So much may come over all connections that have shown no key.
   static constexpr std::uint64_t bytes_of_strangers_max = 32U << 20U;
 
   /// `address` is "127.0.0.1:50056" or "[::1]:50056".
@@ -33,8 +32,8 @@ class Listener {
   void stop();
 
   /// A call has come over this connection, named as by Exchange::connection. Its first valid key gives the
-  /// connection its share. From any thread.
-  void saw_call(const std::string& connection, const std::function<std::string()>& share_of_call);
+  /// connection its share, which is returned. From any thread.
+  std::string saw_call(const std::string& connection, const std::function<std::string()>& share_of_call);
 
  private:
   /// gRPC closes the descriptor without telling us. The inode shows whether it is still this socket.
@@ -48,7 +47,8 @@ class Listener {
 
   void accept_one(const std::function<void(int, int)>& hand_over);
   // These need the mutex.
-  void look_at_connections();
+  void forget_closed();
+  void look_at_strangers();
   void make_room();
   void cut(Connections::iterator connection);
 
@@ -57,7 +57,7 @@ class Listener {
   std::mutex mutex_;
   Connections connections_;
   std::uint64_t accepted_ = 0;
-  std::chrono::steady_clock::time_point next_look_;
+  std::chrono::steady_clock::time_point next_look_, next_sweep_;
   std::jthread thread_;
 };
 }  // namespace settled::rpc

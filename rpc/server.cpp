@@ -1,18 +1,20 @@
 #include "rpc/server.hpp"
 
+#include "domain/shares.hpp"
 #include "port/limits.hpp"
 #include "rpc/call.hpp"
 #include "rpc/exchange.hpp"
 #include "rpc/gate.hpp"
+#include "rpc/health.hpp"
 #include "rpc/listener.hpp"
 #include "rpc/tls.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/requests.hpp"
 
 #include <caf/send.hpp>
+#include <fmt/format.h>
 
 #include <grpcpp/ext/proto_server_reflection_plugin.h>
-#include <grpcpp/health_check_service_interface.h>
 #include <grpcpp/resource_quota.h>
 #include <grpcpp/server.h>
 #include <grpcpp/server_builder.h>
@@ -22,11 +24,25 @@
 
 namespace settled::rpc {
 namespace {
-/// Gives each message as bytes: it is read only when its client is known.
-struct RawService final : pb::SettlementService::AsyncService {
-  using Service::RequestAsyncServerStreaming;
-  using Service::RequestAsyncUnary;
+/// Takes each method as a stream of bytes in both directions. Only then does gRPC show us a call before its
+/// message has come, so that we can count it.
+class RawService final : public grpc::Service {
+ public:
+  explicit RawService(const google::protobuf::ServiceDescriptor& of) : described(of) {
+    paths.reserve(static_cast<std::size_t>(of.method_count()));
+    for (int i = 0; i < of.method_count(); ++i)
+      AddMethod(new grpc::internal::RpcServiceMethod(
+          paths.emplace_back(fmt::format("/{}/{}", of.full_name(), of.method(i)->name())).c_str(),
+          grpc::internal::RpcMethod::BIDI_STREAMING, nullptr));
+  }
+  using Service::RequestAsyncBidiStreaming;
+
+  const google::protobuf::ServiceDescriptor& described;
+  std::vector<std::string> paths;
 };
+
+/// Of one share: calls whose message has not come, and those that watch the health.
+constexpr std::size_t unread_calls_max = 1'024, unread_of_strangers_max = 256;
 
 void set_limits(grpc::ServerBuilder& builder) {
   using std::chrono::milliseconds;
@@ -58,19 +74,20 @@ class Server::Impl {
     // Strangers can cause these lines.
     gpr_set_log_function([](gpr_log_func_args* line) { log_debug("grpc", {{"what", line->message}}); });
     google::protobuf::SetLogHandler(nullptr);
-    grpc::EnableDefaultHealthCheckService(true);
-    grpc::health::v1::HealthCheckRequest::descriptor();  // links its description, for reflection
     grpc::reflection::InitProtoReflectionServerBuilderPlugin();
     grpc::ServerBuilder builder;
     set_limits(builder);
-    acceptor_ = builder.RegisterService(&service_).experimental().AddExternalConnectionAcceptor(
-        grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_);
+    acceptor_ =
+        builder.RegisterService(&service_)
+            .RegisterService(&health_calls_)
+            .experimental()
+            .AddExternalConnectionAcceptor(
+                grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_);
     loop_ = std::make_shared<Loop>(builder.AddCompletionQueue());
     server_ = builder.BuildAndStart();
     if (!server_) return;
-    const auto& service = *pb::Settlement::descriptor()->file()->service(0);
-    for (int i = 0; i < service.method_count(); ++i)
-      await_call(*service.method(i), *method_at('/' + service.full_name() + '/' + service.method(i)->name()));
+    for (RawService* service : {&service_, &health_calls_})
+      for (int i = 0; i < service->described.method_count(); ++i) await_call(*service, i);
     loop_->start([this] { ask_readiness(); });
     listener_.start([this](int listener, int connection) {
       grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters accepted;
@@ -84,6 +101,10 @@ class Server::Impl {
     using namespace std::chrono_literals;
     if (!server_) return;
     listener_.stop();
+    loop_->post([this] {
+      for (const auto& [share, calls] : std::map(unread_))
+        for (const auto& call : calls) call->end({grpc::UNAVAILABLE, "The server stops."});
+    });
     std::jthread no_new_calls(
         [this] { server_->Shutdown(std::chrono::system_clock::now() + settings_.grace + 500ms); });
     for (auto waited = 0ms; unanswered_ > 0 && waited < settings_.grace; waited += 10ms)
@@ -101,63 +122,79 @@ class Server::Impl {
   std::uint16_t port() const { return server_ ? listener_.port() : std::uint16_t{0}; }
 
  private:
-  void await_call(const google::protobuf::MethodDescriptor& described, const Method& method) {
-    const bool streams = described.server_streaming();
-    const auto exchange = std::make_shared<Exchange>(streams);
+  void await_call(RawService& service, int index) {
+    const bool streams = service.described.method(index)->server_streaming();
+    const auto exchange = std::make_shared<Exchange>();
     const Remote remote{loop_, exchange};
     // An idle stream writes nothing, so only this tells that its client has gone.
     auto* const left = streams ? Loop::tag([remote](bool) {
       remote.post([](Exchange& gone) { gone.end(grpc::Status::CANCELLED); });
     })
                                : nullptr;
-    auto* const arrived = Loop::tag([=, this, &described, &method](bool ok) {
+    auto* const arrived = Loop::tag([=, this, &service](bool ok) {
       if (!ok) return delete left;  // the server stops
-      await_call(described, method);
-      open_.emplace(exchange, method.doubt);
-      if (!streams) ++unanswered_;
-      exchange->on_end = [this, streams, call = remote.exchange] {
-        if (!streams) --unanswered_;
-        open_.erase(call.lock());
-      };
-      auto request = exchange->as_request(method.path);
-      listener_.saw_call(exchange->connection(), [&] { return settings_.share_of(request); });
-      const Lang lang = lang_of(request);
-      const auto responder = responder_for(remote, lang);
-      if (!settings_.admits || settings_.admits(request.peer))
-        return settings_.handle(std::move(request), responder);
-      responder(answer_of(
-          declined({Errc::forbidden, "", say_request("http_not_a_proxy", request.peer)}, method.doubt), lang,
-          ""));
+      await_call(service, index);
+      const std::string& path = service.paths.at(static_cast<std::size_t>(index));
+      count_as_unread(exchange, listener_.saw_call(exchange->connection(), [&] {
+        return settings_.share_of(exchange->as_request(path));
+      }));
+      exchange->read([=, this, &service, &path] {
+        &service == &health_calls_ ? health_.answer(exchange, streams)
+                                   : take(exchange, *method_at(path), streams);
+      });
     });
-    auto* const queue = loop_->queue();
-    if (!streams)
-      return service_.RequestAsyncUnary(described.index(), &exchange->context, &exchange->request,
-                                        &exchange->one, queue, queue, arrived);
-    exchange->context.AsyncNotifyWhenDone(left);
-    service_.RequestAsyncServerStreaming(described.index(), &exchange->context, &exchange->request,
-                                         &exchange->many, queue, queue, arrived);
+    if (streams) exchange->context.AsyncNotifyWhenDone(left);
+    service.RequestAsyncBidiStreaming(index, &exchange->context, &exchange->wire, loop_->queue(),
+                                      loop_->queue(), arrived);
+  }
+
+  /// Until its `on_end` is called.
+  void count_as_unread(const std::shared_ptr<Exchange>& exchange, const std::string& share) {
+    auto& calls = unread_[share];
+    exchange->on_end = [&calls, place = calls.insert(calls.end(), exchange)] { calls.erase(place); };
+    if (calls.size() > (share == share_of_strangers ? unread_of_strangers_max : unread_calls_max))
+      std::shared_ptr(calls.front())
+          ->end({grpc::UNAVAILABLE, "Your share of the calls without a message is in use."});
+  }
+
+  void take(const std::shared_ptr<Exchange>& exchange, const Method& method, bool streams) {
+    const Remote remote{loop_, exchange};
+    open_.emplace(exchange, method.doubt);
+    if (!streams) ++unanswered_;
+    exchange->on_end();
+    exchange->on_end = [this, streams, call = remote.exchange] {
+      if (!streams) --unanswered_;
+      open_.erase(call.lock());
+    };
+    auto request = exchange->as_request(method.path);
+    const Lang lang = lang_of(request);
+    const auto responder = responder_for(remote, lang);
+    if (!settings_.admits || settings_.admits(request.peer))
+      return settings_.handle(std::move(request), responder);
+    responder(answer_of(
+        declined({Errc::forbidden, "", say_request("http_not_a_proxy", request.peer)}, method.doubt), lang,
+        ""));
   }
 
   void ask_readiness() {
-    const auto tell = [this, loop = loop_](bool ready) {
-      loop->post([this, ready] {
-        for (const char* name : {"", pb::SettlementService::service_full_name()})
-          server_->GetHealthCheckService()->SetServingStatus(name, ready);
-      });
-    };
-    settings_.ask_readiness(tell);
+    settings_.ask_readiness(
+        [this, loop = loop_](bool ready) { loop->post([this, ready] { health_.set_serving(ready); }); });
   }
 
   const ServerSettings settings_;
   const std::shared_ptr<grpc::ServerCredentials> credentials_;
   Listener listener_;
-  RawService service_;
+  RawService service_{*pb::Settlement::descriptor()->file()->service(0)},
+      health_calls_{*grpc::health::v1::HealthCheckRequest::descriptor()->file()->service(0)};
+  HealthService health_;
   std::shared_ptr<Loop> loop_;
   std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> acceptor_;
   std::unique_ptr<grpc::Server> server_;
   /// With what the loss of their answer means. For the loop's thread.
   std::unordered_map<std::shared_ptr<Exchange>, MoneyState> open_;
   std::atomic<int> unanswered_{0};  // those of them that are no streams
+  /// By share, the oldest first.
+  std::map<std::string, std::list<std::shared_ptr<Exchange>>> unread_;
 };
 
 Server::Server(ServerSettings settings) : impl_(std::make_unique<Impl>(std::move(settings))) {}
