@@ -1,6 +1,7 @@
 #include "api/admission.hpp"
 
 #include "api/key_ring.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/requests.hpp"
@@ -15,12 +16,21 @@ Result<std::shared_ptr<const Client>> client_of(const KeyRing& keys, const std::
   return std::move(found.client);
 }
 
+Refusal without_scope(const Client& client, Scope scope) {
+  if (client.key_only_reads)
+    return {Errc::forbidden, "", say_control("key_only_reads", client.acting.key, client.acting.key_made_by),
+            say_control("key_by_two_people", client.id)};
+  return {Errc::forbidden, "", say_request("no_scope", client.id, to_string(scope)),
+          say_request("client_with_scope")};
+}
+
 std::optional<Refusal> not_admitted(const Client& client, Needs needs, bool by_person) {
-  if (!client.scopes.has(needs.scope) && !(needs.or_own && client.participant != house))
+  const bool within_reach = client.participant == house || for_participants(needs.scope) || needs.for_team;
+  if (!(within_reach && client.scopes.has(needs.scope)) && !(needs.or_own && client.participant != house)) {
+    if (within_reach) return without_scope(client, needs.scope);
     return Refusal{Errc::forbidden, "", say_request("no_scope", client.id, to_string(needs.scope)),
-                   client.participant == house || for_participants(needs.scope)
-                       ? say_request("client_with_scope")
-                       : say_request("house_client_with_scope")};
+                   say_request("house_client_with_scope")};
+  }
   if (needs.of_house && client.participant != house)
     return Refusal{Errc::forbidden, "", say_payment("for_the_house", client.id, client.participant),
                    say_request("house_client_with_scope")};

@@ -19,6 +19,7 @@ struct Needs {
   Scope scope;
   bool of_house = false;
   bool or_own = false;
+  bool for_team = false;
 };
 /// For clients of the house only, although others can have the scope.
 constexpr Needs house_only(Scope scope) {
@@ -34,9 +35,18 @@ constexpr Needs or_own(Scope scope) {
   return needs;
 }
 
+/// A participant's person can have this scope, too. The route gives that person only what is the
+/// participant's.
+constexpr Needs also_of_team(Scope scope) {
+  Needs needs(scope);
+  needs.for_team = true;
+  return needs;
+}
+
 /// Errors: unauthorized. `key` is its SHA-256; nothing: the request has none.
 Result<std::shared_ptr<const Client>> client_of(const KeyRing& keys, const std::optional<Digest>& key,
                                                 Micros now);
+Refusal without_scope(const Client& client, Scope scope);
 /// `by_person`: the client is one of two people who decide.
 std::optional<Refusal> not_admitted(const Client& client, Needs needs, bool by_person);
 

@@ -31,6 +31,18 @@ class Desk {
               [asker](caf::error& why) { answer_error(*asker, why); });
   }
 
+  /// The same for what an answer can do without: if the actor fails, `then` gets null.
+  template <class Answer, class Handle, class Question, class Asker, class Then>
+  void ask_besides(Handle FrontActors::*whom, Question question, const std::shared_ptr<Asker>& asker,
+                   Then then) const {
+    const auto go_on = [asker, then](const Answer* answer) { guarded(asker, [&] { then(*asker, answer); }); };
+    const auto& actor = self->state.actors.*whom;
+    if (!actor) return go_on(nullptr);
+    self->request(actor, self->state.limits.answer_max, std::move(question))
+        .then([go_on](const Answer& answer) { go_on(&answer); },
+              [go_on](const caf::error&) { go_on(nullptr); });
+  }
+
   /// A list from the database. One list is read at a time. `narrower` is what a client can add if the list
   /// would read too much.
   template <class Answer, class Question, class Asker, class Then>

@@ -3,6 +3,7 @@
 #include "domain/access/identity.hpp"
 #include "security/digest.hpp"
 #include "security/hmac.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/requests.hpp"
 
 #include <algorithm>
@@ -13,6 +14,12 @@ namespace {
 constexpr Micros minute = 60'000'000;
 /// Clients and keys change at once, so the newest version holds.
 constexpr Micros newest = std::numeric_limits<Micros>::max();
+
+std::vector<AccessKey> made_keys(const Records& records) {
+  auto keys = access_keys(records);
+  std::erase_if(keys, [](const AccessKey& key) { return key.proposed; });
+  return keys;
+}
 
 /// The client as it acts with this key. `all` are the keys of all clients; none where one key may do
 /// everything.
@@ -26,12 +33,28 @@ Client with_key(Client client, const AccessKey& key, const std::vector<AccessKey
   acting.key_made_by = key.made_alone_by;
   if (!client.person) return client;
   if (!key.made_alone_by.empty()) acting.same_hands.push_back({key.made_alone_by, newest});
+  // A participant's admin may have made the keys of both people.
+  const auto has_same_maker = [&](const AccessKey& other) {
+    return client.participant != house && !key.made_alone_by.empty() &&
+           other.made_alone_by == key.made_alone_by;
+  };
   for (const AccessKey& other : all)
-    if (other.made_alone_by == client.id)
+    if (other.made_alone_by == client.id || has_same_maker(other))
       acting.same_hands.push_back({other.client, other.revoked_at != 0   ? other.revoked_at
                                                  : other.expires_at != 0 ? other.expires_at
                                                                          : newest});
   return client;
+}
+
+/// What level 2 leaves of a client with this key.
+void judge_by_effect(Client& client, KeyFault fault, const Records& records) {
+  if (fault == KeyFault::of_one_person) {
+    client.key_only_reads = true;
+    client.scopes.keep_only(reading_scopes());
+  }
+  // A person who is turned into a system keeps the keys of that time.
+  client.acting.is_house_system = fault == KeyFault::none && client.participant == house &&
+                                  !is_built_in(client.id) && !was_ever_a_person(records, client.id);
 }
 
 /// True if one of these people can ask with this scope, and another one can approve it.
@@ -48,9 +71,10 @@ std::string day(Micros at) { return rfc3339(at).substr(0, 16) + " UTC"; }
 }  // namespace
 
 KeyRing::KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer,
-                 const SharedSignIn& shared)
+                 const SharedSignIn& shared, KeyControls controls)
     : configured_(std::move(configured)),
       always_persons_(always_persons),
+      controls_(controls),
       issuer_(std::move(issuer)),
       salt_(sha256(shared.secret)),
       holders_(holders_of({})),
@@ -66,28 +90,51 @@ Digest KeyRing::of_named_key(const std::string& client, const std::string& key_i
 
 void KeyRing::know(const Records& records) { holders_.set(holders_of(records)); }
 
-KeyRing::Holders KeyRing::holders_of(const Records& records) {
-  auto keys = access_keys(records);
-  std::erase_if(keys, [](const AccessKey& key) { return key.proposed; });
-  const auto& to_compare = always_persons_ ? std::vector<AccessKey>() : keys;
+std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records, KeyControls controls) const {
+  const auto made = made_keys(records);
+  const auto& to_compare = always_persons_ ? std::vector<AccessKey>() : made;
   std::map<std::string, Client, std::less<>> clients;
   for (const Record* record : records.in_force(client_type.name, newest))
     if (auto client = client_from(records, record->name, newest))
       clients.emplace(record->name, std::move(*client));
-  // From here on an identity is one more key of its client.
+  auto keys = made;
   for (const TokenIdentity& one : token_identities(records))
     if (const auto at = clients.find(one.client);
-        at != clients.end() &&
+        at != clients.end() && (one.of_two_people || !controls.by_effect) &&
         (one.issuer == shared_secret_issuer ? !at->second.person : one.issuer == issuer_))
       keys.push_back({.id = "identity:" + one.name + ':' + std::to_string(one.version),
                       .client = one.client,
                       .digest = of_identity(one.issuer, one.subject)});
 
-  std::vector<Client> people;  // of the house, once for each key that is not revoked
-  for (const AccessKey& key : keys)
-    if (const auto at = clients.find(key.client);
-        at != clients.end() && at->second.person && at->second.participant == house && key.revoked_at == 0)
-      people.push_back(with_key(at->second, key, to_compare));
+  std::vector<KeyOfClient> all;
+  for (AccessKey& key : keys) {
+    const auto fault = controls.by_effect ? fault_of(key, records, controls.in_production) : KeyFault::none;
+    KeyOfClient& one = all.emplace_back(KeyOfClient{std::move(key), std::nullopt, fault == KeyFault::test});
+    const auto at = clients.find(one.key.client);
+    if (at == clients.end()) continue;
+    one.client = with_key(at->second, one.key, to_compare);
+    if (controls.by_effect) judge_by_effect(*one.client, fault, records);
+  }
+  return all;
+}
+
+std::vector<Client> KeyRing::people_with(const std::vector<KeyOfClient>& keys, Micros at) {
+  std::vector<Client> people;
+  for (const auto& [key, client, is_refused] : keys)
+    if (client && client->person && client->participant == house && !is_refused && !key.has_ended(at))
+      people.push_back(*client);
+  return people;
+}
+
+bool KeyRing::has_two_people(const Records& records, KeyControls controls, Micros now) const {
+  return can_decide(people_with(keys_in(records, controls), now), Scope::clients_write);
+}
+
+KeyRing::Holders KeyRing::holders_of(const Records& records) {
+  auto keys = keys_in(records, controls_);
+  // Time alone does not turn the keys of the configuration into people.
+  const auto people = people_with(keys, 0);
+  const auto to_compare = always_persons_ ? std::vector<AccessKey>() : made_keys(records);
   Holders holders;
   for (const ApiKey& key : configured_) {
     auto client = house_admin(key.id, always_persons_ || !can_decide(people, Scope::operations_write));
@@ -95,17 +142,18 @@ KeyRing::Holders KeyRing::holders_of(const Records& records) {
     holders.insert_or_assign(
         key.digest, Holder{std::make_shared<const Client>(with_key(client, {.id = "configured"}, to_compare)),
                            0, 0, nullptr});
-    clients.insert_or_assign(key.id, std::move(client));
+    for (KeyOfClient& one : keys) {
+      if (one.key.client != key.id) continue;
+      one.client = with_key(client, one.key, to_compare);
+      if (controls_.by_effect) judge_by_effect(*one.client, fault_of(one.key, records, false), records);
+    }
   }
   const std::lock_guard lock(uses_mutex_);
-  for (const AccessKey& key : keys) {
+  for (auto& [key, client, is_refused] : keys) {
     auto& use = uses_[key.id];
     if (!use) use = std::make_shared<std::atomic<Micros>>(0);
-    const auto client = clients.find(key.client);
-    holders.emplace(key.digest, Holder{client == clients.end() ? nullptr
-                                                               : std::make_shared<const Client>(with_key(
-                                                                     client->second, key, to_compare)),
-                                       key.expires_at, key.revoked_at, use});
+    holders.emplace(key.digest, Holder{client ? std::make_shared<const Client>(std::move(*client)) : nullptr,
+                                       key.expires_at, key.revoked_at, use, is_refused});
   }
   Holders by_name;
   for (const auto& [digest, holder] : holders)
@@ -127,6 +175,7 @@ KeyRing::Found KeyRing::find(const Digest& key, Micros now) const {
   const Holder& holder = at->second;
   if (holder.revoked_at != 0) return {nullptr, say_request("api_key_revoked")};
   if (!holder.client) return {nullptr, say_request("api_key_without_client")};
+  if (holder.is_refused_test_key) return {nullptr, say_control("test_key_in_production")};
   if (holder.expires_at != 0 && holder.expires_at <= now)
     return {nullptr, say_request("api_key_expired", day(holder.expires_at))};
   // Once a minute, so that requests do not compete for the memory of a busy key.

@@ -37,16 +37,25 @@ struct SharedSignIn {
   std::string secret = random_hex(32);
 };
 
+/// What level 2 of the controls asks of keys (domain/access/access_key.hpp: KeyFault).
+struct KeyControls {
+  bool by_effect = false;
+  bool in_production = false;  // and not in staging, whose keys are test keys
+};
+
 class KeyRing {
  public:
   /// `always_persons`: the clients of the configuration always count as persons. Otherwise they do only until
   /// one other person with a key can ask for a decision, and another one can approve it.
   /// `issuer` is the identity provider; empty: there is none.
   KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer = {},
-          const SharedSignIn& shared = {});
+          const SharedSignIn& shared = {}, KeyControls controls = {});
 
   /// Takes over all clients and keys. From one thread at a time.
   void know(const Records& records);
+
+  /// True if under these controls one person of the house could enrol people now, and another one approve it.
+  bool has_two_people(const Records& records, KeyControls controls, Micros now) const;
 
   struct Found {
     std::shared_ptr<const Client> client;  // null: the key is not valid
@@ -74,6 +83,7 @@ class KeyRing {
     std::shared_ptr<const Client> client;
     Micros expires_at = 0, revoked_at = 0;
     LastUse last_use;
+    bool is_refused_test_key = false;
   };
   struct DigestHash {
     std::size_t operator()(const Digest& digest) const noexcept {
@@ -83,10 +93,20 @@ class KeyRing {
     }
   };
   using Holders = std::unordered_map<Digest, Holder, DigestHash>;
+  struct KeyOfClient {
+    AccessKey key;
+    std::optional<Client> client;  // as it acts with the key. Nothing: it is gone
+    bool is_refused = false;
+  };
+  /// An identity is one more key of its client. Those of the configuration's clients have no client yet.
+  std::vector<KeyOfClient> keys_in(const Records& records, KeyControls controls) const;
+  /// Those of the house, once for each key that was not revoked, and had not expired at that time.
+  static std::vector<Client> people_with(const std::vector<KeyOfClient>& keys, Micros at);
   Holders holders_of(const Records& records);
 
   const std::vector<ApiKey> configured_;
   const bool always_persons_;
+  const KeyControls controls_;
   const std::string issuer_;
   const Digest salt_;
   mutable std::mutex uses_mutex_;

@@ -1,5 +1,6 @@
 #include "api/rates.hpp"
 
+#include "domain/access/access.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -29,9 +30,11 @@ Problem RateVerdict::problem(MoneyState doubt) const {
 }
 
 RateVerdict Rates::of_client(const std::string& client, Instant now) {
-  const RequestRate rate = limits_.get().of(client);
-  return verdict_of("client", clients_.count(client, rate, now),
-                    [&] { return say_access("rate_of_client", client, rate.requests, rate.seconds); });
+  const RateLimits& limits = limits_.get();
+  const std::string counted(limits.own.contains(client) ? std::string_view(client) : counted_as(client));
+  const RequestRate rate = limits.of(counted);
+  return verdict_of("client", clients_.count(counted, rate, now),
+                    [&] { return say_access("rate_of_client", counted, rate.requests, rate.seconds); });
 }
 
 RateVerdict Rates::of_payment_token(const std::string& token, Instant now) {

@@ -71,6 +71,12 @@ std::optional<SessionTable::Found> SessionTable::find(const Digest& session, Mic
   return Found{found.key, found.opened_at + lasts_max};
 }
 
+bool SessionTable::use_login(const Digest& key, Micros logged_in_at) {
+  const std::lock_guard lock(mutex_);
+  Micros& last = last_logins_[key];
+  return std::exchange(last, std::max(last, logged_in_at)) < logged_in_at;
+}
+
 SessionChanges SessionTable::changes_since(const BrowserSessions& before) const {
   constexpr Micros use_is_news = 60'000'000;
   SessionChanges changes;

@@ -37,6 +37,9 @@ class SessionTable {
   /// A session that is still valid. This counts as its use.
   std::optional<Found> find(const Digest& session, Micros now);
 
+  /// False if this login at the identity provider, or a later one, has opened a session of the key before.
+  bool use_login(const Digest& key, Micros logged_in_at);
+
   /// `exchange` stores this node's changes, and returns the sessions of all nodes if they have changed. If it
   /// throws, the next call has the changes again. REQUIRES: one thread at a time.
   void share(const std::function<std::optional<BrowserSessions>(const SessionChanges&)>& exchange);
@@ -53,6 +56,7 @@ class SessionTable {
   std::mutex mutex_;
   BrowserSessions sessions_;
   BrowserSessions stored_;  // as of the last `share`
+  std::map<Digest, Micros> last_logins_;
 };
 
 }  // namespace settled

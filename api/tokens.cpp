@@ -4,6 +4,7 @@
 #include "domain/written/written_amount.hpp"
 #include "security/hmac.hpp"
 #include "text/catalogue/access.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
@@ -14,8 +15,6 @@
 namespace settled {
 namespace {
 constexpr std::string_view payment_token_start = "pt_";
-/// By so much the clock of another issuer may differ from ours.
-constexpr Micros clock_leeway = 30 * one_second;
 
 Refusal bad_token(Text why, Text remedy = say_access("a_new_token")) {
   return {Errc::unauthorized, "", std::move(why), std::move(remedy)};
@@ -71,13 +70,35 @@ std::optional<Refusal> not_of_provider(const Jwt& token, KeySet::Check signature
                        : say_access("token_key_unknown", excerpt(token.key_id), excerpt(token.algorithm)));
 }
 
+/// The application that the token was made for. Providers differ in the claim.
+std::string application_of(const Jwt& token) {
+  for (const char* claim : {"azp", "client_id", "appid", "cid"})
+    if (auto name = token.claim(claim); !name.empty()) return name;
+  return {};
+}
+
+std::optional<Refusal> not_for_a_person(const Jwt& token, const TokenRules& rules, Micros ends_at,
+                                        Micros now) {
+  if (const auto application = application_of(token);
+      application.empty() || std::ranges::count(rules.applications, application) == 0)
+    return bad_token(say_control("token_of_other_application", excerpt(application)),
+                     say_control("a_named_application"));
+  if (token.claims.member("nonce") || token.claims.member("cnf") ||
+      ends_at > now + one_day + 2 * clock_leeway)
+    return bad_token(say_control("token_not_for_person"), say_control("a_named_application"));
+  return std::nullopt;
+}
+
 Result<CheckedToken> by_provider(const Jwt& token, const TokenRules& rules, const KeyRing& keys, Micros now) {
   const auto facts = rules.provider->facts();
   if (!facts) return Refusal{Errc::peer_unavailable, "", say_access("provider_away")};
   const auto signature = facts->keys.check(token);
   if (signature != KeySet::Check::good) rules.provider->look_again();
   if (auto wrong = not_of_provider(token, signature, rules.names.issuer)) return std::move(*wrong);
-  return holder_of(token, rules.names.issuer, rules.names.audience, keys, now);
+  auto holder = holder_of(token, rules.names.issuer, rules.names.audience, keys, now);
+  if (!holder || !rules.strict_for_people || !holder->client->person) return holder;
+  if (auto wrong = not_for_a_person(token, rules, holder->credential.ends_at, now)) return std::move(*wrong);
+  return holder;
 }
 
 Result<CheckedToken> by_shared_secret(const Jwt& token, const TokenRules& rules, const KeyRing& keys,
@@ -143,7 +164,9 @@ Result<CheckedToken> check_id_token(std::string_view text, const std::string& no
   if (token->claim("nonce") != nonce) return bad_token(say_access("sign_in_not_begun"));
   if (token->claims.member("azp") && token->claim("azp") != names.client_id)
     return bad_token(say_access("token_claim", "azp", names.client_id));
-  return holder_of(*token, names.issuer, names.client_id, keys, now);
+  auto holder = holder_of(*token, names.issuer, names.client_id, keys, now);
+  if (const auto at = time_in(*token, "auth_time"); holder && at) holder->logged_in_at = *at;
+  return holder;
 }
 
 std::string make_payment_token(const SettlementOrder& terms, const Caller& maker, Micros ends_at,

@@ -25,6 +25,9 @@ struct TokenRules {
   std::shared_ptr<IdentityProvider> provider = {};  // null: there is none
   ProviderNames names = {};
   std::string own_secret = {};
+  /// Level 2 of the controls: a login is fresh, and a person's token is of one of the applications.
+  bool strict_for_people = false;
+  std::vector<std::string> applications = {};
 };
 
 /// A collection that lacks only its payer.
@@ -37,7 +40,11 @@ struct CheckedToken {
   Credential credential;
   std::shared_ptr<const Client> client;
   std::optional<PaymentGrant> grant = {};  // if there is one, it allows nothing else
+  Micros logged_in_at = 0;  // of an ID token: when the person has proved itself. 0: it does not say
 };
+
+/// By so much the clock of another issuer may differ from ours.
+inline constexpr Micros clock_leeway = 30 * one_second;
 
 /// For a token with a grant that is shown anywhere else.
 Refusal only_for_checkout();

@@ -2,6 +2,7 @@
 
 #include "api/refusal_table.hpp"
 #include "domain/bank.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/hub.hpp"
 #include "text/encoding/utf8.hpp"
@@ -64,7 +65,7 @@ std::string without_detail(const std::string& note) {
 }  // namespace
 
 Settlement for_partner(Settlement s, Lang lang) {
-  if (names_the_house(s)) {
+  if (names_the_house(s) && !awaits_own_second_person(s)) {
     const auto code = errc_from(s.failure_code);
     s.failure_detail = code ? title(*code, lang) : "";
     s.waiting_detail.clear();
@@ -181,11 +182,11 @@ std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settle
     if (!cannot_cancel(s)) allowed.emplace_back("cancel");
     if (!cannot_retry(s) && !after.replaced_by && !after.paid_late) allowed.emplace_back("retry");
   }
-  if (!viewer.scopes.has(Scope::operations_write)) return allowed;
-  if (!cannot_decide(ActionKind::resolve, "executed", s, after))
+  if (viewer.scopes.has(Scope::operations_write) && !cannot_decide(ActionKind::resolve, "executed", s, after))
     allowed.emplace_back(final_status(s.status) ? "book" : "resolve");
-  for (const ActionKind kind : {ActionKind::compensate, ActionKind::decide})
-    if (!cannot_decide(kind, "", s, after)) allowed.push_back(to_string(kind));
+  for (const auto& [kind, scope] : {std::pair(ActionKind::compensate, Scope::operations_write),
+                                    {ActionKind::decide, Scope::compliance_write}})
+    if (viewer.scopes.has(scope) && !cannot_decide(kind, "", s, after)) allowed.push_back(to_string(kind));
   return allowed;
 }
 

@@ -15,7 +15,9 @@ std::optional<Refusal> cannot_change_webhooks(const Client& client);
 /// Scheme, host and port. The rest of an address may have a password.
 std::string origin_of(const Webhook& webhook);
 
-/// Also records who has done it, as an event of this kind.
+/// Records who has changed it, as an event of this kind.
+void note_webhook(const Desk& desk, const Caller& caller, const char* kind, const Webhook& changed);
+/// Also notes it.
 void change_webhook(const Desk& desk, const RequesterPtr& requester, const Caller& caller, const char* kind,
                     ChangeWebhook change, const std::function<void(const WebhookPage&)>& then);
 }  // namespace settled

@@ -282,6 +282,8 @@ struct SecurityConfig {
   /// Controls that would stop a program of an earlier release hold from level 2 on. `init` writes the
   /// highest.
   int controls = 1;
+  /// At level 2 in production, a reference that is new in a connector's record begins with one of these.
+  std::vector<std::string> connector_secrets{"env:CONNECTOR_", "file:/etc/settled/connectors/"};
 };
 
 /// [jwt]: tokens that another service signs with a shared secret.
@@ -300,6 +302,8 @@ struct OidcConfig {
   std::string audience = "settled";
   /// The console as a client of the provider, and its address for browsers. Empty: people sign in with keys.
   std::string client_id, redirect_uri;
+  /// At level 2 in production, only their tokens stand for a person.
+  std::vector<std::string> applications;
   /// Empty: a public client.
   Secret client_secret;
   /// Who signs its certificate. Empty: those that the machine trusts.
@@ -352,5 +356,10 @@ struct Config {
   std::shared_ptr<SecretKeeper> secrets;
   std::map<std::string, std::string> variables;
 };
+
+/// Development keeps its one-key set-up at any level.
+inline bool controls_by_effect(const Config& config) {
+  return has_production_rules(config.environment) && config.security.controls >= 2;
+}
 
 }  // namespace settled

@@ -60,6 +60,10 @@ CLI::App* add_init(CLI::App& app, InitWish& wish) {
   init->add_option("--daily-max", wish.daily_max,
                    "what one person may fund, and pay in a participant's name, in a day (default: nothing)")
       ->type_name("XOF=AMOUNT");
+  init->add_option("--controls", wish.controls,
+                   "the level of controls; 1 is for programs that level 2 stops (default 2)")
+      ->check(CLI::Range(1, 2))
+      ->type_name("LEVEL");
   init->add_option("--user", wish.user, "who runs the service (default: settled for /etc/settled, else you)")
       ->type_name("NAME");
   init->add_option("--keys-to", wish.keys_folder, "the folder for the two people's keys (default: this one)")

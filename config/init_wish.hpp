@@ -15,6 +15,7 @@ struct InitWish {
   std::string certificate, key;    // empty: a certificate is made
   std::vector<std::string> names;  // for a certificate that is made
   std::vector<std::string> daily_max;
+  int controls = 2;
   std::string user;
   std::string keys_folder = ".";
 };

@@ -44,10 +44,6 @@ std::string_view to_string(SettingKind kind) {
   return names.at(static_cast<std::size_t>(kind));
 }
 
-bool is_reference(std::string_view text) {
-  return text.starts_with("env:") || text.starts_with("file:") || text.starts_with("vault:");
-}
-
 std::optional<std::string> resolve_secret(std::string_view reference, const RawValue& source, Secret& out) {
   auto colon = reference.find(':');
   if (!is_reference(reference))

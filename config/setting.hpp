@@ -5,6 +5,7 @@
 // that only this type of connector has.
 #pragma once
 #include "security/secret.hpp"
+#include "text/reference.hpp"
 
 #include <array>
 #include <cstddef>
@@ -72,7 +73,6 @@ struct Setting {
 /// "env:NAME", "file:PATH" and "vault:PATH#KEY" become their secret. Returns what is wrong, without a value
 /// that could be a secret itself.
 std::optional<std::string> resolve_secret(std::string_view reference, const RawValue& source, Secret& out);
-bool is_reference(std::string_view text);
 
 /// The usual kinds of settings. `at` leads from a Target to its member: &RestBankSettings::key_id, or a
 /// function.

@@ -20,6 +20,9 @@ struct GateRules {
   bool development = false;                     // a browser on this machine is the first of `keys`
   std::string_view environment = "production";  // its name, for clients
   TokenRules tokens = {};
+  int controls = 1;  // security.controls
+  KeyControls of_keys = {};
+  std::vector<std::string> connector_secrets = {};  // security.connector_secrets
 };
 
 /// The header Host in two parts: "127.0.0.1" and "8086".

@@ -18,7 +18,7 @@ std::optional<Response> if_too_many(const Request& request, const RateVerdict& v
 
 /// Otherwise a limit that is too low could not be taken back.
 bool is_about_limits(const Request& request) {
-  return request.path.starts_with("/api/v1/records/rate_limit/") &&
+  return request.path.starts_with("/api/v1/records/rate_limit/") && request.client->participant == house &&
          request.client->scopes.has(rate_limit_type.changed_with);
 }
 }  // namespace

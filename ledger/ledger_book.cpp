@@ -14,7 +14,7 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       breaks_(snapshot.open_breaks),
       incidents_(std::move(snapshot.open_incidents)),
       rules_(rules_from(snapshot.records)),
-      records_(std::move(snapshot.records), record_types(), settings_.two_people),
+      records_(std::move(snapshot.records), record_types(), settings_.two_people, settings_.by_effect()),
       participants_(participants_from(records_.records())),
       risk_(std::move(snapshot.recent_payments)),
       sums_(snapshot.daily_sums) {

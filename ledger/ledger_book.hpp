@@ -64,8 +64,8 @@ class LedgerBook {
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_desk};
   StatementDesk statements{settings_, core_, records_, breaks_, funds_, steps, fact_book, break_desk};
   NettingDesk netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
-  AccountDesk accounts{settings_, core_, records_, open_, funds_, sums_};
-  RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways, open_};
+  AccountDesk accounts{settings_, core_, records_, open_, breaks_, funds_, sums_};
+  RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways, open_, actions_};
 
   /// An approved funding, credit line, tier or closing of a break is carried out at once.
   /// REQUIRES: a funding's account has none with its reference; `known` is of the break that is closed.

@@ -16,10 +16,12 @@ struct LedgerBookSettings {
   Clock clock;
   /// For what the ledger opens by itself: the next settlement of a chain, an account of the house.
   Ids ids;
-  /// Why compliance must review an order that has waited and would go now; empty: it need not.
-  std::function<Text(const SettlementOrder&)> held_because = [](const SettlementOrder&) { return Text(); };
+  /// A sentence for each hit of the blocked list in the texts of an order.
+  std::function<std::vector<Text>(const SettlementOrder&)> hits_in = [](const SettlementOrder&) {
+    return std::vector<Text>();
+  };
   /// The same for one name, number or BIC of a party. Null: the blocked list is empty.
-  std::function<Text(const std::string&)> listed = {};
+  std::function<std::vector<Text>(const std::string&)> listed = {};
   WaitingLimits waiting = {};
   /// Between the tries of a reversal that its bank has refused twice.
   Micros reversal_pause = 600'000'000;
@@ -34,7 +36,8 @@ struct LedgerBookSettings {
   /// A second person approves what widens a right or decides who bears a loss: windows, calendars, the end of
   /// a bank's suspension, credit lines, tiers, people, their keys, and the closing of a break about money.
   bool two_people = false;
-  /// `security.controls`. At level 2, a payout that is equal to an open or paid one must say `again`.
+  /// `security.controls`. At level 2, a payout that is equal to an open or paid one must say `again`,
+  /// all rules against fraud apply to refunds, and participants have shares of the treasury.
   int controls = 1;
   /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked
   /// about it.
@@ -51,6 +54,8 @@ struct LedgerBookSettings {
   };
   RailWorks works = [](const std::string&) { return true; };
 
+  /// Level 2 in production: two people decide whatever lets one of them move or hide other people's money.
+  bool by_effect() const { return two_people && controls >= 2; }
   /// Those of a connector that is gone offer nothing.
   std::shared_ptr<const RailTerms> terms_of(const std::string& connector) const {
     const auto all = rails();

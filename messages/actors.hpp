@@ -56,7 +56,9 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<TryOrders>::with<OrdersTried>, caf::replies_to<RecordNotice>::with<RecordsFound>,
     caf::replies_to<ReadInFlight>::with<InFlight>, caf::replies_to<ProveByStatement>::with<ActionAnswered>,
     caf::replies_to<TellFacts>::with<ActionAnswered>, caf::replies_to<FundByStatement>::with<Count>,
-    caf::replies_to<ReportDifferences>::with<Count>>;
+    caf::replies_to<ReportDifferences>::with<Count>, caf::replies_to<ScreenAgain>::with<Count>,
+    caf::replies_to<RevokeStolenKey>::with<KeyRevoked>,
+    caf::replies_to<ReadOwnApprovals>::with<OwnApprovals>>;
 
 /// actors/rails/connector: exchanges messages with one bank.
 using ConnectorActor = caf::typed_actor<caf::replies_to<SendPayment>::with<RailAnswer>,

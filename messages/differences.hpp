@@ -31,6 +31,7 @@ struct ReportDifferences {
   AccountId account;
   std::vector<BreakId> gone = {};
   std::vector<StatementBreak> found = {};
+  std::string by = {}, reason = {};  // if people have ended those that are gone
 };
 
 /// Records what banks have said about payments, and books what follows from all their facts. Sent by a

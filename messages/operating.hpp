@@ -41,7 +41,25 @@ struct ApproveAction {
   ActionId action;
   SettlementId settlement;
   Digest digest{};
+  /// A participant's person names a payment that waits for its own second person, and may end it with a
+  /// reason.
+  std::string declined_because = {};
 };
+/// The oldest payments that wait for this participant's own second person. Answered with OwnApprovals.
+struct ReadOwnApprovals {
+  static constexpr std::size_t most = 200;
+  std::string participant;  // empty: of all
+};
+struct OwnApprovals {
+  struct One {
+    SettlementPtr settlement;  // of a payout, its first slice
+    OperatorAction action;     // as it would be recorded
+    std::vector<Text> words;
+  };
+  std::vector<One> all;
+};
+/// The blocked list may have changed. Answered with Count: how many payments it has stopped.
+struct ScreenAgain {};
 /// The second person says no, or the first one withdraws the request. The settlement does not change.
 /// Refusal: already_resolved.
 struct RejectAction {
@@ -369,6 +387,8 @@ struct ListRecords {  // answer: RecordPage, by storage/read/pg_reader
 struct SumRecords {  // answer: GroupSums, by storage/read/pg_reader
   ListRecords list;
 };
+/// The fundings that were booked while the ledger ran outside production. Answered with GroupSums.
+struct SumPlayMoney {};
 /// Each item is a JSON object.
 struct RecordPage {
   std::vector<std::string> items;

@@ -2,6 +2,7 @@
 // API sends them to ledger/commit/ledger_writer.
 #pragma once
 #include "domain/access/caller.hpp"
+#include "domain/access/theft.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/records/record.hpp"
 #include "messages/local.hpp"
@@ -27,6 +28,7 @@ struct ChangeRecord {
   Micros valid_from = 0;  // 0: at once
   std::string reason;
   std::optional<int> based_on = {};  // the newest version that the client has seen; 0: it knows of none
+  bool two_people = false;           // a proposal, also where one person would do
 };
 
 /// A second person approves or rejects a proposal. `digest` is the digest of the text that this person has
@@ -47,6 +49,21 @@ struct DecideRecord {
 struct RecordNotice {
   Caller caller;
   HubNotice notice;
+};
+
+/// Ends a key, and all keys, identities and proposals that it has made since then. Answered with KeyRevoked.
+/// REQUIRES: there is such a key.
+struct RevokeStolenKey {
+  Caller caller;
+  std::string key;
+  Micros since = 0;  // 0: it was not stolen, and only keys are of interest
+  bool only_list = false;
+};
+struct KeyRevoked {
+  MadeWithKey made = {};
+  /// Those that the clients of these keys have ordered since then, and that still wait. People cancel them.
+  std::vector<SettlementId> waiting_orders = {};
+  std::vector<ActionId> actions = {};  // that they have asked for. These end
 };
 
 struct RecordsFound {

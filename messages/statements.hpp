@@ -3,7 +3,9 @@
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/reconciliation/statement_store.hpp"
+#include "domain/records/words.hpp"
 #include "messages/local.hpp"
+#include "messages/records.hpp"
 
 #include <caf/typed_actor.hpp>
 
@@ -75,14 +77,16 @@ struct MatchesFound {
   std::vector<MatchView> matches = {};
   std::int64_t next = 0;
   Refusal refusal = {};
+  Records proposal = {};  // in place of a match that waits for a second person
 };
 
-using ReconcilerActor = caf::typed_actor<caf::replies_to<ImportStatement>::with<StatementImported>,
-                                         caf::replies_to<FetchStatement>::with<StatementImported>,
-                                         caf::replies_to<WithdrawStatement>::with<StatementImported>,
-                                         caf::replies_to<Reconcile>::with<ReportsFound>,
-                                         caf::replies_to<MatchByHand>::with<MatchesFound>,
-                                         caf::replies_to<UndoMatch>::with<MatchesFound>>;
+/// DecideRecord approves a match by hand, which it then makes.
+using ReconcilerActor = caf::typed_actor<
+    caf::replies_to<ImportStatement>::with<StatementImported>,
+    caf::replies_to<FetchStatement>::with<StatementImported>,
+    caf::replies_to<WithdrawStatement>::with<StatementImported>,
+    caf::replies_to<Reconcile>::with<ReportsFound>, caf::replies_to<MatchByHand>::with<MatchesFound>,
+    caf::replies_to<UndoMatch>::with<MatchesFound>, caf::replies_to<DecideRecord>::with<RecordsFound>>;
 
 // Questions. Lists have the newest first, and an account that is none selects all.
 
@@ -146,12 +150,21 @@ struct ListReports {
   int limit = 50;
 };
 
-using StatementReaderActor = caf::typed_actor<caf::replies_to<ReadStatementFile>::with<StatementFilesFound>,
-                                              caf::replies_to<ListStatementFiles>::with<StatementFilesFound>,
-                                              caf::replies_to<ReadStatementLines>::with<StatementLinesFound>,
-                                              caf::replies_to<ReadStatementBytes>::with<StatementBytesFound>,
-                                              caf::replies_to<ListMatches>::with<MatchesFound>,
-                                              caf::replies_to<ReadProof>::with<ProofFound>,
-                                              caf::replies_to<ListReports>::with<ReportsFound>>;
+/// What a second person reads beside the text that is signed. Answered with InWords.
+struct DescribeProposal {
+  Record proposal;
+};
+struct DescribeAction {
+  ActionId action;
+};
+
+using StatementReaderActor = caf::typed_actor<
+    caf::replies_to<ReadStatementFile>::with<StatementFilesFound>,
+    caf::replies_to<ListStatementFiles>::with<StatementFilesFound>,
+    caf::replies_to<ReadStatementLines>::with<StatementLinesFound>,
+    caf::replies_to<ReadStatementBytes>::with<StatementBytesFound>,
+    caf::replies_to<ListMatches>::with<MatchesFound>, caf::replies_to<ReadProof>::with<ProofFound>,
+    caf::replies_to<ListReports>::with<ReportsFound>, caf::replies_to<DescribeProposal>::with<InWords>,
+    caf::replies_to<DescribeAction>::with<InWords>>;
 
 }  // namespace settled

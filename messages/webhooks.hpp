@@ -1,5 +1,6 @@
 // Questions about webhooks, to storage/webhooks/pg_webhook_desk.
 #pragma once
+#include "domain/access/theft.hpp"
 #include "domain/webhooks/webhook.hpp"
 #include "messages/bulk.hpp"
 #include "messages/hub.hpp"
@@ -30,6 +31,12 @@ struct ChangeWebhook {
   std::optional<std::string> url = {}, description = {}, state = {};
   std::optional<std::vector<std::string>> types = {};
   std::optional<int> overlap_hours = {};  // makes a new secret
+  std::string key = {};                   // of the request
+};
+/// Removes the webhooks that these keys have made, and switches off those that they have changed.
+struct EndWebhooksOfKeys {
+  std::vector<MadeWithKey::StolenKey> keys;
+  bool only_list = false;
 };
 /// The newest first; with an id, that one.
 struct ListWebhooks {
@@ -79,6 +86,7 @@ struct ClientEventPage {
 
 using WebhookDeskActor = caf::typed_actor<
     caf::replies_to<ChangeWebhook>::with<WebhookPage>, caf::replies_to<ListWebhooks>::with<WebhookPage>,
+    caf::replies_to<EndWebhooksOfKeys>::with<WebhookPage>,
     caf::replies_to<ListDeliveries>::with<DeliveryPage>, caf::replies_to<QueueTestEvent>::with<DeliveryPage>,
     caf::replies_to<ResendDeliveries>::with<DeliveryPage>,
     caf::replies_to<ReadClientEvents>::with<ClientEventPage>>;

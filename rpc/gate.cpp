@@ -17,7 +17,7 @@ constexpr std::array methods{Method{"/settlement.SettlementService/ExecuteSettle
                              Method{"/settlement.SettlementService/GetSettlementStatus",
                                     Scope::settlements_read, MoneyState::none, get_status},
                              Method{"/settlement.SettlementService/ReconcileAccounts",
-                                    Scope::operations_write, MoneyState::unsure, reconcile},
+                                    Scope::reconciliation_write, MoneyState::unsure, reconcile},
                              Method{"/settlement.SettlementService/StreamSettlementEvents",
                                     Scope::events_read, MoneyState::none, stream_events},
                              Method{"/settlement.SettlementService/GetNostroBalance", Scope::accounts_read,

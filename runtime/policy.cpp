@@ -41,9 +41,9 @@ Policy policy_of(const Config& config) {
   return policy;
 }
 
-std::function<Text(const std::string&)> listed_in(const std::shared_ptr<const Policy>& policy) {
+std::function<std::vector<Text>(const std::string&)> listed_in(const std::shared_ptr<const Policy>& policy) {
   if (policy->blocked.size() == 0) return {};
-  return [policy](const std::string& name) { return held_because(name, policy->blocked); };
+  return [policy](const std::string& name) { return hits_in(name, policy->blocked); };
 }
 
 std::function<std::int64_t(Currency)> daily_max(const FundingLimits& sums, Environment environment) {

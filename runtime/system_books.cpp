@@ -62,10 +62,8 @@ void System::Impl::start_ledger() {
       .make_store = [store] { return make_pg_ledger_store(store); },
       .book = {.clock = clock,
                .ids = ids,
-               .held_because =
-                   [rules = process.house_policy](const SettlementOrder& order) {
-                     return held_because(order, rules->blocked);
-                   },
+               .hits_in = [rules = process.house_policy](
+                              const SettlementOrder& order) { return hits_in(order, rules->blocked); },
                .listed = listed_in(process.house_policy),
                .waiting = {.in_all = config.settlement.max_waiting,
                            .of_one_client = config.settlement.max_waiting_per_client},
@@ -196,6 +194,11 @@ void System::Impl::wait_for_the_books() {
     revoke_again(*actors, ledger, key_type, key);
   for (const auto& name : books.records_seen().identities_that_came_back(records.get()))
     revoke_again(*actors, ledger, identity_type, name);
+  note_environment(database_url.text(), to_string(config.environment), clock());
+  // Before the rails start, so that nothing leaves on an older list.
+  self->request(ledger, 60s, ScreenAgain{})
+      .receive([](const Count&) {}, [&](const caf::error& e) { why = actors->render(e); });
+  if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the open payments cannot be screened: " + why + '.');
   for (const auto& change : books.records_seen().lost()) log_warning("lost_in_restore", {{"what", change}});
 }
 

@@ -39,7 +39,9 @@ TokenRules token_rules(const Process& process, const std::string& own_secret) {
           .shared_audience = config.jwt.audience,
           .provider = process.identity_provider,
           .names = {oidc.issuer, oidc.audience, oidc.client_id, oidc.redirect_uri},
-          .own_secret = own_secret};
+          .own_secret = own_secret,
+          .strict_for_people = controls_by_effect(config),
+          .applications = oidc.applications};
 }
 
 std::vector<std::string> allowed_origins(const ServerConfig& server) {
@@ -116,7 +118,10 @@ void System::Impl::make_front() {
                .metrics_open_on_loopback = development,
                .development = development,
                .environment = to_string(config.environment),
-               .tokens = token_rules(process, token_secret)},
+               .tokens = token_rules(process, token_secret),
+               .controls = config.security.controls,
+               .of_keys = {controls_by_effect(config), config.environment == Environment::production},
+               .connector_secrets = config.security.connector_secrets},
       .allowed_origins = allowed_origins(config.server),
       .pages_folder = pages_folder(process.program_dir),
       .upload_folder = config.storage.data_dir,

@@ -66,6 +66,7 @@ void System::Impl::start_statements() {
       .ids = ids,
       .ledger = ledger,
       .intake = intake_actor,
+      .two_people_end_breaks = controls_by_effect(config),
       .keep_going = [this] { return !ending.load(); },
       .on_compared =
           [this, unmatched = std::make_shared<UnmatchedLines>(metrics)](

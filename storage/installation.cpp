@@ -71,6 +71,14 @@ bool note_quarantine(const std::string& database_url, const Installation& before
   return noted;
 }
 
+void note_environment(const std::string& database_url, std::string_view name, Micros now) {
+  const auto db = pg_connect(database_url);
+  pqxx::nontransaction(*db).exec_params0(R"(
+      insert into environments select greatest(to_timestamp($2::bigint / 1e6), max(since) + interval '1 microsecond'), $1
+      from environments having $1 is distinct from (select name from environments order by since desc limit 1))",
+                                         std::string(name), now);
+}
+
 void note_restore(const std::string& database_url) {
   const auto db = pg_connect(database_url);
   pqxx::nontransaction(*db).exec_params0("update installation set quarantine = $1",

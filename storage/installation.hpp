@@ -35,6 +35,8 @@ Installation read_installation(const std::string& database_url);
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash);
 /// Writes its quarantine and its era. Returns false if another node has changed them since `before` was read.
 bool note_quarantine(const std::string& database_url, const Installation& before, const Installation& after);
+/// Does nothing if the ledger has last run in the same one.
+void note_environment(const std::string& database_url, std::string_view name, Micros now);
 /// Marks a database that has gone back in time. The next settled on it begins a quarantine, whatever its data
 /// folder has seen.
 void note_restore(const std::string& database_url);

@@ -28,6 +28,8 @@ class Reconciliation {
   }
 
   StatementImported answer(const WithdrawStatement& request) {
+    if (auto refusal = ends_breaks_alone(settings_, *store_, request.id))
+      return {.refusal = std::move(*refusal)};
     if (auto refusal = store_->withdraw(request.id)) return {.refusal = std::move(*refusal)};
     StatementImported done{.file = store_->file(request.id).value()};
     note("statement.withdrawn", JsonObject{}.text("statement", request.id.text()), request.caller);
@@ -46,8 +48,31 @@ class Reconciliation {
   }
 
   MatchesFound answer(const MatchByHand& request) {
-    return decided(store_->match_by_hand(request.match, request.caller.client), "statement.matched",
-                   request.caller);
+    auto match = store_->try_match(request.match);
+    if (!match) return {.refusal = std::move(match.refusal())};
+    if (!needs_second_person(*match)) return make_match(*match, request.caller, "");
+    auto asked = ask<RecordsFound>(settings_.ledger, ChangeRecord{.caller = request.caller,
+                                                                  .kind = std::string(hand_match_type.name),
+                                                                  .name = record_name_of(*match),
+                                                                  .value = value_of(*match),
+                                                                  .reason = {}});
+    if (!asked.refusals.empty()) return {.refusal = std::move(asked.refusals.front())};
+    return {.proposal = std::move(asked.records)};
+  }
+
+  /// A crash after the approval leaves the breaks open, and people ask again.
+  RecordsFound answer(const DecideRecord& request) {
+    const auto known = ask<RecordsFound>(settings_.ledger, ReadRecords{request.kind, request.name});
+    const Record* proposal = known.records.proposed(request.kind, request.name);
+    if (auto match = proposal ? store_->try_match(hand_match_from(*proposal)) : HandMatch{}; !match)
+      return {.records = {}, .refusals = {std::move(match.refusal())}};
+    auto approved = ask<RecordsFound>(settings_.ledger, request);
+    if (!approved.refusals.empty()) return approved;
+    const Record& decision = approved.records.history(request.kind, request.name).back();
+    if (auto made = make_match(hand_match_from(decision), request.caller, decision.changed_by);
+        made.matches.empty())
+      approved.refusals.push_back(std::move(made.refusal));
+    return approved;
   }
 
   MatchesFound answer(const UndoMatch& request) {
@@ -116,6 +141,26 @@ class Reconciliation {
     return done;
   }
 
+  static bool has_item(const HandMatch& match, const ItemName& item) {
+    return (item.of == ItemName::Of::line && std::ranges::count(match.lines, item.id) > 0) ||
+           (item.of == ItemName::Of::entry && std::ranges::count(match.entries, item.id) > 0);
+  }
+
+  /// Items that are no suggestion have a break, or will get one.
+  bool needs_second_person(const HandMatch& match) {
+    const auto is_of_match = [&](const KnownBreak& one) { return one.open && has_item(match, one.item); };
+    return settings_.two_people_end_breaks &&
+           (match.suggestion == 0 || std::ranges::any_of(store_->breaks_of(match.account), is_of_match));
+  }
+
+  /// `first_person` is empty if the caller acts alone.
+  MatchesFound make_match(const HandMatch& match, const Caller& caller, const std::string& first_person) {
+    const bool alone = first_person.empty();
+    const auto people = alone ? caller.client : first_person + ", " + caller.client;
+    by_hand_ = {match, alone ? "" : caller.client, std::string(closed_by_match) + people};
+    return decided(store_->match_by_hand(match, people), "statement.matched", caller);
+  }
+
   MatchesFound decided(Result<MatchView> match, const char* event, const Caller& caller) {
     if (!match) return {.refusal = std::move(match.refusal())};
     note(event, JsonObject{}.number("match", match->id).text("account", match->account.text()), caller);
@@ -171,7 +216,8 @@ class Reconciliation {
   }
 
   std::optional<ReconciliationReport> compare_account(const Account& account) {
-    const auto rule = reconciliation_rule(settings_.records(), account.id, settings_.clock());
+    auto rule = reconciliation_rule(settings_.records(), account.id, settings_.clock());
+    rule.distrusts_uploads = settings_.two_people_end_breaks;
     const auto match = [&] {
       const auto left = store_->match(account, rule);
       failpoint("after_statement_matching");
@@ -208,13 +254,30 @@ class Reconciliation {
     return funded > 0 || !next.paid.empty() || !next.to_settle.empty();
   }
 
+  using Differences = std::map<std::tuple<ItemName, std::string_view, SettlementId>, const StatementBreak*>;
+
+  /// True if the break stays although the comparison no longer shows it. It then stands for what its item
+  /// shows now, so that no money has two breaks.
+  bool awaits_evidence(const KnownBreak& open, Differences& missing) const {
+    if (!settings_.two_people_end_breaks || !open.may_be_explained_away) return false;
+    const auto first = missing.lower_bound({open.item, {}, {}});
+    const auto last =
+        std::find_if(first, missing.end(), [&](const auto& one) { return one.second->item != open.item; });
+    const auto is_as_large = [&](const auto& one) {
+      return std::abs(one.second->posting) >= std::abs(open.posting);
+    };
+    if (std::any_of(first, last, is_as_large)) return false;
+    missing.erase(first, last);
+    return true;
+  }
+
   /// Returns how many it has opened. A break that people have closed stays closed.
   std::size_t update_breaks(AccountId account, const std::vector<StatementBreak>& found) {
-    std::map<std::tuple<ItemName, std::string_view, SettlementId>, const StatementBreak*> missing;
+    Differences missing;
     for (const StatementBreak& one : found)
       missing.emplace(std::tuple(one.item, one.kind, one.payment), &one);
     const auto known = store_->breaks_of(account);
-    std::vector<BreakId> gone;
+    std::vector<BreakId> gone, matched;
     std::size_t open = 0;
     for (const bool is_open : {true, false})
       for (const KnownBreak& old : known) {
@@ -223,14 +286,23 @@ class Reconciliation {
         const bool stands = same != missing.end() && same->second->posting == old.posting &&
                             (!is_open || same->second->book_to == old.book_to);
         if (stands) missing.erase(same);
-        if (is_open && stands) ++open;
-        if (is_open && !stands) gone.push_back(old.id);
+        if (!is_open) continue;
+        if (stands || awaits_evidence(old, missing))
+          ++open;
+        else
+          (has_item(by_hand_.match, old.item) ? matched : gone).push_back(old.id);
       }
     std::vector<StatementBreak> fresh;
     for (const auto& [item, one] : missing)
       if (open + fresh.size() < settings_.open_breaks_max) fresh.push_back(*one);
     in_portions(gone, [&](std::vector<BreakId> some) {
       ask<Count>(settings_.ledger, ReportDifferences{.account = account, .gone = std::move(some)});
+    });
+    in_portions(matched, [&](std::vector<BreakId> some) {
+      ask<Count>(
+          settings_.ledger,
+          ReportDifferences{
+              .account = account, .gone = std::move(some), .by = by_hand_.by, .reason = by_hand_.reason});
     });
     in_portions(fresh, [&](std::vector<StatementBreak> some) {
       ask<Count>(settings_.ledger, ReportDifferences{.account = account, .found = std::move(some)});
@@ -244,6 +316,11 @@ class Reconciliation {
   std::set<SettlementId> asked_;    // the ledger was told that the bank has paid them
   std::set<SettlementId> settled_;  // it was asked to book what their facts say
   std::string trouble_;
+  /// The match that this request has made, and what the breaks that it ends say.
+  struct {
+    HandMatch match;
+    std::string by, reason;
+  } by_hand_;
 };
 
 template <class Request>
@@ -265,6 +342,7 @@ ReconcilerActor::behavior_type reconciler(ReconcilerActor::pointer self, const R
   caf::anon_send(ReconcilerActor{self}, Reconcile{});
   return {reconciles<ImportStatement>(self, settings),   reconciles<FetchStatement>(self, settings),
           reconciles<WithdrawStatement>(self, settings), reconciles<Reconcile>(self, settings),
-          reconciles<MatchByHand>(self, settings),       reconciles<UndoMatch>(self, settings)};
+          reconciles<MatchByHand>(self, settings),       reconciles<UndoMatch>(self, settings),
+          reconciles<DecideRecord>(self, settings)};
 }
 }  // namespace settled

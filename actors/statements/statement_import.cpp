@@ -68,6 +68,8 @@ class Import {
         .imported_at = settings_.clock()};
     auto known = store_.file_with(file.hash, !fetched_from.empty());
     if (known && !is_read_otherwise(*known, request)) return {.file = std::move(*known), .duplicate = true};
+    if (auto refusal = known ? ends_breaks_alone(settings_, store_, known->id) : std::nullopt)
+      throw FileRefused(about_field("file", std::move(*refusal)));
     const FileBytes content = readable();
     auto writer = store_.begin_file(file.id);
     if (auto stays = known ? writer->replace(known->id) : std::nullopt)
@@ -169,6 +171,13 @@ class Import {
   const std::string archived_day_;
 };
 }  // namespace
+
+std::optional<Refusal> ends_breaks_alone(const ReconcilerSettings& settings, StatementStore& store,
+                                         StatementFileId file) {
+  if (!settings.two_people_end_breaks || !store.has_open_breaks(file)) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("file_has_breaks", file.text()),
+                 say_reconciliation("two_take_it_back", file.text())};
+}
 
 StatementImported import_statement(const ReconcilerSettings& settings, StatementStore& store,
                                    const ImportStatement& request) try {

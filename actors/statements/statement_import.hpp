@@ -10,4 +10,8 @@ StatementImported import_statement(const ReconcilerSettings& settings, Statement
 StatementImported fetch_statement(const ReconcilerSettings& settings, StatementStore& store,
                                   const FetchStatement& request);
 
+/// Why one client cannot take this file out, by withdrawing it or by having it read anew.
+std::optional<Refusal> ends_breaks_alone(const ReconcilerSettings& settings, StatementStore& store,
+                                         StatementFileId file);
+
 }  // namespace settled

@@ -108,6 +108,7 @@ class Installer {
     check_that_nothing_is_there();
     made_.folder(folder_, 0755);
     made_.folder(folder_ / "secrets", 0700, user_);
+    made_.folder(folder_ / "connectors", 0700, user_);
     made_.folder(data_dir_, 0700, user_);
     made_.folder(keys_folder_, 0700, caller());
     auto values = settings_without_port();
@@ -176,7 +177,9 @@ class Installer {
                          "development needs no init: run `settled`. Or write --environment staging.");
     TomlValues values{{"environment", toml_text(environment)},
                       {"strict", "true"},
-                      {"security.controls", "2"},
+                      {"security.controls", std::to_string(wish_.controls)},
+                      {"security.connector_secrets",
+                       toml_list({"env:CONNECTOR_", "file:" + (folder_ / "connectors" / "").string()})},
                       {"storage.data_dir", toml_text(data_dir_)}};
     for (const std::string name : {"api_key", "approver_key", "secret_key"})
       values["security." + name] = secret(name, random_hex(32));

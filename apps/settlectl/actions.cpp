@@ -74,6 +74,7 @@ int approve(const Context& context, const std::string& id, std::string digest) {
   if (digest.empty()) {
     const auto action = pending_action(client, id);
     digest = text(action, "digest");
+    print_words(ask_if_there(client, "/api/v1/actions/" + text(action, "id") + "/words"));
     print_err(say_ctl("ctl_action_to_approve", text(action, "id"), text(action, "requested_by"),
                       text(action, "shown"), digest));
     if (!confirmed(say_ctl("ctl_approve_this"), say_ctl("ctl_read_then_digest"))) {

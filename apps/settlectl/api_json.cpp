@@ -86,6 +86,12 @@ void print_action(const json& action) {
   print(say_ctl("ctl_action_waits", text(action, "id")));
 }
 
+void print_words(const json& request) {
+  if (!request.contains("words")) return;
+  for (const json& sentence : request.at("words")) print_err(verbatim(sentence.get<std::string>()));
+  print_err(verbatim(""));
+}
+
 bool confirmed(const Text& question, const Text& instead) {
   if (!is_terminal(0)) throw Stop(exit_usage, say_ctl("ctl_no_terminal", instead));
   std::fprintf(stderr, "%s %s ", in_own(question).c_str(), say_ctl("ctl_type_yes").in(own_lang()).c_str());

@@ -32,9 +32,11 @@ void add_cluster(CLI::App& app, Line& line);
 void add_office(CLI::App& app, Line& line);  // activity, overview, liquidity, balances, audit, preview
 void add_connectors(CLI::App& app, Line& line);
 void add_directory(CLI::App& app, Line& line);
-void add_checks(CLI::App& app, Line& line);     // invariants, jobs, recovery
-void add_rules(CLI::App& app, Line& line);      // windows, calendars, banks
-void add_records(CLI::App& app, Line& line);    // participant, client, key, record
+void add_checks(CLI::App& app, Line& line);   // invariants, jobs, recovery
+void add_rules(CLI::App& app, Line& line);    // windows, calendars, banks
+void add_records(CLI::App& app, Line& line);  // participant, client, record
+void add_keys(CLI::App& app, Line& line);
+void add_approvals(CLI::App& app, Line& line);
 void add_netting(CLI::App& app, Line& line);    // net
 void add_transfers(CLI::App& app, Line& line);  // send, refund, transfers
 void add_payments(CLI::App& app, Line& line);   // pay, payment

@@ -377,6 +377,8 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_actions(app, line);
   add_rules(app, line);
   add_records(app, line);
+  add_keys(app, line);
+  add_approvals(app, line);
   add_netting(app, line);
   add_transfers(app, line);
   add_payments(app, line);

@@ -2,6 +2,7 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/webhooks.hpp"
 #include "text/encoding/hex.hpp"
 
@@ -52,13 +53,17 @@ int set_up_merchant(const Context& context, const MerchantFlags& o) {
                                                       {"name", title}}),
                             "id");
   set_record("client", {{"participant", o.name}, {"role", "operator"}});
-  const auto key = text(make("/api/v1/keys", {{"client", o.name}}), "key");
+  const auto made = make("/api/v1/keys", {{"client", o.name}});
+  const char* part = made.contains("key") ? "key" : "first_half";
+  const auto key = text(made, part);
 
   if (context.json) {
-    std::puts(dumped({{"url", api.url()}, {"key", key}, {"account", account}}).c_str());
+    std::puts(
+        dumped({{"url", api.url()}, {part, key}, {"key_id", made.at("id")}, {"account", account}}).c_str());
     return exit_ok;
   }
   print_err(say_webhook("ctl_merchant_ready", o.name));
+  if (!made.contains("key")) print_err(say_control("merchant_key_waits", text(made, "id")));
   std::printf("export SETTLED_URL=%s\nexport SETTLED_API_KEY=%s\nexport ACCOUNT=%s\n", api.url().c_str(),
               key.c_str(), account.c_str());
   return exit_ok;

@@ -1,4 +1,4 @@
-// settlectl participant, client, key, record: who may use the API, and other settings that are records.
+// settlectl participant, client, record: who may use the API, and other settings that are records.
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -20,11 +20,10 @@
 namespace settled::ctl {
 namespace {
 struct RecordFlags {
-  std::string kind, name, title, bic, dfsp, participant, role, file, from, reason, digest, client;
+  std::string kind, name, title, bic, dfsp, participant, role, file, from, reason, digest;
   std::string participant_kind = "bank";
   std::vector<std::string> scopes;
   bool person = false;
-  int days = 0, overlap_hours = 24;
 };
 
 std::string path_of(const std::string& kind, const std::string& name) {
@@ -125,68 +124,6 @@ int set_client(const Context& context, const RecordFlags& o) {
   return put(context, o, "client", value);
 }
 
-/// The key alone on stdout, so that a script can store it.
-int told_key(const Context& context, const json& key) {
-  if (context.json) {
-    std::puts(dumped(key).c_str());
-    return exit_ok;
-  }
-  const auto ends = moment(key, "expires_at");
-  const auto id = text(key, "id"), client = text(key, "client");
-  if (key.contains("first_half")) {
-    print_err(say_control("first_half", id, client));
-    std::puts(text(key, "first_half").c_str());
-    return exit_ok;
-  }
-  print_err(ends.empty() ? say_ctl("ctl_new_key", id, client)
-                         : say_ctl("ctl_new_key_until", id, client, ends));
-  std::puts(text(key, "key").c_str());
-  return exit_ok;
-}
-
-int create_key(const Context& context, const RecordFlags& o) {
-  ApiClient api(context);
-  json body{{"client", o.client}};
-  if (o.days > 0) body["expires_in_days"] = o.days;
-  return told_key(context, parsed(api.post("/api/v1/keys", dumped(body)), api.url()));
-}
-
-int rotate_key(const Context& context, const RecordFlags& o) {
-  ApiClient api(context);
-  const auto path = "/api/v1/keys/" + percent_encoded(o.name) + "/rotate";
-  const int code =
-      told_key(context, parsed(api.post(path, dumped({{"overlap_hours", o.overlap_hours}})), api.url()));
-  if (!context.json) print_err(say_ctl("ctl_old_key_ends", o.overlap_hours));
-  return code;
-}
-
-int revoke_key(const Context& context, const RecordFlags& o) {
-  ApiClient api(context);
-  require(api.send("DELETE", "/api/v1/keys/" + percent_encoded(o.name), ""), api.url());
-  if (!context.json) print(say_ctl("ctl_key_revoked", o.name));
-  return exit_ok;
-}
-
-int list_keys(const Context& context, const RecordFlags& o) {
-  ApiClient api(context);
-  const auto found =
-      fetch(api, "/api/v1/keys" + (o.client.empty() ? "" : "?client=" + percent_encoded(o.client)))
-          .at("keys")
-          .get<std::vector<json>>();
-  if (context.json) {
-    print_json(found);
-    return exit_ok;
-  }
-  Table table({heading("col_key"), "client", heading("col_begins_with"), heading("col_state"),
-               heading("col_made"), heading("col_by"), heading("col_ends"), heading("col_last_used")});
-  for (const json& key : found)
-    table.add({text(key, "id"), text(key, "client"), text(key, "begins_with"), text(key, "state"),
-               moment(key, "created_at"), text(key, "created_by"), moment(key, "expires_at"),
-               moment(key, "last_used_at")});
-  table.print();
-  return exit_ok;
-}
-
 int set_record(const Context& context, const RecordFlags& o) {
   std::ifstream file(o.file, std::ios::binary);
   if (o.file != "-" && !file) throw Stop(exit_data, say_ctl("ctl_setting_unreadable", o.file));
@@ -211,6 +148,7 @@ int approve_record(const Context& context, const RecordFlags& o) {
     const auto proposal = fetch(api, path).at("proposal");
     if (proposal.is_null()) throw Stop(exit_data, say_ctl("ctl_no_proposal"));
     digest = text(proposal, "digest");
+    print_words(proposal);
     print_err(say_ctl("ctl_change_to_approve", text(proposal, "shown"), digest));
     if (!confirmed(say_ctl("ctl_approve_this"), say_ctl("ctl_give_digest", digest))) return exit_failed;
   }
@@ -267,7 +205,9 @@ void add_client(CLI::App& app, Line& line) {
   set->add_option("NAME", o->name)->required();
   set->add_option("--participant", o->participant, "A name of settlectl participant list, or house")
       ->required();
-  set->add_option("--role", o->role, "viewer, operator, approver or admin")->required();
+  set->add_option("--role", o->role,
+                  "viewer, operator, approver or admin; in the house also payroll, accounting or compliance")
+      ->required();
   set->add_option("--scope", o->scopes,
                   "Only this scope of the role, such as settlements:read; once for each")
       ->allow_extra_args(false);
@@ -282,32 +222,6 @@ void add_client(CLI::App& app, Line& line) {
   run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
     return remove(context, "client", given.name);
   });
-}
-
-void add_key(CLI::App& app, Line& line) {
-  const auto o = std::make_shared<RecordFlags>();
-  auto* group = app.add_subcommand("key", "Keys that prove a client to the API");
-  group->require_subcommand(1)->fallthrough();
-  auto* create = command(*group, "create", "Make a key; it is shown once",
-                         "  settlectl key create abidjan-erp\n"
-                         "  settlectl key create abidjan-erp --days 90 >abidjan.key\n");
-  create->add_option("CLIENT", o->client, "A name of settlectl client list")->required();
-  create->add_option("--days", o->days, "It ends after so many days (default: never)")
-      ->check(CLI::Range(1, 3650));
-  run_with(create, line, o, create_key);
-  auto* all = command(*group, "list", "List keys, without the keys themselves", "  settlectl key list\n");
-  all->add_option("--client", o->client, "Only of this client");
-  run_with(all, line, o, list_keys);
-  auto* rotate = command(*group, "rotate", "Make a new key for the same client; the old one ends later",
-                         "  settlectl key rotate a1b2c3d4 --overlap-hours 48\n");
-  rotate->add_option("ID", o->name)->required();
-  rotate->add_option("--overlap-hours", o->overlap_hours, "How long the old key stays valid")
-      ->check(CLI::Range(0, 2160))
-      ->capture_default_str();
-  run_with(rotate, line, o, rotate_key);
-  auto* revoke = command(*group, "revoke", "End a key at once", "  settlectl key revoke a1b2c3d4\n");
-  revoke->add_option("ID", o->name)->required();
-  run_with(revoke, line, o, revoke_key);
 }
 
 void add_record(CLI::App& app, Line& line) {
@@ -349,7 +263,6 @@ void add_record(CLI::App& app, Line& line) {
 void add_records(CLI::App& app, Line& line) {
   add_participant(app, line);
   add_client(app, line);
-  add_key(app, line);
   add_record(app, line);
 }
 }  // namespace settled::ctl

@@ -13,31 +13,59 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 15> scope_names{
-    "open",           "settlements:read", "settlements:write", "accounts:read",
-    "events:read",    "windows:read",     "transfers:read",    "transfers:write",
-    "accounts:write", "operations:read",  "operations:write",  "approve",
-    "settings:read",  "settings:write",   "clients:write"};
-static_assert(scope_names.size() == static_cast<std::size_t>(Scope::clients_write) + 1);
-constexpr std::array<std::string_view, 4> role_names{"viewer", "operator", "approver", "admin"};
-constexpr std::string_view all_roles = "viewer, operator, approver, admin";
+constexpr std::array<std::string_view, scope_count> scope_names{"open",
+                                                                "settlements:read",
+                                                                "settlements:write",
+                                                                "accounts:read",
+                                                                "events:read",
+                                                                "windows:read",
+                                                                "transfers:read",
+                                                                "transfers:write",
+                                                                "accounts:write",
+                                                                "operations:read",
+                                                                "operations:write",
+                                                                "approve",
+                                                                "settings:read",
+                                                                "settings:write",
+                                                                "clients:write",
+                                                                "payroll:write",
+                                                                "reconciliation:write",
+                                                                "compliance:write"};
+static_assert(!scope_names.back().empty());
+constexpr std::array<std::string_view, 7> role_names{"viewer",  "operator",   "approver",  "admin",
+                                                     "payroll", "accounting", "compliance"};
+constexpr std::string_view roles_of_all = "viewer, operator, approver, admin",
+                           roles_of_house =
+                               "viewer, operator, approver, admin, payroll, accounting, compliance";
 constexpr std::array<std::string_view, 3> participant_kinds{"bank", "wallet_operator", "merchant"};
 
-/// The scopes that a client of this participant can have, for an error text.
-std::string scopes_of(bool in_house) {
+/// What kind of client has a role.
+struct RoleHolder {
+  bool in_house = false, person = false;
+  bool can_have(Scope scope) const {
+    return in_house || for_participants(scope) || (person && for_teams(scope));
+  }
+};
+
+/// The scopes that such a client can have, for an error text.
+std::string scopes_of(RoleHolder holder) {
   std::string text;
   for (std::size_t i = 1; i < scope_names.size(); ++i)
-    if (in_house || for_participants(static_cast<Scope>(i)))
+    if (holder.can_have(static_cast<Scope>(i)))
       text.append(text.empty() ? "" : ", ").append(scope_names.at(i));
   return text;
 }
 
 /// The name stands in the log, in events and in URLs, and never changes.
-void check_id(const RecordCheck& check) {
+void check_id(const RecordCheck& check, std::string_view participant = {}) {
   const auto fits = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.';
   };
-  if (!std::all_of(check.name.begin(), check.name.end(), fits))
+  std::string_view own = check.name;
+  if (const auto at = own.find('@');
+      at != own.npos && at > 0 && participant != house && counted_as(own) == participant)
+    own = own.substr(0, at);
+  if (!std::ranges::all_of(own, fits))
     check.problems.push_back({Errc::invalid_value, "path:name",
                               say_decision("record_name_characters", excerpt(check.name)),
                               verbatim("a-z 0-9 - _ .")});
@@ -86,7 +114,7 @@ void check_participant(const RecordCheck& check) {
   }
 }
 
-void check_scopes(RecordFields& fields, Role role, bool in_house) {
+void check_scopes(RecordFields& fields, Role role, RoleHolder holder) {
   const JsonValue* list = fields.find("scopes", false, JsonValue::Kind::array);
   if (!list) return;
   if (list->below.empty())
@@ -94,8 +122,8 @@ void check_scopes(RecordFields& fields, Role role, bool in_house) {
   for (std::size_t i = 0; i < list->below.size(); ++i) {
     const auto& word = list->below[i].text;
     const auto scope = scope_from(word);
-    if (!scope || !(in_house || for_participants(*scope)))
-      fields.refuse_word("scopes/" + std::to_string(i), word, verbatim(scopes_of(in_house)));
+    if (!scope || !holder.can_have(*scope))
+      fields.refuse_word("scopes/" + std::to_string(i), word, verbatim(scopes_of(holder)));
     else if (!role_has(role, *scope))
       fields.refuse("scopes/" + std::to_string(i), Errc::invalid_value,
                     say_decision("scope_not_of_role", to_string(role), word), say_decision("scope_of_role"));
@@ -103,10 +131,10 @@ void check_scopes(RecordFields& fields, Role role, bool in_house) {
 }
 
 void check_client(const RecordCheck& check) {
-  check_id(check);
+  check_id(check, text_of(check.value, "participant"));
   RecordFields fields(check.value, "", {"participant", "name", "role", "scopes", "person"}, check.problems);
   fields.text("name", false);
-  fields.flag("person");
+  const bool person = fields.flag("person");
   const auto participant = fields.text("participant", true);
   if (!participant.empty() && participant != house &&
       !check.records.in_force(participant_type.name, participant, check.now))
@@ -124,18 +152,19 @@ void check_client(const RecordCheck& check) {
   }
   const auto word = fields.text("role", true);
   const auto role = role_from(word);
-  if (role)
-    check_scopes(fields, *role, participant == house);
+  const bool in_house = participant == house;
+  if (role && (in_house || *role <= Role::admin))
+    check_scopes(fields, *role, {in_house, person});
   else if (!word.empty())
-    fields.refuse_word("role", word, verbatim(std::string(all_roles)));
+    fields.refuse_word("role", word, verbatim(std::string(in_house ? roles_of_house : roles_of_all)));
 }
 
-/// All scopes of the role that a client of this participant can have.
-Scopes scopes_for(Role role, bool in_house) {
+/// All scopes of the role that such a client can have.
+Scopes scopes_for(Role role, RoleHolder holder) {
   Scopes scopes;
   for (std::size_t i = 1; i < scope_names.size(); ++i) {
     const auto scope = static_cast<Scope>(i);
-    if (role_has(role, scope) && (in_house || for_participants(scope))) scopes.add(scope);
+    if (role_has(role, scope) && holder.can_have(scope)) scopes.add(scope);
   }
   return scopes;
 }
@@ -144,12 +173,17 @@ Scopes scopes_for(Role role, bool in_house) {
 Scopes scopes_in(const JsonValue& value) {
   const auto role = role_from(text_of(value, "role"));
   if (!role) return {};
-  const auto of_role = scopes_for(*role, text_of(value, "participant") == house);
+  const auto of_role =
+      scopes_for(*role, {text_of(value, "participant") == house, text_of(value, "person") == "true"});
   const JsonValue* list = value.member("scopes");
   if (!list) return of_role;
   Scopes scopes;
   for (const JsonValue& word : list->below)
     if (const auto scope = scope_from(word.text); scope && of_role.has(*scope)) scopes.add(*scope);
+  for (const auto& [whole, part] : {std::pair(Scope::transfers_write, Scope::payroll_write),
+                                    {Scope::operations_write, Scope::reconciliation_write},
+                                    {Scope::operations_write, Scope::compliance_write}})
+    if (scopes.has(whole) && of_role.has(part)) scopes.add(part);
   return scopes;
 }
 
@@ -166,12 +200,25 @@ bool widens_client(const Record& change, const Records& records) {
 }
 
 /// Its clients would speak for another bank, or for another name at the hub.
+/// Also of one that was removed: its clients and their keys come back with it. Null: there never was one.
+const Record* last_participant(const Record& change, const Records& records) {
+  const Record* last = nullptr;
+  for (const Record& version : records.history(change.kind, change.name))
+    if (version.state == RecordState::in_force && !version.removed()) last = &version;
+  return last;
+}
+
 bool widens_participant(const Record& change, const Records& records) {
-  const Record* known = records.in_force(change.kind, change.name, change.at);
+  const Record* known = last_participant(change, records);
   const auto before = value_in(known), after = value_in(&change);
   const auto bic = text_of(after, "bic");
   return known && ((!bic.empty() && bic != text_of(before, "bic")) ||
                    dfsp_of(after, change.name) != dfsp_of(before, change.name));
+}
+
+bool brings_keys_back(const Record& change, const Records& records) {
+  return !change.removed() && !records.in_force(change.kind, change.name, change.at) &&
+         last_participant(change, records);
 }
 }  // namespace
 
@@ -180,6 +227,7 @@ const RecordType participant_type{.name = "participant",
                                   .check = check_participant,
                                   .changed_with = Scope::clients_write,
                                   .widens = widens_participant,
+                                  .widens_by_effect = brings_keys_back,
                                   .at_once = true};
 const RecordType client_type{.name = "client",
                              .purpose = "a system or a person of a participant, with its role",
@@ -200,16 +248,23 @@ std::optional<Role> role_from(std::string_view text) { return named<Role>(role_n
 bool role_has(Role role, Scope scope) {
   switch (scope) {
     case Scope::open:
-    case Scope::settlements_read:
     case Scope::accounts_read:
     case Scope::transfers_read:
     case Scope::events_read:
     case Scope::windows_read:
+      return true;
+    case Scope::settlements_read:
     case Scope::operations_read:
     case Scope::settings_read:
-      return true;
-    case Scope::settlements_write:
+      return role != Role::payroll;
+    case Scope::payroll_write:
+      return role == Role::payroll || role_has(role, Scope::transfers_write);
     case Scope::accounts_write:
+    case Scope::reconciliation_write:
+      return role == Role::accounting || role_has(role, Scope::operations_write);
+    case Scope::compliance_write:
+      return role == Role::compliance || role_has(role, Scope::operations_write);
+    case Scope::settlements_write:
     case Scope::transfers_write:
     case Scope::operations_write:
     case Scope::settings_write:
@@ -222,6 +277,8 @@ bool role_has(Role role, Scope scope) {
   return false;
 }
 
+Scopes reading_scopes() { return scopes_for(Role::viewer, {.in_house = true}); }
+
 std::vector<Participant> participants_from(const Records& records) {
   std::vector<Participant> all;
   for (const auto name : records.names(participant_type.name))
@@ -231,12 +288,24 @@ std::vector<Participant> participants_from(const Records& records) {
   return all;
 }
 
+bool was_ever_a_person(const Records& records, std::string_view client) {
+  return std::ranges::any_of(records.history(client_type.name, client), [](const Record& version) {
+    return version.state == RecordState::in_force && is_person(version);
+  });
+}
+
+std::string participant_of_client(const Records& records, std::string_view client) {
+  const auto versions = records.history(client_type.name, client);
+  const auto first = std::ranges::find(versions, RecordState::in_force, &Record::state);
+  return first == versions.end() ? std::string(house) : text_of(value_in(&*first), "participant");
+}
+
 bool is_person(const Record& client) {
   return text_of(json_value_from(client.value).value_or(JsonValue{}), "person") == "true";
 }
 
 Client house_admin(std::string_view id, bool person) {
-  return {.id = std::string(id), .scopes = scopes_for(Role::admin, true), .person = person};
+  return {.id = std::string(id), .scopes = scopes_for(Role::admin, {.in_house = true}), .person = person};
 }
 
 std::optional<Client> reader_of(const Records& records, const std::string& participant, Micros now) {

@@ -16,10 +16,12 @@
 namespace settled {
 
 /// A role is a set of scopes. `operating` is "operator" in JSON, which is a keyword of C++.
-enum class Role : std::uint8_t { viewer, operating, approver, admin };
+enum class Role : std::uint8_t { viewer, operating, approver, admin, payroll, accounting, compliance };
 std::string_view to_string(Role role);
 std::optional<Role> role_from(std::string_view text);
 bool role_has(Role role, Scope scope);
+/// Those of a viewer of the house.
+Scopes reading_scopes();
 
 /// The participant that operates this installation. It has no record.
 inline constexpr std::string_view house = "house";
@@ -37,6 +39,9 @@ struct Participant {
 std::vector<Participant> participants_from(const Records& records);
 /// REQUIRES: the record is a client's.
 bool is_person(const Record& client);
+bool was_ever_a_person(const Records& records, std::string_view client);
+/// It never changes, and is known after the client is removed. The house, if there never was such a client.
+std::string participant_of_client(const Records& records, std::string_view client);
 
 struct Client {
   std::string id;  // idempotency keys and bank references belong to it
@@ -52,11 +57,17 @@ struct Client {
   bool person = false;  // a system cannot be one of the two people who decide
   /// The same client with the key of its request. api/key_ring.hpp fills it in.
   Caller acting = {};
+  /// One person has made this key, so it has lost the scopes that change something.
+  bool key_only_reads = false;
 
   /// The participant whose wallets, transfers and payments alone the client sees. Empty for the house.
   std::string only_owner() const { return participant == house ? "" : participant; }
 };
 inline constexpr std::string_view no_bank = "-";
+
+/// A participant names the clients that it enrols itself `NAME@PARTICIPANT`. For limits that each client has,
+/// they count together under the participant's name.
+constexpr std::string_view counted_as(std::string_view client) { return client.substr(client.find('@') + 1); }
 
 /// A client of the house with all scopes.
 Client house_admin(std::string_view id, bool person);

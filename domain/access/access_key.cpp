@@ -13,16 +13,16 @@
 
 namespace settled {
 
-bool ended_with_client(const Records& records, std::string_view client, Micros made_at) {
+Micros ended_with_client(const Records& records, std::string_view client, Micros made_at) {
   bool was_person = false;
   for (const Record& version : records.history(client_type.name, client)) {
     if (version.state != RecordState::in_force) continue;
     const bool person = is_person(version);
     const bool becomes_person = person && !was_person && !version.approved_by.empty();
-    if (version.removed() ? version.at >= made_at : becomes_person && version.at > made_at) return true;
+    if (version.removed() ? version.at >= made_at : becomes_person && version.at > made_at) return version.at;
     was_person = person;
   }
-  return false;
+  return 0;
 }
 
 namespace {
@@ -31,6 +31,14 @@ bool is_key_of_another_person(const Record& change, const Records& records) {
   const auto client = text_of(json_value_from(change.value).value_or(JsonValue{}), "client");
   const Record* holder = records.in_force(client_type.name, client, change.at);
   return client != change.changed_by && (is_built_in(client) || (holder && is_person(*holder)));
+}
+
+/// Whoever makes a key can do what that key can.
+bool can_change_something(const Record& change, const Records& records) {
+  if (records.in_force(change.kind, change.name, change.at)) return false;
+  const auto client = text_of(json_value_from(change.value).value_or(JsonValue{}), "client");
+  const auto holder = client_from(records, client, change.at);
+  return client != change.changed_by && holder && !holder->scopes.within(reading_scopes());
 }
 
 bool is_replaced(const std::string& id, const std::vector<AccessKey>& keys) {
@@ -45,13 +53,18 @@ Micros micros_in(const JsonValue& value, std::string_view name) {
 }
 
 void check_key(const RecordCheck& check) {
-  RecordFields fields(check.value, "",
-                      {"client", "digest", "expires_at", "made_alone_by", "replaces", "overlap", "test"},
-                      check.problems);
+  RecordFields fields(
+      check.value, "",
+      {"client", "digest", "expires_at", "made_alone_by", "made_with", "replaces", "overlap", "test"},
+      check.problems);
   const auto before = access_key_from(check.records, check.name);
   const JsonValue* digest = check.value.member("digest");
   if (before && !before->proposed && digest && digest->text != hex_of(before->digest))
     check.problems.push_back({Errc::invalid_value, "", say_request("key_id_taken")});
+  // The request may have been on its way while its key was revoked.
+  if (const auto maker = access_key_from(check.records, text_of(check.value, "made_with"));
+      !before && maker && maker->revoked_at != 0)
+    check.problems.push_back({Errc::unauthorized, "", say_request("api_key_revoked")});
   const auto client = fields.text("client", true);
   if (client.empty() || is_built_in(client) || check.records.in_force(client_type.name, client, check.now))
     return;
@@ -65,6 +78,7 @@ const RecordType key_type{.name = "key",
                           .check = check_key,
                           .changed_with = Scope::clients_write,
                           .widens = is_key_of_another_person,
+                          .widens_by_effect = can_change_something,
                           .at_once = true,
                           .own_routes = true};
 
@@ -74,6 +88,7 @@ std::string value_of(const AccessKey& key) {
       .text("digest", hex_of(key.digest))
       .number("expires_at", key.expires_at)
       .text("made_alone_by", key.made_alone_by);
+  if (!key.made_with.empty()) value.text("made_with", key.made_with);
   if (!key.replaces.empty()) value.text("replaces", key.replaces).number("overlap", key.overlap);
   if (key.test) value.raw("test", "true");
   return value.done();
@@ -97,6 +112,7 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
     key.client = text_of(value, "client");
     key.digest = digest_from(text_of(value, "digest")).value();
     key.expires_at = micros_in(value, "expires_at");
+    key.made_with = text_of(value, "made_with");
     key.replaces = text_of(value, "replaces");
     key.overlap = micros_in(value, "overlap");
     key.test = value.member("test") != nullptr;
@@ -106,8 +122,7 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
                                                        : key.created_by;
     if (&version == &versions.front()) key.made_until = key.expires_at;
   }
-  if (key.revoked_at == 0 && ended_with_client(records, key.client, key.created_at))
-    key.revoked_at = key.created_at;
+  if (key.revoked_at == 0) key.revoked_at = ended_with_client(records, key.client, key.created_at);
   return key;
 }
 
@@ -117,6 +132,13 @@ std::vector<AccessKey> access_keys(const Records& records) {
   std::sort(keys.begin(), keys.end(),
             [](const auto& a, const auto& b) { return a.created_at < b.created_at; });
   return keys;
+}
+
+KeyFault fault_of(const AccessKey& key, const Records& records, bool in_production) {
+  if (key.test && in_production) return KeyFault::test;
+  const bool by_the_house =
+      !key.made_alone_by.empty() && participant_of_client(records, key.made_alone_by) == house;
+  return by_the_house ? KeyFault::of_one_person : KeyFault::none;
 }
 
 std::optional<Refusal> cannot_change_own_keys(const Caller& caller, const std::vector<AccessKey>& own) {

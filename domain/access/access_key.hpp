@@ -26,11 +26,13 @@ struct AccessKey {
   bool proposed = false;
   /// Another client that has seen the whole key, or the key that has made it. Empty: none has.
   std::string made_alone_by = {};
+  std::string made_with = {};  // the key of the request that made it. Empty: it is older than this member
   /// Of a rotation: the key before, and how long that one stays valid beside this one.
   std::string replaces = {};
   Micros overlap = 0;
   bool test = false;  // it was made outside production
 
+  bool has_ended(Micros now) const { return revoked_at != 0 || (expires_at != 0 && expires_at <= now); }
   void end_by(Micros at) { expires_at = expires_at == 0 ? at : std::min(expires_at, at); }
 };
 inline constexpr std::string_view key_start = "sk_live_", test_key_start = "sk_test_";
@@ -42,6 +44,14 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
 /// All keys that ever were, the oldest first.
 std::vector<AccessKey> access_keys(const Records& records);
 
+/// What level 2 of the controls has against a key.
+enum class KeyFault : std::uint8_t {
+  none,
+  of_one_person,  // one client of the house has made it alone, so it only reads
+  test            // production refuses it
+};
+KeyFault fault_of(const AccessKey& key, const Records& records, bool in_production);
+
 // A client of a participant looks after its own keys. `own` are all that it ever had.
 
 /// A key that is being replaced may have leaked, so it decides about none. Nor does a token.
@@ -51,7 +61,8 @@ std::optional<Refusal> cannot_rotate_own(const AccessKey& key, const std::vector
 
 /// A removed client takes its keys with it. If a client of this name comes back, it gets new ones. So does a
 /// system that two people have made a person: one admin has seen its keys.
-bool ended_with_client(const Records& records, std::string_view client, Micros made_at);
+/// Returns when; 0: it has not.
+Micros ended_with_client(const Records& records, std::string_view client, Micros made_at);
 
 extern const RecordType key_type;
 

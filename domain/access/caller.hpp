@@ -35,6 +35,9 @@ struct Caller {
 
   /// A key of the configuration, while no two people can do this: it may ask for new people and their keys.
   bool enrols = false;
+  /// A system of the house, with a key that no one person has made. It pays from customers' wallets without a
+  /// daily sum.
+  bool is_house_system = false;
   /// The client that made this key alone, and so has seen it. Empty: no other client has.
   std::string key_made_by;
   /// Other clients for which the same human can speak, because one of the two has seen a key of the other.

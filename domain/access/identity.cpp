@@ -46,9 +46,10 @@ std::vector<TokenIdentity> token_identities(const Records& records) {
   std::vector<TokenIdentity> all;
   for (const Record* record : records.in_force(identity_type.name, std::numeric_limits<Micros>::max())) {
     const auto value = json_value_from(record->value).value_or(JsonValue{});
-    TokenIdentity one{record->name, text_of(value, "issuer"), text_of(value, "subject"),
-                      text_of(value, "client"), record->version};
-    if (!ended_with_client(records, one.client, record->at)) all.push_back(std::move(one));
+    TokenIdentity one{
+        record->name,    text_of(value, "issuer"),    text_of(value, "subject"), text_of(value, "client"),
+        record->version, !record->approved_by.empty()};
+    if (ended_with_client(records, one.client, record->at) == 0) all.push_back(std::move(one));
   }
   return all;
 }

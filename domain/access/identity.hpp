@@ -11,6 +11,7 @@ inline constexpr std::string_view shared_secret_issuer = "shared_secret";
 struct TokenIdentity {
   std::string name, issuer, subject, client;
   std::int64_t version = 0;
+  bool of_two_people = false;  // outside production one person is enough
 };
 /// Those that hold. An identity ends with its client, as a key does.
 std::vector<TokenIdentity> token_identities(const Records& records);

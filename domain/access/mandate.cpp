@@ -47,6 +47,32 @@ bool raises_a_sum(const Record& change, const Records& records) {
     return !before.contains(sum.first) || before.at(sum.first) < sum.second;
   });
 }
+
+void check_second_person(const RecordCheck& check) {
+  if (!check.records.in_force(participant_type.name, check.name, check.now))
+    check.problems.push_back({Errc::invalid_value, "path:name",
+                              say_decision("no_participant", excerpt(check.name)),
+                              say_decision("participant_form")});
+  read_mandate(check.value, check.problems);
+}
+
+bool lifts_a_limit(const Record& change, const Records& records) {
+  const auto after = sums_of(&change);
+  return std::ranges::any_of(
+      sums_of(records.in_force(change.kind, change.name, change.at)),
+      [&](const auto& sum) { return !after.contains(sum.first) || after.at(sum.first) > sum.second; });
+}
+
+/// Without a sum of its own the client has that of the configuration, which may be higher.
+bool lifts_own_limit(const Record& change, const Records& records) {
+  return change.name == change.changed_by && lifts_a_limit(change, records);
+}
+
+std::optional<std::int64_t> sum_in(const Record* record, Currency currency) {
+  const auto sums = sums_of(record);
+  const auto at = sums.find(currency);
+  return at == sums.end() ? std::nullopt : std::optional(at->second);
+}
 }  // namespace
 
 const RecordType mandate_type{
@@ -55,13 +81,26 @@ const RecordType mandate_type{
     .check = check_mandate,
     .changed_with = Scope::clients_write,
     .widens = raises_a_sum,
+    .widens_by_effect = lifts_own_limit,
     .at_once = true};
 
 std::optional<std::int64_t> mandated(const Records& records, std::string_view client, Currency currency,
                                      Micros now) {
-  const auto sums = sums_of(records.in_force(mandate_type.name, client, now));
-  const auto at = sums.find(currency);
-  return at == sums.end() ? std::nullopt : std::optional(at->second);
+  return sum_in(records.in_force(mandate_type.name, client, now), currency);
+}
+
+const RecordType second_person_type{
+    .name = "second_person",
+    .purpose = "what a participant's clients may pay in a day without its own second person",
+    .check = check_second_person,
+    .changed_with = Scope::clients_write,
+    .widens = lifts_a_limit,
+    .is_a_limit = true,
+    .at_once = true};
+
+std::optional<std::int64_t> without_second_person(const Records& records, std::string_view participant,
+                                                  Currency currency, Micros now) {
+  return sum_in(records.in_force(second_person_type.name, participant, now), currency);
 }
 
 const RecordType notice_type{.name = "hub_notice",

@@ -15,6 +15,13 @@ extern const RecordType mandate_type;
 std::optional<std::int64_t> mandated(const Records& records, std::string_view client, Currency currency,
                                      Micros now);
 
+/// A participant's own rule, under its name: what its clients together may pay in a day without its second
+/// person.
+extern const RecordType second_person_type;
+/// Nothing: there is no limit in this currency.
+std::optional<std::int64_t> without_second_person(const Records& records, std::string_view participant,
+                                                  Currency currency, Micros now);
+
 /// A notice to the hub that the house sends in a participant's name.
 extern const RecordType notice_type;
 /// Each notice has a record of its own, so that a repeated one counts once.

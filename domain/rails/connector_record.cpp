@@ -2,6 +2,7 @@
 
 #include "domain/rails/connector_setup.hpp"
 #include "domain/records/record_fields.hpp"
+#include "text/reference.hpp"
 
 namespace settled {
 namespace {
@@ -23,6 +24,22 @@ bool leaves_its_bank(const std::string& value) {
   const auto record = json_value_from(value).value_or(JsonValue{});
   const JsonValue* settings = record.member("settings");
   return !settings || text_of(*settings, "status") == to_string(ConnectorStatus::testing);
+}
+
+std::vector<ForeignSecret> secrets_outside(const std::vector<std::string>& prefixes,
+                                           const std::string& value) {
+  const auto record = json_value_from(value).value_or(JsonValue{});
+  const JsonValue* settings = record.member("settings");
+  if (!settings) return {};
+  const auto is_allowed = [&](const std::string& reference) {
+    return reference.find("..") == reference.npos && reference.find('%') == reference.npos &&
+           std::ranges::any_of(prefixes,
+                               [&](const std::string& start) { return reference.starts_with(start); });
+  };
+  std::vector<ForeignSecret> found;
+  for (const JsonValue& one : settings->below)
+    if (is_reference(one.text) && !is_allowed(one.text)) found.push_back({one.name, one.text});
+  return found;
 }
 
 std::vector<ConnectorRecord> connector_records(const Records& records) {

@@ -17,6 +17,13 @@ struct ConnectorRecord {
 /// True for the value of a removal, and of a change to a test system.
 bool leaves_its_bank(const std::string& value);
 
+/// A setting that names a secret outside the allowed places.
+struct ForeignSecret {
+  std::string setting, reference;
+};
+std::vector<ForeignSecret> secrets_outside(const std::vector<std::string>& prefixes,
+                                           const std::string& value);
+
 /// All that were ever approved. The newest version counts, even if the clock was set back.
 std::vector<ConnectorRecord> connector_records(const Records& records);
 }  // namespace settled

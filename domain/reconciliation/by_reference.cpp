@@ -81,6 +81,7 @@ class ReferencePass {
 
   void match_or_part(Matcher::Places lines, Matcher::Places entries) {
     if (m_.match(MatchReason::reference, lines, entries)) return;
+    if (m_.rests_on_upload(lines, entries)) return;  // they wait
     m_.lines.mark(lines, m_.awaits_evidence(lines, entries) ? ItemStanding::suggested : ItemStanding::parted);
   }
 
@@ -168,6 +169,11 @@ class ReferencePass {
         std::copy_if(same->second.begin(), same->second.end(), std::back_inserter(lines), [&](auto other) {
           return other > line && m_.lines.alone(other) && !m_.lines[other].charge;
         });
+      if (m_.rests_on_upload(lines, entries)) {
+        m_.let_uploads_wait(lines);
+        std::erase_if(lines, [&](auto one) { return !m_.lines.alone(one); });
+        if (lines.empty()) continue;
+      }
       if (m_.lines[line].ours && entries.size() > 1) add_what_cancels(line, entries);
       for (auto [at, end] = bookings_.equal_range(line); at != end; ++at) entries.push_back(at->second);
       std::sort(entries.begin(), entries.end());

@@ -25,11 +25,16 @@ struct Matcher {
   explicit Matcher(const MatchInput& input);
 
   bool awaits_evidence(Places of_lines, Places of_entries) const;
+  /// True if uploads are distrusted, and one of them would end a break, add to evidence, cancel a line,
+  /// or put an entry off to a day for which no evidence comes soon.
+  bool rests_on_upload(Places of_lines, Places of_entries) const;
   /// The entry is taken back, and the line would not have led to it.
   bool has_other_owner(std::uint32_t line, std::uint32_t entry) const;
   /// False if a person has parted them, if they await evidence, or if they have other owners.
   bool allowed(Places of_lines, Places of_entries) const;
-  /// Each does nothing, and returns false, unless they are allowed.
+  /// These lines open no break of their own before their file is accepted.
+  void let_uploads_wait(Places of_lines) const;
+  /// Each returns false unless they are allowed.
   bool match(MatchReason reason, Places of_lines, Places of_entries);
   bool suggest(MatchReason reason, Places of_lines, Places of_entries);
 

@@ -135,6 +135,26 @@ bool Matcher::awaits_evidence(Places of_lines, Places of_entries) const {
          std::ranges::any_of(of_lines, [this](auto place) { return !lines[place].evidence; });
 }
 
+bool Matcher::rests_on_upload(Places of_lines, Places of_entries) const {
+  const auto any = [](const Side& side, Places places, bool OpenItem::*is, bool value = true) {
+    return std::ranges::any_of(places, [&](auto place) { return side[place].*is == value; });
+  };
+  if (!in.distrusts_uploads || !any(lines, of_lines, &OpenItem::evidence, false)) return false;
+  const auto is_far_later = [&](std::uint32_t line) {
+    return !lines[line].evidence && std::ranges::any_of(of_entries, [&](auto entry) {
+      return lines[line].day > entries[entry].day + in.due_days + in.tolerance_days;
+    });
+  };
+  return any(entries, of_entries, &OpenItem::has_break) || std::ranges::any_of(of_lines, is_far_later) ||
+         (of_lines.size() > 1 && (of_entries.empty() || any(lines, of_lines, &OpenItem::has_break) ||
+                                  any(lines, of_lines, &OpenItem::evidence)));
+}
+
+void Matcher::let_uploads_wait(Places of_lines) const {
+  for (const std::uint32_t line : of_lines)
+    if (!lines[line].evidence && !lines[line].has_break) lines.mark(only(line), ItemStanding::suggested);
+}
+
 bool Matcher::has_other_owner(std::uint32_t line, std::uint32_t entry) const {
   const auto owner = [](const std::map<std::int64_t, AccountId>& owners, const OpenItem& item) {
     const auto found = owners.find(item.id);
@@ -145,7 +165,7 @@ bool Matcher::has_other_owner(std::uint32_t line, std::uint32_t entry) const {
 }
 
 bool Matcher::allowed(Places of_lines, Places of_entries) const {
-  if (awaits_evidence(of_lines, of_entries)) return false;
+  if (awaits_evidence(of_lines, of_entries) || rests_on_upload(of_lines, of_entries)) return false;
   for (const std::uint32_t entry : of_entries)
     if (entries[entry].taken_back &&
         std::ranges::any_of(of_lines, [&](auto line) { return has_other_owner(line, entry); }))
@@ -158,6 +178,7 @@ bool Matcher::allowed(Places of_lines, Places of_entries) const {
 }
 
 bool Matcher::match(MatchReason reason, Places of_lines, Places of_entries) {
+  if (!of_entries.empty() && rests_on_upload(of_lines, of_entries)) let_uploads_wait(of_lines);
   if (!allowed(of_lines, of_entries)) return false;
   out.matches.add(reason, of_lines, of_entries);
   lines.mark(of_lines, ItemStanding::matched);
@@ -168,6 +189,7 @@ bool Matcher::match(MatchReason reason, Places of_lines, Places of_entries) {
 bool Matcher::suggest(MatchReason reason, Places of_lines, Places of_entries) {
   // A suggestion would hide the break of what is taken back.
   if (std::ranges::any_of(of_entries, [this](auto place) { return entries[place].taken_back; })) return false;
+  if (!of_entries.empty() && rests_on_upload(of_lines, of_entries)) let_uploads_wait(of_lines);
   if (!allowed(of_lines, of_entries)) return false;
   if (out.suggestions.size() < Matching::suggestions_max) out.suggestions.add(reason, of_lines, of_entries);
   lines.mark(of_lines, ItemStanding::suggested);

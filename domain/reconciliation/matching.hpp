@@ -56,6 +56,7 @@ struct MatchInput {
   /// of such an amount names.
   std::map<std::int64_t, AccountId> owners_of_entries = {}, owners_of_lines = {};
   DayNumber tolerance_days = 3, due_days = 2;
+  bool distrusts_uploads = false;  // see ReconciliationRule
   /// The first day of the first statement, and the last day of the last final one.
   DayNumber first_day = 0, last_day = 0;
   /// The first opening balance, less what our books had before these entries. Nothing: there is none.

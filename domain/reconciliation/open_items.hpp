@@ -31,6 +31,7 @@ struct OpenItem {
   DayNumber day = 0;
   std::uint32_t first_key = 0;
   std::uint32_t file = 0;  // entries of one file of payments have the same number; 0: none
+  bool has_break = false;  // an open one. Known only if uploads are distrusted
   // Of a line.
   bool ours = false;       // it has a reference of our form, so no other payment can be meant
   bool described = false;  // it has another's reference, or names a party or an account

@@ -5,6 +5,7 @@
 #include "text/catalogue/reconciliation.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 namespace {
@@ -58,6 +59,36 @@ ReconciliationRule reconciliation_rule(const Records& records, AccountId account
 bool funds_by_itself(const ReconciliationRule& rule, Money credit) {
   const auto most = BankAmount::from(rule.fund_max);
   return most && credit.minor > 0 && BankAmount::from(format_amount(credit.minor, credit.currency)) <= most;
+}
+
+const RecordType hand_match_type{.name = "hand_match",
+                                 .purpose = "lines and entries that people say are the same money",
+                                 .check = [](const RecordCheck&) {},
+                                 .changed_with = Scope::reconciliation_write,
+                                 .two_people = true,
+                                 .at_once = true,
+                                 .changed_at = "POST /api/v1/matches"};
+
+std::string record_name_of(const HandMatch& match) {
+  if (!match.lines.empty()) return "line-" + std::to_string(match.lines.front());
+  return match.account.text() + '-' + std::to_string(match.entries.front());
+}
+
+std::string value_of(const HandMatch& match) {
+  const auto number = [](std::int64_t id) { return std::to_string(id); };
+  return JsonObject{}
+      .text("account", match.account.text())
+      .raw("lines", json_array(match.lines, number))
+      .raw("entries", json_array(match.entries, number))
+      .done();
+}
+
+HandMatch hand_match_from(const Record& record) {
+  const auto value = json_value_from(record.value).value();
+  HandMatch match{AccountId::from(text_of(value, "account")).value()};
+  for (const JsonValue& id : value.member("lines")->below) match.lines.push_back(std::stoll(id.text));
+  for (const JsonValue& id : value.member("entries")->below) match.entries.push_back(std::stoll(id.text));
+  return match;
 }
 
 // Debit and credit can change places by it, also in a statement that counts as evidence.

@@ -14,10 +14,25 @@ struct ReconciliationRule {
   bool fetch = false;      // the bank is asked for the statement of each day
   /// A credit up to this amount funds the account that it names, without an approval. Empty: none does.
   std::string fund_max = {};
+  /// Level 2 of the controls: a line that is no evidence changes nothing about a break, or about evidence.
+  bool distrusts_uploads = false;
 };
 extern const RecordType reconciliation_rule_type;
 ReconciliationRule reconciliation_rule(const Records& records, AccountId account, Micros now);
 bool funds_by_itself(const ReconciliationRule& rule, Money credit);
+
+/// Lines and entries that a person says are the same money: by their ids, or a suggestion.
+struct HandMatch {
+  AccountId account = {};
+  std::vector<std::int64_t> lines = {}, entries = {};
+  std::int64_t suggestion = 0;
+};
+/// Such a match, while it waits for a second person. The reconciler makes it.
+extern const RecordType hand_match_type;
+/// REQUIRES: it has a line or an entry.
+std::string record_name_of(const HandMatch& match);
+std::string value_of(const HandMatch& match);
+HandMatch hand_match_from(const Record& record);
 
 /// How the sheets of one bank or wallet operator are read. The record has the name of its BIC or code.
 extern const RecordType statement_mapping_type;

@@ -33,14 +33,13 @@ struct KnownBreak {
   AccountId book_to;
   bool open = false;
   SettlementId payment = {};
+  /// It is open, its item is not matched, and something that one client can cause would explain it: a
+  /// suggestion, or a file that came later and is no evidence.
+  bool may_be_explained_away = false;
 };
 
-/// Lines and entries that a person says are the same money: by their ids, or a suggestion.
-struct HandMatch {
-  AccountId account = {};
-  std::vector<std::int64_t> lines = {}, entries = {};
-  std::int64_t suggestion = 0;
-};
+/// How the reason begins with which a match by hand closes a break. That break opens again with its item.
+inline constexpr std::string_view closed_by_match = "matched by hand: ";
 
 class StatementStore {
  public:
@@ -55,6 +54,8 @@ class StatementStore {
   virtual std::unique_ptr<StatementWriter> begin_file(StatementFileId id) = 0;
   /// Its lines count no more, and their matches end. Refusals: not_found, illegal_transition.
   virtual std::optional<Refusal> withdraw(StatementFileId id) = 0;
+  /// True if an open break would end with it.
+  virtual bool has_open_breaks(StatementFileId id) = 0;
   /// The last day for which a statement of the account was fetched.
   virtual std::optional<DayNumber> last_fetched(AccountId account) = 0;
   /// The last day of which entries are archived. Empty: none.
@@ -68,6 +69,8 @@ class StatementStore {
   virtual std::optional<Leftovers> match(const Account& account, const ReconciliationRule& rule) = 0;
   /// Each returns the match. Refusals: not_found, already_resolved, invalid_value.
   virtual Result<MatchView> match_by_hand(const HandMatch& wish, const std::string& by) = 0;
+  /// Changes nothing. Returns it with the items of its suggestion.
+  virtual Result<HandMatch> try_match(const HandMatch& wish) = 0;
   virtual Result<MatchView> undo(std::int64_t match, const std::string& by) = 0;
 
   virtual std::vector<KnownBreak> breaks_of(AccountId account) = 0;

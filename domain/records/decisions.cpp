@@ -3,6 +3,9 @@
 #include "domain/records/record_fields.hpp"
 #include "text/json/json_text.hpp"
 
+#include <algorithm>
+#include <array>
+
 namespace settled {
 
 const RecordType account_terms_type{.name = "account_terms",
@@ -45,11 +48,27 @@ const RecordType break_closing_type{
     .changed_at = "POST /api/v1/breaks/{id}/close"};
 
 std::string break_closing_value(std::string_view kind, SettlementId settlement, const std::string& book_to,
-                                const std::string& booking) {
+                                const std::string& booking, const ClosingEntries& entries) {
   JsonObject value;
   value.text("kind", kind);
   if (settlement) value.text("settlement", settlement.text());
-  return value.text("book_to", book_to).text("booking", booking).done();
+  value.text("book_to", book_to).text("booking", booking);
+  if (entries.amount.minor == 0) return value.done();
+  const Currency currency = entries.amount.currency;
+  const auto name_of = [](AccountId id) { return id ? id.text() : std::string(to_suspense); };
+  value.text("amount", format_amount(entries.amount.minor, currency))
+      .text("currency", currency.code())
+      .text("debit", name_of(entries.debit))
+      .text("credit", name_of(entries.credit));
+  if (entries.fee != 0) value.text("fee", format_amount(entries.fee, currency));
+  return value.done();
+}
+
+bool is_same_closing(const std::string& proposed, const std::string& now) {
+  const auto first = json_value_from(proposed).value_or(JsonValue{}),
+             second = json_value_from(now).value_or(JsonValue{});
+  return std::ranges::all_of(std::array{"kind", "settlement", "book_to", "booking"},
+                             [&](const char* name) { return text_of(first, name) == text_of(second, name); });
 }
 
 std::string book_to_of(const Record& closing) {

@@ -28,9 +28,16 @@ AccountTerms account_terms_from(const Record& record, Currency currency);
 extern const RecordType break_closing_type;
 /// Where the difference of a break goes, unless it goes to an account that is named by its id.
 inline constexpr std::string_view to_suspense = "suspense", to_nothing = "nothing";
+struct ClosingEntries {
+  Money amount = {};                  // 0: none, or only the words say them
+  AccountId debit = {}, credit = {};  // none: suspense
+  std::int64_t fee = 0;               // that the payer pays besides
+};
 /// `booking` says in words what will be posted.
 std::string break_closing_value(std::string_view kind, SettlementId settlement, const std::string& book_to,
-                                const std::string& booking);
+                                const std::string& booking, const ClosingEntries& entries);
+/// A proposal of an earlier release has only the words.
+bool is_same_closing(const std::string& proposed, const std::string& now);
 std::string book_to_of(const Record& closing);
 
 }  // namespace settled

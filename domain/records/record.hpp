@@ -90,6 +90,10 @@ struct RecordType {
   bool two_people = false;
   /// In production, a change for which this is true needs a second person. A removal never does.
   bool (*widens)(const Record& change, const Records& before) = nullptr;
+  /// The same at level 2 of the controls, besides. It is asked about a removal, too.
+  bool (*widens_by_effect)(const Record& change, const Records& before) = nullptr;
+  /// `widens` is also asked about a removal, and also in development.
+  bool is_a_limit = false;
   /// A change holds at once. A later date is refused.
   bool at_once = false;
   /// It has routes of its own. The general ones only show a proposal, and decide it.

@@ -52,7 +52,9 @@ std::span<const RecordType> record_types() {
                               bank_directory_type,
                               file_layout_type,
                               identity_type,
-                              rate_limit_type};
+                              rate_limit_type,
+                              second_person_type,
+                              hand_match_type};
   return all;
 }
 

@@ -37,7 +37,8 @@ struct RiskPayment {
 std::uint64_t asker_of(std::string_view owner);
 /// The payment as this state of its settlement lets it count.
 RiskPayment as_counted(RiskPayment payment, const Settlement& s);
-/// True if the rules apply to this order and count it. Money that goes on or back was assessed before.
+/// True if the rules apply to this order and count it. Money that goes on was assessed before. A refund
+/// is judged, but not counted: it is at most what was counted.
 inline bool has_risk(const SettlementOrder& order) {
   return is_slice(order) || (!order.parent && !among_banks(order));
 }

@@ -25,14 +25,12 @@ std::optional<Refusal> check_amount(const SettlementOrder& order, const AmountLi
                        : say("at_most", format_for_people(breach->limit, order.amount.currency))};
 }
 
-/// Compares all screened fields with the blocked list and returns the surest hit. The list may name a bank by
-/// its BIC.
-std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedList& blocked) {
-  if (blocked.size() == 0) return std::nullopt;
-  std::optional<ScreeningHit> surest;
+/// Compares all screened fields with the blocked list. The list may name a bank by its BIC.
+std::vector<ScreeningHit> screen(const SettlementOrder& order, const BlockedList& blocked) {
+  if (blocked.size() == 0) return {};
+  std::vector<ScreeningHit> all;
   const auto look = [&](const std::string& name) {
-    const auto hits = blocked.screen(name);
-    if (hits && !hits->empty() && (!surest || hits->front().kind < surest->kind)) surest = hits->front();
+    if (const auto hits = blocked.screen(name)) all.insert(all.end(), hits->begin(), hits->end());
   };
   for (const OrderField& field : order_fields()) {
     if (!field.screened) continue;
@@ -49,11 +47,17 @@ std::optional<ScreeningHit> screen(const SettlementOrder& order, const BlockedLi
   }
   if (const auto address = PostalAddress::from(order.payout.address); !order.payout.address.empty())
     for (const std::string* line : {&address.street, &address.postcode, &address.town}) look(*line);
-  return surest;
+  std::ranges::stable_sort(all, {}, &ScreeningHit::kind);
+  return all;
 }
 
-Text words_of(const ScreeningHit& hit) {
-  return say_order("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason);
+std::vector<Text> words_of(const std::vector<ScreeningHit>& hits) {
+  std::vector<Text> sentences;
+  sentences.reserve(hits.size());
+  for (const ScreeningHit& hit : hits)
+    sentences.push_back(
+        say_order("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason));
+  return sentences;
 }
 }  // namespace
 
@@ -165,22 +169,21 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
   const auto short_wish =
       order.insufficient_funds == Otherwise::by_policy ? policy.insufficient_funds : order.insufficient_funds;
   a.queue_if_short = short_wish == Otherwise::queue;
-  if (auto why = held_because(order, policy.blocked); !why.empty()) {
+  if (auto hits = hits_in(order, policy.blocked); !hits.empty()) {
     a.waiting = Waiting::compliance;
-    a.waiting_detail = std::move(why);
+    a.waiting_detail = std::move(hits.front());
   }
   return a;
 }
 }  // namespace
 
-Text held_because(const SettlementOrder& order, const BlockedList& blocked) {
-  const auto hit = screen(order, blocked);
-  return hit ? words_of(*hit) : Text();
+std::vector<Text> hits_in(const SettlementOrder& order, const BlockedList& blocked) {
+  return words_of(screen(order, blocked));
 }
 
-Text held_because(const std::string& name, const BlockedList& blocked) {
+std::vector<Text> hits_in(const std::string& name, const BlockedList& blocked) {
   const auto hits = blocked.screen(name);
-  return hits && !hits->empty() ? words_of(hits->front()) : Text();
+  return hits ? words_of(*hits) : std::vector<Text>();
 }
 
 WindowAnswer Judge::window(const WindowQuestion& question, const Rules& rules, const Policy& policy,
@@ -213,9 +216,9 @@ Admission judge_without_window(const SettlementOrder& order, const Policy& polic
   if (gives_back(order)) return a;
   if (auto refusal = check_amount(order, policy.limits)) {
     a.refusal = std::move(*refusal);
-  } else if (auto why = held_because(order, policy.blocked); !why.empty()) {
+  } else if (auto hits = hits_in(order, policy.blocked); !hits.empty()) {
     a.waiting = Waiting::compliance;
-    a.waiting_detail = std::move(why);
+    a.waiting_detail = std::move(hits.front());
   }
   return a;
 }

@@ -66,10 +66,10 @@ struct Admission {
   bool queue_if_short = false;    // if funds are missing, wait instead of failing
 };
 
-/// Returns why the order is held for compliance, or an empty text if it is not. Looks at all screened fields.
-Text held_because(const SettlementOrder& order, const BlockedList& blocked);
+/// A sentence for each hit in the screened fields of the order, the surest first.
+std::vector<Text> hits_in(const SettlementOrder& order, const BlockedList& blocked);
 /// The same for one name, number or BIC.
-Text held_because(const std::string& name, const BlockedList& blocked);
+std::vector<Text> hits_in(const std::string& name, const BlockedList& blocked);
 
 /// The state of the windows for one kind of order. Valid for one second.
 struct WindowOutlook {

@@ -3,16 +3,21 @@
 #include "domain/access/mandate.hpp"
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "telemetry/mutant.hpp"
 #include "text/catalogue/controls.hpp"
 
 #include <algorithm>
 
 namespace settled {
 
-const Participant* OnBehalf::participant_with(std::string_view bic) const {
-  const auto at = std::find_if(participants_.begin(), participants_.end(),
-                               [&](const Participant& one) { return one_bank(one.bic, bic); });
-  return at == participants_.end() ? nullptr : &*at;
+bool OnBehalf::may_be_one_person(const Caller& caller) const {
+  return settings_.by_effect() && !caller.is_house_system && !mutant("one_person_pays_out_wallets");
+}
+
+// The house's systems are the only way in for a bank that has no clients of its own.
+bool OnBehalf::speaks_for_bank(const Caller& caller, std::string_view bic) const {
+  return may_be_one_person(caller) ||
+         std::ranges::any_of(participants_, [&](const Participant& one) { return one_bank(one.bic, bic); });
 }
 
 std::string OnBehalf::in_whose_name(const Caller& caller, const Settlement& s) const {
@@ -20,9 +25,11 @@ std::string OnBehalf::in_whose_name(const Caller& caller, const Settlement& s) c
   const SettlementOrder& order = s.order;
   const AccountRow* payer = core_.accounts().find(s.debit_account);
   if (!payer) return {};
-  if (payer->kind == AccountKind::wallet) return std::string(core_.accounts().owner(payer));
-  // Between banks, the house is the only way in for a bank that has no clients of its own.
-  if (among_banks(order)) return participant_with(order.payer.bank) ? order.payer.bank : std::string();
+  if (payer->kind == AccountKind::wallet) {
+    const std::string owner(core_.accounts().owner(payer));
+    return owner.empty() && may_be_one_person(caller) ? payer->phone().masked() : owner;
+  }
+  if (among_banks(order)) return speaks_for_bank(caller, order.payer.bank) ? order.payer.bank : std::string();
   return payer->kind == AccountKind::vostro ? payer->bank() : std::string();
 }
 
@@ -45,6 +52,35 @@ Text OnBehalf::beyond_daily_sum(const Caller& caller, const std::string& whose, 
 void OnBehalf::count_on_behalf(const Caller& caller, const Money& amount, LedgerBatch& batch) {
   if (const auto limit = on_behalf_limit(caller, amount.currency))
     sums_.add(*limit, amount, settings_.clock(), batch);
+}
+
+Text OnBehalf::changes_beneficiary(const Caller& caller, const Settlement& replay,
+                                   const Settlement& dead) const {
+  if (!settings_.by_effect() || !caller.participant.empty() || !is_slice(replay.order) || !dead.id) return {};
+  const AccountRow& payer = core_.accounts().at(replay.debit_account);
+  const auto whose =
+      payer.kind == AccountKind::vostro ? payer.bank() : std::string(core_.accounts().owner(&payer));
+  const auto beneficiary_of = [](const SettlementOrder& order) {
+    return std::tie(order.payee.id, order.payee.bank, order.payee.name, order.payout.clearing_number);
+  };
+  if (whose.empty() || beneficiary_of(replay.order) == beneficiary_of(dead.order)) return {};
+  return say_control("other_beneficiary", caller.client, whose);
+}
+
+std::optional<DailySums::Limit> OnBehalf::own_limit(const Caller& caller, const Settlement& s) const {
+  if (caller.participant.empty() || collects(s.order)) return std::nullopt;
+  const auto most =
+      without_second_person(records_.records(), caller.participant, s.order.amount.currency, s.created_at);
+  if (!most) return std::nullopt;
+  return DailySums::Limit{caller.participant, DailySums::own, *most};
+}
+
+bool OnBehalf::is_beyond(const DailySums::Limit& limit, const Money& amount) const {
+  return amount.minor > sums_.left(limit, amount.currency, settings_.clock());
+}
+
+void OnBehalf::count(const DailySums::Limit& limit, const Money& amount, LedgerBatch& batch) {
+  sums_.add(limit, amount, settings_.clock(), batch);
 }
 
 RecordsFound OnBehalf::record_notice(const RecordNotice& request, LedgerBatch& batch) {

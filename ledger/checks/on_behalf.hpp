@@ -1,5 +1,7 @@
 // What a client of the house does in another participant's name: payments, nettings, notices to the hub. Up
 // to a daily sum it acts alone. Above it two people decide.
+//
+// A participant can have such a sum for its own clients, too.
 #pragma once
 #include "domain/access/access.hpp"
 #include "ledger/ledger_book_settings.hpp"
@@ -16,15 +18,25 @@ class OnBehalf {
            const std::vector<Participant>& participants, DailySums& sums)
       : settings_(settings), core_(core), records_(records), participants_(participants), sums_(sums) {}
 
-  const Participant* participant_with(std::string_view bic) const;
+  /// True if the daily sum of a client of the house applies to this bank's money.
+  bool speaks_for_bank(const Caller& caller, std::string_view bic) const;
   /// The participant or bank whose money the caller would move alone. Empty: its own, or the house's.
   std::string in_whose_name(const Caller& caller, const Settlement& s) const;
   /// Why two people must decide. Empty: the caller may act alone.
   Text beyond_daily_sum(const Caller& caller, const std::string& whose, const Money& amount) const;
   void count_on_behalf(const Caller& caller, const Money& amount, LedgerBatch& batch);
   RecordsFound record_notice(const RecordNotice& request, LedgerBatch& batch);
+  /// Why two people must decide about a replay that changes whom a participant pays. Empty: they need not.
+  Text changes_beneficiary(const Caller& caller, const Settlement& replay, const Settlement& dead) const;
+
+  /// The sum of the caller's own participant that this order uses up. Nothing: there is none.
+  std::optional<DailySums::Limit> own_limit(const Caller& caller, const Settlement& s) const;
+  bool is_beyond(const DailySums::Limit& limit, const Money& amount) const;
+  void count(const DailySums::Limit& limit, const Money& amount, LedgerBatch& batch);
 
  private:
+  /// True if one person may be behind the caller, so that customers' money has a daily sum, too.
+  bool may_be_one_person(const Caller& caller) const;
   /// Nothing: there is no limit.
   std::optional<DailySums::Limit> on_behalf_limit(const Caller& caller, Currency currency) const;
 

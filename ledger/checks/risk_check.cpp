@@ -4,11 +4,24 @@
 #include "text/catalogue/risk.hpp"
 
 namespace settled {
+namespace {
+RiskVerdict of_listed_numbers(RiskVerdict verdict) {
+  std::erase_if(verdict.fired,
+                [](const auto& fired) { return fired.rule->check != RiskRule::Check::number; });
+  verdict.action = RiskRule::Action::pass;
+  for (const auto& fired : verdict.fired) verdict.action = std::max(verdict.action, fired.rule->action);
+  return verdict;
+}
+}  // namespace
 
 std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const Admission& admission) {
-  if (!has_risk(s.order) || !risk_.has_rules(records_.records(), s.created_at)) return std::nullopt;
+  const bool refunds = gives_back(s.order);
+  if (!(has_risk(s.order) || refunds) || !risk_.has_rules(records_.records(), s.created_at))
+    return std::nullopt;
   Assessed found{.payment = risk_payment(s.order, s.created_at, phone_of(named_account(s.order)))};
-  const auto verdict = risk_.judge(found.payment, tier_of_payer(found.payment));
+  if (refunds && !found.payment.payee) found.payment.payee = phone_of(s.credit_account);
+  auto verdict = risk_.judge(found.payment, tier_of_payer(found.payment));
+  if (refunds && settings_.controls < 2) verdict = of_listed_numbers(std::move(verdict));
   if (verdict.fired.empty()) return found;
   found.event = explained(verdict);
   // In quarantine the operator may have paid it already. So people decide, and the order does not end here.

@@ -1,6 +1,7 @@
 #include "ledger/checks/screener.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/orders.hpp"
 
@@ -31,7 +32,11 @@ std::vector<Screener::PaymentSide> Screener::parties_of(const Settlement& s) con
   return parties;
 }
 
-Text Screener::listed_party(const PaymentSide& party) const {
+std::vector<std::string> Screener::names_of(PaymentSide party, Currency currency) const {
+  // A party outside may have an account here as well, and so a name.
+  const AccountRow* known = party.phone ? core_.accounts().wallet(party.phone, currency)
+                                        : core_.accounts().vostro(party.bank, currency);
+  if (known && party.name.empty()) party.name = core_.accounts().whole(*known).name;
   std::vector<std::string> names{party.name, party.bank};
   if (party.phone) names.push_back(party.phone.text());
   for (const std::string& bic : {party.bank, other_spelling(party.bank)})
@@ -40,22 +45,25 @@ Text Screener::listed_party(const PaymentSide& party) const {
   for (const Participant& one : participants_)
     if (one.id == party.owner || (!one.bic.empty() && one_bank(one.bic, party.bank)))
       names.push_back(one.name);
-  for (const std::string& name : names)
-    if (auto why = name.empty() ? Text() : settings_.listed(name); !why.empty()) return why;
-  return {};
+  std::erase(names, std::string());
+  return names;
 }
 
-Text Screener::held_because(const Settlement& s) const {
-  if (auto why = settings_.held_because(s.order); !why.empty() || !settings_.listed) return why;
-  const Currency currency = s.order.amount.currency;
-  for (PaymentSide& party : parties_of(s)) {
-    // A party outside may have an account here as well, and so a name.
-    const AccountRow* known = party.phone ? core_.accounts().wallet(party.phone, currency)
-                                          : core_.accounts().vostro(party.bank, currency);
-    if (known && party.name.empty()) party.name = core_.accounts().whole(*known).name;
-    if (auto why = listed_party(party); !why.empty()) return why;
-  }
-  return {};
+Text Screener::held_because(const Settlement& s, std::string_view approved) const {
+  auto hits = settings_.hits_in(s.order);
+  if (settings_.listed)
+    for (PaymentSide& party : parties_of(s))
+      for (const std::string& name : names_of(std::move(party), s.order.amount.currency))
+        for (Text& hit : settings_.listed(name)) hits.push_back(std::move(hit));
+  // Any further ones hold it again after its release.
+  constexpr int shown_max = 8;
+  Text all;
+  for (int shown = 0; Text & hit : hits)
+    if (shown < shown_max && !was_shown(hit, approved) && !was_shown(hit, all.in(Lang::en))) {
+      all = and_also(std::move(all), std::move(hit));
+      ++shown;
+    }
+  return all;
 }
 
 std::optional<Refusal> Screener::suspended_party(const Settlement& s) const {

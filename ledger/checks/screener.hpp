@@ -15,8 +15,8 @@ class Screener {
       : settings_(settings), core_(core), rules_(rules), participants_(participants) {}
 
   /// Why compliance must review it: the order's texts or its parties are on the blocked list. Empty: it need
-  /// not.
-  Text held_because(const Settlement& s) const;
+  /// not. Hits that stand in a text of `approved` are left out.
+  Text held_because(const Settlement& s, std::string_view approved = {}) const;
   /// Refuses it with bank_suspended if the bank of a party is suspended.
   std::optional<Refusal> suspended_party(const Settlement& s) const;
   /// An order that is only tried, with the accounts that it names.
@@ -33,7 +33,8 @@ class Screener {
   };
   /// Payer and payee with number, bank and name, as far as the ledger knows them.
   std::vector<PaymentSide> parties_of(const Settlement& s) const;
-  Text listed_party(const PaymentSide& party) const;
+  /// The names, numbers and BICs under which the list could have it.
+  std::vector<std::string> names_of(PaymentSide party, Currency currency) const;
 
   const LedgerBookSettings& settings_;
   const LedgerCore& core_;

@@ -393,6 +393,10 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
 }
 
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
+  if (!request.caller.participant.empty()) {
+    if (!may_step(request.settlement)) return std::nullopt;
+    return book_.people.decide_own({new_id_()}, request, batch_.rows);
+  }
   const auto* action = book_.people.pending_action(request);
   if (!action) {
     const auto name = request.action ? request.action.text() : request.settlement.text();

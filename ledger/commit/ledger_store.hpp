@@ -63,7 +63,8 @@ struct LedgerSnapshot {
   std::vector<SettlementPtr> open;  // not final
   std::vector<OperatorAction> pending_actions;
   std::vector<OpenBreak> open_breaks;
-  std::vector<SettlementId> released;  // among `open`: two people have released it after a review
+  /// Among `open`: two people have released it after a review, and have read this text.
+  std::vector<std::pair<SettlementId, std::string>> released;
   Records records = {};
   std::vector<Incident> open_incidents = {};
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.

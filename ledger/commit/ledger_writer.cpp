@@ -392,6 +392,8 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::accounts, &AccountDesk::change_account),
       operation(self, &LedgerBook::rule_desk, &RuleDesk::change_rules),
       operation(self, &LedgerBook::rule_desk, &RuleDesk::change_record),
+      operation(self, &LedgerBook::rule_desk, &RuleDesk::revoke_stolen_key),
+      operation(self, &LedgerBook::queue, &OrderQueue::screen_again),
       operation(self, &Decider::decide_record),
       operation(self, &LedgerBook::on_behalf, &OnBehalf::record_notice),
       operation(self, &LedgerBook::report_connector),
@@ -407,6 +409,8 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
                           }),
       question<ReadRecords>(self,
                             [](const auto& book, const auto& asked) { return book.records().read(asked); }),
+      question<ReadOwnApprovals>(
+          self, [](const auto& book, const auto& asked) { return book.people.own_approvals(asked); }),
       question<PlanWays>(self,
                          [](const auto& book, const auto& asked) { return book.ways.plan_ways(asked); }),
       question<PreviewOrder>(

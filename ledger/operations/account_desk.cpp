@@ -111,6 +111,11 @@ std::optional<DailySums::Limit> AccountDesk::funding_limit(const FundAccount& re
 }
 
 bool AccountDesk::needs_second_person(const FundAccount& request) const {
+  // Such a funding hides a loss, makes up income, or ends a break.
+  if (const AccountKind kind = core_.accounts().at(request.account).kind;
+      settings_.by_effect() && (kind == AccountKind::suspense || kind == AccountKind::fee ||
+                                (has_statements(kind) && breaks_.has_unbooked_credit(request.account))))
+    return true;
   const auto limit = funding_limit(request);
   return limit && request.amount.minor > sums_.left(*limit, request.amount.currency, settings_.clock());
 }

@@ -4,6 +4,7 @@
 #include "domain/rules/funding.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/ledger_book_settings.hpp"
+#include "ledger/state/breaks.hpp"
 #include "ledger/state/daily_sums.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
@@ -14,8 +15,14 @@ namespace settled {
 class AccountDesk {
  public:
   AccountDesk(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records,
-              const OpenOrders& open, const FundsCheck& funds, DailySums& sums)
-      : settings_(settings), core_(core), records_(records), open_(open), funds_(funds), sums_(sums) {}
+              const OpenOrders& open, const Breaks& breaks, const FundsCheck& funds, DailySums& sums)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        open_(open),
+        breaks_(breaks),
+        funds_(funds),
+        sums_(sums) {}
 
   std::optional<Account> account(AccountId id) const;
   AccountChanged open_account(AccountId id, const OpenAccount& request, LedgerBatch& batch);
@@ -55,6 +62,7 @@ class AccountDesk {
   LedgerCore& core_;
   RecordBook& records_;
   const OpenOrders& open_;
+  const Breaks& breaks_;
   const FundsCheck& funds_;
   DailySums& sums_;
 };

@@ -136,7 +136,15 @@ std::string BreakDesk::closing_value(const OpenBreak& open, const std::string& b
       difference.words.empty() ? facts_.in_words(difference.posting, difference.other) : difference.words;
   if (difference.fee > 0)
     words += "; " + facts_.in_words({payment.debit_account, difference.fee}, payment.fee_account);
-  return break_closing_value(open.kind, open.subject.settlement(), book_to, words);
+  ClosingEntries entries;
+  if (const Posting& posting = difference.posting; posting.account) {
+    entries = {{size_of(posting), core_.accounts().at(posting.account).currency},
+               posting.account,
+               difference.other,
+               difference.fee};
+    if (posting.amount < 0) std::swap(entries.debit, entries.credit);
+  }
+  return break_closing_value(open.kind, open.subject.settlement(), book_to, words, entries);
 }
 
 void BreakDesk::post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
@@ -209,7 +217,8 @@ ActionAnswered BreakDesk::close_break(const CloseBreak& request, LedgerBatch& ba
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.refusal = std::move(difference.refusal())};
   if (known.closed || is_about_a_report(*open) || open->subject.kind == BreakSubject::Kind::statement ||
-      (settings_.two_people && Breaks::about_money(open->kind))) {
+      (settings_.two_people && Breaks::about_money(open->kind)) ||
+      (settings_.by_effect() && difference->posting.account)) {
     auto asked =
         records_.change({.caller = request.caller,
                          .kind = std::string(break_closing_type.name),
@@ -234,7 +243,7 @@ RecordsFound BreakDesk::approve_closing(const DecideRecord& request, const Recor
   const auto book_to = book_to_of(proposal);
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.records = {}, .refusals = {std::move(difference.refusal())}};
-  if (closing_value(*open, book_to, *difference, known.payment.settlement) != proposal.value)
+  if (!is_same_closing(proposal.value, closing_value(*open, book_to, *difference, known.payment.settlement)))
     return {.records = {}, .refusals = {{Errc::digest_mismatch, "/digest", say_decision("changed_since")}}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
   if (decided.refusals.empty())

@@ -89,7 +89,7 @@ std::vector<Settlement> NettingDesk::waiting_in(const NettingWindow& window, con
     if (s.order.flow == Flow::between_banks && s.order.amount.currency == window.currency && of_the_day(s) &&
         (!window.one_method || s.order.method == window.method) && takes_part(s.order.payer.bank) &&
         takes_part(s.order.payee.bank) && !one_bank(s.order.payer.bank, s.order.payee.bank) &&
-        !without_answer.contains(s.id) && (open_.is_released(s.id) || screener_.held_because(s).empty()))
+        !without_answer.contains(s.id) && screener_.held_because(s, open_.approved_of(s.id)).empty())
       orders.push_back(s);
   }
   std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
@@ -123,10 +123,11 @@ std::optional<Refusal> NettingDesk::barred(const BookNetting& request) const {
   return std::nullopt;
 }
 
-std::map<Currency, std::int64_t> NettingDesk::netted_on_behalf(const DryRun& plan, std::string& whose) const {
+std::map<Currency, std::int64_t> NettingDesk::netted_on_behalf(const Caller& caller, const DryRun& plan,
+                                                               std::string& whose) const {
   std::map<Currency, std::int64_t> sums;
   for (const auto& position : plan.netting.multilateral)
-    if (position.net < 0 && on_behalf_.participant_with(position.participant)) {
+    if (position.net < 0 && on_behalf_.speaks_for_bank(caller, position.participant)) {
       sums[position.currency] = must_add(sums[position.currency], -position.net);
       whose = position.participant;
     }
@@ -179,7 +180,7 @@ NettingBooked NettingDesk::book_netting(JournalId journal, const BookNetting& re
   std::string whose;
   // Orders that wait were counted when they came in.
   const auto on_behalf =
-      request.by_window ? std::map<Currency, std::int64_t>() : netted_on_behalf(*plan, whose);
+      request.by_window ? std::map<Currency, std::int64_t>() : netted_on_behalf(request.caller, *plan, whose);
   for (const auto& [currency, sum] : on_behalf)
     if (auto why = on_behalf_.beyond_daily_sum(request.caller, whose, {sum, currency}); !why.empty())
       return {

@@ -33,7 +33,8 @@ class NettingDesk {
   const AccountRow& vostro_of(std::string_view bank, Currency currency) const;
   std::optional<Refusal> barred(const BookNetting& request) const;
   /// What the netting takes from participants' vostros, by currency.
-  std::map<Currency, std::int64_t> netted_on_behalf(const DryRun& plan, std::string& whose) const;
+  std::map<Currency, std::int64_t> netted_on_behalf(const Caller& caller, const DryRun& plan,
+                                                    std::string& whose) const;
   std::optional<Refusal> why_infeasible(const DryRun& plan, bool by_window) const;
   /// The oldest first. Without orders that `batch` opens, because their clients have no answer yet.
   std::vector<Settlement> waiting_in(const NettingWindow& window, const LedgerBatch& batch) const;

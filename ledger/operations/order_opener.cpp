@@ -1,5 +1,6 @@
 #include "ledger/operations/order_opener.hpp"
 
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
 #include "ledger/checks/account_checks.hpp"
@@ -45,6 +46,13 @@ Settlement new_settlement(const std::string& caller, const OpenSettlements::Item
 }
 }  // namespace
 
+void OrderOpener::Checked::hold(Text why) {
+  if (why.empty()) return;
+  if (std::exchange(admission.waiting, Waiting::compliance) != Waiting::compliance)
+    admission.waiting_detail = {};
+  admission.waiting_detail = and_also(std::move(admission.waiting_detail), std::move(why));
+}
+
 std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& item, Draft& draft) const {
   Settlement& s = draft.s;
   if (item.connector.empty() && !at_operators(s.order) && !is_slice(s.order)) return no_connector(s.order);
@@ -75,29 +83,49 @@ void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
     wait(Waiting::compliance, say_try("a_bank_shows_it"));
 }
 
-std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Settlement& s, Checked& found) {
+std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& draft, Checked& found) {
+  Settlement& s = draft.s;
   Admission& admission = found.admission;
   if (admission.refusal.code != Errc::ok) return admission.refusal;
   // The intake has seen the order's texts. Its parties are known only now.
   if (auto refusal = screener_.suspended_party(s)) return refusal;
-  if (auto why = settings_.listed || gives_back(s.order) ? screener_.held_because(s) : Text(); !why.empty()) {
-    if (gives_back(s.order)) return Refusal{Errc::blocked_party, "path:id", say_payment("refund_blocked")};
-    admission.waiting = Waiting::compliance;
-    admission.waiting_detail = std::move(why);
+  if (settings_.listed || gives_back(s.order)) {
+    auto why = screener_.held_because(s, admission.waiting_detail.in(Lang::en));
+    if (gives_back(s.order) && !why.empty())
+      return Refusal{Errc::blocked_party, "path:id", say_payment("refund_blocked")};
+    found.hold(std::move(why));
   }
+  found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);
-  if (auto why =
-          found.whose.empty() ? Text() : on_behalf_.beyond_daily_sum(caller, found.whose, s.order.amount);
-      !why.empty() && admission.waiting != Waiting::compliance) {
+  found.taken = s.order.amount;
+  if (settings_.by_effect() && !s.payee_pays_fee && !gives_back(s.order))
+    found.taken.minor = must_add(found.taken.minor, s.fee);
+  if (auto why = found.whose.empty() ? Text() : on_behalf_.beyond_daily_sum(caller, found.whose, found.taken);
+      !why.empty()) {
     if (s.order.flow == Flow::refund)
       return Refusal{Errc::forbidden, "path:id", std::move(why), say_control("own_key_or_mandate")};
-    admission.waiting = Waiting::compliance;
-    admission.waiting_detail = std::move(why);
+    found.hold(std::move(why));
   }
   // A slice under review has a time limit only if a rule sets one. It gets a cut-off when it is released.
   if (is_slice(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;
   found.risk = risk_check_.assess_risk(s, admission);
   if (found.risk && found.risk->admission) admission = *found.risk->admission;
+  return check_own_rule(caller, s, found);
+}
+
+std::optional<Refusal> OrderOpener::check_own_rule(const Caller& caller, Settlement& s,
+                                                   Checked& found) const {
+  found.own_limit = on_behalf_.own_limit(caller, s);
+  if (!found.own_limit || !on_behalf_.is_beyond(*found.own_limit, s.order.amount)) return std::nullopt;
+  found.own_limit.reset();
+  if (s.order.flow == Flow::refund)
+    return Refusal{Errc::forbidden, "path:id", say_control("refund_above_own_sum", caller.participant),
+                   say_control("send_as_transfer")};
+  Admission& admission = found.admission;
+  const bool by_house = std::exchange(admission.waiting, Waiting::compliance) == Waiting::compliance;
+  admission.waiting_detail =
+      for_own_second_person(caller.client, caller.participant, by_house ? admission.waiting_detail : Text());
+  if (is_slice(s.order) && !by_house) s.next_cut_off = 0;
   return std::nullopt;
 }
 
@@ -157,10 +185,11 @@ void OrderOpener::count(const Caller& caller, const Settlement& s, const Money& 
   const auto& risk = found.risk;
   if (risk && !risk->event.empty()) core_.event(batch, s.created_at, assessed_event, s.id.uuid, risk->event);
   if (s.status == Status::FAILED) return;
-  if (risk) risk_.note(as_counted(risk->payment, s));
+  if (risk && has_risk(s.order)) risk_.note(as_counted(risk->payment, s));
+  if (found.own_limit) on_behalf_.count(*found.own_limit, amount, batch);
   // What two people have to release is not the work of one.
   if (!found.whose.empty() && s.waiting != Waiting::compliance)
-    on_behalf_.count_on_behalf(caller, amount, batch);
+    on_behalf_.count_on_behalf(caller, found.taken, batch);
 }
 
 Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
@@ -171,7 +200,7 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
   auto refusal = check_accounts(item, draft);
   if (!refusal) check_past(draft, found.admission);
   if (!refusal) screen_further_banks(draft, found);
-  if (!refusal) refusal = check_controls(caller, s, found);
+  if (!refusal) refusal = check_controls(caller, draft, found);
   if (!refusal) refusal = check_funds(s, item.on_us, found);
   if (refusal) return {.refusal = std::move(*refusal)};
 

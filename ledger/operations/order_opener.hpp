@@ -44,14 +44,21 @@ class OrderOpener {
   /// What the checks have found of an order that will be recorded.
   struct Checked {
     Admission admission;
-    std::string whose = {};  // in whose name a client of the house acts
+    std::string whose = {};                          // in whose name a client of the house acts
+    Money taken = {};                                // from that one
+    std::optional<DailySums::Limit> own_limit = {};  // of its participant, if it is within it
     std::optional<RiskCheck::Assessed> risk = {};
     const AccountRow* lacking = nullptr;  // it waits for this account, or fails
     bool waits = false;
+
+    /// Adds a reason for people to decide. An empty one adds nothing.
+    void hold(Text why);
   };
   std::optional<Refusal> check_accounts(const OpenSettlements::Item& item, Draft& draft) const;
-  /// Screening, daily sums and the rules against fraud: each may hold the order for two people.
-  std::optional<Refusal> check_controls(const Caller& caller, Settlement& s, Checked& found);
+  /// Screening, daily sums and the rules against fraud: each may hold the order for two people, who
+  /// then read all reasons.
+  std::optional<Refusal> check_controls(const Caller& caller, Draft& draft, Checked& found);
+  std::optional<Refusal> check_own_rule(const Caller& caller, Settlement& s, Checked& found) const;
   std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
   /// Holds what may have been paid before a restore, and a payout to an account that a bank has refused.
   void check_past(const Draft& draft, Admission& admission) const;

@@ -10,10 +10,7 @@ void OrderOpener::screen_further_banks(const Draft& whole, Checked& found) const
     if (whole.slices[i].account == whole.slices[i - 1].account) continue;
     Settlement slice = whole.s;
     facts_.slicer.apply(whole.slices[i], slice);
-    if (auto why = screener_.held_because(slice); !why.empty()) {
-      found.admission.waiting = Waiting::compliance;
-      found.admission.waiting_detail = std::move(why);
-    }
+    found.hold(screener_.held_because(slice, found.admission.waiting_detail.in(Lang::en)));
   }
 }
 

@@ -103,6 +103,20 @@ RecordsFound RuleDesk::decide_record(const DecideRecord& request, LedgerBatch& b
   return decided;
 }
 
+KeyRevoked RuleDesk::revoke_stolen_key(const RevokeStolenKey& request, LedgerBatch& batch) {
+  KeyRevoked revoked{records_.revoke_stolen(request, settings_.clock(), core_, batch)};
+  for (const auto& [id, s] : open_.all())
+    if (holds_nothing(s->status) && revoked.made.is_by_thief(s->caller, s->created_at))
+      revoked.waiting_orders.push_back(id);
+  std::sort(revoked.waiting_orders.begin(), revoked.waiting_orders.end());
+  for (const OperatorAction& action : actions_.all()) {
+    if (!revoked.made.is_by_thief(action.requested_by, action.requested_at)) continue;
+    revoked.actions.push_back(action.id);
+    if (!request.only_list) actions_.supersede(action, settings_.clock(), core_, batch);
+  }
+  return revoked;
+}
+
 RulesFound RuleDesk::change_rules(const ChangeRules& request, LedgerBatch& batch) {
   const auto change = change_of(rules_, records_.records(), request);
   if (!change) return {rules_, change.refusal()};

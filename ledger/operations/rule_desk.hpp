@@ -6,6 +6,7 @@
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
+#include "ledger/state/pending_actions.hpp"
 #include "ledger/state/record_book.hpp"
 #include "ledger/state/risk_book.hpp"
 
@@ -14,7 +15,8 @@ namespace settled {
 class RuleDesk {
  public:
   RuleDesk(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, Rules& rules,
-           std::vector<Participant>& participants, RiskBook& risk, WayChooser& ways, const OpenOrders& open)
+           std::vector<Participant>& participants, RiskBook& risk, WayChooser& ways, const OpenOrders& open,
+           PendingActions& actions)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -22,12 +24,14 @@ class RuleDesk {
         participants_(participants),
         risk_(risk),
         ways_(ways),
-        open_(open) {}
+        open_(open),
+        actions_(actions) {}
 
   RulesFound change_rules(const ChangeRules& request, LedgerBatch& batch);
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
   /// Of a record that only takes effect; LedgerBook::decide_record knows those that move money.
   RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch);
+  KeyRevoked revoke_stolen_key(const RevokeStolenKey& request, LedgerBatch& batch);
 
  private:
   const LedgerBookSettings& settings_;
@@ -38,6 +42,7 @@ class RuleDesk {
   RiskBook& risk_;
   WayChooser& ways_;
   const OpenOrders& open_;
+  PendingActions& actions_;
 };
 
 }  // namespace settled

@@ -92,8 +92,9 @@ Count StatementDesk::report(const ReportDifferences& request, LedgerBatch& batch
   // There is nothing to check. From here on it cannot fail.
   for (const BreakId id : request.gone)
     if (const auto open = breaks_.find(id))
-      steps_.end_break(open->kind.c_str(), open->subject.id, std::string(runtime_client),
-                       "the statements show this difference no more", batch);
+      steps_.end_break(
+          open->kind.c_str(), open->subject.id, request.by.empty() ? std::string(runtime_client) : request.by,
+          request.reason.empty() ? "the statements show this difference no more" : request.reason, batch);
   const auto before = breaks_.size();
   for (const StatementBreak& found : request.found)
     breaks_.open({settings_.ids()}, found.kind, subject_of(request.account, found), found.detail,

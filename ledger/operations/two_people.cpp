@@ -2,6 +2,7 @@
 
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/allowed.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/payer_charge.hpp"
 #include "ledger/operations/break_desk.hpp"
@@ -25,30 +26,6 @@ std::string party(const SettlementOrder& order, const Party& side) {
     return side.phone.masked() + (side.bank.empty() ? "" : " at " + side.bank);
   const auto named = bank_field(order, side);
   return named.empty() ? named_account(order).text() : named;
-}
-
-/// What the second person reads and approves by its digest: one fact per line. Only facts that cannot change
-/// while the settlement stays in its state.
-std::string shown_text(const OperatorAction& a, const Settlement& s) {
-  std::string text = std::string(to_string(a.kind)) + ' ' + s.id.text();
-  if (!a.verdict.empty()) text += " as " + a.verdict;
-  if (!s.order.obligation_id.empty()) text += "\nobligation " + s.order.obligation_id;
-  text += "\n" + format_amount(s.order.amount.minor, s.order.amount.currency) + ' ' +
-          std::string(s.order.amount.currency.code()) + " from " + party(s.order, s.order.payer) + " to " +
-          party(s.order, s.order.payee);
-  if (a.kind == ActionKind::decide && is_slice(s.order))
-    text += "\nfor all slices of " + s.order.payout.id.text() + " that are under review with it: up to " +
-            format_for_people(s.order.payout.amount, s.order.amount.currency);
-  // The bank may pay it while its recall waits for the second person.
-  if (a.kind == ActionKind::recall)
-    text += "\nreference " + s.reference;
-  else
-    text += "\nstatus " + std::string(to_string(s.status)) + ", sent " + std::to_string(s.attempts) +
-            (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
-  if (!s.waiting_detail.empty()) text += "\n" + s.waiting_detail;
-  if (!a.bank_reference.empty()) text += "\nbank reference " + a.bank_reference;
-  text += "\nreason: " + a.reason + "\nasked for by " + a.requested_by;
-  return text;
 }
 
 /// The payer is charged at most once for an obligation, and gets back no more than it has paid.
@@ -96,14 +73,35 @@ std::int64_t out_of_suspense(const PastPayment& past, const Posting& outside) {
 }
 
 bool was_held_for_its_beneficiary(const Settlement& s) {
-  return s.phrase.starts_with(R"({"phrase":"beneficiary_refused")") ||
-         s.phrase.starts_with(R"({"phrase":"replay_after_compliance")");
+  return is_held_for(s, "beneficiary_refused") || is_held_for(s, "replay_after_compliance");
 }
 
 ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Refusal refusal) {
   return {.action = action, .settlement = s, .refusal = std::move(refusal)};
 }
 }  // namespace
+
+std::string TwoPeople::shown_text(const OperatorAction& a, const Settlement& s) {
+  std::string text = std::string(to_string(a.kind)) + ' ' + s.id.text();
+  if (!a.verdict.empty()) text += " as " + a.verdict;
+  if (!s.order.obligation_id.empty()) text += "\nobligation " + s.order.obligation_id;
+  text += "\n" + format_amount(s.order.amount.minor, s.order.amount.currency) + ' ' +
+          std::string(s.order.amount.currency.code()) + " from " + party(s.order, s.order.payer) + " to " +
+          party(s.order, s.order.payee);
+  if (a.kind == ActionKind::decide && is_slice(s.order))
+    text += "\nfor all slices of " + s.order.payout.id.text() + " that are under review with it: up to " +
+            format_for_people(s.order.payout.amount, s.order.amount.currency);
+  // The bank may pay it while its recall waits for the second person.
+  if (a.kind == ActionKind::recall)
+    text += "\nreference " + s.reference;
+  else
+    text += "\nstatus " + std::string(to_string(s.status)) + ", sent " + std::to_string(s.attempts) +
+            (s.attempts == 1 ? " time" : " times") + ", reference " + s.reference;
+  if (!s.waiting_detail.empty()) text += "\n" + s.waiting_detail;
+  if (!a.bank_reference.empty()) text += "\nbank reference " + a.bank_reference;
+  text += "\nreason: " + a.reason + "\nasked for by " + a.requested_by;
+  return text;
+}
 
 bool TwoPeople::can_be_recalled(const Settlement& s) const {
   const auto rails = settings_.rails();
@@ -273,8 +271,10 @@ ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& a
   // From here on it cannot fail.
   record_approval(a, approver, batch);
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
-  const bool on_behalf = s->phrase.starts_with(R"({"phrase":"beyond_daily_sum")");
-  const auto code = held_by_rule(s) || on_behalf ? Errc::risk_refused : Errc::blocked_party;
+  const bool for_a_right = !is_held_for(s, "held_for_compliance") &&
+                           (is_held_for(s, "beyond_daily_sum") || is_held_for(s, "other_beneficiary") ||
+                            awaits_own_second_person(s));
+  const auto code = held_by_rule(s) || for_a_right ? Errc::risk_refused : Errc::blocked_party;
   const Refusal rejected{code, "", say_order("rejected_for_compliance", std::move(why), a.reason)};
   auto all = open_.reviewed_with(s);
   for (SettlementPtr& one : all) one = steps_.fail_waiting(one, rejected, batch);
@@ -291,7 +291,10 @@ ActionAnswered TwoPeople::release_reviewed(OperatorAction a, const std::string& 
     batch.refused_slices.push_back({{}, s->order.payee.id});
     open_.forget_refused(s->order.payee.id);
   }
-  for (SettlementPtr& one : all) one = release(a, one, batch);
+  for (SettlementPtr& one : all) {
+    open_.note_released(one->id, a.shown);
+    one = release(a, one, batch);
+  }
   return {.action = std::move(a), .settlement = all.front()};
 }
 
@@ -299,16 +302,21 @@ SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s
   if (const OperatorAction* other = actions_.of(s->id))
     actions_.supersede(*other, a.approved_at, core_, batch);
   Settlement released = s;
-  released.status = *next(s->status, Event::postpone);
-  released.waiting = Waiting::window;
   if (held_by_rule(s)) released.next_cut_off = 0;
-  set_waiting_detail(released, say_order("released_by", a.requested_by, a.approved_by, a.reason));
+  if (const auto own = own_request_of(s); own && !awaits_own_second_person(s)) {
+    set_waiting_detail(released, for_own_second_person(own->client, own->participant));
+    core_.event(batch, a.approved_at, "settlement.waiting", s->id.uuid, waiting_payload(released));
+  } else {
+    released.status = *next(s->status, Event::postpone);
+    released.waiting = Waiting::window;
+    set_waiting_detail(released, say_order("released_by", a.requested_by, a.approved_by, a.reason));
+    core_.event(
+        batch, a.approved_at, event_kind(released.status), s->id.uuid,
+        JsonObject{}.text("status", to_string(released.status)).raw("steps", R"(["PENDING"])").done());
+  }
   SettlementPtr row(std::move(released));
-  core_.event(batch, a.approved_at, event_kind(row->status), row->id.uuid,
-              JsonObject{}.text("status", to_string(row->status)).raw("steps", R"(["PENDING"])").done());
   batch.change_again(row, s->status);
   open_.keep(row);
-  open_.note_released(row->id);
   return row;
 }
 

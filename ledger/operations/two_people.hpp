@@ -42,7 +42,16 @@ class TwoPeople {
   ActionAnswered approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
                               LedgerBatch& batch);
 
+  // A participant's own second person (own_second_person.cpp). The order is the first person's request.
+  OwnApprovals own_approvals(const ReadOwnApprovals& question) const;
+  ActionAnswered decide_own(ActionId id, const ApproveAction& request, LedgerBatch& batch);
+
  private:
+  /// What the second person reads and approves by its digest: one fact per line. Only facts that cannot
+  /// change while the settlement stays in its state.
+  static std::string shown_text(const OperatorAction& action, const Settlement& s);
+  /// REQUIRES: it waits for its participant's second person.
+  static OperatorAction own_action(const Settlement& s);
   /// Why this kind of action is not possible in the settlement's state.
   std::optional<Refusal> does_not_fit(const OperatorAction& action, const PastPayment& past) const;
   /// Its own connector, or another one to its bank if that is gone.
@@ -62,6 +71,7 @@ class TwoPeople {
                                  LedgerBatch& batch);
   ActionAnswered release_reviewed(OperatorAction action, const std::string& approver, const SettlementPtr& s,
                                   LedgerBatch& batch);
+  /// Gives it its turn with the next look at the queue, unless its participant has yet to decide.
   SettlementPtr release(const OperatorAction& action, const SettlementPtr& s, LedgerBatch& batch);
   ActionAnswered recall(OperatorAction action, const std::string& approver, const SettlementPtr& s,
                         LedgerBatch& batch);

@@ -52,6 +52,13 @@ bool Breaks::has_conflict(const std::string& participant, const std::string& ref
   });
 }
 
+bool Breaks::has_unbooked_credit(AccountId account) const {
+  return std::ranges::any_of(open_, [&](const auto& one) {
+    const auto& difference = one.second.subject.difference;
+    return difference.account == account && difference.posting > 0;
+  });
+}
+
 void Breaks::open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,
                   LedgerCore& core, LedgerBatch& batch) {
   if (!keep({id, kind, subject})) return;

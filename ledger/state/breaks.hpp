@@ -67,6 +67,8 @@ class Breaks {
   std::optional<OpenBreak> find(BreakId id) const;
   /// A participant's reference has one open notice_conflict, however many notices use it.
   bool has_conflict(const std::string& participant, const std::string& reference) const;
+  /// True if the bank shows more on this account of ours than the books, and a break says so.
+  bool has_unbooked_credit(AccountId account) const;
   const BreakId* find(const char* kind, const Uuid& subject) const;
   const BreakId* find(const char* kind, SettlementId settlement) const { return find(kind, settlement.uuid); }
   bool contains(const BreakId& id) const { return keys_.contains(id); }

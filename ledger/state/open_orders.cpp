@@ -55,6 +55,11 @@ std::span<const SettlementId> OpenOrders::refused_to(const PartyId& beneficiary)
   return at == refused_.end() ? std::span<const SettlementId>() : at->second;
 }
 
+std::string_view OpenOrders::approved_of(SettlementId id) const {
+  const auto at = released_.find(id);
+  return at == released_.end() ? std::string_view() : at->second;
+}
+
 void OpenOrders::keep(const SettlementPtr& s) {
   if (const SettlementPtr* before = is_slice(s->order) ? find(s->id) : nullptr) slices_.count(*before, -1);
   slices_.count(s, 1);
@@ -65,6 +70,7 @@ void OpenOrders::keep(const SettlementPtr& s) {
 }
 
 void OpenOrders::drop(SettlementId id) {
+  if (!released_.empty()) released_.erase(id);
   const auto dropped = open_.extract(id);
   if (dropped) slices_.count(dropped.mapped(), -1);
   if (!dropped || !comes_to_a_wallet(dropped.mapped()->order)) return;
@@ -75,7 +81,9 @@ void OpenOrders::drop(SettlementId id) {
 void OpenOrders::forget_waiting(const Settlement& s) {
   waiting_.remove(s);
   awaited_.remove(s.id);
-  released_.erase(s.id);
+  const bool has_left = !final_status(s.status);
+  auto release = released_.extract(s.id);
   drop(s.id);
+  if (release && has_left) released_.insert(std::move(release));
 }
 }  // namespace settled

@@ -1,5 +1,6 @@
 // The settlements that are not final, and among them the orders that wait without a hold.
 #pragma once
+#include "domain/settlements/holds.hpp"
 #include "ledger/state/awaited_accounts.hpp"
 #include "ledger/state/slice_load.hpp"
 #include "ledger/state/waiting_orders.hpp"
@@ -13,9 +14,11 @@ namespace settled {
 
 class OpenOrders {
  public:
-  /// `released`: those that two people have released after a review.
-  OpenOrders(WaitingLimits limits, const std::vector<SettlementId>& released)
-      : waiting_(limits), released_(released.begin(), released.end()) {}
+  /// `released`: those that two people have released after a review, with the text that they have read.
+  OpenOrders(WaitingLimits limits, const std::vector<std::pair<SettlementId, std::string>>& released)
+      : waiting_(limits) {
+    for (const auto& [id, shown] : released) note_released(id, shown);
+  }
 
   const std::unordered_map<SettlementId, SettlementPtr>& all() const { return open_; }
   std::vector<SettlementPtr> oldest_first() const;
@@ -51,7 +54,9 @@ class OpenOrders {
   void forget_refused(const PartyId& beneficiary) { refused_.erase(beneficiary.text()); }
 
   bool is_released(SettlementId id) const { return released_.contains(id); }
-  void note_released(SettlementId id) { released_.insert(id); }
+  void note_released(SettlementId id, const std::string& shown) { released_[id] += reasons_in(shown); }
+  /// The reasons that all its releases have shown. They cover nothing else.
+  std::string_view approved_of(SettlementId id) const;
 
  private:
   std::unordered_map<SettlementId, SettlementPtr> open_;
@@ -59,7 +64,7 @@ class OpenOrders {
   WaitingOrders waiting_;
   SliceLoad slices_;
   AwaitedAccounts awaited_;
-  std::unordered_set<SettlementId> released_;
+  std::unordered_map<SettlementId, std::string> released_;
   std::unordered_map<std::string, std::vector<SettlementId>> refused_;
 };
 

@@ -25,6 +25,15 @@ std::string payload_of(const OperatorAction& a, std::string_view why_rejected = 
 }
 }  // namespace
 
+std::vector<OperatorAction> PendingActions::all() const {
+  std::map<ActionId, OperatorAction> by_age = lists_;
+  for (const auto& [settlement, action] : by_settlement_) by_age.emplace(action.id, action);
+  std::vector<OperatorAction> all;
+  all.reserve(by_age.size());
+  for (auto& [id, action] : by_age) all.push_back(std::move(action));
+  return all;
+}
+
 const OperatorAction* PendingActions::of(SettlementId settlement) const {
   const auto at = by_settlement_.find(settlement);
   return at == by_settlement_.end() ? nullptr : &at->second;
@@ -53,6 +62,11 @@ void PendingActions::add(const OperatorAction& action, LedgerCore& core, LedgerB
   core.event(batch, action.requested_at, "action.requested", action.settlement.uuid, payload_of(action));
   batch.new_actions.push_back(action);
   keep(action);
+}
+
+void PendingActions::add_approved(const OperatorAction& action, LedgerCore& core, LedgerBatch& batch) {
+  core.event(batch, action.approved_at, "action.approved", action.settlement.uuid, payload_of(action));
+  batch.new_actions.push_back(action);
 }
 
 void PendingActions::supersede(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch) {

@@ -19,6 +19,7 @@ class PendingActions {
   const OperatorAction* of(SettlementId settlement) const;
   /// The action that the request names, directly or by its settlement.
   const OperatorAction* find(const ApproveAction& request) const;
+  std::vector<OperatorAction> all() const;
   const std::map<ActionId, OperatorAction>& lists() const { return lists_; }
   /// The oldest list, if there are so many that a new one must take its place. Null: there is room.
   const OperatorAction* list_to_drop() const {
@@ -27,6 +28,8 @@ class PendingActions {
 
   /// REQUIRES: the settlement has no pending action.
   void add(const OperatorAction& action, LedgerCore& core, LedgerBatch& batch);
+  /// For one that is approved at once, and never waits.
+  static void add_approved(const OperatorAction& action, LedgerCore& core, LedgerBatch& batch);
   /// Ends a pending action without a decision.
   void supersede(OperatorAction action, Micros at, LedgerCore& core, LedgerBatch& batch);
   /// `action` is the pending one with what is to be recorded of its end: state, second person, time.

@@ -2,7 +2,10 @@
 
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
+#include "domain/access/identity.hpp"
 #include "domain/access/masking.hpp"
+#include "domain/access/team.hpp"
+#include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
@@ -30,9 +33,11 @@ RecordsFound found(const Records& all, const std::string& kind, const std::strin
   if (!name.empty()) take(kind, name);
   if (name.empty())
     for (const auto each : all.names(kind)) take(kind, each);
-  // A removed client has taken its keys with it.
-  if (kind == key_type.name)
-    for (const auto client : all.names(client_type.name)) take(client_type.name, client);
+  // A removed client has taken its keys with it. And a key is as much as its client.
+  if (kind == key_type.name || kind == identity_type.name || kind.empty())
+    for (const RecordType* holders : {&client_type, &participant_type})
+      for (const auto holder : all.names(holders->name))
+        if (answer.records.history(holders->name, holder).empty()) take(holders->name, holder);
   return answer;
 }
 
@@ -94,11 +99,28 @@ void RecordBook::add(Record record, std::string_view event, LedgerCore& core, Le
   records_.add(std::move(record));
 }
 
+bool RecordBook::widens(const RecordType& type, const Record& wish, const Caller& caller) const {
+  if (type.is_a_limit) return type.widens(wish, records_);
+  // A participant's admin gives away nothing but the participant's own rights, unless these need two people.
+  const bool in_team = !caller.participant.empty();
+  const bool guarded = in_team && has_second_person(records_, caller.participant, wish.at);
+  return ((in_team ? guarded : two_people_) && !wish.removed() && type.widens &&
+          type.widens(wish, records_)) ||
+         ((in_team ? guarded : by_effect_) && type.widens_by_effect && type.widens_by_effect(wish, records_));
+}
+
 RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerCore& core,
                                 LedgerBatch& batch) {
   const RecordType* type = this->type(request.kind);
   if (!type)
     return refused({Errc::not_found, "path:kind", say_decision("no_kind_of_record", excerpt(request.kind))});
+  const Record wish{.kind = request.kind,
+                    .name = request.name,
+                    .value = request.value,
+                    .changed_by = request.caller.client,
+                    .at = now};
+  if (!request.caller.participant.empty())
+    if (auto refusal = not_for_own_team(request.caller, wish, records_)) return refused(std::move(*refusal));
   if (const auto versions = records_.history(request.kind, request.name);
       request.based_on && *request.based_on < std::ssize(versions)) {
     const Record& newest = versions.back();
@@ -110,12 +132,7 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
                     say_office("record_changed_meanwhile", newest.changed_by, newest.version),
                     say_office("record_read_again")});
   }
-  const Record wish{.kind = request.kind,
-                    .name = request.name,
-                    .value = request.value,
-                    .changed_by = request.caller.client,
-                    .at = now};
-  const bool widens = two_people_ && type->widens && !wish.removed() && type->widens(wish, records_);
+  const bool widens = request.two_people || this->widens(*type, wish, request.caller);
   if (!type->two_people && !widens)
     return change_alone(request, request.value.empty() ? type->removed_event : type->changed_event, now, core,
                         batch);
@@ -161,7 +178,8 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
   if (auto problems = problems_of(*type(request.kind), change, records_, now); !problems.empty())
     return refused(std::move(problems));
   // The same value again is no change. A decision that the ledger carries out may be needed again.
-  const bool is_decision = request.kind == account_terms_type.name || request.kind == break_closing_type.name;
+  const bool is_decision = request.kind == account_terms_type.name ||
+                           request.kind == break_closing_type.name || request.kind == hand_match_type.name;
   if (const Record* same = records_.in_force(request.kind, request.name, now);
       same && same == &versions.back() && !is_decision && same->value == change.value &&
       request.valid_from <= now)
@@ -175,7 +193,8 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
 RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerCore& core,
                                 LedgerBatch& batch) {
   const Record* proposal = records_.proposed(request.kind, request.name);
-  if (!proposal)
+  const std::string& team = request.caller.participant;
+  if (!proposal || (!team.empty() && team_of(*proposal, records_) != team))
     return refused(
         {Errc::already_resolved, "path:name", say_decision("no_proposal", request.kind, request.name)});
   if (!request.caller.person) return refused(not_a_person(request.caller));
@@ -209,6 +228,28 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   add(std::move(decided), request.approve ? "record.approved" : "record.rejected", core, batch);
   if (makes_key) end_replaced_key(request, now, core, batch);
   return found(records_, request.kind, request.name);
+}
+
+MadeWithKey RecordBook::revoke_stolen(const RevokeStolenKey& request, Micros now, LedgerCore& core,
+                                      LedgerBatch& batch) {
+  auto made = made_with_key(records_, request.key, request.since);
+  if (request.only_list) return made;
+
+  // From here on it cannot fail.
+  const auto reason = "the key " + request.key + " was stolen";
+  const auto remove = [&](const RecordType& type, const std::string& name) {
+    change_alone({.caller = request.caller,
+                  .kind = std::string(type.name),
+                  .name = name,
+                  .value = {},
+                  .reason = reason},
+                 type.removed_event, now, core, batch);
+  };
+  for (const Record& proposal : made.proposals)
+    withdraw(proposal.kind, proposal.name, reason, now, core, batch);
+  for (const auto& stolen : made.keys) remove(key_type, stolen.key.id);
+  for (const std::string& name : made.identities) remove(identity_type, name);
+  return made;
 }
 
 void RecordBook::end_replaced_key(const DecideRecord& request, Micros now, LedgerCore& core,

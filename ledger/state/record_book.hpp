@@ -13,10 +13,10 @@ Refusal not_a_person(const Caller& caller);
 
 class RecordBook {
  public:
-  /// `two_people`: a change that widens a right is a proposal, too.
+  /// `two_people`: a change that widens a right is a proposal, too. `by_effect`: see LedgerBookSettings.
   explicit RecordBook(Records records, std::span<const RecordType> types = record_types(),
-                      bool two_people = false)
-      : records_(std::move(records)), types_(types), two_people_(two_people) {}
+                      bool two_people = false, bool by_effect = false)
+      : records_(std::move(records)), types_(types), two_people_(two_people), by_effect_(by_effect) {}
 
   const Records& records() const { return records_; }
   RecordsFound read(const ReadRecords& question) const;
@@ -30,9 +30,11 @@ class RecordBook {
   void withdraw(std::string_view kind, const std::string& name, const std::string& reason, Micros now,
                 LedgerCore& core, LedgerBatch& batch);
   RecordsFound decide(const DecideRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
+  MadeWithKey revoke_stolen(const RevokeStolenKey& request, Micros now, LedgerCore& core, LedgerBatch& batch);
 
  private:
   const RecordType* type(std::string_view name) const;
+  bool widens(const RecordType& type, const Record& wish, const Caller& caller) const;
   RecordsFound new_version(const ChangeRecord& request, RecordState state, std::string_view event, Micros now,
                            LedgerCore& core, LedgerBatch& batch);
   /// A key that two people have made replaces an older one: that one ends after its overlap.
@@ -41,7 +43,7 @@ class RecordBook {
 
   Records records_;
   std::span<const RecordType> types_;
-  bool two_people_;
+  bool two_people_, by_effect_;
 };
 
 }  // namespace settled

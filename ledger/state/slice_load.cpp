@@ -1,5 +1,6 @@
 #include "ledger/state/slice_load.hpp"
 
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 
 #include <utility>
@@ -33,9 +34,10 @@ void SliceLoad::count(const Settlement& s, int sign) {
     return add_to(on_account_, s.credit_account, sign);
   }
   const Micros from = due_from(s);
-  add_to(due_, std::tuple(s.credit_account, std::string(), from), sign * s.order.amount.minor);
-  if (!s.order.owner.empty())
-    add_to(due_, std::tuple(s.credit_account, s.order.owner, from), sign * s.order.amount.minor);
+  // A participant could let one wait for its own second person for ever.
+  const auto amount = awaits_own_second_person(s) ? 0 : sign * s.order.amount.minor;
+  add_to(due_, std::tuple(s.credit_account, std::string(), from), amount);
+  if (!s.order.owner.empty()) add_to(due_, std::tuple(s.credit_account, s.order.owner, from), amount);
   add_to(promised_, s.debit_account, sign * (s.order.amount.minor + s.fee));
   if (s.waiting == Waiting::bank) add_to(in_line_, s.connector, sign);
 }

@@ -1,5 +1,6 @@
 #include "ledger/state/waiting_orders.hpp"
 
+#include "domain/access/access.hpp"
 #include "text/catalogue/orders.hpp"
 
 namespace settled {
@@ -9,12 +10,12 @@ void WaitingOrders::add(const Settlement& s) {
     queue_.insert(place_of(s));
   else
     under_review_.insert(s.id);
-  ++of_client_[s.caller];
+  ++of_client_[std::string(counted_as(s.caller))];
 }
 
 void WaitingOrders::remove(const Settlement& s) {
   if (queue_.erase(place_of(s)) + under_review_.erase(s.id) == 0) return;
-  const auto of = of_client_.find(s.caller);
+  const auto of = of_client_.find(std::string(counted_as(s.caller)));
   of->second -= 1;
   if (of->second == 0) of_client_.erase(of);
 }
@@ -27,7 +28,7 @@ std::vector<SettlementId> WaitingOrders::in_turn() const {
 }
 
 std::optional<Refusal> WaitingOrders::no_room_for(const std::string& client) const {
-  const auto of = of_client_.find(client);
+  const auto of = of_client_.find(std::string(counted_as(client)));
   if (of != of_client_.end() && of->second >= limits_.of_one_client)
     return Refusal{Errc::overloaded, "", say_order("too_many_wait_of_client", limits_.of_one_client)};
   if (size() >= limits_.in_all)

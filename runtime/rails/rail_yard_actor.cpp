@@ -1,10 +1,12 @@
 // What people ask of the rail yard.
 #include "config/connector_json.hpp"
+#include "config/setting.hpp"
 #include "connectors/registry.hpp"
 #include "domain/records/record_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "runtime/rails/rail_yard.hpp"
 #include "text/catalogue/connectors.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
@@ -16,6 +18,19 @@ namespace settled {
 struct LookAtRails {};
 
 namespace {
+/// A connector keeps the secrets that it has.
+std::vector<Refusal> foreign_secrets(const Config& config, const std::string& value,
+                                     const std::vector<SecretInUse>& kept) {
+  if (!controls_by_effect(config)) return {};
+  const auto& prefixes = config.security.connector_secrets;
+  std::vector<Refusal> refused;
+  for (const ForeignSecret& one : secrets_outside(prefixes, value))
+    if (std::ranges::count(kept, one.reference, &SecretInUse::reference) == 0)
+      refused.push_back({Errc::invalid_value, "/settings/" + one.setting, say_control("secret_not_allowed"),
+                         say_control("secret_under", setting::joined(prefixes, ", "))});
+  return refused;
+}
+
 using RailYardWithTimer = RailYardActor::extend<caf::reacts_to<LookAtRails>>;
 
 /// Each has two actors, and its labels in the metrics.
@@ -87,6 +102,11 @@ std::vector<Refusal> RailYard::check(const CheckConnectorChange& change) {
     return {{Errc::connector_in_use, "path:name", say_connector("connector_in_file", name),
              say_connector("remove_from_file")}};
   }
+  // Before any of them is read: the check would send it to the address of the record.
+  if (auto refused = foreign_secrets(settings_.maker.config, change.value,
+                                     exists ? rail->setup.secrets : std::vector<SecretInUse>());
+      !refused.empty())
+    return refused;
   auto made = settings_.maker.of_record({name, 0, change.value});
   const std::string& type = made.rail.config.type;
   if (const auto known = known_.find(name);

@@ -14,6 +14,7 @@
 #include "storage/rows/pg_event.hpp"
 #include "storage/rows/pg_incidents.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/rows/pg_sums.hpp"
 
 #include <pqxx/pqxx>
 
@@ -156,6 +157,15 @@ SettlementFound read(pqxx::work& tx, const ReadPaymentToAsk& q) {
 }
 GroupSums read(pqxx::work& tx, const SumSettlements& q) { return sum_settlements(tx, q.filters); }
 GroupSums read(pqxx::work& tx, const SumRecords& q) { return sum_records(tx, q.list); }
+// Before the first row of `environments`, only a test key shows where the ledger ran.
+GroupSums read(pqxx::work& tx, const SumPlayMoney&) {
+  return sums_of(tx.exec(sum_up("''", "''", R"(
+      (select since, lead(since, 1, 'infinity') over (order by since) as until, name from environments
+       union all select '-infinity', min(since), (select name from environments order by since limit 1) from environments
+       union all select '-infinity', max(at), 'test' from records where kind = 'key' and version = 1 and value like '%"test":true%'
+         and at < (select min(since) from environments where since = (select min(since) from environments) and name = 'production')
+      ) period join journal_entries on at >= since and at < until where name <> 'production' and kind = 'funding')")));
+}
 FoundThings read(pqxx::work& tx, const FindText& q) { return find_text(tx, q); }
 ShiftReport read(pqxx::work& tx, const ReadShift& q) { return read_shift(tx, q); }
 DayReport read(pqxx::work& tx, const ReadDay& q) { return read_day(tx, q); }
@@ -179,7 +189,7 @@ template <class Question>
 constexpr bool is_search =
     is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
               ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays, ListActivity,
-              ReadOverview, ReadBalances, ListAudit, ReadLiquidity>;
+              ReadOverview, ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney>;
 
 /// Answers one question. If the connection has died since the last one, it tries once more on a new
 /// connection.
@@ -244,6 +254,7 @@ ReaderActor::behavior_type pg_reader(PgReaderSelf self, DatabaseUrl database_url
       [=](const ListIncidents& q) { return ask(self, q); },
       [=](const SumSettlements& q) { return ask(self, q); },
       [=](const SumRecords& q) { return ask(self, q); },
+      [=](const SumPlayMoney& q) { return ask(self, q); },
       [=](const FindText& q) { return ask(self, q); },
       [=](const ReadShift& q) { return ask(self, q); },
       [=](const ReadDay& q) { return ask(self, q); },

@@ -19,14 +19,17 @@ class Comparison {
       : work_(work), account_(account), id_(to_string(account.id.uuid)), rule_(rule) {
     in_.tolerance_days = rule.tolerance_days;
     in_.due_days = rule.due_days;
+    in_.distrusts_uploads = rule.distrusts_uploads;
   }
 
   std::optional<Leftovers> run() {
+    if (in_.distrusts_uploads) find_last_evidence();
     if (!find_range()) return forget_account();
     references_of_files_ = find_parts(work_, id_);
     read_lines();
     read_entries();
     read_owners(work_, account_, in_);
+    if (in_.distrusts_uploads) mark_items_with_breaks();
     for (const auto& row : work_.run("select lines[1], entries[1] from reconciliation_matches where "
                                      "account_id = $1 and state = 'undone'",
                                      id_))
@@ -52,6 +55,28 @@ class Comparison {
 
  private:
   using Ids = std::vector<std::int64_t>;
+
+  void find_last_evidence() {
+    last_day_of_evidence_ = work_
+                                .one(fmt::format(R"(
+        select {} from bank_statements s join bank_statements_raw f on f.id = s.file_id
+        where s.account_id = $1 and s.stage <> 'apart' and s.final and s.closing is not null and f.standing = 'evidence')",
+                                                 day_number("max(s.last_day)")),
+                                     id_)[0]
+                                .as<DayNumber>(0);
+  }
+
+  void mark_items_with_breaks() {
+    for (const auto& row :
+         work_.run("select item from breaks where account_id = $1 and state = 'open'", id_)) {
+      const auto item = ItemName::from(row[0].c_str());
+      if (!item || (item->of != ItemName::Of::line && item->of != ItemName::Of::entry)) continue;
+      auto& items = (item->of == ItemName::Of::line ? in_.lines : in_.entries).items;
+      if (const auto at = std::ranges::lower_bound(items, item->id, {}, &OpenItem::id);
+          at != items.end() && at->id == item->id)
+        at->has_break = true;
+    }
+  }
 
   /// Moves the range of the entries that are compared. False: no statement counts.
   bool find_range() {
@@ -103,12 +128,13 @@ class Comparison {
   std::optional<std::int64_t> first_opening() {
     const auto first = work_.run(fmt::format(R"(
         with candidates as not materialized (
-          select * from bank_statements where account_id = $1 and stage <> 'apart' and final and opening is not null)
+          select * from bank_statements where account_id = $1 and stage <> 'apart' and final and opening is not null
+            and (not $2 or (select standing from bank_statements_raw f where f.id = file_id) = 'evidence'))
         select {}, first_day from candidates s where first_day = (select min(first_day) from candidates)
         order by exists (select from candidates t where t.last_day = s.first_day and t.closing = s.opening
                                                     and t.opening <> t.closing), id limit 1)",
                                              bounded("opening * scale")),
-                                 id_);
+                                 id_, last_day_of_evidence_ != 0);
     if (first.empty()) return std::nullopt;
     constexpr const char* earlier_lines = R"(
         select l.id from bank_statements s join bank_statement_lines l on l.id between s.first_line and s.last_line
@@ -134,7 +160,8 @@ class Comparison {
   /// What the proof of the last final statement leaves unexplained, and no booking has ended.
   void add_gap(Leftovers& left) {
     if (in_.last_day == 0) return;
-    const auto day = day_text(in_.last_day);
+    const DayNumber last_day = last_day_of_evidence_ != 0 ? last_day_of_evidence_ : in_.last_day;
+    const auto day = day_text(last_day);
     const auto gap = read_proof(work_, account_, day, false).value_or(Proof{}).unexplained().value_or(0);
     const auto known = work_.one(R"(
         select count(*), coalesce(sum(amount) filter (where last_day > $2::date), 0),
@@ -151,7 +178,7 @@ class Comparison {
                                  id_, day);
     if (const auto rest = gap - number_in(known[1]) + number_in(known[2]); rest != 0)
       left.items.push_back(
-          {.name = {ItemName::Of::gap, number_in(known[0])}, .amount = rest, .day = in_.last_day});
+          {.name = {ItemName::Of::gap, number_in(known[0])}, .amount = rest, .day = last_day});
   }
 
   /// The sum of a file that the restored backup has lost does not say which payments the bank has made.
@@ -430,6 +457,8 @@ class Comparison {
   const std::string id_;
   const ReconciliationRule& rule_;
   MatchInput in_;
+  /// Unless it is 0, the balances that the books are compared with are those of evidence alone.
+  DayNumber last_day_of_evidence_ = 0;
   // Versions of the account: the range that is compared now, and the one that was before.
   std::int64_t first_version_ = 0, last_version_ = 0, known_first_ = 0, known_last_ = 0;
   Ids open_lines_, open_entries_;                         // before this comparison

@@ -66,7 +66,7 @@ std::vector<MatchView> read_matches(StatementWork& work, const std::string& whic
   return matches;
 }
 
-Result<MatchView> make_match(StatementWork& work, HandMatch wish, const std::string& by) {
+Result<MatchView> make_match(StatementWork& work, HandMatch& wish, const std::string& by) {
   const std::string reason(to_string(MatchReason::by_hand));
   if (wish.suggestion != 0) {
     const auto found = work.run(

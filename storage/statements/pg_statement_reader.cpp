@@ -3,6 +3,7 @@
 #include "security/secrets/file_cipher.hpp"
 #include "storage/statements/pg_files.hpp"
 #include "storage/statements/pg_matches.hpp"
+#include "storage/statements/pg_words.hpp"
 #include "text/catalogue/reconciliation.hpp"
 
 #include <fmt/format.h>
@@ -99,6 +100,13 @@ ReportsFound found(StatementWork& work, const ListReports& q, const StatementFil
   return page;
 }
 
+InWords found(StatementWork& work, const DescribeProposal& q, const StatementFiles&) {
+  return read_words(work, q.proposal);
+}
+InWords found(StatementWork& work, const DescribeAction& q, const StatementFiles&) {
+  return read_words(work, q.action);
+}
+
 /// If the connection has died since the last question, it tries once more on a new one.
 template <class Question>
 auto answers(StatementReaderSelf self) {
@@ -126,9 +134,9 @@ StatementReaderActor::behavior_type pg_statement_reader(StatementReaderSelf self
                                                         StatementFiles files) {
   self->state.database_url = std::move(database_url);
   self->state.files = std::move(files);
-  return {answers<ReadStatementFile>(self),  answers<ListStatementFiles>(self),
-          answers<ReadStatementLines>(self), answers<ReadStatementBytes>(self),
-          answers<ListMatches>(self),        answers<ReadProof>(self),
-          answers<ListReports>(self)};
+  return {
+      answers<ReadStatementFile>(self),  answers<ListStatementFiles>(self), answers<ReadStatementLines>(self),
+      answers<ReadStatementBytes>(self), answers<ListMatches>(self),        answers<ReadProof>(self),
+      answers<ListReports>(self),        answers<DescribeProposal>(self),   answers<DescribeAction>(self)};
 }
 }  // namespace settled

@@ -74,9 +74,29 @@ class PgStatementStore final : public StatementStore {
 
   Result<MatchView> match_by_hand(const HandMatch& wish, const std::string& by) override {
     const auto work = begin();
-    auto made = make_match(*work, wish, by);
+    HandMatch whole = wish;
+    auto made = make_match(*work, whole, by);
     if (made) work->commit();
     return made;
+  }
+
+  Result<HandMatch> try_match(const HandMatch& wish) override {
+    HandMatch whole = wish;
+    if (auto made = make_match(*begin(), whole, ""); !made) return std::move(made.refusal());
+    return whole;
+  }
+
+  bool has_open_breaks(StatementFileId id) override {
+    return !begin()
+                ->run(R"(
+        select from bank_statements s join bank_statements_raw f on f.id = s.file_id
+        join breaks b on b.account_id = s.account_id and b.state = 'open'
+        where f.id = $1 and f.standing in ('unconfirmed','faulty')
+          and case when item like 'line %' then split_part(item, ' ', 2)::bigint between first_line and last_line
+                   else b.opened_at >= f.imported_at end
+        limit 1)",
+                      to_string(id.uuid))
+                .empty();
   }
 
   Result<MatchView> undo(std::int64_t match, const std::string& by) override {
@@ -88,8 +108,20 @@ class PgStatementStore final : public StatementStore {
     // What people have closed matters as long as its item is open. A loss that the facts still show after its
     // booking is a further one.
     for (const auto& row : begin()->run(R"(
-           select id, kind, item, posting, book_to, state = 'open', settlement_id from breaks b
-           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and (item like 'opening %' or item like 'gap %' or exists (
+           select id, kind, item, posting, book_to, state = 'open', settlement_id,
+                  state = 'open' and (item like 'opening %' or item like 'gap %' or exists (
+                    select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
+                      and o.id = split_part(item, ' ', 2)::bigint))
+                  and (opened_at < (select max(f.imported_at) from bank_statements_raw f join bank_statements s on s.file_id = f.id
+                                    where f.standing in ('unconfirmed','faulty') and s.account_id = $1
+                                      -- A file of later days has no part in the balances of evidence.
+                                      and (item like 'line %' or item like 'entry %' or s.first_day <= all (
+                                        select max(t.last_day) from bank_statements t join bank_statements_raw g on g.id = t.file_id
+                                        where t.account_id = $1 and t.final and t.closing is not null and g.standing = 'evidence' having count(*) > 0)))
+                       or item in (select unnest(array(select 'line ' || unnest(lines)) || array(select 'entry ' || unnest(entries)))
+                                   from reconciliation_matches where account_id = $1 and state = 'suggested'))
+           from breaks b
+           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and not starts_with(close_reason, $2) and (item like 'opening %' or item like 'gap %' or exists (
              select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
                and o.id = split_part(item, ' ', 2)::bigint)))
              and not (kind = 'paid_twice' and exists (
@@ -97,14 +129,15 @@ class PgStatementStore final : public StatementStore {
                join ledger_entries compared on compared.account_id = r.account_id and compared.version = r.last_version
                where r.account_id = $1 and j.caller = 'settled' and j.at <= compared.at
                  and j.idem_key = item || ' of ' || type_id('brk', b.id) || ' for ' || type_id('set', settlement_id))))",
-                                        to_string(account.uuid)))
+                                        to_string(account.uuid), std::string(closed_by_match)))
       breaks.push_back({.id = {uuid_in(row[0])},
                         .kind = row[1].c_str(),
                         .item = ItemName::from(row[2].c_str()).value(),
                         .posting = number_in(row[3]),
                         .book_to = {uuid_in(row[4])},
                         .open = row[5].as<bool>(),
-                        .payment = {uuid_in(row[6])}});
+                        .payment = {uuid_in(row[6])},
+                        .may_be_explained_away = row[7].as<bool>(false)});
     return breaks;
   }
 

@@ -7,8 +7,11 @@ select id, kind, state, subject_kind as subject, settlement_id as settlement,
        extract(epoch from coalesce(closed_at, now()) - opened_at)::bigint as age_s,
        opened_at, closed_at, closed_by, close_reason, case when subject_kind <> 'bank_file' then in_suspense end as in_suspense,
        last_note.said ->> 'by' as owner,
-       last_note.said ->> 'text' as note
+       last_note.said ->> 'text' as note,
+       nullif(line.description, '') as bank_text, nullif(line.counterparty_name, '') as counterparty
 from breaks b
+left join (select id as line_id, description, counterparty_name from bank_statement_lines) line
+       on line_id = case when item like 'line %' then split_part(item, ' ', 2)::bigint end
 left join lateral (select e.payload::json as said from events e
                    where e.subject = b.subject_id and e.kind = 'break.noted'
                      and e.payload::json ->> 'break' = type_id('brk', b.id)

@@ -9,6 +9,7 @@
 #include "storage/webhooks/pg_client_events.hpp"
 #include "storage/webhooks/pg_webhook_rows.hpp"
 #include "text/catalogue/webhooks.hpp"
+#include "text/json/json_text.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -77,10 +78,10 @@ class WebhookDesk {
       return Refusal{Errc::invalid_value, "", say_webhook("too_many_webhooks", q.participant, most),
                      say_webhook("remove_a_webhook")};
     constexpr const char* insert = R"(
-      insert into webhooks(id, participant, url, types, description, state, salt, after_seq, created_by)
-      values ($1, $2, '', '*', '', 'enabled', $3, $4, $5) returning *)";
+      insert into webhooks(id, participant, url, types, description, state, salt, after_seq, created_by, created_with)
+      values ($1, $2, '', '*', '', 'enabled', $3, $4, $5, $6) returning *)";
     return webhooks_from(tx.exec_params(insert, to_string(settings_.ids()), q.participant, random_hex(16),
-                                        read_end_of_log(tx), q.client))
+                                        read_end_of_log(tx), q.client, q.key))
         .at(0);
   }
 
@@ -101,15 +102,38 @@ class WebhookDesk {
     constexpr const char* update = R"(
       with hurried as (update webhook_deliveries set due_us = 1 where $6 and webhook = $1 and state = 'pending' and due_us > 1)
       update webhooks set url = $2, types = $3, description = $4, state = $5, version = version + 1,
-                          failing_since = case when not $6 then failing_since end
+                          failing_since = case when not $6 then failing_since end,
+                          changed_with = changed_with || jsonb_build_object($7::text, (extract(epoch from now()) * 1e6)::bigint)
       where id = $1 returning *)";
     const auto types = q.types.value_or(before->types);
     WebhookPage page{webhooks_from(tx.exec_params(
         update, id, q.url.value_or(before->url), fmt::format("{}", fmt::join(types, ",")),
-        q.description.value_or(before->description), q.state.value_or(before->state), begins_anew))};
+        q.description.value_or(before->description), q.state.value_or(before->state), begins_anew, q.key))};
     if (!q.which.id || q.overlap_hours)
       page.secret = webhook_secret(settings_.own_key, page.webhooks.at(0).salt);
     return page;
+  }
+
+  static WebhookPage done(pqxx::work& tx, const EndWebhooksOfKeys& q) {
+    // A webhook from before keys were noted names only its client.
+    constexpr const char* shaped = R"(
+      with stolen as (select * from jsonb_to_recordset($1::jsonb) as k(key text, client text, since bigint)),
+      found as (
+        select id, bool_or(made) as made from webhooks, stolen,
+          lateral (select created_at >= to_timestamp(since / 1e6) and (created_with = key or created_with = '' and created_by = client) as made) m
+        where state <> 'removed' and (made or (changed_with->>key)::bigint >= since) group by id),
+      ended as (
+        update webhooks w set state = case when made then 'removed' else 'disabled' end, version = version + 1
+        from found where w.id = found.id and not $2 returning w.*)
+      select * from ended union all select w.* from webhooks w join found using (id) where $2 order by id)";
+    const auto keys = json_array(q.keys, [](const MadeWithKey::StolenKey& one) {
+      return JsonObject{}
+          .text("key", one.key.id)
+          .text("client", one.key.client)
+          .number("since", std::max(one.since, one.key.created_at))
+          .done();
+    });
+    return {webhooks_from(tx.exec_params(shaped, keys, q.only_list))};
   }
 
   static DeliveryPage done(pqxx::work& tx, const ListDeliveries& q) {
@@ -170,6 +194,7 @@ WebhookDeskActor::behavior_type webhook_desk(const WebhookDeskSettings& settings
   return {
       [desk](const ChangeWebhook& q) { return desk->change<WebhookPage>(q); },
       [desk](const ListWebhooks& q) { return desk->ask<WebhookPage>(q); },
+      [desk](const EndWebhooksOfKeys& q) { return desk->change<WebhookPage>(q); },
       [desk](const ListDeliveries& q) { return desk->ask<DeliveryPage>(q); },
       [desk](const QueueTestEvent& q) { return desk->change<DeliveryPage>(q); },
       [desk](const ResendDeliveries& q) { return desk->change<DeliveryPage>(q); },

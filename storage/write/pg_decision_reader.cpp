@@ -269,15 +269,17 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
     snapshot.refused_slices.emplace_back(recorded_party_id(row[0].c_str()), SettlementId{uuid_in(row[1])});
   read_after_restore(tx, snapshot.after_restore);
   for (const auto& row : tx.exec(R"(
-         select s.id
+         select s.id, a.shown
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id
-         where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved' and s.status = 'PENDING'
+         where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved'
+           and s.status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
          union
-         select s.id
+         select s.id, a.shown
          from operator_actions a join settlement_transactions named on named.id = a.settlement_id
          join settlement_transactions s on s.payout = named.payout and s.parent is not distinct from named.parent
-         where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved' and s.status = 'PENDING')"))
-    snapshot.released.push_back({known(uuid_from(row[0].c_str()), "a recorded id is a uuid")});
+         where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved'
+           and s.status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING'))"))
+    snapshot.released.emplace_back(SettlementId{uuid_in(row[0])}, row[1].c_str());
   for (const auto& row : tx.exec("select client, purpose, day, total, currency from daily_sums"))
     snapshot.daily_sums.push_back({row[0].c_str(),
                                    row[1].c_str(),

@@ -16,12 +16,13 @@ pqxx::binarystring bytes(const Digest& digest) { return {digest.data(), digest.s
 void insert_action(pqxx::transaction_base& tx, const OperatorAction& a) {
   tx.exec_params(
       "insert into operator_actions(id, kind, state, settlement_id, verdict, reason, bank_reference, shown, "
-      "digest, requested_by, requested_at, settlements) values ($1, $2, 'pending', $3, $4, $5, $6, $7, $8, "
-      "$9, " +
-          time_param(10) + ", $11)",
+      "digest, requested_by, requested_at, settlements, approved_by, approved_at) "
+      "values ($1, $2, $12, $3, $4, $5, $6, $7, $8, $9, " +
+          time_param(10) + ", $11, $13, case when $14::bigint <> 0 then " + time_param(14) + " end)",
       to_string(a.id.uuid), std::string(to_string(a.kind)),
       a.settlement ? std::optional(to_string(a.settlement.uuid)) : std::nullopt, a.verdict, a.reason,
-      a.bank_reference, a.shown, bytes(a.digest), a.requested_by, a.requested_at, ids_text(a.settlements));
+      a.bank_reference, a.shown, bytes(a.digest), a.requested_by, a.requested_at, ids_text(a.settlements),
+      std::string(to_string(a.state)), a.approved_by, a.approved_at);
 }
 
 void end_action(pqxx::transaction_base& tx, const OperatorAction& a) {

@@ -31,20 +31,25 @@ struct ActorFixture {
     rail->clock = world.steady();
     writer = caf::actor_cast<LedgerActor>(world.system().spawn(
         ledger_writer,
-        LedgerWriterSettings{
-            .make_store =
-                [this] {
-                  auto now = store;
-                  now.fault = [this](const LedgerBatch& b) { return store.fault(b); };
-                  now.on_durable = [this] { store.on_durable(); };
-                  now.steady = world.steady();
-                  now.on_proved = [this](Micros since) { proven = since - micros(commit_takes); };
-                  return make_memory_ledger_store(now);
-                },
-            .book = {.clock = world.wall(),
-                     .ids = world.ids(),
-                     .held_because = [this](const SettlementOrder& order) { return compliance(order); },
-                     .quarantined = [this] { return in_quarantine; }}}));
+        LedgerWriterSettings{.make_store =
+                                 [this] {
+                                   auto now = store;
+                                   now.fault = [this](const LedgerBatch& b) { return store.fault(b); };
+                                   now.on_durable = [this] { store.on_durable(); };
+                                   now.steady = world.steady();
+                                   now.on_proved = [this](Micros since) {
+                                     proven = since - micros(commit_takes);
+                                   };
+                                   return make_memory_ledger_store(now);
+                                 },
+                             .book = {.clock = world.wall(),
+                                      .ids = world.ids(),
+                                      .hits_in =
+                                          [this](const SettlementOrder& order) {
+                                            const Text why = compliance(order);
+                                            return why.empty() ? std::vector<Text>() : std::vector{why};
+                                          },
+                                      .quarantined = [this] { return in_quarantine; }}}));
     open_account(AccountKind::vostro, "ABIDCIAB");
     open_account(AccountKind::nostro, "DAKRSNDA");
   }

@@ -423,6 +423,9 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       },
       [](const RecordNotice&) { return RecordsFound{}; },
       [](const NoteEvent&) { return EventNoted{}; },
+      [](const ScreenAgain&) { return Count{}; },
+      [](const RevokeStolenKey&) { return KeyRevoked{}; },
+      [](const ReadOwnApprovals&) { return OwnApprovals{}; },
       [](const ReadInFlight&) { return InFlight{}; }};
 }
 
@@ -623,6 +626,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
           [](const ReadBalances&) { return BalanceCourse{}; },
           [](const ListAudit&) { return EventPage{}; },
           [](const ReadLiquidity&) { return LiquidityFound{}; },
+          [](const SumPlayMoney&) { return GroupSums{}; },
           [=](const ReadDay& q) -> DayReport {
             if (q.zone == "Mars/Phobos") return {.known_zone = false};
             const Currency ghs = *currency_from("GHS");

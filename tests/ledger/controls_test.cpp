@@ -43,7 +43,9 @@ struct Merchants : tests::Payments {
                  .flow = Flow::collection});
   }
   void block(const std::string& name) {
-    settings.listed = [name](const std::string& text) { return text == name ? verbatim("listed") : Text(); };
+    settings.listed = [name](const std::string& text) {
+      return text == name ? std::vector{verbatim("listed")} : std::vector<Text>();
+    };
     restart();
   }
 };

@@ -368,7 +368,7 @@ class MemoryLedgerStore final : public LedgerStore {
     for (const auto& [id, action] : books_.actions)
       if (action.kind == ActionKind::decide && action.verdict == "release" &&
           action.state == ActionState::approved)
-        snapshot.released.push_back(action.settlement);
+        snapshot.released.emplace_back(action.settlement, action.shown);
     for (const auto& [id, one] : books_.breaks)
       if (one.open) snapshot.open_breaks.push_back({id, one.row.kind, one.row.subject});
     for (const auto& [id, beneficiary] : books_.refused_slices)

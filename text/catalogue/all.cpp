@@ -2,6 +2,7 @@
 
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/accounts.hpp"
+#include "text/catalogue/approvals.hpp"
 #include "text/catalogue/bank_files.hpp"
 #include "text/catalogue/bank_reasons.hpp"
 #include "text/catalogue/beneficiaries.hpp"
@@ -16,6 +17,7 @@
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/hub.hpp"
 #include "text/catalogue/install.hpp"
+#include "text/catalogue/levels.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/order_files.hpp"
 #include "text/catalogue/orders.hpp"
@@ -46,7 +48,7 @@ std::span<const std::span<const Phrase>> catalogues() {
        proof_catalogue,   secret_catalogue,    beneficiary_catalogue, connector_catalogue,
        payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
        webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
-       sheet_catalogue});
+       sheet_catalogue,   approval_catalogue,  level_catalogue});
   return all;
 }
 

@@ -79,6 +79,8 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
      "A row's number belongs to one file, so a mapping cannot keep it. Send it with the file.",
      "Un numéro de ligne appartient à un seul fichier : une correspondance ne peut pas le garder. Envoyez-le "
      "avec le fichier."},
+    {"file_has_breaks", "{file} has opened breaks, which would end with it",
+     "{file} a ouvert des écarts, qui prendraient fin avec lui"},
     {"file_has_bookings", "A line of the file {id} was booked or decided, so it cannot be withdrawn.",
      "Une ligne du fichier {id} a été comptabilisée ou tranchée : il ne peut pas être retiré."},
     {"evidence_against_a_file", "A line of a file that is not accepted cannot cancel a line of evidence.",

@@ -55,8 +55,11 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
     {"earlier_slice_taken", "a bank says that it has taken an earlier try of this payment",
      "une banque dit avoir pris une tentative précédente de ce paiement"},
     {"stopped_by_recall", "it was recalled before it left", "il a été rappelé avant son départ"},
-    {"stopped_for_compliance", "a bank has refused another payment to this account for compliance",
-     "une banque a refusé un autre paiement vers ce compte pour des raisons de conformité"},
+    {"stopped_for_compliance",
+     "a bank has refused another payment to this account for compliance, or a party has come onto the "
+     "blocked list",
+     "une banque a refusé un autre paiement vers ce compte pour des raisons de conformité, ou une partie a "
+     "été ajoutée à la liste de blocage"},
 
     // Bookings.
     {"charged_for_other_try", "the payer is charged for {other}, another try of the same obligation",

@@ -30,7 +30,7 @@ struct Checkup {
 
 /// Configuration, database, clock, disk and certificates. The server need not run.
 void examine_machine(const Context& context, const std::optional<LoadedConfig>& local, Checkup& found);
-/// Its health, connectors, accounts and windows.
+/// Its health, connectors, accounts, windows and controls.
 void examine_server(const Context& context, Checkup& found);
 
 }  // namespace settled::ctl

@@ -1,8 +1,10 @@
 #include "apps/settlectl/api_json.hpp"
 #include "apps/settlectl/install/checkup.hpp"
+#include "apps/settlectl/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/bank.hpp"
 #include "text/catalogue/install.hpp"
+#include "text/catalogue/levels.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -93,6 +95,15 @@ void examine_windows(ApiClient& client, const std::vector<json>& nostros, Checku
   }
 }
 
+void examine_controls(ApiClient& client, Checkup& found) {
+  constexpr std::string_view check = "controls";
+  const auto controls = ask_if_there(client, "/api/v1/controls");
+  if (!controls.is_object()) return found.warn(check, say_level("controls_unchecked"));
+  if (text(controls, "environment") == "development") return;
+  if (controls.at("level") == 2) found.ok(check, say_level("level_is_highest"));
+  for (const json& one : controls.at("findings")) found.warn(check, verbatim(text(one, "detail")));
+}
+
 std::vector<json> open_accounts(ApiClient& client, const std::string& kind, std::size_t most) {
   auto all = all_pages(client, "/api/v1/accounts?limit=200&kind=" + kind, most);
   std::erase_if(all, [](const json& one) { return text(one, "status") == "closed"; });
@@ -114,6 +125,7 @@ void examine_server(const Context& context, Checkup& found) {
     if (payers.empty()) payers = open_accounts(client, "wallet", 200);
     examine_accounts(connectors, nostros, payers, found);
     examine_windows(client, nostros, found);
+    examine_controls(client, found);
   } catch (const Stop& why) {
     found.fail("server", say_install("server_unchecked", why.what()));
   }

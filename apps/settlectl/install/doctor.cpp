@@ -72,13 +72,14 @@ int ready(const Context& context) {
 }  // namespace
 
 void add_doctor(CLI::App& app, Line& line) {
-  command(
-      app, "doctor", "Check an installation, and say what to do",
-      "  sudo settlectl doctor\n"
-      "  settlectl --config ./settled.toml doctor --json\n\n"
-      "Checks configuration, database, clock, disk, certificates, connectors, accounts and windows. It asks\n"
-      "each bank whether it answers, and changes nothing. Without a key it takes that of the configuration.\n"
-      "Exit codes: 0 no failure, perhaps warnings; 1 a failure.\n")
+  command(app, "doctor", "Check an installation, and say what to do",
+          "  sudo settlectl doctor\n"
+          "  settlectl --config ./settled.toml doctor --json\n\n"
+          "Checks configuration, database, clock, disk, certificates, connectors, accounts, windows and "
+          "controls.\n"
+          "It asks each bank whether it answers, and changes nothing. Without a key it takes the "
+          "configuration's.\n"
+          "Exit codes: 0 no failure, perhaps warnings; 1 a failure.\n")
       ->callback([&line] { line.run = [&line] { return doctor(line.context); }; });
   command(app, "ready", "Ask once whether the server takes orders; for the health check of a container",
           "  settlectl ready\n\nIt needs no key. Exit codes: 0 ready, 1 not ready or away.\n")

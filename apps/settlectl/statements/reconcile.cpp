@@ -129,7 +129,10 @@ int list_matches(const Context& context, const CompareFlags& o) {
 int decide_match(const Context& context, const std::string& path, const json& body = json::object()) {
   ApiClient client(context);
   client.wait_long();
-  return print_matches(context, {parsed(client.post("/api/v1/matches" + path, dumped(body)), client.url())});
+  const auto made = parsed(client.post("/api/v1/matches" + path, dumped(body)), client.url());
+  if (context.json || !made.contains("proposal")) return print_matches(context, {made});
+  print_proposal(made);
+  return exit_ok;
 }
 
 void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>& o) {

@@ -5,8 +5,10 @@
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/requests.hpp"
@@ -172,7 +174,7 @@ Task approve_by_settlement(Call& call) {
 /// For a person who may approve, or who may replace the request by a new one.
 Task reject_action(Call& call) {
   const Scopes scopes = call.client().scopes;
-  if (!scopes.has(Scope::approve) && !scopes.has(Scope::operations_write)) {
+  if (!scopes.has(Scope::approve) && !scopes.has(Scope::compliance_write)) {
     call.errors.push_back({Errc::forbidden, "header:X-API-Key",
                            say_request("no_scope", call.caller(), to_string(Scope::approve)),
                            say_request("client_with_scope")});
@@ -186,6 +188,21 @@ Task reject_action(Call& call) {
                                if (refused(ticket, answered.refusal)) return;
                                answer_action(ticket, 200, answered.action);
                              });
+}
+
+Task describe_action(Call& call) {
+  query_of(call);
+  const auto id = id_in_path<ActionId>(call);
+  if (!id) return {};
+  return ask<InWords>(&FrontActors::statements, DescribeAction{*id},
+                      [id = *id](Ticket& ticket, const InWords& words) {
+                        if (words.sentences.empty())
+                          return ticket.refuse(nothing_here(say_control("no_action_to_describe", id.text())));
+                        answer_json(ticket, 200, [&](std::string& out) {
+                          append_words(out += '{', words, ticket.lang);
+                          out += '}';
+                        });
+                      });
 }
 
 Task list_actions(Call& call) {
@@ -232,6 +249,7 @@ Resource action_resource() {
   "operation": {"const": "resolve"}, "outcome": {"enum": ["executed", "not_executed"]}, "reason": {"$ref": "#/components/schemas/ReasonText"},
   "settlements": {"type": "array", "minItems": 1, "maxItems": 1000, "uniqueItems": true, "items": {"type": "string"}}},
   "examples": [{"operation": "resolve", "outcome": "executed", "settlements": ["set_01m7z0ved7fa29z9vrpd70s9f6"], "reason": "statement of 17 December, page 3"}]},
+"ActionInWords": {"type": "object", "required": ["words"], "properties": {"words": {"$ref": "#/components/schemas/Words"}}},
 "Approved": {"type": "object", "required": ["action", "settlement"], "properties": {
   "action": {"$ref": "#/components/schemas/Action"},
   "settlement": {"anyOf": [{"$ref": "#/components/schemas/Settlement"}, {"type": "null"}], "description": "Null: the action is about a list, and has results."}}}
@@ -251,7 +269,7 @@ Resource action_resource() {
           {.method = "POST",
            .pattern = "/api/v1/settlements/{id}/recall",
            .summary = "Ask for a bank to be asked to send a payment back; a second person approves",
-           .needs = Scope::operations_write,
+           .needs = Scope::compliance_write,
            .control = Control::two_people,
            .body = "Recall",
            .status = 201,
@@ -263,7 +281,7 @@ Resource action_resource() {
            .pattern = "/api/v1/settlements/{id}/decide",
            .summary =
                "Ask for an order held for compliance to be released or rejected; a second person approves",
-           .needs = Scope::operations_write,
+           .needs = Scope::compliance_write,
            .control = Control::two_people,
            .body = "Decision",
            .status = 201,
@@ -311,6 +329,13 @@ Resource action_resource() {
            .parameters = {"action_state", "settlement"},
            .refusals = {Errc::search_too_long},
            .read = list_actions},
+          {.method = "GET",
+           .pattern = "/api/v1/actions/{id}/words",
+           .summary = "A request in words, with the names and accounts of its payments",
+           .needs = Scope::operations_read,
+           .answer = "ActionInWords",
+           .refusals = {Errc::not_found},
+           .read = describe_action},
           {.method = "POST",
            .pattern = "/api/v1/actions/{id}/approve",
            .summary = "Approve exactly what was shown",
@@ -323,7 +348,7 @@ Resource action_resource() {
            .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/actions/{id}/reject",
-           .summary = "Reject a request, or withdraw it; also needs the scope approve or operations:write",
+           .summary = "Reject a request, or withdraw it; also needs the scope approve or compliance:write",
            .needs = Scope::operations_read,
            .control = Control::free,
            .body = "Reason",

@@ -4,6 +4,7 @@
 #include "http/resources/reconciliation/proof_page.hpp"
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 #include "http/resources/resources.hpp"
+#include "http/resources/setup/records.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/proof.hpp"
@@ -102,6 +103,9 @@ Task ask_for_match(Actor FrontActors::*whom, Question question, int status) {
       whom, std::move(question),
       [status](Ticket& ticket, const MatchesFound& found) {
         if (refused(ticket, found.refusal)) return;
+        if (const auto waiting = found.proposal.proposals(); !waiting.empty())
+          return answer_changed_record(ticket, found.proposal, waiting.front()->kind, waiting.front()->name,
+                                       waiting.front()->at);
         answer_json(ticket, status,
                     [&](std::string& out) { append_match_json(out, found.matches.at(0), ticket.lang); });
       },
@@ -189,77 +193,83 @@ constexpr std::string_view comparison_schemas = R"json({
   "account": {"type": "string"}, "lines": {"type": "array", "items": {"type": "integer"}}, "entries": {"type": "array", "items": {"type": "integer"}}}}
 })json";
 
-Route match_decision(std::string_view pattern, std::string_view summary, Task (*read)(Call&)) {
+Route match_decision(std::string_view pattern, std::string_view summary, Task (*read)(Call&),
+                     Control control) {
+  std::vector<Route::OtherAnswer> others;
+  if (control == Control::two_people) others.push_back(waits_for_second_person());
   return {.method = "POST",
           .pattern = pattern,
           .summary = summary,
-          .needs = Scope::operations_write,
-          .control = Control::free,
+          .needs = Scope::reconciliation_write,
+          .control = control,
           .body = Route::no_body,
           .answer = "Match",
           .refusals = {Errc::not_found, Errc::already_resolved},
+          .other_answers = std::move(others),
           .read = read};
 }
 }  // namespace
 
 Resource reconciliation_resource() {
-  return {
-      .schemas = comparison_schemas,
-      .routes = {
-          {.method = "POST",
-           .pattern = "/api/v1/reconciliations",
-           .summary = "Compare the books with the statements now",
-           .needs = Scope::operations_write,
-           .control = Control::free,
-           .body = "Comparison",
-           .answer = "Compared",
-           .refusals = {Errc::not_found},
-           .read = run_comparison},
-          {.method = "GET",
-           .pattern = "/api/v1/reconciliations",
-           .summary = "The last report of each account, or all reports of one",
-           .needs = Scope::operations_read,
-           .answer = "[ReconciliationReport]",
-           .parameters = {"account"},
-           .read = list_reports,
-           .answered_by = AnsweredBy::any_node},
-          {.method = "GET",
-           .pattern = "/api/v1/accounts/{id}/proof",
-           .summary = "From the book balance to the bank's, with each open item",
-           .needs = Scope::operations_read,
-           .answer = "Proof|text/csv|text/html",
-           .parameters = {"proof_date", "report_format", "lang"},
-           .refusals = {Errc::not_found},
-           .read = show_proof,
-           .answered_by = AnsweredBy::any_node},
-          {.method = "GET",
-           .pattern = "/api/v1/matches",
-           .summary = "Suggestions, or matches, each with its reason",
-           .needs = Scope::operations_read,
-           .answer = "[Match]",
-           .parameters = {"account", "match_state"},
-           .read = list_matches,
-           .answered_by = AnsweredBy::any_node},
-          {.method = "POST",
-           .pattern = "/api/v1/matches",
-           .summary = "Match open lines and entries by hand",
-           .needs = Scope::operations_write,
-           .control = Control::free,
-           .body = "HandMatch",
-           .status = 201,
-           .answer = "Match",
-           .refusals = {Errc::not_found, Errc::already_resolved},
-           .read = match_by_hand},
-          {.method = "GET",
-           .pattern = "/api/v1/matches/{id}",
-           .summary = "One match or suggestion",
-           .needs = Scope::operations_read,
-           .answer = "Match",
-           .refusals = {Errc::not_found},
-           .read = show_match},
-          match_decision("/api/v1/matches/{id}/accept", "Make a match of a suggestion", accept_suggestion),
-          match_decision("/api/v1/matches/{id}/undo", "End a match, or reject a suggestion", undo_match),
-      }};
+  return {.schemas = comparison_schemas,
+          .routes = {
+              {.method = "POST",
+               .pattern = "/api/v1/reconciliations",
+               .summary = "Compare the books with the statements now",
+               .needs = Scope::reconciliation_write,
+               .control = Control::free,
+               .body = "Comparison",
+               .answer = "Compared",
+               .refusals = {Errc::not_found},
+               .read = run_comparison},
+              {.method = "GET",
+               .pattern = "/api/v1/reconciliations",
+               .summary = "The last report of each account, or all reports of one",
+               .needs = Scope::operations_read,
+               .answer = "[ReconciliationReport]",
+               .parameters = {"account"},
+               .read = list_reports,
+               .answered_by = AnsweredBy::any_node},
+              {.method = "GET",
+               .pattern = "/api/v1/accounts/{id}/proof",
+               .summary = "From the book balance to the bank's, with each open item",
+               .needs = Scope::operations_read,
+               .answer = "Proof|text/csv|text/html",
+               .parameters = {"proof_date", "report_format", "lang"},
+               .refusals = {Errc::not_found},
+               .read = show_proof,
+               .answered_by = AnsweredBy::any_node},
+              {.method = "GET",
+               .pattern = "/api/v1/matches",
+               .summary = "Suggestions, or matches, each with its reason",
+               .needs = Scope::operations_read,
+               .answer = "[Match]",
+               .parameters = {"account", "match_state"},
+               .read = list_matches,
+               .answered_by = AnsweredBy::any_node},
+              {.method = "POST",
+               .pattern = "/api/v1/matches",
+               .summary = "Match open lines and entries by hand",
+               .needs = Scope::reconciliation_write,
+               .control = Control::two_people,
+               .body = "HandMatch",
+               .status = 201,
+               .answer = "Match",
+               .refusals = {Errc::not_found, Errc::already_resolved},
+               .other_answers = {waits_for_second_person()},
+               .read = match_by_hand},
+              {.method = "GET",
+               .pattern = "/api/v1/matches/{id}",
+               .summary = "One match or suggestion",
+               .needs = Scope::operations_read,
+               .answer = "Match",
+               .refusals = {Errc::not_found},
+               .read = show_match},
+              match_decision("/api/v1/matches/{id}/accept", "Make a match of a suggestion", accept_suggestion,
+                             Control::two_people),
+              match_decision("/api/v1/matches/{id}/undo", "End a match, or reject a suggestion", undo_match,
+                             Control::free),
+          }};
 }
 
 }  // namespace settled

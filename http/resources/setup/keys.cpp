@@ -1,6 +1,7 @@
 // Keys: what proves a client to this API. A key is shown once, when it is made. Participants and clients are
 // records (http/resources/setup/records.cpp).
-#include "http/call.hpp"
+#include "http/resources/setup/keys.hpp"
+
 #include "http/desk.hpp"
 #include "http/gate.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -14,33 +15,10 @@
 #include "text/encoding/utf8.hpp"
 
 #include <tuple>
+#include <utility>
 
 namespace settled {
 namespace {
-
-/// `itself` is the key, right after it was made.
-void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros now,
-                const std::string& itself = {}) {
-  const bool expired = key.expires_at != 0 && key.expires_at <= now;
-  out += '{';
-  if (!itself.empty()) append_json_member(out, key.proposed ? "first_half" : "key", itself);
-  append_json_member(out, "id", key.id);
-  append_json_member(out, "client", key.client);
-  append_json_member(out, "begins_with", std::string(key.test ? test_key_start : key_start) + key.id);
-  append_json_bool(out, "test", key.test);
-  append_json_member(out, "state",
-                     key.revoked_at != 0 ? "revoked"
-                     : key.proposed      ? "proposed"
-                     : expired           ? "expired"
-                                         : "valid");
-  if (!key.replaces.empty()) append_json_member(out, "replaces", key.replaces);
-  append_json_member(out, "created_by", key.created_by);
-  append_json_time(out, "created_at", key.created_at);
-  append_json_time(out, "expires_at", key.expires_at);
-  append_json_time(out, "revoked_at", key.revoked_at);
-  append_json_time(out, "last_used_at", last_used);
-  out += '}';
-}
 
 /// The change that stores or revokes a key.
 ChangeRecord change_of(const Call& call, const std::string& id, std::string value, std::string reason) {
@@ -62,11 +40,13 @@ bool refused(Ticket& ticket, const RecordsFound& found) {
 
 /// Whoever has seen the caller's own key could make this request, too.
 AccessKey new_key(const NewKey& made, const std::string& client, const Caller& maker) {
+  const bool inherits = client == maker.client || (!maker.participant.empty() && !maker.key_made_by.empty());
   return {.id = made.id,
           .client = client,
           .digest = sha256(made.text),
           .created_by = {},
-          .made_alone_by = client == maker.client ? maker.key_made_by : maker.client,
+          .made_alone_by = inherits ? maker.key_made_by : maker.client,
+          .made_with = maker.key,
           .test = made.text.starts_with(test_key_start)};
 }
 
@@ -81,77 +61,93 @@ void show_new(Ticket& ticket, const RecordsFound& found, const NewKey& made, Mic
 
 NewKey make_key_for(const Call& call) { return make_access_key(call.gate.environment != "production"); }
 
-/// A client of a participant sees only its own.
-std::vector<AccessKey> keys_seen_by(const Caller& caller, const Records& records) {
-  auto keys = access_keys(records);
-  if (!caller.participant.empty())
-    std::erase_if(keys, [&](const AccessKey& key) { return key.client != caller.client; });
+ReadRecords all_keys() { return {std::string(key_type.name), ""}; }
+
+std::vector<AccessKey> keys_of(const std::string& client, std::vector<AccessKey> keys) {
+  std::erase_if(keys, [&](const AccessKey& key) { return key.client != client; });
   return keys;
+}
+
+/// A client of a participant sees its own, or those of its whole team.
+std::vector<AccessKey> keys_seen_by(const Caller& caller, const Records& records, bool whole_team) {
+  auto keys = access_keys(records);
+  if (caller.participant.empty()) return keys;
+  if (!whole_team) return keys_of(caller.client, std::move(keys));
+  std::erase_if(keys, [&](const AccessKey& key) {
+    return participant_of_client(records, key.client) != caller.participant;
+  });
+  return keys;
+}
+
+/// A participant's admin may have signed in through the identity provider.
+std::optional<Refusal> cannot_decide_about_keys(const Caller& caller, const std::vector<AccessKey>& seen,
+                                                bool is_admin) {
+  if (caller.participant.empty() || (is_admin && std::ranges::count(seen, caller.key, &AccessKey::id) == 0))
+    return std::nullopt;
+  return cannot_change_own_keys(caller, keys_of(caller.client, seen));
 }
 
 Task list_keys(Call& call) {
   const auto query = query_of(call, {"client"});
   if (!query) return {};
-  return [client = (*query)["client"], caller = call.acting(), now = call.now](Desk desk,
-                                                                               const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(
-        &FrontActors::ledger, ReadRecords{std::string(key_type.name), ""}, ticket,
-        [=, keys = desk.self->state.keys](Ticket& t, const RecordsFound& found) {
-          auto all = keys_seen_by(caller, found.records);
-          std::erase_if(all, [&](const AccessKey& key) { return !client.empty() && key.client != client; });
-          answer_list(t, "keys", all, [&](std::string& out, const AccessKey& key) {
-            append_key(out, key, keys->last_used(key.id), now);
-          });
-        });
+  const std::string client = (*query)["client"];
+  // A program of an earlier release takes the whole list for its own keys.
+  const bool whole_team =
+      call.gate.controls >= 2 || !client.empty() || call.client().scopes.has(Scope::clients_write);
+  return [=, caller = call.acting(), now = call.now](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, all_keys(), ticket,
+                           [=, keys = desk.self->state.keys](Ticket& t, const RecordsFound& found) {
+                             const auto all = keys_seen_by(caller, found.records, whole_team);
+                             answer_list(t, "keys", client.empty() ? all : keys_of(client, all),
+                                         [&](std::string& out, const AccessKey& key) {
+                                           append_key(out, key, keys->last_used(key.id), now);
+                                         });
+                           });
   };
 }
 
 struct NewKeyIn {
   std::string client;
   int days = 0;
+  bool two_people = false;
 };
 
 Task create(Call& call) {
   const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
     return NewKeyIn{fields.line("client", true, 1, 64).value_or(""),
-                    read_whole(fields, "expires_in_days", false, 1, 3650).value_or(0)};
+                    read_whole(fields, "expires_in_days", false, 1, 3650).value_or(0),
+                    fields.boolean("two_people").value_or(false)};
   };
-  const auto in =
-      body_of(call, parse_object<NewKeyIn>(call.request.body, {"client", "expires_in_days"}, read));
+  const auto in = body_of(
+      call, parse_object<NewKeyIn>(call.request.body, {"client", "expires_in_days", "two_people"}, read));
   if (!in) return {};
   const auto made = make_key_for(call);
   auto key = new_key(made, in->client, call.acting());
   if (in->days > 0) key.expires_at = call.now + in->days * one_day;
-  return ask<RecordsFound>(&FrontActors::ledger, change_of(call, made.id, value_of(key), ""),
-                           [made, now = call.now](Ticket& ticket, const RecordsFound& found) {
-                             if (!refused(ticket, found)) show_new(ticket, found, made, now);
+  auto change = change_of(call, made.id, "", "");
+  change.two_people = in->two_people;
+  const auto store = [made, change, now = call.now](const AccessKey& fresh) {
+    auto stored = change;
+    stored.value = value_of(fresh);
+    return ask<RecordsFound>(&FrontActors::ledger, stored,
+                             [made, now](Ticket& ticket, const RecordsFound& found) {
+                               if (!refused(ticket, found)) show_new(ticket, found, made, now);
+                             });
+  };
+  if (call.acting().participant.empty()) return store(key);
+  return [=, caller = call.acting()](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, all_keys(), ticket,
+                           [=](Ticket& t, const RecordsFound& found) {
+                             const auto own = keys_seen_by(caller, found.records, false);
+                             if (auto refusal = cannot_decide_about_keys(caller, own, true))
+                               return t.decline(std::move(*refusal));
+                             auto limited = key;
+                             // Only the house prolongs an access.
+                             if (const auto maker = std::ranges::find(own, caller.key, &AccessKey::id);
+                                 maker != own.end() && maker->made_until != 0)
+                               limited.end_by(maker->made_until);
+                             store(limited)(desk, ticket);
                            });
-}
-
-/// Finds the key of the path. `next(key, all that the caller sees)` makes the task that follows.
-template <class Next>
-Task with_key(const Caller& caller, const std::string& id, Next next) {
-  return [=](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(
-        &FrontActors::ledger, ReadRecords{std::string(key_type.name), ""}, ticket,
-        [=](Ticket& t, const RecordsFound& found) {
-          const auto seen = keys_seen_by(caller, found.records);
-          const auto key = std::ranges::find(seen, id, &AccessKey::id);
-          if (key == seen.end())
-            return t.refuse(problem_of({Errc::not_found, "path:name", say_request("no_key", excerpt(id)),
-                                        say_request("id_of_a_key")},
-                                       MoneyState::untouched));
-          if (key->proposed)
-            return t.refuse(problem_of({Errc::illegal_transition, "path:name", say_control("key_waits", id)},
-                                       MoneyState::untouched));
-          if (key->revoked_at != 0)
-            return t.refuse(
-                problem_of({Errc::already_resolved, "path:name", say_request("key_was_revoked", id)},
-                           MoneyState::untouched));
-          if (auto refusal = caller.participant.empty() ? std::nullopt : cannot_change_own_keys(caller, seen))
-            return t.decline(std::move(*refusal));
-          next(*key, seen)(desk, ticket);
-        });
   };
 }
 
@@ -180,73 +176,123 @@ void unless_overtaken(const Desk& desk, const TicketPtr& ticket, ChangeRecord st
       });
 }
 
+struct KeyRotationIn {
+  int overlap_hours = 0;
+  bool two_people = false;
+};
+
 /// Makes a new key for the client, then lets the old one end after a while.
 Task rotate(Call& call) {
   const auto id = name_in_path(call);
   const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    return read_whole(fields, "overlap_hours", false, 0, 24 * 90).value_or(24);
+    return KeyRotationIn{read_whole(fields, "overlap_hours", false, 0, 24 * 90).value_or(24),
+                         fields.boolean("two_people").value_or(false)};
   };
-  const auto overlap = body_of(call, parse_object<int>(call.request.body, {"overlap_hours"}, read));
+  const auto in =
+      body_of(call, parse_object<KeyRotationIn>(call.request.body, {"overlap_hours", "two_people"}, read));
   if (!call.errors.empty()) return {};
   const auto made = make_key_for(call);
-  const auto store = change_of(call, made.id, "", "replaces " + id),
-             end = change_of(call, id, "", "replaced by " + made.id);
-  return with_key(
-      call.acting(), id,
-      [=, overlap = *overlap * one_hour, now = call.now](AccessKey old, const std::vector<AccessKey>& seen) {
-        const bool own = !store.caller.participant.empty();
-        if (auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt)
-          return Task([why = *refusal](Desk, const TicketPtr& ticket) { ticket->decline(why); });
-        auto fresh = new_key(made, old.client, store.caller);
-        fresh.replaces = old.id;
-        fresh.overlap = overlap;
-        auto stored = store;
-        // A key for 90 days is followed by one for 90 days, but only the house prolongs an access.
-        if (old.made_until != 0)
-          fresh.expires_at = own ? old.made_until : now + (old.made_until - old.created_at);
-        stored.value = value_of(fresh);
-        old.end_by(now + overlap);
-        auto ended = end;
-        ended.value = value_of(old);
-        return Task([=](Desk desk, const TicketPtr& ticket) {
-          desk.ask<RecordsFound>(
-              &FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
-                if (refused(t, kept)) return;
-                // The approval ends the old key.
-                if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
-                const auto end_old = [=] {
-                  desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
-                                         [=, records = kept](Ticket& last, const RecordsFound& found) {
-                                           if (!refused(last, found)) show_new(last, records, made, now);
-                                         });
-                };
-                own ? unless_overtaken(desk, ticket, stored, id, end_old) : end_old();
-              });
-        });
-      });
+  auto store = change_of(call, made.id, "", "replaces " + id);
+  store.two_people = in->two_people;
+  const auto end = change_of(call, id, "", "replaced by " + made.id);
+  return with_key(call.client(), id,
+                  [=, overlap = in->overlap_hours * one_hour, now = call.now](
+                      AccessKey old, const std::vector<AccessKey>& seen) {
+                    const bool own = !store.caller.participant.empty();
+                    if (auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt)
+                      return Task([why = *refusal](Desk, const TicketPtr& ticket) { ticket->decline(why); });
+                    auto fresh = new_key(made, old.client, store.caller);
+                    fresh.replaces = old.id;
+                    fresh.overlap = overlap;
+                    auto stored = store;
+                    // A key for 90 days is followed by one for 90 days, but only the house prolongs an
+                    // access.
+                    if (old.made_until != 0)
+                      fresh.expires_at = own ? old.made_until : now + (old.made_until - old.created_at);
+                    stored.value = value_of(fresh);
+                    old.end_by(now + overlap);
+                    auto ended = end;
+                    ended.value = value_of(old);
+                    return Task([=](Desk desk, const TicketPtr& ticket) {
+                      desk.ask<RecordsFound>(
+                          &FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
+                            if (refused(t, kept)) return;
+                            // The approval ends the old key.
+                            if (kept.records.proposed(stored.kind, made.id))
+                              return show_new(t, kept, made, now);
+                            const auto end_old = [=] {
+                              desk.ask<RecordsFound>(
+                                  &FrontActors::ledger, ended, ticket,
+                                  [=, records = kept](Ticket& last, const RecordsFound& found) {
+                                    if (!refused(last, found)) show_new(last, records, made, now);
+                                  });
+                            };
+                            own ? unless_overtaken(desk, ticket, stored, id, end_old) : end_old();
+                          });
+                    });
+                  });
 }
 
-Task revoke(Call& call) {
-  const auto id = name_in_path(call);
-  if (!call.errors.empty()) return {};
-  return with_key(call.acting(), id, [change = change_of(call, id, "", "revoked")](const auto&...) {
-    return ask<RecordsFound>(&FrontActors::ledger, change, [](Ticket& ticket, const RecordsFound& found) {
-      if (!refused(ticket, found)) ticket.answer(json_response(204));
-    });
-  });
-}
-
-constexpr Route::OtherAnswer waits_for_second_half{202, "The key of another person waits for a second person",
-                                                   "Key"};
+constexpr Route::OtherAnswer waits_for_second_half{202, "The key waits for a second person", "Key"};
 }  // namespace
+
+void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros now,
+                const std::string& itself) {
+  const bool expired = key.expires_at != 0 && key.expires_at <= now;
+  out += '{';
+  if (!itself.empty()) append_json_member(out, key.proposed ? "first_half" : "key", itself);
+  append_json_member(out, "id", key.id);
+  append_json_member(out, "client", key.client);
+  append_json_member(out, "begins_with", std::string(key.test ? test_key_start : key_start) + key.id);
+  append_json_bool(out, "test", key.test);
+  append_json_member(out, "state",
+                     key.revoked_at != 0 ? "revoked"
+                     : key.proposed      ? "proposed"
+                     : expired           ? "expired"
+                                         : "valid");
+  if (!key.replaces.empty()) append_json_member(out, "replaces", key.replaces);
+  append_json_member(out, "created_by", key.created_by);
+  append_json_time(out, "created_at", key.created_at);
+  append_json_time(out, "expires_at", key.expires_at);
+  append_json_time(out, "revoked_at", key.revoked_at);
+  append_json_time(out, "last_used_at", last_used);
+  out += '}';
+}
+
+Task with_key(const Client& asker, const std::string& id, const WithKey& next, bool also_revoked) {
+  return [=, caller = asker.acting, whole_team = asker.scopes.has(Scope::clients_write)](
+             Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(
+        &FrontActors::ledger, all_keys(), ticket, [=](Ticket& t, const RecordsFound& found) {
+          const auto seen = keys_seen_by(caller, found.records, whole_team);
+          const auto key = std::ranges::find(seen, id, &AccessKey::id);
+          const auto refuse = [&](Refusal why) {
+            t.refuse(problem_of(std::move(why), MoneyState::untouched));
+          };
+          if (key == seen.end())
+            return refuse({Errc::not_found, "path:name", say_request("no_key", excerpt(id)),
+                           say_request("id_of_a_key")});
+          if (key->proposed)
+            return refuse({Errc::illegal_transition, "path:name", say_control("key_waits", id)});
+          if (key->revoked_at != 0 && !also_revoked)
+            return refuse({Errc::already_resolved, "path:name", say_request("key_was_revoked", id)});
+          if (auto refusal = cannot_decide_about_keys(caller, seen, whole_team))
+            return t.decline(std::move(*refusal));
+          next(*key, keys_of(key->client, seen))(desk, ticket);
+        });
+  };
+}
 
 Resource key_resource() {
   return {.schemas = R"json({
 "NewKey": {"type": "object", "additionalProperties": false, "required": ["client"], "properties": {
   "client": {"type": "string", "examples": ["abidjan-erp"]},
-  "expires_in_days": {"type": "integer", "minimum": 1, "maximum": 3650, "description": "Left out: the key does not expire."}}},
+  "expires_in_days": {"type": "integer", "minimum": 1, "maximum": 3650, "description": "Left out: the key does not expire."},
+  "two_people": {"$ref": "#/components/schemas/KeyOfTwoPeople"}}},
+"KeyOfTwoPeople": {"type": "boolean", "description": "A second person approves the key, also where one would do. Level 2 of the controls takes such a key."},
 "KeyRotation": {"type": "object", "additionalProperties": false, "properties": {
-  "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 2160, "description": "How long the old key stays valid. Left out: 24 hours."}}},
+  "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 2160, "description": "How long the old key stays valid. Left out: 24 hours."},
+  "two_people": {"$ref": "#/components/schemas/KeyOfTwoPeople"}}},
 "Key": {"type": "object", "required": ["id", "client", "begins_with", "state", "created_by", "created_at", "expires_at", "revoked_at", "last_used_at"], "properties": {
   "key": {"type": "string", "description": "The key itself. Only the answer to its creation has it."},
   "first_half": {"type": "string", "description": "In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve gives that person the second half."},
@@ -269,7 +315,7 @@ Resource key_resource() {
               {.method = "POST",
                .pattern = "/api/v1/keys",
                .summary = "Make a key for a client; it is shown once",
-               .needs = Scope::clients_write,
+               .needs = also_of_team(Scope::clients_write),
                .control = Control::two_people,
                .body = "NewKey",
                .status = 201,
@@ -287,14 +333,6 @@ Resource key_resource() {
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
                .other_answers = {waits_for_second_half},
                .read = rotate},
-              {.method = "DELETE",
-               .pattern = "/api/v1/keys/{name}",
-               .summary = "Revoke a key at once",
-               .needs = or_own(Scope::clients_write),
-               .control = Control::free,
-               .status = 204,
-               .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
-               .read = revoke},
           }};
 }
 }  // namespace settled

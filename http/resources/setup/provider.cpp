@@ -11,13 +11,31 @@
 #include "http/resources/setup/session.hpp"
 #include "security/hmac.hpp"
 #include "text/catalogue/access.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/encoding/base64.hpp"
 #include "text/encoding/hex.hpp"
+#include "text/whole_number.hpp"
 
 namespace settled {
 namespace {
+constexpr Micros sign_in_lasts = 600 * one_second;
+
 struct SignInSecret {
-  std::string verifier;
+  std::string verifier;  // RANDOM.SECONDS.SIGNATURE
+
+  static SignInSecret signed_at(const std::string& random, Micros begun_at, const TokenRules& rules) {
+    const auto start = random + '.' + std::to_string(begun_at / one_second);
+    return {start + '.' + hmac_sha256_hex(rules.own_secret, "sign-in\n" + start)};
+  }
+  /// 0: we have not made it.
+  Micros begun_at(const TokenRules& rules) const {
+    const auto first = verifier.find('.'), last = verifier.rfind('.');
+    if (first == last) return 0;
+    const Micros at =
+        whole_number_in<std::uint32_t>(verifier.substr(first + 1, last - first - 1)).value_or(0) * one_second;
+    return equal_in_constant_time(verifier, signed_at(verifier.substr(0, first), at, rules).verifier) ? at
+                                                                                                      : 0;
+  }
 
   static std::string cookie(const Request& request) {
     return "settled_sign_in" + std::string(host_of(request).port);
@@ -53,7 +71,7 @@ std::optional<Response> begin_sign_in(const Request& request, const FrontStatus&
                             {lang_from(request), request.trace_id});
   rules.provider->look_again();  // while the person types
 
-  const SignInSecret secret{random_hex(32)};
+  const auto secret = SignInSecret::signed_at(random_hex(20), status.now, rules);
   std::string url = (*facts)->authorization_endpoint;
   url += url.find('?') == url.npos ? '?' : '&';
   // Without the prompt, the next person at this desk would be signed in as the last one.
@@ -61,9 +79,10 @@ std::optional<Response> begin_sign_in(const Request& request, const FrontStatus&
          secret.challenge() + "&state=" + secret.state() + "&nonce=" + secret.nonce() +
          "&client_id=" + percent_encoded(rules.names.client_id) +
          "&redirect_uri=" + percent_encoded(rules.names.redirect_uri);
+  if (rules.strict_for_people) url += "&max_age=0";  // asks for the claim auth_time
   auto response = json_response(200);
   response.body = JsonObject{}.text("url", url).done();
-  set_cookie(response, request, SignInSecret::cookie(request), secret.verifier, 600 * one_second);
+  set_cookie(response, request, SignInSecret::cookie(request), secret.verifier, sign_in_lasts);
   return response;
 }
 
@@ -74,11 +93,22 @@ struct ReturnedBrowser {
   ProviderNames names;
   std::shared_ptr<const ProviderFacts> facts;
   Micros at = 0;
+  std::optional<Micros> begun_at;  // nothing: any login will do
+
+  /// The address passes through the browser, so the provider may never have seen our wish for a new login.
+  bool takes_login(const CheckedToken& person, const KeyRing& keys) const {
+    return !begun_at || (at - *begun_at <= sign_in_lasts && person.logged_in_at >= *begun_at - clock_leeway &&
+                         keys.sessions().use_login(person.credential.key, person.logged_in_at));
+  }
 
   void answer(Ticket& ticket, const Result<std::string>& id_token, const KeyRing& keys) const {
     const auto person = id_token ? check_id_token(*id_token, secret.nonce(), names, facts->keys, keys, at)
                                  : id_token.refusal();
     if (!person) return ticket.refuse(problem_of(person.refusal(), MoneyState::none));
+    if (!takes_login(*person, keys))
+      return ticket.refuse(problem_of({Errc::unauthorized, "", say_control("login_not_fresh"),
+                                       say_access("sign_in_again", names.redirect_uri)},
+                                      MoneyState::none));
     auto response = json_response(204);
     open_session(response, request, person->credential.key, keys, at);
     set_cookie(response, request, SignInSecret::cookie(request), "", 0);
@@ -107,7 +137,9 @@ Task end_sign_in(Call& call) {
                            say_access("sign_in_again", rules.names.redirect_uri)});
   if (!call.errors.empty()) return {};
 
-  const ReturnedBrowser browser{call.request, secret, rules.names, *facts, call.now};
+  const ReturnedBrowser browser{
+      call.request, secret,   rules.names,
+      *facts,       call.now, rules.strict_for_people ? std::optional(secret.begun_at(rules)) : std::nullopt};
   // The ticket keeps its task, and the provider keeps the ticket. So the task must not keep the provider.
   return [browser, code = in->code, weak = std::weak_ptr(rules.provider)](Desk desk,
                                                                           const TicketPtr& ticket) {

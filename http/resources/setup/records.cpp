@@ -3,17 +3,21 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/access/team.hpp"
 #include "domain/rails/connector_record.hpp"
+#include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/requests.hpp"
@@ -40,7 +44,7 @@ void append_record(std::string& out, const Record& record) {
 
 /// {"current":…, "proposal":…, "history":[…]}, the newest version first.
 void append_story(std::string& out, const Records& records, std::string_view kind, std::string_view name,
-                  Micros now) {
+                  Micros now, const InWords* words = nullptr, Lang lang = Lang::en) {
   const auto versions = records.history(kind, name);
   const Record* current = records.in_force(kind, name, now);
   out += '{';
@@ -55,6 +59,7 @@ void append_story(std::string& out, const Records& records, std::string_view kin
     out += '{';
     append_json_member(out, "shown", shown);
     append_json_member(out, "digest", hex_of(sha256(shown)));
+    if (words) append_words(out, *words, lang);
     out += '}';
   } else {
     out += "null";
@@ -72,6 +77,11 @@ void append_story(std::string& out, const Records& records, std::string_view kin
 const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
   const auto name = call.slot();
   const RecordType* type = record_type(name);
+  if (const std::string& team = call.acting().participant; !team.empty() && !is_kind_of_teams(name)) {
+    call.errors.push_back({Errc::forbidden, "path:kind", say_control("not_of_your_team", team),
+                           say_control("names_in_team", team)});
+    return nullptr;
+  }
   if (type && (!type->own_routes || for_a_decision)) return type;
   std::string known;
   for (const RecordType& one : record_types())
@@ -86,11 +96,23 @@ void answer_with_records(Ticket& ticket, const std::vector<const Record*>& recor
               [](std::string& out, const Record* record) { append_record(out, *record); });
 }
 
+/// A client of a participant sees those of its team.
+Records records_seen_by(const Caller& caller, const Records& records) {
+  if (caller.participant.empty()) return records;
+  Records own;
+  for (const RecordType& type : record_types())
+    for (const auto name : records.names(type.name))
+      if (const auto versions = records.history(type.name, name);
+          team_of(versions.back(), records) == caller.participant)
+        for (const Record& version : versions) own.add(version);
+  return own;
+}
+
 Task list_proposals(Call& call) {
   query_of(call);
   return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{},
-                           [](Ticket& ticket, const RecordsFound& found) {
-                             answer_with_records(ticket, found.records.proposals());
+                           [caller = call.acting()](Ticket& ticket, const RecordsFound& found) {
+                             answer_with_records(ticket, records_seen_by(caller, found.records).proposals());
                            });
 }
 
@@ -98,10 +120,11 @@ Task list_records(Call& call) {
   query_of(call);
   const RecordType* type = type_in_path(call);
   if (!type) return {};
-  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(type->name), ""},
-                           [kind = type->name, now = call.now](Ticket& ticket, const RecordsFound& found) {
-                             answer_with_records(ticket, found.records.in_force(kind, now));
-                           });
+  return ask<RecordsFound>(
+      &FrontActors::ledger, ReadRecords{std::string(type->name), ""},
+      [kind = type->name, caller = call.acting(), now = call.now](Ticket& ticket, const RecordsFound& found) {
+        answer_with_records(ticket, records_seen_by(caller, found.records).in_force(kind, now));
+      });
 }
 
 Task show_record(Call& call) {
@@ -109,39 +132,47 @@ Task show_record(Call& call) {
   const RecordType* type = type_in_path(call, true);
   const auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
-  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(type->name), name},
-                           [kind = type->name, only_proposal = type->own_routes, name, now = call.now](
-                               Ticket& ticket, const RecordsFound& found) {
-                             if (found.records.history(kind, name).empty() ||
-                                 (only_proposal && !found.records.proposed(kind, name)))
-                               return ticket.refuse(problem_of(
-                                   {Errc::not_found, "path:name", say_decision("no_such_record", kind, name),
+  const ReadRecords question{std::string(type->name), name};
+  return [=, kind = type->name, caller = call.acting(), now = call.now](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, question, ticket, [=](Ticket& t, const RecordsFound& found) {
+      const auto records = std::make_shared<const Records>(records_seen_by(caller, found.records));
+      const Record* proposal = records->proposed(kind, name);
+      if (records->history(kind, name).empty() || (type->own_routes && !proposal))
+        return t.refuse(problem_of({Errc::not_found, "path:name", say_decision("no_such_record", kind, name),
                                     say_decision("name_of_record", kind)},
                                    MoneyState::none));
-                             answer_json(ticket, 200, [&](std::string& out) {
-                               append_story(out, found.records, kind, name, now);
-                             });
-                           });
+      const auto show = [=](Ticket& last, const InWords* words) {
+        answer_json(last, 200, [&](std::string& out) {
+          append_story(out, *records, kind, name, now, words, last.lang);
+        });
+      };
+      if (!proposal) return show(t, nullptr);
+      if (is_about_the_books(*proposal))
+        return desk.ask_besides<InWords>(&FrontActors::statements, DescribeProposal{*proposal}, ticket, show);
+      const InWords words = setting_in_words(*proposal, *records);
+      show(t, &words);
+    });
+  };
 }
 
 template <class Actor, class Question>
-Task ask_change(Micros now, Actor FrontActors::*actor, Question question) {
+Task ask_change(Micros now, Actor FrontActors::*actor, Question question,
+                Desk::LimitOf most = &FrontLimits::answer_max) {
   const auto kind = question.kind, name = question.name;
-  return ask<RecordsFound>(actor, std::move(question),
-                           [kind, name, now](Ticket& ticket, const RecordsFound& found) {
-                             if (!found.refusals.empty())
-                               return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
-                             answer_changed_record(ticket, found.records, kind, name, now);
-                           });
+  return ask<RecordsFound>(
+      actor, std::move(question),
+      [kind, name, now](Ticket& ticket, const RecordsFound& found) {
+        if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
+        answer_changed_record(ticket, found.records, kind, name, now);
+      },
+      most);
 }
 
 /// The type that the path names, if the client may change its records.
 const RecordType* type_to_change(Call& call) {
   const RecordType* type = type_in_path(call);
   if (type && !call.client().scopes.has(type->changed_with))
-    call.errors.push_back({Errc::forbidden, "header:X-API-Key",
-                           say_request("no_scope", call.caller(), to_string(type->changed_with)),
-                           say_request("client_with_scope")});
+    call.errors.emplace_back(without_scope(call.client(), type->changed_with)).field = "header:X-API-Key";
   if (type && !type->changed_at.empty())
     call.errors.push_back({Errc::invalid_value, "path:kind", say_window("record_has_route", type->name),
                            verbatim(std::string(type->changed_at))});
@@ -274,6 +305,8 @@ Task approve_record(Call& call) {
   if (kind == key_type.name) return approve_key(call, *std::move(decision));
   if (kind == connector_record_type.name) return approve_connector(call, *decision);
   if (kind == notice_type.name) return approve_notice(call, *decision);
+  if (kind == hand_match_type.name)
+    return ask_change(call.now, &FrontActors::reconciler, *std::move(decision), &FrontLimits::statement_max);
   if (kind == statement_acceptance_type.name || kind == statement_retraction_type.name ||
       kind == break_closing_type.name)
     return approve_and_compare(call, *decision);
@@ -291,7 +324,8 @@ Task withdraw_proposal(Call& call) {
   if (!asked) return {};
   return [wish = *asked, now = call.now](Desk desk, const TicketPtr& ticket) {
     const auto end_if_own = [=](Ticket& t, const RecordsFound& found) {
-      const Record* proposal = found.records.proposed(wish.kind, wish.name);
+      const Records seen = records_seen_by(wish.caller, found.records);
+      const Record* proposal = seen.proposed(wish.kind, wish.name);
       if (!proposal)
         return t.decline(
             {Errc::already_resolved, "path:name", say_decision("no_proposal", wish.kind, wish.name)});
@@ -339,10 +373,12 @@ Resource record_resource() {
   "valid_from": {"$ref": "#/components/schemas/Time"}, "changed_by": {"type": "string"}, "approved_by": {"type": ["string", "null"]},
   "reason": {"type": ["string", "null"]}, "at": {"$ref": "#/components/schemas/Time"}}},
 "Records": {"type": "object", "required": ["records"], "properties": {"records": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}}}},
+"Words": {"type": "array", "items": {"type": "string"}, "description": "What the second person reads: sentences with amounts, accounts, names and the bank's text, in the language of the request. Only the answer to a GET has them."},
 "RecordStory": {"type": "object", "required": ["current", "proposal", "history"], "properties": {
   "current": {"anyOf": [{"$ref": "#/components/schemas/Record"}, {"type": "null"}], "description": "The version that holds now."},
   "proposal": {"type": ["object", "null"], "description": "The newest version, if it waits for a second person.", "required": ["shown", "digest"], "properties": {
-    "shown": {"type": "string", "description": "One fact per line: what the second person reads."}, "digest": {"type": "string"}}},
+    "shown": {"type": "string", "description": "One fact per line: what the digest stands for."}, "digest": {"type": "string"},
+    "words": {"$ref": "#/components/schemas/Words"}, "amount": {"type": "string", "description": "With the words, if the approval books money."}, "currency": {"type": "string"}}},
   "second_half": {"type": "string", "description": "Only in the answer to the approval of a key. Its holder writes it behind the first half."},
   "history": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}, "description": "All versions, the newest first."}}}
 })json",
@@ -350,27 +386,27 @@ Resource record_resource() {
               {.method = "GET",
                .pattern = "/api/v1/proposals",
                .summary = "The changes of records that wait for a second person",
-               .needs = Scope::settings_read,
+               .needs = or_own(Scope::settings_read),
                .answer = "Records",
                .read = list_proposals},
               {.method = "GET",
                .pattern = "/api/v1/records/{kind}",
                .summary = "The records of a kind that hold now",
-               .needs = Scope::settings_read,
+               .needs = or_own(Scope::settings_read),
                .answer = "Records",
                .refusals = {Errc::not_found},
                .read = list_records},
               {.method = "GET",
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "A record with its history",
-               .needs = Scope::settings_read,
+               .needs = or_own(Scope::settings_read),
                .answer = "RecordStory",
                .refusals = {Errc::not_found},
                .read = show_record},
               {.method = "PUT",
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "Set a record, at once or from a day on",
-               .needs = Scope::settings_read,
+               .needs = or_own(Scope::settings_read),
                .control = Control::two_people,
                .body = "RecordChange",
                .answer = "RecordStory",
@@ -380,7 +416,7 @@ Resource record_resource() {
               {.method = "DELETE",
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "Remove a record; its history stays",
-               .needs = Scope::settings_read,
+               .needs = or_own(Scope::settings_read),
                .control = Control::two_people,
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::forbidden},
@@ -389,7 +425,7 @@ Resource record_resource() {
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/approve",
                .summary = "Approve a change of a record, as the second person",
-               .needs = Scope::approve,
+               .needs = also_of_team(Scope::approve),
                .control = Control::two_people,
                .body = "Approval",
                .answer = "RecordStory",
@@ -399,7 +435,7 @@ Resource record_resource() {
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/reject",
                .summary = "Reject a change of a record",
-               .needs = Scope::approve,
+               .needs = also_of_team(Scope::approve),
                .control = Control::free,
                .body = "Reason",
                .answer = "RecordStory",
@@ -409,7 +445,7 @@ Resource record_resource() {
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/withdraw",
                .summary = "Withdraw a change of a record that you have proposed",
-               .needs = Scope::settings_read,
+               .needs = or_own(Scope::settings_read),
                .control = Control::free,
                .body = "Reason",
                .answer = "RecordStory",

@@ -32,8 +32,8 @@ Response shown(const Client& client, Micros ends_at, const FrontStatus& status) 
   append_json_member(out, "participant", client.participant);
   append_json_name(out, "scopes");
   out += '[';
-  for (auto scope = Scope::settlements_read; scope <= Scope::clients_write;
-       scope = static_cast<Scope>(static_cast<int>(scope) + 1)) {
+  for (std::size_t i = 1; i < scope_count; ++i) {
+    const auto scope = static_cast<Scope>(i);
     if (!client.scopes.has(scope)) continue;
     if (out.back() != '[') out += ',';
     append_json_string(out, to_string(scope));

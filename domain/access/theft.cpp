@@ -1,0 +1,48 @@
+#include "domain/access/theft.hpp"
+
+#include "domain/access/identity.hpp"
+
+#include <limits>
+
+namespace settled {
+namespace {
+bool comes_from(const AccessKey& key, const MadeWithKey::StolenKey& stolen) {
+  if (key.created_at < std::max(stolen.since, stolen.key.created_at)) return false;
+  return key.made_with.empty() ? key.created_by == stolen.key.client : key.made_with == stolen.key.id;
+}
+}  // namespace
+
+bool MadeWithKey::is_by_thief(std::string_view client, Micros at) const {
+  return std::ranges::any_of(
+      keys, [&](const StolenKey& one) { return one.key.client == client && at >= one.since; });
+}
+
+MadeWithKey made_with_key(const Records& records, std::string_view id, Micros since) {
+  MadeWithKey made{.keys = {{access_key_from(records, id).value(), since}}};
+  // A key is younger than the one that made it, so one pass finds all generations.
+  for (const AccessKey& key : access_keys(records))
+    if (key.id != id &&
+        std::ranges::any_of(made.keys, [&](const auto& stolen) { return comes_from(key, stolen); }))
+      made.keys.push_back({key, key.created_at});
+  for (const Record* identity : records.in_force(identity_type.name, std::numeric_limits<Micros>::max()))
+    if (made.is_by_thief(identity->changed_by, identity->at)) made.identities.push_back(identity->name);
+  for (const Record* proposal : records.proposals())
+    if (made.is_by_thief(proposal->changed_by, proposal->at)) made.proposals.push_back(*proposal);
+  if (since == 0) return made;
+  const auto ends = [&](const Record& one) {
+    return (one.kind == identity_type.name && std::ranges::count(made.identities, one.name) > 0) ||
+           (one.kind == key_type.name &&
+            std::ranges::any_of(made.keys, [&](const auto& stolen) { return stolen.key.id == one.name; }));
+  };
+  for (const RecordType& type : record_types())
+    for (const auto name : records.names(type.name))
+      for (const Record& one : records.history(type.name, name))
+        if (one.state == RecordState::in_force &&
+            (made.is_by_thief(one.changed_by, one.at) || made.is_by_thief(one.approved_by, one.at)) &&
+            !ends(one)) {
+          made.changes.push_back({.kind = one.kind, .name = one.name});
+          break;
+        }
+  return made;
+}
+}  // namespace settled

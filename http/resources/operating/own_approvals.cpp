@@ -1,0 +1,100 @@
+// Payments that wait for a participant's own second person (domain/access/mandate.hpp).
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/controls.hpp"
+
+namespace settled {
+namespace {
+void append_own_approval(std::string& out, const OwnApprovals::One& one, Lang lang) {
+  const SettlementOrder& order = one.settlement->order;
+  out += '{';
+  append_json_member(out, "id", one.settlement->id.text());
+  append_json_nullable(out, "payout", order.payout.id ? order.payout.id.text() : "");
+  append_words(
+      out,
+      {one.words, Money{order.payout.id ? order.payout.amount : order.amount.minor, order.amount.currency}},
+      lang);
+  append_json_member(out, "shown", one.action.shown);
+  append_json_member(out, "digest", hex_of(one.action.digest));
+  append_json_member(out, "requested_by", one.action.requested_by);
+  append_json_time(out, "requested_at", one.action.requested_at);
+  out += '}';
+}
+
+Task list_own_approvals(Call& call) {
+  query_of(call);
+  return ask<OwnApprovals>(&FrontActors::ledger, ReadOwnApprovals{call.acting().participant},
+                           [](Ticket& ticket, const OwnApprovals& found) {
+                             answer_list(ticket, "data", found.all,
+                                         [&](std::string& out, const OwnApprovals::One& one) {
+                                           append_own_approval(out, one, ticket.lang);
+                                         });
+                           });
+}
+
+Task decide_as_participant(Call& call, ApproveAction decision) {
+  decision.caller = call.acting();
+  decision.settlement = id_in_path<SettlementId>(call).value_or(SettlementId{});
+  if (decision.caller.participant.empty())
+    call.errors = {{Errc::forbidden, "header:X-API-Key", say_control("not_for_the_house"),
+                    say_control("two_of_house_decide")}};
+  if (!call.errors.empty()) return {};
+  return ask<ActionAnswered>(&FrontActors::intake, std::move(decision),
+                             [](Ticket& ticket, const ActionAnswered& answered) {
+                               if (!refused(ticket, answered.refusal)) ticket.answer(json_response(204));
+                             });
+}
+
+Task approve_own_payment(Call& call) {
+  return decide_as_participant(
+      call, {.digest = body_of(call, parse_approval(call.request.body)).value_or(Digest{})});
+}
+
+Task reject_own_payment(Call& call) {
+  return decide_as_participant(
+      call, {.declined_because = body_of(call, parse_reason(call.request.body)).value_or("")});
+}
+}  // namespace
+
+Resource own_approval_resource() {
+  return {
+      .schemas = R"json({
+"OwnApproval": {"type": "object", "required": ["id", "payout", "words", "amount", "currency", "shown", "digest", "requested_by", "requested_at"], "properties": {
+  "id": {"type": "string", "description": "Of its settlement; for a payout, of the first slice."}, "payout": {"type": ["string", "null"]},
+  "words": {"$ref": "#/components/schemas/Words"}, "amount": {"type": "string"}, "currency": {"type": "string"},
+  "shown": {"type": "string"}, "digest": {"type": "string"}, "requested_by": {"type": "string"}, "requested_at": {"$ref": "#/components/schemas/Time"}}},
+"OwnApprovals": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/OwnApproval"}}}}
+})json",
+      .routes = {
+          {.method = "GET",
+           .pattern = "/api/v1/approvals",
+           .summary = "The oldest 200 payments that wait for a participant's own second person",
+           .needs = or_own(Scope::operations_read),
+           .answer = "OwnApprovals",
+           .read = list_own_approvals},
+          {.method = "POST",
+           .pattern = "/api/v1/approvals/{id}/approve",
+           .summary = "Let a payment go, as the second person of its participant",
+           .needs = also_of_team(Scope::approve),
+           .control = Control::two_people,
+           .body = "Approval",
+           .status = 204,
+           .refusals = {Errc::not_found, Errc::same_person, Errc::already_resolved, Errc::digest_mismatch},
+           .read = approve_own_payment,
+           .by_person = true},
+          {.method = "POST",
+           .pattern = "/api/v1/approvals/{id}/reject",
+           .summary = "End a payment, as the second person of its participant",
+           .needs = also_of_team(Scope::approve),
+           .control = Control::free,
+           .body = "Reason",
+           .status = 204,
+           .refusals = {Errc::not_found, Errc::already_resolved},
+           .read = reject_own_payment,
+           .by_person = true},
+      }};
+}
+}  // namespace settled

@@ -1,0 +1,160 @@
+// The level of controls: what is open below the highest one, and what that one stops.
+#include "domain/access/identity.hpp"
+#include "domain/rails/connector_record.hpp"
+#include "http/call.hpp"
+#include "http/desk.hpp"
+#include "http/gate.hpp"
+#include "http/resources/resources.hpp"
+#include "text/catalogue/levels.hpp"
+
+namespace settled {
+namespace {
+class ControlsReview {
+ public:
+  ControlsReview(GateRules gate, Micros now) : gate_(std::move(gate)), now_(now) {}
+
+  /// A kind that it has already stays.
+  void learn(const Records& more) {
+    for (const RecordType& type : record_types())
+      for (const auto name : more.names(type.name))
+        if (records_.history(type.name, name).empty())
+          for (const Record& version : more.history(type.name, name)) records_.add(version);
+  }
+
+  void answer(Ticket& ticket, const KeyRing& keys, const GroupSums& play_money) {
+    if (!gate_.development) {
+      if (gate_.controls < 2) name_holes();
+      name_keys();
+      name_identities();
+      if (gate_.controls < 2) name_secrets();
+      if (!keys.has_two_people(records_, {true, gate_.of_keys.in_production}, now_))
+        findings_.push_back({"people", "", say_level("too_few_people")});
+    }
+    if (gate_.of_keys.in_production)
+      for (const GroupSum& sum : play_money.rows) {
+        const std::string currency(sum.currency.code());
+        findings_.push_back(
+            {"play_money", currency, say_level("play_money", sum.amount + ' ' + currency, sum.count)});
+      }
+    const auto finding_json = [&](const Finding& one) {
+      return JsonObject{}
+          .text("kind", one.kind)
+          .text("name", one.name)
+          .text("detail", one.words.in(ticket.lang))
+          .done();
+    };
+    answer_json(ticket, 200, [&](std::string& out) {
+      out = JsonObject{}
+                .number("level", gate_.controls)
+                .text("environment", gate_.environment)
+                .raw("findings", json_array(findings_, finding_json))
+                .done();
+    });
+  }
+
+ private:
+  struct Finding {
+    std::string_view kind;
+    std::string name;
+    Text words;
+  };
+
+  void name_holes() {
+    const std::initializer_list<std::pair<const char*, Text>> holes{
+        {"keys", say_level("hole_keys")},
+        {"wallets", say_level("hole_wallets")},
+        {"matches", say_level("hole_matches")},
+        {"suspense", say_level("hole_suspense")},
+        {"beneficiary", say_level("hole_beneficiary")},
+        {"equal_payout", say_level("hole_equal_payout")},
+        {"refunds", say_level("hole_refunds")},
+        {"treasury", say_level("hole_treasury")},
+        {"test_keys", say_level("hole_test_keys")},
+        {"sign_in", say_level("hole_sign_in")},
+        {"secrets", say_level("hole_secrets")}};
+    for (const auto& [name, hole] : holes)
+      findings_.push_back({"hole", name, say_level("open_at_level_1", hole)});
+    findings_.push_back({"key", "configured", say_level("stops_configured")});
+  }
+
+  bool only_reads(const std::string& id) const {
+    const auto client = client_from(records_, id, now_);
+    return !is_built_in(id) && (!client || client->scopes.within(reading_scopes()));
+  }
+
+  void name_keys() {
+    for (const AccessKey& key : access_keys(records_)) {
+      if (key.proposed || key.has_ended(now_)) continue;
+      const auto fault = fault_of(key, records_, gate_.of_keys.in_production);
+      if (fault == KeyFault::test)
+        findings_.push_back({"key", key.id, say_level("stops_test_key", key.id, key.client)});
+      if (fault == KeyFault::of_one_person && !only_reads(key.client))
+        findings_.push_back(
+            {"key", key.id, say_level("stops_lone_key", key.id, key.client, key.made_alone_by)});
+    }
+  }
+
+  void name_identities() {
+    for (const TokenIdentity& one : token_identities(records_))
+      if (const auto client = client_from(records_, one.client, now_); !one.of_two_people)
+        findings_.push_back({"identity", one.name, say_level("stops_lone_identity", one.name, one.client)});
+      else if (client && client->person && gate_.controls < 2 && gate_.tokens.applications.empty())
+        findings_.push_back({"identity", one.name, say_level("stops_person_token", one.client, one.name)});
+  }
+
+  void name_secrets() {
+    for (const ConnectorRecord& connector : connector_records(records_))
+      for (const ForeignSecret& secret :
+           secrets_outside(gate_.connector_secrets, connector.removed ? "" : connector.value))
+        findings_.push_back(
+            {"connector", connector.name, say_level("stops_secret", connector.name, secret.reference)});
+  }
+
+  const GateRules gate_;
+  const Micros now_;
+  Records records_;
+  std::vector<Finding> findings_;
+};
+
+/// Reads the kinds one after the other, and then answers.
+void review_controls(const Desk& desk, const TicketPtr& ticket, const std::shared_ptr<ControlsReview>& review,
+                     std::span<const RecordType* const> kinds) {
+  if (kinds.empty())
+    return desk.search<GroupSums>(SumPlayMoney{}, ticket,
+                                  [review, keys = desk.self->state.keys](Ticket& t, const GroupSums& sums) {
+                                    review->answer(t, *keys, sums);
+                                  },
+                                  {});
+  desk.ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(kinds.front()->name), ""}, ticket,
+                         [=](Ticket&, const RecordsFound& found) {
+                           review->learn(found.records);
+                           review_controls(desk, ticket, review, kinds.subspan(1));
+                         });
+}
+
+Task show_controls(Call& call) {
+  query_of(call);
+  return
+      [review = std::make_shared<ControlsReview>(call.gate, call.now)](Desk desk, const TicketPtr& ticket) {
+        static constexpr std::array kinds{&key_type, &identity_type, &connector_record_type};
+        review_controls(desk, ticket, review, kinds);
+      };
+}
+}  // namespace
+
+Resource control_resource() {
+  return {.schemas = R"json({
+"Controls": {"type": "object", "required": ["level", "environment", "findings"], "properties": {
+  "level": {"type": "integer", "description": "The setting security.controls."}, "environment": {"type": "string"},
+  "findings": {"type": "array", "description": "Development has none.", "items": {"type": "object", "required": ["kind", "name", "detail"], "properties": {
+    "kind": {"enum": ["hole", "key", "identity", "connector", "people", "play_money"]}, "name": {"type": "string"}, "detail": {"type": "string"}}}}}}
+})json",
+          .routes = {{.method = "GET",
+                      .pattern = "/api/v1/controls",
+                      .summary = "The level of controls, its open holes, and what level 2 stops",
+                      .needs = Scope::clients_write,
+                      .answer = "Controls",
+                      .refusals = {Errc::search_too_long},
+                      .read = show_controls}}};
+}
+}  // namespace settled

@@ -1,0 +1,229 @@
+// How a key ends. A plain revocation names what the key has made, which goes on. One for theft ends that,
+// too.
+#include "api/webhooks.hpp"
+#include "http/desk.hpp"
+#include "http/json/json_values.hpp"
+#include "http/resources/resources.hpp"
+#include "http/resources/setup/keys.hpp"
+#include "text/catalogue/controls.hpp"
+
+namespace settled {
+namespace {
+struct Revocation {
+  Caller caller = {};
+  std::string key = {};
+  std::optional<Micros> stolen_since = {};
+  bool dry_run = false;
+  Micros now = 0;
+
+  bool ends_all() const { return stolen_since && !dry_run; }
+};
+
+/// What was made with the key.
+struct Offspring {
+  KeyRevoked in_ledger;
+  std::vector<Webhook> webhooks;
+  std::vector<BulkJob> files = {};
+
+  std::vector<AccessKey> living_keys(const Revocation& wish) const {
+    std::vector<AccessKey> keys;
+    for (const auto& one : in_ledger.made.keys)
+      if (one.key.id != wish.key && !one.key.has_ended(wish.now)) keys.push_back(one.key);
+    return keys;
+  }
+};
+using ShowOffspring = void (*)(Ticket&, const Revocation&, const Offspring&);
+
+void show_in_body(Ticket& ticket, const Revocation& wish, const Offspring& found) {
+  const MadeWithKey& made = found.in_ledger.made;
+  const auto key_json = [&](const AccessKey& key) {
+    std::string out;
+    append_key(out, key, 0, wish.now);
+    return out;
+  };
+  const auto webhook_json = [](const Webhook& one) {
+    return JsonObject{}
+        .text("id", one.id.text())
+        .text("origin", origin_of(one))
+        .text("state", one.state)
+        .done();
+  };
+  const auto record_json = [](const Record& one) {
+    return JsonObject{}.text("kind", one.kind).text("name", one.name).done();
+  };
+  // Records and orders name only their client, so they would all stand in a list that has no beginning.
+  const auto if_stolen = [&](std::string list) { return wish.stolen_since ? std::move(list) : "[]"; };
+  answer_json(ticket, 200, [&](std::string& out) {
+    out = JsonObject{}
+              .text("key", wish.key)
+              .raw("all_ended", wish.ends_all() ? "true" : "false")
+              .raw("keys", json_array(found.living_keys(wish), key_json))
+              .raw("webhooks", json_array(found.webhooks, webhook_json))
+              .raw("identities", if_stolen(json_strings(made.identities)))
+              .raw("proposals", if_stolen(json_array(made.proposals, record_json)))
+              .raw("actions", if_stolen(json_array(found.in_ledger.actions,
+                                                   [](ActionId id) { return json_string(id.text()); })))
+              .raw("files",
+                   json_array(found.files, [](const BulkJob& job) { return json_string(job.id.text()); }))
+              .raw("changes", json_array(made.changes, record_json))
+              .raw("waiting_orders",
+                   if_stolen(json_array(found.in_ledger.waiting_orders,
+                                        [](SettlementId id) { return json_string(id.text()); })))
+              .done();
+  });
+}
+
+void show_in_headers(Ticket& ticket, const Revocation& wish, const Offspring& found) {
+  auto response = json_response(204);
+  const auto name_all = [&](const char* header, const auto& things, auto id_of) {
+    constexpr std::size_t named_max = 50;
+    std::string ids;
+    for (const auto& one : std::span(things).first(std::min(things.size(), named_max)))
+      ids.append(ids.empty() ? "" : ", ").append(id_of(one));
+    if (!ids.empty()) response.headers.emplace_back(header, std::move(ids));
+  };
+  name_all("Left-Keys", found.living_keys(wish), [](const AccessKey& key) { return key.id; });
+  name_all("Left-Webhooks", found.webhooks, [](const Webhook& one) { return one.id.text(); });
+  ticket.answer(std::move(response));
+}
+
+bool has_signed(const MadeWithKey& thief, const BulkJob& job, Micros now) {
+  // A file that a system has uploaded does not say when its first person has signed.
+  const Micros signed_at = job.first_person == job.uploaded_by ? job.uploaded_at : now;
+  return thief.is_by_thief(job.uploaded_by, job.uploaded_at) ||
+         thief.is_by_thief(job.first_person, signed_at) ||
+         thief.is_by_thief(job.approved_by, job.approved_at);
+}
+
+/// Stops the drafts from this place on, and pauses what is approved. One that has moved on stays as it is.
+void halt_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+                const std::shared_ptr<const Offspring>& found, std::size_t place) {
+  if (!wish.ends_all() || place == found->files.size()) return show_in_body(*ticket, wish, *found);
+  const BulkJob& job = found->files[place];
+  const ChangeBulk halt{.job = job.id,
+                        .step = job.approved_by.empty() ? BulkStep::stop : BulkStep::pause,
+                        .caller = wish.caller};
+  desk.ask<BulkFound>(
+      &FrontActors::bulk, halt, ticket,
+      [=](Ticket&, const BulkFound&) { halt_files(desk, ticket, wish, found, place + 1); },
+      &FrontLimits::job_max);
+}
+
+void follow_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+                  const Offspring& so_far) {
+  const ListBulks unfinished{.before = {}, .limit = 1'000, .filter = {.outcome = PaymentOutcome::pending}};
+  desk.ask<BulkPage>(&FrontActors::bulk, unfinished, ticket, [=](Ticket&, const BulkPage& page) {
+    const auto found = std::make_shared<Offspring>(so_far);
+    for (const BulkView& one : page.jobs)
+      if (has_signed(found->in_ledger.made, one.job, wish.now)) found->files.push_back(one.job);
+    halt_files(desk, ticket, wish, found, 0);
+  });
+}
+
+/// Keys end first, so that they make no further webhook. If a later step fails, the request can be
+/// repeated.
+void follow_offspring(const Desk& desk, const TicketPtr& ticket, const Revocation& wish, ShowOffspring show) {
+  const RevokeStolenKey request{wish.caller, wish.key,
+                                wish.stolen_since ? std::max<Micros>(*wish.stolen_since, 1) : 0,
+                                !wish.ends_all()};
+  desk.ask<KeyRevoked>(&FrontActors::ledger, request, ticket, [=](Ticket&, const KeyRevoked& revoked) {
+    desk.ask_besides<WebhookPage>(
+        &FrontActors::webhooks, EndWebhooksOfKeys{revoked.made.keys, request.only_list}, ticket,
+        [=](Ticket& t, const WebhookPage* page) {
+          if (!page) return wish.stolen_since ? t.fail(NoAnswer::away) : show(t, wish, {revoked, {}});
+          if (wish.ends_all())
+            for (const Webhook& one : page->webhooks)
+              note_webhook(desk, wish.caller, one.state == "removed" ? "webhook.removed" : "webhook.changed",
+                           one);
+          const Offspring found{revoked, page->webhooks};
+          wish.stolen_since ? follow_files(desk, ticket, wish, found) : show(t, wish, found);
+        });
+  });
+}
+
+Task revoke_key(const Call& call, Revocation wish, ShowOffspring show) {
+  wish.caller = call.acting();
+  wish.now = call.now;
+  const Task task = [=](Desk desk, const TicketPtr& ticket) {
+    if (wish.stolen_since || wish.dry_run) return follow_offspring(desk, ticket, wish, show);
+    const ChangeRecord removal{.caller = wish.caller,
+                               .kind = std::string(key_type.name),
+                               .name = wish.key,
+                               .value = {},
+                               .reason = "revoked"};
+    desk.ask<RecordsFound>(&FrontActors::ledger, removal, ticket, [=](Ticket& t, const RecordsFound& found) {
+      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+      follow_offspring(desk, ticket, wish, show);
+    });
+  };
+  return with_key(
+      call.client(), wish.key, [task](const auto&...) { return task; }, wish.stolen_since || wish.dry_run);
+}
+
+Task revoke_plainly(Call& call) {
+  const auto id = name_in_path(call);
+  return call.errors.empty() ? revoke_key(call, {.key = id}, show_in_headers) : Task();
+}
+
+Task revoke_as_asked(Call& call) {
+  const auto id = name_in_path(call);
+  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
+    Revocation wish{.key = id, .dry_run = fields.boolean("dry_run").value_or(false)};
+    const auto since = fields.text("stolen_since", false);
+    if (!since) return wish;
+    wish.stolen_since = time_from(*since);
+    if (!wish.stolen_since)
+      fields.refuse("stolen_since", {Errc::invalid_value, "", say("not_allowed", excerpt(*since)),
+                                     say_request("day_or_time")});
+    else if (*wish.stolen_since > call.now)
+      fields.refuse("stolen_since", {Errc::invalid_value, "", say_control("stolen_since_future"),
+                                     say_request("day_or_time")});
+    return wish;
+  };
+  const auto wish =
+      body_of(call, parse_object<Revocation>(call.request.body, {"stolen_since", "dry_run"}, read));
+  return call.errors.empty() ? revoke_key(call, *wish, show_in_body) : Task();
+}
+}  // namespace
+
+Resource key_revocation_resource() {
+  const std::vector refusals{Errc::not_found, Errc::already_resolved, Errc::illegal_transition};
+  return {
+      .schemas = R"json({
+"KeyRevocation": {"type": "object", "additionalProperties": false, "properties": {
+  "stolen_since": {"type": "string", "description": "A day or a time. What the key has made since then ends with it. The key may be revoked already.", "examples": ["2026-12-24T18:00:00Z"]},
+  "dry_run": {"type": "boolean", "description": "Only the list: nothing ends."}}},
+"RecordName": {"type": "object", "required": ["kind", "name"], "properties": {"kind": {"type": "string"}, "name": {"type": "string"}}},
+"MadeWithKey": {"type": "object", "required": ["key", "all_ended", "keys", "webhooks", "identities", "proposals", "actions", "files", "changes", "waiting_orders"], "properties": {
+  "key": {"type": "string"}, "all_ended": {"type": "boolean", "description": "False: what is listed goes on."},
+  "keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}, "description": "Its successors, and the keys that they have made, as they were before this request."},
+  "webhooks": {"type": "array", "description": "One that they have made is removed. One that they have changed is disabled.", "items": {"type": "object", "required": ["id", "origin", "state"], "properties": {
+    "id": {"type": "string"}, "origin": {"type": "string"}, "state": {"type": "string"}}}},
+  "identities": {"type": "array", "items": {"type": "string"}},
+  "proposals": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}},
+  "actions": {"type": "array", "items": {"type": "string"}, "description": "Requests for a second person, which end."},
+  "files": {"type": "array", "items": {"type": "string"}, "description": "Files of payments that they have uploaded or signed. A draft is stopped, and an approved one paused."},
+  "changes": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}, "description": "Other records that they have changed or approved. These stay: read them."},
+  "waiting_orders": {"type": "array", "items": {"type": "string"}, "description": "Orders of these clients since then that have not left. They do not end: cancel those that are the thief's."}}}
+})json",
+      .routes = {
+          {.method = "POST",
+           .pattern = "/api/v1/keys/{name}/revoke",
+           .summary = "Revoke a key and list what it has made; for a stolen key, end that too",
+           .needs = or_own(Scope::clients_write),
+           .control = Control::free,
+           .body = "KeyRevocation",
+           .answer = "MadeWithKey",
+           .refusals = refusals,
+           .read = revoke_as_asked},
+          {.method = "DELETE",
+           .pattern = "/api/v1/keys/{name}",
+           .summary = "Revoke a key at once; the headers Left-Keys and Left-Webhooks name what it has made",
+           .needs = or_own(Scope::clients_write),
+           .control = Control::free,
+           .status = 204,
+           .refusals = refusals,
+           .read = revoke_plainly},
+      }};
+}
+}  // namespace settled

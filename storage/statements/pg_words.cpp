@@ -1,0 +1,93 @@
+#include "storage/statements/pg_words.hpp"
+
+#include "domain/records/decisions.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+#include "text/catalogue/approvals.hpp"
+
+#include <sstream>
+
+namespace settled {
+namespace {
+/// Of each side of a match, and of the payments of a list.
+constexpr std::size_t described_max = 50;
+
+AccountOf accounts_in(StatementWork& work) {
+  return [&work](AccountId id) -> std::optional<Account> {
+    const auto rows =
+        work.run("select " + account_columns + " from accounts where id = $1", to_string(id.uuid));
+    return rows.empty() ? std::nullopt : std::optional(account_from_row(rows[0]));
+  };
+}
+
+void describe_items(StatementWork& work, const HandMatch& items, std::vector<Text>& out) {
+  constexpr const char* listed = "select unnest($2::bigint[]) as id";
+  const auto account = read_our_account(work, items.account);
+  if (!account) return;
+  const auto first = [](const std::vector<std::int64_t>& ids) {
+    return array_text(std::span(ids).first(std::min(ids.size(), described_max)));
+  };
+  const auto or_dash = [](const std::string& text) { return text.empty() ? "-" : text; };
+  const auto size_of = [&](const ItemView& item) {
+    const Currency currency = account->currency;
+    const auto minor = parse_amount(item.amount.substr(item.amount.starts_with('-') ? 1 : 0), currency);
+    const auto size = minor ? format_for_people(*minor, currency) : item.amount;
+    return item.amount.starts_with('-') ? say_approval("money_out", size) : say_approval("money_in", size);
+  };
+  const auto lines = view_lines(work, *account, listed, first(items.lines)),
+             entries = view_entries(work, *account, listed, first(items.entries));
+  for (const ItemView& line : lines)
+    out.push_back(say_approval("line_of_bank", size_of(line), line.day, or_dash(line.party),
+                               or_dash(line.text), or_dash(line.reference)));
+  for (const ItemView& entry : entries)
+    out.push_back(say_approval("entry_of_ours", size_of(entry), entry.day, or_dash(entry.party),
+                               or_dash(entry.reference)));
+  if (const auto more = items.lines.size() + items.entries.size() - lines.size() - entries.size(); more > 0)
+    out.push_back(say_approval("and_more", more));
+}
+
+void describe_break(StatementWork& work, BreakId id, std::vector<Text>& out) {
+  for (const auto& row :
+       work.run("select account_id, item, settlement_id from breaks where id = $1", to_string(id.uuid))) {
+    HandMatch own{.account = {uuid_in(row[0])}};
+    if (const auto item = ItemName::from(row[1].c_str())) {
+      if (item->of == ItemName::Of::line) own.lines = {item->id};
+      if (item->of == ItemName::Of::entry) own.entries = {item->id};
+      describe_items(work, own, out);
+    }
+    for (const auto& payment :
+         work.run("select " + settlement_columns + " from settlement_transactions where id = $1",
+                  to_string(uuid_in(row[2]))))
+      for (Text& sentence : payment_in_words(settlement_from_row(payment), accounts_in(work)))
+        out.push_back(std::move(sentence));
+  }
+}
+}  // namespace
+
+InWords read_words(StatementWork& work, const Record& proposal) {
+  InWords words = booking_in_words(proposal, accounts_in(work));
+  if (proposal.kind == hand_match_type.name) describe_items(work, hand_match_from(proposal), words.sentences);
+  if (proposal.kind == break_closing_type.name)
+    describe_break(work, BreakId::from(proposal.name).value(), words.sentences);
+  return words;
+}
+
+InWords read_words(StatementWork& work, ActionId id) {
+  const auto rows = work.run(
+      "select kind, verdict, array_to_string(settlements || settlement_id, ' ') from operator_actions where "
+      "id = $1",
+      to_string(id.uuid));
+  if (rows.empty()) return {};
+  OperatorAction action{
+      .id = id, .kind = action_kind_from(rows[0][0].c_str()).value(), .verdict = rows[0][1].c_str()};
+  std::istringstream ids(rows[0][2].c_str());
+  for (std::string one; ids >> one;) action.settlements.push_back({uuid_from(one).value()});
+  std::vector<Settlement> payments;
+  for (const SettlementId one :
+       std::span(action.settlements).first(std::min(action.settlements.size(), described_max)))
+    for (const auto& row :
+         work.run("select " + settlement_columns + " from settlement_transactions where id = $1",
+                  to_string(one.uuid)))
+      payments.push_back(settlement_from_row(row));
+  return action_in_words(action, payments, accounts_in(work));
+}
+}  // namespace settled
