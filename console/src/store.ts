@@ -70,6 +70,9 @@ export const may = (scope: string): boolean => session.value?.scopes.includes(sc
 
 export const ofTheHouse = (): boolean => session.value?.participant === "house";
 
+/** A participant's own admin or approver. */
+export const inTeam = (): boolean => !ofTheHouse() && (may("approve") || may("clients:write"));
+
 export interface Asked<T> {
   data?: T;
   /** Why there is nothing, or nothing new. */

@@ -1,6 +1,7 @@
 // The texts: English, French. How {values} work: text.ts.
 import { auditTexts } from "./texts_audit";
 import { connectorTexts } from "./texts_connectors";
+import { controlTexts } from "./texts_controls";
 import { clusterTexts } from "./texts_cluster";
 import { officeTexts } from "./texts_office";
 import { settingTexts } from "./texts_settings";
@@ -773,8 +774,7 @@ export const all = {
   book_to_suspense: ["To the suspense account", "Sur le compte d'attente"],
   book_to_nothing: ["Nowhere: the bank has corrected its answer", "Nulle part : la banque a corrigé sa réponse"],
   book_to_account: ["To another account", "Sur un autre compte"],
-  book_to_id: ["The account's id (acc_…)", "Identifiant du compte (acc_…)"],
-  book_to_missing: ["Write the account's id.", "Écrivez l'identifiant du compte."],
+  book_to_missing: ["Choose the account.", "Choisissez le compte."],
   close_late_refusal: [
     "The payer stays charged with {sum}, although the bank says that it did not pay. If the bank is right, give the money back instead.",
     "Le payeur reste débité de {sum}, bien que la banque dise ne pas avoir payé. Si elle a raison, rendez plutôt l'argent.",
@@ -1225,6 +1225,7 @@ export const all = {
   ...connectorTexts,
   ...payoutTexts,
   ...clusterTexts,
+  ...controlTexts,
   ...auditTexts,
   ...officeTexts,
   ...settingTexts,

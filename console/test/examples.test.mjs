@@ -57,6 +57,18 @@ async function payroll() {
   return file.id;
 }
 
+const bakery = once(async () => {
+  await door.record("participant/bakery", { kind: "merchant", name: "Bakery" });
+  await door.record("second_person/bakery", { daily_max: { XOF: "1000" } });
+  await door.openAccount({ kind: "wallet", msisdn: "+221775550777", currency: "XOF", owner: "bakery" }, "100000");
+  const keys = {};
+  for (const role of ["operator", "approver"]) {
+    await door.record(`client/${role}@bakery`, { participant: "bakery", role, person: true });
+    keys[role] = (await post("keys", { client: `${role}@bakery` })).key;
+  }
+  return keys;
+});
+
 /** What the page says of each variable. */
 const values = {
   URL: () => door.url,
@@ -103,6 +115,14 @@ const values = {
     const action = await post(`settlements/${await values.SETTLEMENT()}/compensate`, { reason: "Sent back" });
     digest = action.digest;
     return action.id;
+  },
+  MERCHANTS_APPROVER: async () => (await bakery()).approver,
+  async OWN_APPROVAL() {
+    const parties = { sender_msisdn: "+221775550777", receiver_msisdn: "+221785550202" };
+    await door.ask((await bakery()).operator, "POST", "transfers", { ...parties, ...usual });
+    const waiting = await firstOf("approvals");
+    digest = waiting.digest;
+    return waiting.id;
   },
   async DEAD_LETTER() {
     await door.sandbox("/sandbox/faults", { kind: "refuse", op: "FILE", count: 1 });

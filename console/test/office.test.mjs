@@ -190,7 +190,14 @@ test("a merchant collects, refunds, resends the webhook and exports, and is refu
   merchant.on("response", (answer) => answer.status() === 403 && refused.push(answer.url()));
   await visit(merchant, "");
   await follow(merchant, "Developers", "Webhooks");
-  assert.deepEqual(await merchant.locator(".menu span").allTextContents(), ["Today", "Payments", "Accounts", "To do", "Developers"]);
+  assert.deepEqual(await merchant.locator(".menu span").allTextContents(), [
+    "Today",
+    "Payments",
+    "Accounts",
+    "To do",
+    "Developers",
+    "Settings",
+  ]);
   await press(merchant, "New webhook");
   await type(merchant, { Address: `http://127.0.0.1:${receiver.address().port}/`, Events: "refund.*" });
   await finish(merchant, "Save");

@@ -24,6 +24,7 @@ const door = new Door(await freePort());
 const issuer = `https://127.0.0.1:${await freePort()}`;
 let browser;
 let server;
+let settings;
 let provider = (_, answer) => answer.writeHead(503).end();
 
 function publish(published) {
@@ -83,7 +84,7 @@ describe("tokens", () => {
     execFileSync("openssl", [...request.split(" "), "-keyout", `${pem}.key`, "-out", pem], { stdio: "ignore" });
     server = createServer({ cert: readFileSync(pem), key: readFileSync(`${pem}.key`) }, (...call) => provider(...call));
     await once(server.listen(new URL(issuer).port, "127.0.0.1"), "listening");
-    await door.start({
+    settings = {
       ENVIRONMENT: "staging",
       JWT_SECRET_KEY: shared,
       SETTLED_JWT_ENABLED: "true",
@@ -93,7 +94,8 @@ describe("tokens", () => {
       SETTLED_OIDC_CLIENT_SECRET: "env:OF_CONSOLE",
       OF_CONSOLE: clientSecret,
       SETTLED_OIDC_REDIRECT_URI: `${door.url}/console`,
-    });
+    };
+    await door.start(settings);
     await door.record("client/erp", { participant: "house", role: "viewer" });
     for (const name of ["awa", "kofi"]) await door.record(`client/${name}`, { participant: "house", role: "admin", person: true });
     browser = await launchBrowser();
@@ -215,5 +217,36 @@ describe("tokens", () => {
     const { proposal } = await door.ask(awa, "PUT", "records/client/erp", { value: { participant: "house", role: "operator" } });
     const approve = async (token) => (await door.call(token, "POST", "records/client/erp/approve", { digest: proposal.digest })).status;
     assert.deepEqual([await approve(awa), await approve(door.second), await approve(kofi)], [403, 403, 200]);
+  });
+
+  it("at level 2 takes only a plain token of a named application for a person", async () => {
+    await door.ask(door.first, "DELETE", "records/rate_limit/@failed-sign-ins");
+    await door.stop("SIGTERM");
+    await door.start({ ...settings, SETTLED_SECURITY_CONTROLS: "2", SETTLED_OIDC_APPLICATIONS: "back-office" });
+    await until("a system's token holds", async () => (await accounts(signed())).status === 200);
+    const ofAwa = (claims) => accounts(signed({ sub: "awa", azp: "back-office", ...claims }));
+    assert.equal((await ofAwa()).status, 200);
+    assert.equal((await ofAwa({ azp: undefined, client_id: "back-office" })).status, 200);
+    for (const azp of ["dashboard", undefined]) assertRefused(await ofAwa({ azp }), 401, /do not stand for a person/);
+    for (const claims of [{ nonce: "n" }, { cnf: { jkt: "k" } }, { exp: inSeconds(2 * 86_400) }])
+      assertRefused(await ofAwa(claims), 401, /plain access token/);
+  });
+
+  it("at level 2 does not sign the next person at the desk in as the last one", async () => {
+    const page = await newPage();
+    await page.goto(`${door.url}/console`);
+    await signInAs(page, "kofi");
+    await page.getByRole("button", { name: "kofi", exact: true }).waitFor();
+    const headers = { Origin: door.url };
+    await page.request.delete(`${door.url}/api/v1/session`, { headers });
+    for (const removed of [["prompt", "max_age"], ["prompt"]]) {
+      const begun = await page.request.post(`${door.url}/api/v1/session/provider`, { headers });
+      const address = new URL((await begun.json()).url);
+      address.searchParams.set("max_age", "86400");
+      for (const name of removed) address.searchParams.delete(name);
+      await page.goto(address.href);
+      await page.getByText("has not asked for a new login").waitFor();
+    }
+    await page.close();
   });
 });

@@ -2,7 +2,7 @@
 import { ArrowLeftRight, Cable, Code, House, Inbox, Scale, Settings, Wallet } from "lucide";
 import type { FunctionComponent } from "preact";
 import { place } from "../route";
-import { may, ofTheHouse } from "../store";
+import { inTeam, may, ofTheHouse } from "../store";
 import { Accounts } from "../views/accounts/accounts";
 import { Liquidity } from "../views/accounts/liquidity";
 import { Activity } from "../views/activity/activity";
@@ -24,6 +24,7 @@ import { Review } from "../views/review";
 import { Holidays } from "../views/settings/holidays";
 import { Netting } from "../views/settings/netting";
 import { settingsPage } from "../views/settings/records";
+import { Team } from "../views/settings/team";
 import { Shift } from "../views/shift";
 import { Signatures } from "../views/signatures";
 import { Statements } from "../views/statements/statements";
@@ -51,6 +52,8 @@ interface View {
   key?: string;
   /** A merchant's menu does not have it. */
   house?: boolean;
+  /** Who has it without the scope. */
+  also?: () => boolean;
 }
 const operations = "operations:read";
 const setting = (show: FunctionComponent): View => ({ group: "settings", show, scope: "settings:read" });
@@ -60,7 +63,7 @@ const views = {
   shift: { group: "today", show: Shift, scope: operations, key: "0" },
   activity: { group: "payments", show: Activity, scope: "transfers:read", key: "l" },
   files: { group: "payments", show: Files, scope: "transfers:read", key: "f", house: true },
-  wallets: { group: "payments", show: Wallets, scope: "transfers:read", key: "w", house: true },
+  wallets: { group: "payments", show: Wallets, scope: operations, also: () => !ofTheHouse(), key: "w", house: true },
   payouts: { group: "payments", show: Payouts, scope: "transfers:read", key: "p", house: true },
   payments: { group: "payments", show: Payments, scope: "settlements:read", key: "4", house: true },
   waiting: { group: "payments", show: Waiting, scope: operations, key: "3" },
@@ -69,7 +72,7 @@ const views = {
   liquidity: { group: "accounts", show: Liquidity, scope: "accounts:read", key: "q", house: true },
   books: { group: "accounts", show: Books, scope: operations, key: "9" },
   todo: { group: "todo", show: ToDo, scope: "", key: "i" },
-  signatures: { group: "todo", show: Signatures, scope: operations, key: "6" },
+  signatures: { group: "todo", show: Signatures, scope: operations, key: "6", also: inTeam },
   review: { group: "todo", show: Review, scope: operations, key: "r" },
   doubt: { group: "todo", show: Doubt, scope: operations, key: "2" },
   failed: { group: "todo", show: Failed, scope: "settlements:read", key: "7", house: true },
@@ -78,7 +81,7 @@ const views = {
   banks: { group: "connections", show: Banks, scope: operations, key: "1" },
   connectors: { group: "connections", show: Connectors, scope: operations, key: "c" },
   hub: { group: "connections", show: Hub, scope: operations, key: "h" },
-  keys: { group: "developers", show: ApiKeys, scope: "" },
+  keys: { group: "developers", show: ApiKeys, scope: "clients:write", also: () => !ofTheHouse() },
   webhooks: { group: "developers", show: Webhooks, scope: "events:read" },
   audit: { group: "developers", show: Audit, scope: "events:read", house: true },
   participants: setting(settingsPage("participants", ["participant"])),
@@ -88,12 +91,13 @@ const views = {
   fraud: setting(settingsPage("fraud", ["risk_rule"])),
   routing: setting(settingsPage("routing", ["routing"])),
   windows: setting(settingsPage("windows", ["window"])),
+  team: { group: "settings", show: Team, scope: "none", also: () => !ofTheHouse() },
   holidays: setting(Holidays),
   netting: setting(Netting),
 } satisfies Record<string, View>;
 
 const all = Object.entries<View>(views).map(([name, view]) => ({ ...view, name: name as keyof typeof views }));
-const allowed = ({ scope }: View): boolean => !scope || may(scope);
+const allowed = ({ scope, also }: View): boolean => !scope || may(scope) || !!also?.();
 
 export const myViews = () => all.filter((view) => allowed(view) && (!view.house || ofTheHouse()));
 /** An address opens a view also if the menu does not have it. */

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { type Account, type Action, answers, type Break, type Jobs, type Page, post, type RecordStory, session } from "../api";
 import { at, grouped, isZero, lasting, money, shortId } from "../format";
+import { AccountChoice } from "../kit/fields";
 import { FormPanel } from "../kit/form";
 import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
 import { filter, go, Link, place, to } from "../route";
@@ -72,6 +73,8 @@ export function Breaks() {
                 ),
               ],
               one.amount && one.currency && [t("amount"), <Money amount={one.amount} currency={one.currency} />],
+              one.counterparty && [t("counterparty_at_bank"), one.counterparty],
+              one.bank_text && [t("text_of_bank"), one.bank_text],
               !one.closed_at && one.booking && [t("proposed_booking"), bookingInWords(one.booking)],
               one.our_account && [t("account"), <Link href={to("statements", one.our_account)}>{one.bank || one.our_account}</Link>],
               !!advice && [t("what_to_do"), advice],
@@ -94,7 +97,7 @@ export function Breaks() {
                   {t("the_payment")}
                 </Link>
               )}
-              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("note")}>
+              <button type="button" disabled={!may("reconciliation:write")} onClick={() => setOpen("note")}>
                 {t("take_break")}…
               </button>
               {closing && (
@@ -102,7 +105,7 @@ export function Breaks() {
                   {t("waits_for_signature")}
                 </Link>
               )}
-              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("close")}>
+              <button type="button" disabled={!may("reconciliation:write")} onClick={() => setOpen("close")}>
                 {t("close_break")}…
               </button>
             </div>
@@ -114,7 +117,7 @@ export function Breaks() {
                   {t("waits_for_signature")}
                 </Link>
               )}
-              <button type="button" disabled={!may("operations:write")} onClick={() => setOpen("give")}>
+              <button type="button" disabled={!may("reconciliation:write")} onClick={() => setOpen("give")}>
                 {t("give_to_owner")}…
               </button>
             </div>
@@ -270,10 +273,10 @@ function effectsOfClosing({ kind, amount = "", currency = "", booking }: Break, 
 function Close({ row, close, done }: ChangeProps) {
   const [reason, setReason] = useState("");
   const [where, setWhere] = useState<Place>(row.booking ? "proposed" : "suspense");
-  const [account, setAccount] = useState("");
+  const [account, setAccount] = useState<Account>();
   const choices = row.booking ? placesOfStatement : places[row.kind];
   const twoPeople = row.booking || (choices && session.value?.production);
-  const bookTo = where === "account" ? account.trim() : where;
+  const bookTo = where === "account" ? account?.id : where;
   return (
     <Dialog
       title={t("close_break_title")}
@@ -301,7 +304,13 @@ function Close({ row, close, done }: ChangeProps) {
           </select>
         </label>
       )}
-      {where === "account" && <Field label={t("book_to_id")} value={account} change={setAccount} />}
+      {where === "account" && (
+        <AccountChoice
+          spec={{ name: "book_to", label: "account", needed: true }}
+          value={account}
+          change={(one) => setAccount(one as Account)}
+        />
+      )}
     </Dialog>
   );
 }

@@ -30,7 +30,7 @@ export const canBeCorrected = (job: Job): boolean =>
   !job.replaced_by &&
   !job.rerun_of &&
   job.uploaded_by === session.value?.client &&
-  may("transfers:write");
+  may("payroll:write");
 const correct = (job: Job, body: Values) => post<Job>(`${path}/${job.id}/correct`, body).then(({ id }) => go(to("files", id), true));
 const rowName = (row: Row): string => [`${t("file_row")} ${row.row}`, row.name].filter(Boolean).join(" · ");
 

@@ -46,7 +46,7 @@ function All() {
   return (
     <>
       <Answer>{list.loaded ? t(waiting ? "files_wait" : "files_none_wait", { count: waiting }) : t("view_files")}</Answer>
-      {may("transfers:write") && <Upload />}
+      {may("payroll:write") && <Upload />}
       <Trouble refusal={list.refusal} />
       <Table
         label={t("view_files")}
@@ -275,7 +275,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
         {draft && (
           <button
             type="button"
-            disabled={!may("transfers:write")}
+            disabled={!may("payroll:write")}
             aria-expanded={open === "replace"}
             onClick={() => setOpen(open === "replace" ? null : "replace")}
           >
@@ -289,22 +289,22 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
           </button>
         )}
         {moves && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => void act("pause")}>
+          <button type="button" disabled={!may("payroll:write")} onClick={() => void act("pause")}>
             {t("file_pause")}
           </button>
         )}
         {job.state === "PAUSED" && (
-          <button type="button" class="primary" disabled={!may("transfers:write")} onClick={() => void act("resume")}>
+          <button type="button" class="primary" disabled={!may("payroll:write")} onClick={() => void act("resume")}>
             {t("file_resume")}
           </button>
         )}
         {(moves || job.state === "PAUSED" || job.state === "CHECKED") && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("stop")}>
+          <button type="button" disabled={!may("payroll:write")} onClick={() => setOpen("stop")}>
             {t("file_stop")}…
           </button>
         )}
         {(job.state === "DONE" || job.state === "STOPPED") && job.approved_by && job.failed + job.not_sent > 0 && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => void act("rerun")}>
+          <button type="button" disabled={!may("payroll:write")} onClick={() => void act("rerun")}>
             {t("file_rerun")}
           </button>
         )}

@@ -9,7 +9,7 @@ import { known, t } from "../text";
 import { ProposedSettings } from "./connectors/changes";
 import { Change } from "../kit/form";
 import { nameInWords, useKind } from "./settings/kinds";
-import { Decide, SignedText } from "./signing";
+import { Decide, InWords, SignedText } from "./signing";
 
 /** "fee_schedule:XOF" names a record in an address. The id of an action has no colon. */
 export const recordId = ({ payload }: TimelineEvent): string => `${String(payload.kind)}:${String(payload.name)}`;
@@ -59,17 +59,18 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
   const accountId = kind === "account_terms" ? name : kind === "funding" && newest?.value?.account;
   const account = useAsked<Account>(accountId ? `/api/v1/accounts/${accountId}` : null, 0).data;
   // A key can be read only while it waits.
-  if (kind === "key" && refusal?.status === 404) return <p>{t("action_gone")}</p>;
+  if (kind === "key" && refusal?.status === 404) return newest ? null : <p>{t("action_gone")}</p>;
   if (!newest) return <Trouble refusal={refusal} />;
   const { proposal } = data;
-  const sum =
-    kind === "funding" && newest.value ? { amount: String(newest.value.amount), currency: String(newest.value.currency) } : undefined;
+  const booked = ["funding", "break_closing"].includes(kind) ? newest.value : null;
+  const sum = booked?.amount ? { amount: String(booked.amount), currency: String(booked.currency) } : undefined;
   const closing = kind === "break_closing" && newest.value;
   const when = <When when={newest.at} seconds />;
   return (
     <article class="letter" aria-label={recordTitle(id)}>
       <h2>{recordTitle(id)}</h2>
       <p class="sum">{sum && <b>{listed([sum])}</b>}</p>
+      {(!described || ["funding", "account_terms"].includes(kind)) && kind !== "connector" && <InWords words={proposal?.words} />}
       <Facts
         rows={[
           [
@@ -103,7 +104,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
       <Planned story={data} />
       {proposal && !newest.value && <p class="trouble">{t("proposes_removal")}</p>}
       {proposal && described && <Change specs={described.fields} {...beforeAndAfter(kind, data)} />}
-      {proposal && <SignedText {...proposal} folded={!!described} />}
+      {proposal && <SignedText {...proposal} folded={!!described || (kind !== "connector" && !!proposal.words)} />}
       {proposal && (
         // The key: what was typed for one proposal does not approve a newer one.
         <Decide<RecordStory>

@@ -1,18 +1,19 @@
 // What must I approve? Who asked, and why? The second person sees exactly what the first one saw.
 import { useEffect, useState } from "preact/hooks";
-import { type Action, type Outcome, type Page, paymentsOf, type RecordStory, session, signedOut } from "../api";
+import { type Action, type Outcome, type Page, paymentsOf, type RecordStory, type Shown, session, signedOut } from "../api";
 import { at, listed } from "../format";
 import { Answer, Copied, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
 import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
-import { lookAgain, useAsked } from "../store";
+import { lookAgain, may, useAsked } from "../store";
 import { known, lang, t } from "../text";
 import { isRecordId, Proposal, useProposals } from "./proposal";
-import { Decide, SignedText } from "./signing";
+import { Decide, InWords, SignedText } from "./signing";
 
 export function Signatures() {
-  const pending = useAsked<Page<Action>>("/api/v1/actions?limit=200", 20, ["action."]);
-  const recent = useAsked<Page<Action>>("/api/v1/actions?state=all&limit=50", 60, ["action."]);
+  const operates = may("operations:read");
+  const pending = useAsked<Page<Action>>(operates ? "/api/v1/actions?limit=200" : null, 20, ["action."]);
+  const recent = useAsked<Page<Action>>(operates ? "/api/v1/actions?state=all&limit=50" : null, 60, ["action."]);
   const proposals = useProposals();
   // Here, because the letter of a key goes with its approval.
   const [halves, setHalves] = useState<{ holder: string; half: string }[]>([]);
@@ -42,10 +43,14 @@ export function Signatures() {
   };
   return (
     <>
-      <Answer note={waiting.length ? t("signatures_note", { count: waiting.length - mine, mine }) : t("signatures_none_note")}>
+      <Answer
+        note={
+          waiting.length ? t("signatures_note", { count: may("approve") ? waiting.length - mine : 0, mine }) : t("signatures_none_note")
+        }
+      >
         {waiting.length
           ? t("signatures_answer", { count: waiting.length })
-          : pending.data && proposals.answered
+          : (pending.data || !operates) && proposals.answered
             ? t("signatures_none")
             : t("asking")}
       </Answer>
@@ -123,6 +128,7 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
             : "outcome_not_executed_effect";
   const [results, setResults] = useState<Outcome[]>([]);
   const left = results.filter((each) => each.detail);
+  const described = useAsked<Shown<"ActionInWords">>(action.state === "pending" ? `/api/v1/actions/${action.id}/words` : null, 0).data;
   return (
     <article class="letter" aria-label={title(action)}>
       <h2>{title(action)}</h2>
@@ -130,6 +136,7 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
         <b>{listed(total)}</b>
       </p>
       {action.state === "pending" && effect && <p>{t(effect, { count: number(action), sum: listed(total) })}</p>}
+      <InWords words={described?.words} />
       <Facts
         rows={[
           [

@@ -9,6 +9,16 @@ import { t } from "../text";
 
 const codeOf = (digest: string): string => `${digest.slice(0, 4)} ${digest.slice(4, 8)}`;
 
+/** What the server says the request is about, with the names behind its ids. */
+export const InWords = ({ words }: { words?: string[] }) =>
+  words?.length ? (
+    <div class="in-words">
+      {words.map((sentence, place) => (
+        <p key={place}>{sentence}</p>
+      ))}
+    </div>
+  ) : null;
+
 /** `folded`: the page has said the same in words. */
 export function SignedText({ shown, digest, folded }: { shown: string; digest: string; folded?: boolean }) {
   return (
@@ -96,7 +106,8 @@ export function Decide<T>({ title, path, digest, requester, sum, done }: Props<T
 export function Reject({ title, path, requester, done }: { title: string; path: string; requester: string; done?: () => void }) {
   const [reason, setReason] = useState("");
   const own = requester === session.value?.client;
-  if (!own && !may("approve")) return null;
+  // Who has ordered a payment cancels it on its own page.
+  if ((!own || path.startsWith("/api/v1/approvals/")) && !may("approve")) return null;
   const verb = t(own ? "withdraw_request" : "reject_request");
   const route = own && path.startsWith("/api/v1/records/") ? "withdraw" : "reject";
   return (

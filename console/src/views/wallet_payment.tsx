@@ -41,7 +41,7 @@ export function OneWalletPayment({ id }: { id: string }) {
             {t("cancel_verb", { count: 1 })}…
           </button>
         )}
-        {(payment.status === "VALIDATING" || payment.in_doubt) && may("operations:write") && (
+        {(payment.status === "VALIDATING" ? may("compliance:write") : payment.in_doubt && may("operations:write")) && (
           <Link class="button" href={to("payments", payment.legs.at(-1)!.id)}>
             {t("decide_about_it")}
           </Link>

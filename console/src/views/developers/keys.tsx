@@ -1,15 +1,16 @@
 // The keys of people and systems.
 import { KeyRound, Plus } from "lucide";
 import { useState } from "preact/hooks";
-import { call, type Page, post, type Shown } from "../../api";
+import { type Page, post, type Shown, session } from "../../api";
 import { bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Empty, Named, Opens, PageHead, StateLabel } from "../../kit/page";
-import { Dialog, Trouble, When } from "../../parts";
+import { Trouble, When } from "../../parts";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";
 import { byName, useRecords } from "../settings/kinds";
+import { Revoke, RevokeStolen } from "./revoke";
 import { Secret } from "./secret";
 
 type Key = Shown<"Key", "key" | "first_half">;
@@ -25,6 +26,11 @@ export function ApiKeys() {
     { name: "client", label: "f_client", needed: true, options: clients, hint: "f_client_hint" },
     { name: "expires_in_days", label: "f_expires_in", kind: "number" },
   ];
+  const stolen = (id: string, client: string) => (
+    <Opens label={`${t("key_stolen")}…`} of={client} look="link">
+      {(close) => <RevokeStolen path={`${path}/${id}`} client={client} close={close} />}
+    </Opens>
+  );
   const verbs = ({ id, client }: Key) => (
     <div class="verbs">
       <Opens label={t("rotate")} of={client} look="link">
@@ -41,17 +47,9 @@ export function ApiKeys() {
         )}
       </Opens>
       <Opens label={t("revoke")} of={client} look="link">
-        {(close) => (
-          <Dialog
-            title={`${t("revoke")} · ${client}`}
-            verb={t("revoke")}
-            danger
-            effects={[t("revoke_effect")]}
-            close={close}
-            act={() => call("DELETE", `${path}/${id}`)}
-          />
-        )}
+        {(close) => <Revoke path={`${path}/${id}`} client={client} close={close} />}
       </Opens>
+      {stolen(id, client)}
     </div>
   );
   return (
@@ -89,7 +87,9 @@ export function ApiKeys() {
                 <StateLabel tone={tones[one.state]}>{t(`key_is_${one.state}`)}</StateLabel>,
                 <When when={one.last_used_at} />,
                 <When when={one.expires_at} />,
-                one.state === "valid" && verbs(one),
+                (may("clients:write") || one.client === session.value?.client) &&
+                  one.state !== "proposed" &&
+                  (one.state === "valid" ? verbs(one) : stolen(one.id, one.client)),
               ])}
             />
           ) : (

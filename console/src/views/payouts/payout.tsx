@@ -124,7 +124,7 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
             {t("dismiss_slice")}…
           </button>
         )}
-        {hasLeft && may("operations:write") && (
+        {hasLeft && may("compliance:write") && (
           <button type="button" onClick={() => setOpen("recall")}>
             {t(isPart ? "recall_rest" : "recall")}…
           </button>

@@ -1,12 +1,16 @@
 // The fields of each kind of record. Its list, its form and what the second person reads are made of them.
 import { type Page, type Shown, wayTerms } from "../../api";
 import { amountField, currencyField, type Option, optionsOf, orAll, type Spec, type Values } from "../../kit/fields";
-import { may, useAsked } from "../../store";
+import { may, ofTheHouse, useAsked } from "../../store";
 import { lang, t } from "../../text";
 
 export type Setting = Shown<"Record">;
 export const useRecords = (kind: string) =>
-  useAsked<Page<Setting>>(may("settings:read") ? `/api/v1/records/${kind}` : null, 60, ["record.", "rules."]);
+  useAsked<Page<Setting>>(
+    may("settings:read") || (!ofTheHouse() && ["client", "second_person"].includes(kind)) ? `/api/v1/records/${kind}` : null,
+    60,
+    ["record.", "rules."],
+  );
 export const byName = (all?: Page<Setting>): Option[] => all?.data.map(({ name, value }) => [name, String(value?.name ?? name)]) ?? [];
 export const useParticipants = (): Option[] => [["house", t("the_house")], ...byName(useRecords("participant").data)];
 
@@ -172,7 +176,7 @@ export const kindsWith = (participants: Option[] = []) =>
           label: "f_role",
           needed: true,
           hint: "f_role_hint",
-          options: optionsOf("role", ["viewer", "operator", "approver", "admin"]),
+          options: optionsOf("role", ["viewer", "operator", "approver", "admin", "payroll", "accounting", "compliance"]),
         },
         { name: "person", label: "f_person", kind: "flag" },
         { name: "scopes", label: "f_scopes", kind: "list", hint: "f_scopes_hint" },

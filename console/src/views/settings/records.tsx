@@ -28,7 +28,7 @@ export function AddRecord({ kind }: { kind: KindName }) {
   ) : null;
 }
 
-export function Proposed({ kinds }: { kinds: KindName[] }) {
+export function Proposed({ kinds }: { kinds: string[] }) {
   const some = tasks.value.all.filter(({ href }) => kinds.some((kind) => href.startsWith(to("signatures", `${kind}:`))));
   return some.length ? (
     <Card title={t("waiting_changes")}>

@@ -116,7 +116,7 @@ export function FileOfBank({ id }: { id: string }) {
       </>
     );
   const close = () => setOpen(null);
-  const undecided = may("operations:write") && (file.standing === "unconfirmed" || file.standing === "faulty");
+  const undecided = may("reconciliation:write") && (file.standing === "unconfirmed" || file.standing === "faulty");
   return (
     <>
       <Answer
@@ -149,7 +149,7 @@ export function FileOfBank({ id }: { id: string }) {
             {t("statement_withdraw")}…
           </button>
         )}
-        {may("operations:write") && file.standing === "evidence" && (
+        {may("reconciliation:write") && file.standing === "evidence" && (
           <button type="button" onClick={() => setOpen("retract")}>
             {t("statement_retract")}…
           </button>

@@ -7,6 +7,7 @@ import { filter, place } from "../../route";
 import { may, useAsked } from "../../store";
 import { lang, t } from "../../text";
 import { BreaksByAge } from "./ages";
+import { followProposal } from "../settings/record_form";
 
 /** The events after which a comparison can have another result. */
 export const changes = ["statement.", "break.", "record."];
@@ -71,13 +72,15 @@ function useChange(done: () => void) {
   const [busy, setBusy] = useState(false);
   const [refusal, setRefusal] = useState("");
   const send = async (path: string, body?: unknown) => {
-    if (busy || !may("operations:write")) return;
+    if (busy || !may("reconciliation:write")) return;
     setBusy(true);
     setRefusal(
-      await post(path, body).then(
-        () => "",
-        (error: Error) => error.message || t("no_answer_to_change"),
-      ),
+      await post(path, body)
+        .then(followProposal)
+        .then(
+          () => "",
+          (error: Error) => error.message || t("no_answer_to_change"),
+        ),
     );
     setBusy(false);
     done();
@@ -148,7 +151,7 @@ function OpenItems({ proof, done }: { proof: Proof; done: () => void }) {
     void send("/api/v1/matches", { account: proof.account, lines: lines.map(({ id }) => id), entries: entries.map(({ id }) => id) });
   return (
     <Section title={t("open_items")}>
-      <Sides both={proof} choice={may("operations:write") ? { has, toggle } : undefined} />
+      <Sides both={proof} choice={may("reconciliation:write") ? { has, toggle } : undefined} />
       {lines.length + entries.length > 0 && (
         <div class="actions">
           <button type="button" class="primary" disabled={!isZero(apart)} onClick={match}>

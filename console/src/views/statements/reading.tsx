@@ -97,7 +97,7 @@ export function SheetReading({ file, undecided }: { file: StatementFile; undecid
         ]}
       />
       {undecided && <Correction file={file} mapping={mapping} />}
-      {account && file.standing !== "withdrawn" && may("operations:write") && <Remember account={account} mapping={mapping} />}
+      {account && file.standing !== "withdrawn" && may("settings:write") && <Remember account={account} mapping={mapping} />}
     </Section>
   );
 }

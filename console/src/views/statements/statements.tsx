@@ -32,7 +32,7 @@ function CompareNow({ done }: { done: () => void }) {
   };
   return (
     <div class="actions">
-      <button type="button" disabled={!may("operations:write")} onClick={() => void compare()}>
+      <button type="button" disabled={!may("reconciliation:write")} onClick={() => void compare()}>
         {t("compare_now")}
       </button>
       <span role="status">{said}</span>
@@ -97,7 +97,7 @@ function Overview() {
         </>
       )}
       <Section title={t("statement_files")}>
-        {may("operations:write") && <StatementDrop />}
+        {may("reconciliation:write") && <StatementDrop />}
         <Table
           label={t("statement_files")}
           list={files}

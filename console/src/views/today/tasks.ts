@@ -4,7 +4,7 @@ import { useEffect } from "preact/hooks";
 import { type Action, type Break, type Held, type Page, type Refusal, type Shown, type Slice, session, type Unknown } from "../../api";
 import { isZero, money } from "../../format";
 import { to } from "../../route";
-import { may, ofTheHouse, useAsked } from "../../store";
+import { inTeam, may, ofTheHouse, useAsked } from "../../store";
 import { known, lang, t } from "../../text";
 import { recordPath, recordTitle } from "../proposal";
 import { titleWithSum } from "../signatures";
@@ -47,13 +47,25 @@ export function useTasks(): void {
       href: to("signatures", one.id),
       request: { path: `/api/v1/actions/${one.id}`, by: one.requested_by },
     })),
-    useSource<Shown<"Record">>(may("settings:read"), "proposals", ["record.", "rules."], ({ kind, name, reason, at, changed_by }) => ({
+    useSource<Shown<"Record">>(
+      may("settings:read") || inTeam(),
+      "proposals",
+      ["record.", "rules."],
+      ({ kind, name, reason, at, changed_by }) => ({
+        kind: "signatures",
+        title: recordTitle(`${kind}:${name}`),
+        note: reason,
+        at,
+        href: to("signatures", `${kind}:${name}`),
+        request: { path: recordPath(kind, name), by: changed_by },
+      }),
+    ),
+    useSource<Shown<"OwnApproval">>(inTeam(), "approvals", ["settlement.", "action."], (one) => ({
       kind: "signatures",
-      title: recordTitle(`${kind}:${name}`),
-      note: reason,
-      at,
-      href: to("signatures", `${kind}:${name}`),
-      request: { path: recordPath(kind, name), by: changed_by },
+      title: withSum(t("payment"), one),
+      at: one.requested_at,
+      href: to("team"),
+      needs: "approve",
     })),
     useSource<Shown<"BulkSummary">>(
       ofTheHouse() && may("transfers:read"),
@@ -62,7 +74,7 @@ export function useTasks(): void {
       (one) =>
         (one.state === "CHECKED" || one.state === "PAUSED") && {
           kind: "files",
-          needs: one.state === "PAUSED" ? "transfers:write" : "approve",
+          needs: one.state === "PAUSED" ? "payroll:write" : "approve",
           title: withSum(one.file_name, { ...one, amount: one.needed }),
           note: t(`file_${one.state}`),
           at: one.uploaded_at,
@@ -76,6 +88,7 @@ export function useTasks(): void {
       (one) =>
         !one.action && {
           kind: "review",
+          needs: "compliance:write",
           title: withSum(one.beneficiary || one.payee_msisdn || one.to_bank || t("payment"), one),
           note: lang.value === "en" ? one.why : one.obligation_id,
           at: one.created_at,
@@ -98,6 +111,7 @@ export function useTasks(): void {
     ),
     useSource<Break>(operates, "breaks?limit=200", ["break."], (one) => ({
       kind: "breaks",
+      needs: "reconciliation:write",
       title: withSum(known(`break_${one.kind}`, one.detail), one),
       note: one.note,
       at: one.opened_at,
