@@ -173,7 +173,7 @@ class Calls(Case):
 
         partner("bamako", "BAMKMLBA")
         rest("PUT", "records/identity/erp", {"value": {"client": "bamako", "issuer": "shared_secret", "subject": "erp"}})
-        claims = {"sub": "erp", "aud": "settled", "exp": int(time.time()) + 600}
+        claims = {"sub": "erp", "aud": "settled", "exp": int(time.time()) + 600, "groups": [f"group-{n:04}" for n in range(600)]}
         signed = encoded(b'{"alg":"HS256"}') + b"." + encoded(json.dumps(claims).encode())
         token = signed + b"." + encoded(hmac.digest(os.environb[b"JWT_SECRET_KEY"], signed, "sha256"))
         self.assertEqual([one.bank for one in call("GetVostroBalance", pb.BalanceRequest(), token.decode()).accounts], ["BAMKMLBA"])

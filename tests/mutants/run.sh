@@ -44,6 +44,8 @@ mutant send_without_lease "$by_freezes --rounds 40" 'sent without the lease'
 mutant return_credited_twice "$by_world" "$wrong_sums"
 mutant return_ignores_surplus "$by_world" "$wrong_sums"
 mutant second_try_after_late_success "$by_world" ' has left after '
+mutant none_alone --chains
+mutant one_person_pays_out_wallets --chains 'has taken .* of other people'
 
 (($# == 0)) || names=("$@")
 for name in "${names[@]}"; do
@@ -60,8 +62,13 @@ trap '((failed)) || rm -rf "$out"' EXIT
 for name in "${names[@]}"; do
   began=$SECONDS finding=${findings[$name]} log=$out/$name.txt what=''
   read -ra arguments <<<"${drills[$name]}"
-  "$bin/settled-drill" "${arguments[@]}" --quiet --program settled-mutant --env "MUTANT=$name" --folder "$out/$name" \
-    >"$log" 2>&1
+  if [[ ${arguments[0]} == --chains ]]; then
+    mkdir "$out/$name"
+    env -C "$out/$name" "MUTANT=$name" "SETTLED_PROGRAM=$(realpath "$bin")/settled-mutant" \
+      python3 -B "$(realpath "${0%/*}")/../install/controls/chains.py" Chains.test_an_operator
+  else
+    "$bin/settled-drill" "${arguments[@]}" --quiet --program settled-mutant --env "MUTANT=$name" --folder "$out/$name"
+  fi >"$log" 2>&1
   code=$?
   if [[ $code == 0 && ! $finding ]]; then
     result=green

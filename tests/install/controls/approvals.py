@@ -1,0 +1,89 @@
+"""What a release covers, and a merchant's own people."""
+import unittest
+from pathlib import Path
+
+from house import Case, eventually
+
+
+class Approvals(Case):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.house.start().add_file_bank(10_000_000)
+
+    def team_of(self, name, daily_sum):
+        """Its system, its admin and its approver. The house enrols the two people."""
+        shop = self.house.merchant(name, 100_000)
+        admin, approver = (self.house.enrol(f"{name}-{role}", role, name, person=True) for role in ("admin", "approver"))
+        admin.put("second_person/" + name, daily_max={"XOF": str(daily_sum)}).ok(200)
+        return shop, admin, approver
+
+    def test_a_release_for_the_daily_sum_does_not_cover_a_name_that_was_listed_later(self):
+        wallet = self.house.wallet(250_000)
+        self.awa.payout(wallet, 250_000, name="Viktor Listed").ok()
+        held = self.house.held()[0]["settlement"]
+        Path("blocked.txt").write_text("Viktor Listed; sanctions; a list\n")
+        self.house.start(compliance_blocked_list=Path("blocked.txt").resolve())
+        # The first person quotes the hit, which is no reason that the second one reads as ours.
+        self.awa.payout(self.house.wallet(7), 7, name="Viktor Listed").ok()
+        self.house.release(held, reason=next(one["why"] for one in self.house.held() if one["amount"] == "7"))
+        eventually(lambda: "Viktor Listed" in str([one["why"] for one in self.house.held() if one["settlement"] == held]))
+        self.assertEqual(self.house.balance(wallet), 250_000)
+        self.house.release(held)
+        eventually(lambda: self.house.balance(wallet) == 0)
+
+    def test_a_proposal_whose_subject_has_changed_is_refused(self):
+        self.awa.put("mandate/awa", daily_max={"XOF": "2000"}).ok(202)
+        read = self.kofi.get("records/mandate/awa")["proposal"]
+        self.awa.put("mandate/awa", daily_max={"XOF": "2000000"}).ok(202)
+        self.refused(self.kofi.post("records/mandate/awa/approve", digest=read["digest"]), 409, "digest_mismatch")
+
+    def test_a_payment_above_the_merchants_sum_waits_for_its_own_second_person(self):
+        (shop, admin, approver), payee = self.team_of("bakery", 5_000), self.house.wallet()
+        shop.transfer(shop.wallet, payee, 5_000).ok(201)
+        admin.transfer(shop.wallet, payee, 1).ok(202)
+        shop.payout(shop.wallet, 20_000, name="Moulins du Sahel").ok()
+        self.house.start()
+        small, large = approver.get("approvals")["data"]
+        self.assertNotIn(small["id"], str(self.house.held()))
+        self.assertIn("Moulins du Sahel", approver.ctl("approvals", "list"))
+        stranger = self.team_of("butcher", 1)[2]
+        self.assertEqual(stranger.get("approvals")["data"], [])
+        for client, status in ((admin, 403), (shop, 403), (self.kofi, 403), (stranger, 409)):
+            self.assertEqual(client.post(f"approvals/{small['id']}/approve", digest=small["digest"]).status, status)
+        self.refused(approver.post(f"approvals/{large['id']}/approve", digest=small["digest"]), 409, "digest_mismatch")
+        approver.ctl("approvals", "reject", small["id"], "--reason", "not ours")
+        approver.ctl("approvals", "approve", large["id"], "--digest", large["digest"])
+        eventually(lambda: self.house.balance(shop.wallet) == 75_000)
+        self.kofi.ctl("verify")
+
+    def test_whoever_has_made_a_key_stays_its_holder_after_its_client_is_removed(self):
+        shop = self.house.merchant("kiosk", 100_000)
+        admin = self.house.enrol("kiosk-admin", "admin", "kiosk", person=True)
+        admin.put("client/till@kiosk", participant="kiosk", role="operator").ok(200)
+        till = self.house.key_for("till@kiosk", admin)
+        admin.put("second_person/kiosk", daily_max={"XOF": "5000"}).ok(200)
+        till.transfer(shop.wallet, self.house.wallet(), 90_000).ok(202)
+        admin.call("DELETE", "records/client/till@kiosk").ok(200)
+        waiting = admin.get("approvals")["data"][0]
+        self.refused(admin.post(f"approvals/{waiting['id']}/approve", digest=waiting["digest"]), 403, "same_person")
+
+    def test_a_merchants_admin_enrols_its_people_but_cannot_become_the_second_one(self):
+        shop, admin, approver = self.team_of("tailor", 5_000)
+        for record, value in (("client/fatou", {"participant": "tailor"}), ("client/fatou@tailor", {"participant": "house"}),
+                              ("client/awa", {"participant": "tailor"})):
+            self.assertEqual(admin.put(record, role="admin", **value).status, 403)
+        self.assertEqual([admin.post("keys", client=other).status for other in ("kofi", "default")], [403, 403])
+        self.assertEqual(admin.put("mandate/tailor-admin", daily_max={"XOF": "1"}).status, 403)
+        admin.put("client/fatou@tailor", participant="tailor", role="approver", person=True).ok(202)
+        self.refused(admin.approve("client/fatou@tailor"), 403, "same_person")
+        approver.approve("client/fatou@tailor").ok(200)
+        self.assertEqual(self.house.key_for("fatou@tailor", admin, approver).get("session")["participant"], "tailor")
+        admin.call("DELETE", "records/second_person/tailor").ok(202)
+        self.assertEqual([one["kind"] for one in approver.get("proposals")["records"]], ["second_person"])
+        shop.transfer(shop.wallet, self.house.wallet(), 5_001).ok(202)
+        admin.call("DELETE", "keys/" + shop.key_id).ok(204)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,257 @@
+"""An installation in the current folder, and its clients."""
+import datetime
+import http.client
+import itertools
+import json
+import os
+import ssl
+import subprocess
+import time
+import unittest
+import urllib.parse
+import uuid
+from pathlib import Path
+
+PROGRAM = Path(os.environ.get("SETTLED_PROGRAM") or f"{os.environ['SETTLED_BIN']}/settled")
+DAILY_SUM = 1000
+IBAN, OTHER_IBAN = "SN08SN0100152000048500003035", "CI93CI0080111301134291200589"
+TODAY = datetime.datetime.now(datetime.timezone.utc).date()
+numbers = itertools.count(221771000000)
+
+
+def eventually(look):
+    until = time.monotonic() + 120
+    while not (found := look()):
+        assert time.monotonic() < until, "not in time"
+        time.sleep(0.05)
+    return found
+
+
+class Answer(dict):
+    status, headers = 0, {}
+
+    def ok(self, *statuses):
+        assert self.status in statuses or (not statuses and self.status < 300), f"{self.status} {self}"
+        return self
+
+
+class Client:
+    def __init__(self, house, key):
+        self.house, self.key = house, key
+
+    def call(self, method, path, body=None, **headers):
+        is_file = isinstance(body, str)
+        headers = {"X-API-Key": self.key, "Idempotency-Key": uuid.uuid4().hex,
+                   "Content-Type": "application/xml" if is_file else "application/json",
+                   **{name.replace("_", "-"): value for name, value in headers.items()}}
+        line = self.house.line()
+        line.request(method, "/api/v1/" + path, body if is_file or body is None else json.dumps(body), headers)
+        reply = line.getresponse()
+        answer = Answer(json.loads(reply.read() or "{}"))
+        answer.status, answer.headers = reply.status, reply.headers
+        return answer
+
+    def get(self, path, **headers):
+        return self.call("GET", path, **headers).ok()
+
+    def post(self, path, **body):
+        return self.call("POST", path, body)
+
+    def put(self, record, **value):
+        return self.call("PUT", "records/" + record, {"value": value})
+
+    def approve(self, record):
+        return self.post(f"records/{record}/approve", digest=self.get("records/" + record)["proposal"]["digest"])
+
+    def transfer(self, sender, receiver, amount):
+        return self.post("transfers", sender_msisdn=sender["msisdn"], receiver_msisdn=receiver["msisdn"], amount=str(amount), currency="XOF")
+
+    def payout(self, wallet, amount, name="Aissatou Ndiaye", **more):
+        return self.post("payouts", account=wallet["id"], amount=str(amount), currency="XOF", again=True,
+                         beneficiary={"name": name, "iban": IBAN, "bank": "DAKRSNDA"}, **more)
+
+    def ctl(self, *words, code=0):
+        done = subprocess.run([PROGRAM.with_name("settlectl"), *self.house.flags, "--api-key", self.key, *words],
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+        assert code is None or done.returncode == code, done.stdout
+        return " ".join(done.stdout.split())
+
+
+class House:
+    """In production, with the admins awa and kofi. `start` takes settings as variables."""
+
+    def __init__(self, *init_flags):
+        self.flags, self.children, self.server, self.kept_line = ["--config", "etc/settled.toml"], [], None, None
+        self.data = Path("etc/data")
+        subprocess.run([PROGRAM, "init", *self.flags, "--person", "awa", "--person", "kofi", "--host", "127.0.0.1", "--http-port", "0",
+                        "--daily-max", f"XOF={DAILY_SUM}", *init_flags], stdout=subprocess.DEVNULL, check=True)
+        settings = Path("etc/settled.toml")
+        settings.write_text("".join(line for line in settings.read_text().splitlines(True) if not line.startswith("tls_")))
+        self.awa, self.kofi = (Client(self, Path(f"{name}.key").read_text().strip()) for name in ("awa", "kofi"))
+
+    def run(self, command, **variables):
+        with open("settled.log", "a", encoding="utf-8") as log:
+            self.children.append(subprocess.Popen(command, stdout=log, stderr=log, env=os.environ | variables))
+        return self.children[-1]
+
+    def start(self, **settings):
+        self.stop()
+        endpoint = self.data / "endpoint.json"
+        endpoint.unlink(missing_ok=True)
+        self.server = self.run([PROGRAM, *self.flags], GRPC_PORT="0", CONNECTOR_KEY="key-of-the-bank",
+                               **{"SETTLED_" + name.upper(): str(value) for name, value in settings.items()})
+        eventually(lambda: endpoint.exists() or self.server.poll() is not None)
+        self.endpoint = json.loads(endpoint.read_text())
+        self.address = urllib.parse.urlsplit(self.endpoint["http"])
+        return self
+
+    def stop(self):
+        if self.kept_line:
+            self.kept_line.close()
+        self.kept_line = None
+        if self.server:
+            self.server.terminate()
+            assert self.server.wait() == 0
+
+    def end(self):
+        try:
+            self.stop()
+        finally:
+            for child in self.children:
+                child.terminate()
+                child.wait()
+
+    def line(self):
+        if not self.kept_line:
+            self.kept_line = http.client.HTTPConnection(self.address.netloc)
+        return self.kept_line
+
+    def agree(self, record, **value):
+        if self.awa.put(record, **value).ok().status == 202:
+            self.kofi.approve(record).ok()
+
+    def key_for(self, client, first=None, second=None, **more):
+        made = (first or self.awa).post("keys", client=client, **more).ok()
+        holder = Client(self, made.get("key") or made["first_half"] + (second or self.kofi).approve("key/" + made["id"]).ok()["second_half"])
+        holder.key_id = made["id"]
+        return holder
+
+    def enrol(self, name, role="operator", participant="house", person=False):
+        self.agree("client/" + name, participant=participant, role=role, person=person)
+        return self.key_for(name)
+
+    def merchant(self, name, amount):
+        """Returns its system, which knows its wallet."""
+        self.agree("participant/" + name, kind="merchant", name=name)
+        system = self.enrol(name + "-erp", participant=name)
+        system.wallet = self.wallet(amount, owner=name)
+        return system
+
+    def account(self, amount, **terms):
+        account = self.awa.post("accounts", currency="XOF", **terms).ok()
+        if amount:
+            self.fund(account, amount, account["id"])
+        return account
+
+    def fund(self, account, amount, reference):
+        if self.awa.post(f"accounts/{account['id']}/fund", amount=str(amount), currency="XOF", reference=reference).ok().status == 202:
+            self.kofi.approve("funding/" + self.proposed("funding")[0]).ok()
+
+    def wallet(self, amount=0, **terms):
+        return self.account(amount, kind="wallet", msisdn=f"+{next(numbers)}", **terms)
+
+    def balance(self, account):
+        return int(self.kofi.get("accounts/" + account["id"])["balance"])
+
+    def proposed(self, kind):
+        return [one["name"] for one in self.kofi.get("proposals")["records"] if one["kind"] == kind]
+
+    def release(self, settlement, reason="checked"):
+        action = self.awa.post(f"settlements/{settlement}/decide", verdict="release", reason=reason).ok()
+        return self.kofi.post(f"actions/{action['id']}/approve", digest=action["digest"]).ok()
+
+    def held(self):
+        return self.kofi.get("held?limit=200")["data"]
+
+    def open_breaks(self):
+        return self.kofi.get("breaks?limit=200")["data"]
+
+    def nostro(self):
+        number = uuid.uuid4().hex[:12].upper()
+        return self.account(0, kind="nostro", bank=number[:4].translate(str.maketrans("0123456789", "GHIJKLMNOP")) + "SNDA", external_id=number)
+
+    def upload(self, account, opening, lines, **more):
+        file = self.awa.call("POST", "bank-statements?account=" + account["id"], statement(account["external_id"], opening, lines, **more)).ok()
+        self.awa.post("reconciliations").ok()
+        return file
+
+    def accept(self, file):
+        self.awa.post(f"bank-statements/{file['id']}/accept", reason="from the portal").ok()
+        self.kofi.approve("statement_acceptance/" + file["id"]).ok()
+        self.awa.post("reconciliations").ok()
+
+    def theft_on_statement(self, amount):
+        """A debit to a stranger, and an unrelated credit of the same size. Returns what one needs to hide them."""
+        nostro = self.nostro()
+        number = nostro["external_id"]
+        file = self.upload(nostro, 0, [(amount, "From a client"), (-amount, "To Unknown Ltd")])
+        lines = self.kofi.get(f"accounts/{nostro['id']}/proof")["lines"]
+        return {"number": number, "account": nostro["id"], "file": file["id"], "lines": [one["id"] for one in lines]}
+
+    def add_file_bank(self, amount):
+        """FILASNDA takes payouts in files."""
+        self.bank = self.run([PROGRAM.with_name("settled-sandbox"), "--tls", "--data-dir", "bank", "--key-id", "settled", "--key", "key-of-the-bank", "--port", "0"])
+        eventually(Path("bank/sandbox.json").exists)
+        self.bank_url = json.loads(Path("bank/sandbox.json").read_text())["url"]
+        self.treasury = self.account(amount, kind="treasury", bank="FILASNDA", external_id="SBX-FILASNDA-XOF")
+        self.awa.post("connectors", name="files", type="iso20022", settings=self.bank_settings()).ok()
+        self.kofi.approve("connector/files").ok()
+        self.awa.call("PUT", "windows/always", {"zone": "UTC", "weekdays": list(range(1, 8)), "currency": "XOF",
+                                                "sessions": [{"opens": "00:00", "cut_off": "23:59", "closes": "23:59"}]}).ok()
+        for name in self.proposed("window"):
+            self.kofi.approve("window/" + name).ok()
+
+    def bank_settings(self, **changed):
+        return {"url": self.bank_url + "/files", "ca_file": str(Path("bank/certificate.pem").resolve()),
+                "bearer_token": "env:CONNECTOR_KEY", "paying_bank": "FILASNDA", "holder_name": "The House", "holder_town": "Dakar",
+                "holder_country": "SN", "holder_bic": "SETLSNDA", "gather_ms": 100, "banks": ["*"], "poll_every_s": 1} | changed
+
+    def bank_refuses_next(self):
+        bank = http.client.HTTPSConnection(self.bank_url.removeprefix("https://"), context=ssl.create_default_context(cafile="bank/certificate.pem"))
+        bank.request("POST", "/sandbox/faults", json.dumps({"kind": "refuse", "op": "FILE", "count": 1, "code": "AC04"}),
+                     {"Authorization": "Bearer key-of-the-bank"})
+        assert bank.getresponse().status < 300
+        bank.close()
+
+
+def statement(number, opening, lines, reversal=False, prefix="E2E", day=TODAY):
+    """Without an opening balance it is an advice."""
+    def balance(code, amount):
+        return f'<Bal><Tp><CdOrPrtry><Cd>{code}</Cd></CdOrPrtry></Tp>{money(amount)}<Dt><Dt>{day}</Dt></Dt></Bal>'
+
+    def money(amount):
+        return f'<Amt Ccy="XOF">{abs(amount)}</Amt><CdtDbtInd>{"DBIT" if amount < 0 else "CRDT"}</CdtDbtInd>'
+
+    name = uuid.uuid4().hex
+    entries = "".join(f"<Ntry>{money(amount)}<RvslInd>{str(reversal).lower()}</RvslInd><Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>{day}</Dt></BookgDt>"
+                      f"<NtryDtls><TxDtls><Refs><EndToEndId>{prefix}-{number}-{place}</EndToEndId></Refs><RmtInf><Ustrd>{text}</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>"
+                      for place, (amount, text) in enumerate(lines))
+    message, part = ("BkToCstmrDbtCdtNtfctn", "Ntfctn") if opening is None else ("BkToCstmrStmt", "Stmt")
+    balances = "" if opening is None else balance("OPBD", opening) + balance("CLBD", opening + sum(amount for amount, _ in lines))
+    return (f"<Document><{message}><GrpHdr><MsgId>{name}</MsgId></GrpHdr><{part}><Id>{name}</Id>"
+            f"<Acct><Id><Othr><Id>{number}</Id></Othr></Id><Ccy>XOF</Ccy></Acct>{balances}{entries}</{part}></{message}></Document>")
+
+
+class Case(unittest.TestCase):
+    """The tests of a class share one house."""
+    init_flags = ()
+
+    @classmethod
+    def setUpClass(cls):
+        cls.house = House(*cls.init_flags)
+        cls.addClassCleanup(cls.house.end)
+        cls.awa, cls.kofi = cls.house.awa, cls.house.kofi
+
+    def refused(self, answer, status, words):
+        self.assertEqual(answer.status, status, answer)
+        self.assertIn(words, json.dumps(answer, ensure_ascii=False))

@@ -1,0 +1,23 @@
+# shellcheck shell=bash
+# The levels of controls, roles, stolen keys and shares. The cases are in controls/.
+cases() { python3 -B "$SETTLED_SOURCE/tests/install/controls/$1.py" "${@:2}"; }
+
+test_at_level_2_two_people_decide_by_effect() {
+  cases by_effect
+}
+
+test_an_approval_covers_what_was_shown_and_a_merchant_has_its_own_second_person() {
+  cases approvals
+}
+
+test_doctor_names_what_level_2_stops_and_then_it_is_stopped() {
+  cases levels
+}
+
+test_nobody_takes_all_connections_sessions_or_streams() {
+  cases shares Shares
+}
+
+test_unfinished_handshakes_have_a_share() {
+  cases shares WithTls
+}
