@@ -28,6 +28,7 @@ std::vector<Result> reconcile(Lab& lab);
 std::vector<Result> statement_readers(Lab& lab);
 std::vector<Result> statement_sheets(Lab& lab);
 std::vector<Result> transfers(Lab& lab);
+std::vector<Result> neighbours(Lab& lab);
 std::vector<Result> payments(Lab& lab);
 std::vector<Result> payouts(Lab& lab);
 std::vector<Result> webhooks(Lab& lab);

@@ -44,6 +44,8 @@ const std::vector<Case>& all_cases() {
       {"readers", "the readers of statements, against aqbanking-cli and mt940js", false, statement_readers},
       {"sheets", "a statement of 200,000 lines in CSV, against one of 20,000", false, statement_sheets},
       {"transfers", "between wallets of the ledger, against http-single", false, transfers},
+      {"neighbours", "a merchant beside strangers and another merchant who take all they can", false,
+       neighbours},
       {"payments", "over operators of wallets, against two-phase", false, payments},
       {"consoles", "http-single with ten open consoles", false, consoles},
       {"pages", "each view of the console in Chromium, with 1,000,000 settlements", false, console_pages},
