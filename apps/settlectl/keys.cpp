@@ -89,7 +89,7 @@ int revoke_key(const Context& context, const KeyFlags& o) {
     return exit_ok;
   }
   const auto show = [&](bool dry_run) {
-    const json made = revoke({{"stolen_since", o.stolen_since}, {"dry_run", dry_run}});
+    json made = revoke({{"stolen_since", o.stolen_since}, {"dry_run", dry_run}});
     print_err(say_control("theft_list", o.id));
     print_made_with_key(made);
     return made;

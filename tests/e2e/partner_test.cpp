@@ -111,7 +111,8 @@ std::string body_of(const Route& route) {
   if (route.body == "NewPaymentToken")
     return R"({"amount":"5","currency":"GHS","account":")" + Running::abidjan_wallet + "\"}";
   if (route.body == "NewWebhook") return R"({"url":"http://127.0.0.1/events","enabled":false})";
-  if (route.body == "PayoutCorrection" || route.body == "KeyRotation") return "{}";
+  if (route.body == "PayoutCorrection" || route.body == "KeyRotation" || route.body == "KeyRevocation")
+    return "{}";
   if (route.body == "NewRefund") return R"({"payment":")" + Running::abidjan_payment + "\"}";
   if (route.body == "NewPayout")
     return R"({"account":")" + Running::abidjan_wallet +
