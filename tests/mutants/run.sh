@@ -45,7 +45,7 @@ mutant return_credited_twice "$by_world" "$wrong_sums"
 mutant return_ignores_surplus "$by_world" "$wrong_sums"
 mutant second_try_after_late_success "$by_world" ' has left after '
 mutant none_alone --chains
-mutant one_person_pays_out_wallets --chains 'has taken .* of other people'
+mutant one_person_pays_out_wallets --chains 'has taken [0-9]+ of other people'
 
 (($# == 0)) || names=("$@")
 for name in "${names[@]}"; do
