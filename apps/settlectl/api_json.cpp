@@ -70,12 +70,15 @@ void print_json(const std::vector<json>& items) {
   for (const auto& item : items) std::puts(dumped(item).c_str());
 }
 
+std::string name_to_type(const json& record) {
+  const auto name = text(record, "name");
+  return name.find(' ') == std::string::npos ? name : '"' + name + '"';
+}
+
 void print_proposal(const json& story) {
   const auto &proposal = story.at("proposal"), &newest = story.at("history").at(0);
-  auto name = text(newest, "name");
-  if (name.find(' ') != std::string::npos) name = '"' + name + '"';
   print(say_ctl("ctl_change_waits", text(proposal, "shown"), text(proposal, "digest"), text(newest, "kind"),
-                name));
+                name_to_type(newest)));
 }
 
 void print_action(const json& action) {

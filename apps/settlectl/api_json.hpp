@@ -36,6 +36,8 @@ std::string filter(std::string_view name, const std::string& value);
 /// Prints one item per line.
 void print_json(const std::vector<json>& items);
 
+/// The name of a record as one word of a command.
+std::string name_to_type(const json& record);
 /// Prints the change of a record that waits for a second person, and the command that approves it.
 void print_proposal(const json& story);
 

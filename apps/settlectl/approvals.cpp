@@ -66,9 +66,7 @@ void add_approvals(CLI::App& app, Line& line) {
   auto* group = app.add_subcommand("approvals", "Payments that wait for a participant's own second person");
   group->require_subcommand(1)->fallthrough();
   const auto add = [&](const char* name, const char* what, const char* example, auto run) {
-    return command(*group, name, what, example)->callback([&line, o, run] {
-      line.run = [&line, o, run] { return run(line.context, *o); };
-    });
+    return run_with(command(*group, name, what, example), line, o, run);
   };
   add("list", "The oldest 200, in words", "  settlectl approvals list\n", list_own_approvals);
   auto* approve = add("approve", "Let one go", "  settlectl approvals approve set_01j9…\n", approve_own);

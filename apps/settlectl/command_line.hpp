@@ -3,6 +3,7 @@
 #include "apps/settlectl/context.hpp"
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,12 @@ struct Line {
 
 /// Adds a subcommand. The examples are shown below its help.
 CLI::App* command(CLI::App& parent, const char* name, const char* what, const std::string& examples);
+
+/// If this command is chosen, `run(context, flags)` is what the program does. Returns the command.
+template <class Command, class Flags, class Run>
+Command* run_with(Command* c, Line& line, const std::shared_ptr<Flags>& o, Run run) {
+  return c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
+}
 
 // The commands for operators, by group.
 void add_actions(CLI::App& app, Line& line);  // unknowns, actions, held, decide, cancel, compensate

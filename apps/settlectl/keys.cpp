@@ -122,11 +122,6 @@ int list_keys(const Context& context, const KeyFlags& o) {
   table.print();
   return exit_ok;
 }
-
-void run_for_key(CLI::App* c, Line& line, const std::shared_ptr<KeyFlags>& o,
-                 int (*run)(const Context&, const KeyFlags&)) {
-  c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
-}
 }  // namespace
 
 void add_keys(CLI::App& app, Line& line) {
@@ -139,17 +134,17 @@ void add_keys(CLI::App& app, Line& line) {
   create->add_option("CLIENT", o->client, "A name of settlectl client list")->required();
   create->add_option("--days", o->days, "It ends after so many days (default: never)")
       ->check(CLI::Range(1, 3650));
-  run_for_key(create, line, o, create_key);
+  run_with(create, line, o, create_key);
   auto* all = command(*group, "list", "List keys, without the keys themselves", "  settlectl key list\n");
   all->add_option("--client", o->client, "Only of this client");
-  run_for_key(all, line, o, list_keys);
+  run_with(all, line, o, list_keys);
   auto* rotate = command(*group, "rotate", "Make a new key for the same client; the old one ends later",
                          "  settlectl key rotate a1b2c3d4 --overlap-hours 48\n");
   rotate->add_option("ID", o->id)->required();
   rotate->add_option("--overlap-hours", o->overlap_hours, "How long the old key stays valid")
       ->check(CLI::Range(0, 2160))
       ->capture_default_str();
-  run_for_key(rotate, line, o, rotate_key);
+  run_with(rotate, line, o, rotate_key);
   for (auto* makes : {create, rotate})
     makes->add_flag("--two-people", o->two_people, "A second person approves it, also where one would do");
   auto* revoke = command(*group, "revoke", "End a key at once",
@@ -159,7 +154,7 @@ void add_keys(CLI::App& app, Line& line) {
   revoke->add_option("--stolen-since", o->stolen_since,
                      "Also end what it has made since this day or time; shows the list first");
   revoke->add_flag("--yes", o->yes, "Do not ask");
-  run_for_key(revoke, line, o, revoke_key);
+  run_with(revoke, line, o, revoke_key);
 }
 
 }  // namespace settled::ctl

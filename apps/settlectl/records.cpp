@@ -167,11 +167,6 @@ auto end_proposal(const char* verb) {
   };
 }
 
-template <class Run>
-void run_with(CLI::App* c, Line& line, const std::shared_ptr<RecordFlags>& o, Run run) {
-  c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
-}
-
 void add_participant(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RecordFlags>();
   auto* group = app.add_subcommand("participant", "Banks, wallet operators and merchants that use the API");

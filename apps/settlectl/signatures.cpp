@@ -20,8 +20,7 @@ bool ask_signatures(ApiClient& client, std::vector<Signature>& signatures) {
   const auto proposals = ask_if_there(client, "/api/v1/proposals");
   if (proposals.is_object())
     for (const auto& record : proposals.at("records")) {
-      const auto name = text(record, "name");
-      const auto what = text(record, "kind") + ' ' + (name.find(' ') == name.npos ? name : '"' + name + '"');
+      const auto what = text(record, "kind") + ' ' + name_to_type(record);
       signatures.push_back({"proposal", text(record, "kind") + '/' + text(record, "name"), what,
                             text(record, "changed_by"), "settlectl record approve " + what});
     }

@@ -176,6 +176,25 @@ void unless_overtaken(const Desk& desk, const TicketPtr& ticket, ChangeRecord st
       });
 }
 
+/// Stores the new key of a rotation, and then the end of the old one.
+Task store_rotation(const ChangeRecord& stored, const ChangeRecord& ended, const NewKey& made, Micros now) {
+  return [=](Desk desk, const TicketPtr& ticket) {
+    desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
+      if (refused(t, kept)) return;
+      // The approval ends the old key.
+      if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
+      const auto end_old = [=] {
+        desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
+                               [=, records = kept](Ticket& last, const RecordsFound& found) {
+                                 if (!refused(last, found)) show_new(last, records, made, now);
+                               });
+      };
+      stored.caller.participant.empty() ? end_old()
+                                        : unless_overtaken(desk, ticket, stored, ended.name, end_old);
+    });
+  };
+}
+
 struct KeyRotationIn {
   int overlap_hours = 0;
   bool two_people = false;
@@ -213,23 +232,7 @@ Task rotate(Call& call) {
                     old.end_by(now + overlap);
                     auto ended = end;
                     ended.value = value_of(old);
-                    return Task([=](Desk desk, const TicketPtr& ticket) {
-                      desk.ask<RecordsFound>(
-                          &FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
-                            if (refused(t, kept)) return;
-                            // The approval ends the old key.
-                            if (kept.records.proposed(stored.kind, made.id))
-                              return show_new(t, kept, made, now);
-                            const auto end_old = [=] {
-                              desk.ask<RecordsFound>(
-                                  &FrontActors::ledger, ended, ticket,
-                                  [=, records = kept](Ticket& last, const RecordsFound& found) {
-                                    if (!refused(last, found)) show_new(last, records, made, now);
-                                  });
-                            };
-                            own ? unless_overtaken(desk, ticket, stored, id, end_old) : end_old();
-                          });
-                    });
+                    return store_rotation(stored, ended, made, now);
                   });
 }
 
