@@ -4,7 +4,6 @@ import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -12,15 +11,8 @@ import { copyPreparedData, until } from "./night.mjs";
 
 export const newSecret = () => randomBytes(32).toString("hex");
 
-/** Below the range from which the kernel takes ports for connections. */
 export async function freePort() {
-  for (;;) {
-    const port = 20_000 + Math.floor(Math.random() * 12_000);
-    const server = createServer().listen(port, "127.0.0.1");
-    if (!(await once(server, "listening").catch(() => false))) continue;
-    await once(server.close(), "close");
-    return port;
-  }
+  return Number((await promisify(execFile)("python3", ["-IS", join(process.env.SETTLED_SOURCE, "tests/free_port.py")])).stdout);
 }
 
 export class Door {

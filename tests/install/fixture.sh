@@ -44,15 +44,7 @@ eventually() { # command
 member() { python3 -IS -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
 holds() { [[ $(member "$1" <report.json) == True ]]; }
 
-# Outside the range from which the kernel takes ports for connections.
-free_port() {
-  python3 -c 'import random, socket
-while True:
-    port = random.randrange(20000, 32000)
-    try: socket.socket().bind(("0.0.0.0", port))
-    except OSError: continue
-    print(port); break'
-}
+free_port() { python3 -IS "$SETTLED_SOURCE/tests/free_port.py"; }
 
 start_settled() { # its data folder, then its arguments
   rm -f "$1/endpoint.json"

@@ -9,9 +9,9 @@
 #include <arpa/inet.h>
 #include <csignal>
 #include <cstdlib>
+#include <fcntl.h>
 #include <fstream>
 #include <netinet/in.h>
-#include <random>
 #include <sstream>
 #include <stdexcept>
 #include <sys/socket.h>
@@ -30,10 +30,21 @@ std::string content_of(const fs::path& file) {
   return std::move(text).str();
 }
 
+namespace {
+/// Counts for all processes of this user, as tests/free_port.py does. Each append has its own place.
+off_t next_turn() {
+  const auto file = "/tmp/settled-ports-" + std::to_string(::getuid());
+  const int fd = ::open(file.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+  const off_t turn = ::write(fd, ".", 1) == 1 ? ::lseek(fd, 0, SEEK_CUR) : -1;
+  ::close(fd);
+  if (turn < 0) throw std::runtime_error("cannot write " + file);
+  return turn;
+}
+}  // namespace
+
 int free_port() {
-  std::random_device chance;
   for (int i = 0; i < 1'000; ++i) {
-    const int port = 20'000 + static_cast<int>(chance() % 12'000);
+    const int port = 20'000 + static_cast<int>(next_turn() % 12'000);
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_in at{};
     at.sin_family = AF_INET;

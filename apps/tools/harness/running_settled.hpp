@@ -30,7 +30,7 @@ bool eventually(Condition condition, std::chrono::milliseconds most = std::chron
 std::string content_of(const std::filesystem::path& file);
 
 /// A free port on 127.0.0.1, outside the range from which the kernel takes ports for connections: it is still
-/// free when a bank opens it again.
+/// free when a bank opens it again. Ports are given in turn, because a server may bind its own much later.
 int free_port();
 
 class RunningSettled {
