@@ -437,6 +437,8 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   const auto& line = open->subject.difference;
   known.may_be_booked = !known.closed && line.posting > 0 && !line.payment && line.item.starts_with("line") &&
                         store_.returned_since_comparison(line.account, line.posting);
+  if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect())
+    known.undecided = store_.undecided_about(line.account, id);
   const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
   if (!payment || (!needs_facts(*open) && (known.closed || !Breaks::about_money(open->kind)))) return known;
 
@@ -469,6 +471,7 @@ std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
   if (!open || !s->id || !ends_by_compensation(open->kind, open->subject.difference.posting, to, s))
     return book_.break_desk.close_break(request, batch_.rows, std::move(*known));
   if (!request.caller.person) return ActionAnswered{.refusal = not_a_person(request.caller)};
+  if (known->undecided) return ActionAnswered{.refusal = *known->undecided};
   // The second person sees the action, and not the break.
   const auto reason = request.reason + " (it closes the break " + request.id.text() + ", " + open->kind + ')';
   return book_.people.propose({new_id_()}, {request.caller, ActionKind::compensate, s->id, "", reason, ""},

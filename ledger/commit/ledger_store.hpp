@@ -163,6 +163,8 @@ class LedgerStore {
   virtual std::vector<UnnamedCredit> unnamed_credits(const Settlement&) { return {}; }
   /// Was a return of this amount booked on our account after its last comparison?
   virtual bool returned_since_comparison(AccountId, std::int64_t /*amount*/) { return false; }
+  /// What people must decide before they book this break of our account: an upload, or a suggestion.
+  virtual std::optional<Refusal> undecided_about(AccountId, BreakId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
 
   // Two batches can be on their way at once, each in a lane of its own: a connection that writes (decision

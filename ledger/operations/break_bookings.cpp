@@ -59,6 +59,7 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak
   const AccountRow& ours = core_.accounts().at(proposed.account);
   if (ours.status != AccountStatus::open)
     return Refusal{Errc::account_closed, "path:id", say_account("this_account_closed", ours.id.text())};
+  if (known.undecided) return *known.undecided;
   if (known.may_be_booked)
     return Refusal{Errc::illegal_transition, "path:id",
                    say_try("may_be_a_booked_return", format_for_people(proposed.posting, ours.currency)),

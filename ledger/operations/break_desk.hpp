@@ -39,6 +39,8 @@ struct BreakFacts {
       [](AccountId, const std::string&) { return std::nullopt; };
   /// Its line names no payment, and may be a return that was booked a moment ago.
   bool may_be_booked = false;
+  /// At level 2: why it cannot be booked yet.
+  std::optional<Refusal> undecided = {};
 };
 
 /// Was a break of this kind ever opened with this text? Then a person has read it.

@@ -3,7 +3,10 @@
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_files.hpp"
 #include "storage/statements/pg_matches.hpp"
+#include "storage/statements/pg_undecided.hpp"
 #include "text/encoding/hex.hpp"
+
+#include <fmt/format.h>
 
 namespace settled {
 namespace {
@@ -107,19 +110,12 @@ class PgStatementStore final : public StatementStore {
     std::vector<KnownBreak> breaks;
     // What people have closed matters as long as its item is open. A loss that the facts still show after its
     // booking is a further one.
-    for (const auto& row : begin()->run(R"(
+    for (const auto& row : begin()->run(fmt::format(R"(
            select id, kind, item, posting, book_to, state = 'open', settlement_id,
                   state = 'open' and (item like 'opening %' or item like 'gap %' or exists (
                     select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
                       and o.id = split_part(item, ' ', 2)::bigint))
-                  and (opened_at < (select max(f.imported_at) from bank_statements_raw f join bank_statements s on s.file_id = f.id
-                                    where f.standing in ('unconfirmed','faulty') and s.account_id = $1
-                                      -- A file of later days has no part in the balances of evidence.
-                                      and (item like 'line %' or item like 'entry %' or s.first_day <= all (
-                                        select max(t.last_day) from bank_statements t join bank_statements_raw g on g.id = t.file_id
-                                        where t.account_id = $1 and t.final and t.closing is not null and g.standing = 'evidence' having count(*) > 0)))
-                       or item in (select unnest(array(select 'line ' || unnest(lines)) || array(select 'entry ' || unnest(entries)))
-                                   from reconciliation_matches where account_id = $1 and state = 'suggested'))
+                  and (exists ({}) or item in (select suggested.item from {}))
            from breaks b
            where account_id = $1 and (state = 'open' or closed_by <> 'settled' and not starts_with(close_reason, $2) and (item like 'opening %' or item like 'gap %' or exists (
              select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
@@ -129,6 +125,7 @@ class PgStatementStore final : public StatementStore {
                join ledger_entries compared on compared.account_id = r.account_id and compared.version = r.last_version
                where r.account_id = $1 and j.caller = 'settled' and j.at <= compared.at
                  and j.idem_key = item || ' of ' || type_id('brk', b.id) || ' for ' || type_id('set', settlement_id))))",
+                                                    uploads_after_break, suggested_items),
                                         to_string(account.uuid), std::string(closed_by_match)))
       breaks.push_back({.id = {uuid_in(row[0])},
                         .kind = row[1].c_str(),

@@ -2,6 +2,7 @@
 
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_undecided.hpp"
 #include "storage/write/pg_batch_writer.hpp"
 #include "storage/write/pg_decision_reader.hpp"
 #include "storage/write/pg_known_orders.hpp"
@@ -143,6 +144,10 @@ class PgLedgerStore final : public LedgerStore {
 
   std::vector<UnnamedCredit> unnamed_credits(const Settlement& s) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_unnamed_credits(tx, s); });
+  }
+
+  std::optional<Refusal> undecided_about(AccountId ours, BreakId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_undecided(tx, ours, id); });
   }
 
   bool returned_since_comparison(AccountId ours, std::int64_t amount) override {

@@ -79,6 +79,20 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
      "A row's number belongs to one file, so a mapping cannot keep it. Send it with the file.",
      "Un numéro de ligne appartient à un seul fichier : une correspondance ne peut pas le garder. Envoyez-le "
      "avec le fichier."},
+    {"break_of_upload", "only the file {file} shows this money, and it is not accepted",
+     "seul le fichier {file} montre cet argent, et il n'est pas accepté"},
+    {"upload_may_explain", "the file {file} may explain this break, and it is not accepted",
+     "le fichier {file} explique peut-être cet écart, et il n'est pas accepté"},
+    {"decide_the_file",
+     "a booking after two people have accepted the file or taken it back: settlectl statement accept {file}, "
+     "or retract",
+     "une écriture après que deux personnes ont accepté ou retiré le fichier : settlectl statement accept "
+     "{file}, ou retract"},
+    {"suggestion_may_explain", "the suggestion {match} says that the books and the bank both have this money",
+     "selon la suggestion {match}, cet argent figure dans les livres comme à la banque"},
+    {"decide_the_suggestion",
+     "settlectl match accept {match}; or a booking after settlectl match undo {match}",
+     "settlectl match accept {match} ; ou une écriture après settlectl match undo {match}"},
     {"file_has_breaks", "{file} has opened breaks, which would end with it",
      "{file} a ouvert des écarts, qui prendraient fin avec lui"},
     {"file_has_bookings", "A line of the file {id} was booked or decided, so it cannot be withdrawn.",

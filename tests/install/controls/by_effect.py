@@ -76,6 +76,45 @@ class ByEffect(Case):
         self.house.accept(self.house.upload(other, 4_000_000, []))
         self.assertEqual(self.breaks_of(other), [("unexplained", "4000000")])
 
+    def break_of(self, account, kind):
+        return next(one["id"] for one in self.house.open_breaks() if (one["our_account"], one["kind"]) == (account["id"], kind))
+
+    def book(self, account, kind, **more):
+        return self.awa.post(f"breaks/{self.break_of(account, kind)}/close", reason="as proposed", **more)
+
+    def test_a_gap_and_the_uploaded_line_that_fills_it_are_booked_once(self):
+        nostro = self.house.nostro()
+        self.house.accept(self.house.upload(nostro, 0, [], day=TODAY - datetime.timedelta(2)))
+        self.house.accept(self.house.upload(nostro, 70_000, []))
+        self.book(nostro, "unexplained").ok(202)
+        missing = self.house.upload(nostro, 0, [(70_000, "From a client")], day=TODAY - datetime.timedelta(1))
+        self.refused(self.kofi.approve("break_closing/" + self.break_of(nostro, "unexplained")), 409, missing["id"])
+        for kind in ("unexplained", "unknown_to_us"):
+            self.refused(self.book(nostro, kind), 409, missing["id"])
+        self.house.accept(missing)
+        self.book(nostro, "unknown_to_us").ok(202)
+        self.kofi.approve("break_closing/" + self.break_of(nostro, "unknown_to_us")).ok(200)
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((self.house.balance(nostro), self.breaks_of(nostro)), (70_000, []))
+
+    def test_an_upload_gives_a_wallet_no_money(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        forged = self.house.upload(nostro, 0, [(80_000, "For " + wallet["msisdn"])])
+        self.refused(self.book(nostro, "unknown_to_us"), 409, "statement accept " + forged["id"])
+        self.house.accept(self.house.upload(nostro, 0, [(80_000, "For " + wallet["msisdn"])]))
+        self.book(nostro, "unknown_to_us").ok(202)
+
+    def test_a_break_is_not_booked_while_a_suggestion_has_its_money(self):
+        nostro = self.house.nostro()
+        self.house.accept(self.house.upload(nostro, 0, [(60_000, "From a client")]))
+        for part in (25_000, 35_000, 7_000):
+            self.house.fund(nostro, part, f"PART-{part}")
+        self.awa.post("reconciliations").ok()
+        suggestion = self.awa.get("matches?state=suggested&account=" + nostro["id"])["data"][0]
+        self.refused(self.book(nostro, "unknown_to_us"), 409, f"match accept {suggestion['id']}")
+        self.awa.ctl("match", "undo", str(suggestion["id"]))
+        self.book(nostro, "unknown_to_us").ok(202)
+
     def test_an_upload_does_not_hide_a_line_in_a_total(self):
         nostro = self.house.nostro()
         self.house.fund(nostro, 5_000_000, "NOT-SHOWN-YET")
@@ -117,6 +156,7 @@ class ByEffect(Case):
 
     def test_the_closing_of_a_break_names_amount_wallet_and_the_text_of_the_bank(self):
         theft, wallet = self.house.theft_on_statement(75_000), self.house.wallet(name="Awa Diop")
+        self.house.accept({"id": theft["file"]})
         credit = next(one for one in self.house.open_breaks() if one["our_account"] == theft["account"] and one["bank_text"] == "From a client")
         self.awa.post(f"breaks/{credit['id']}/close", reason="hers", book_to=wallet["id"]).ok(202)
         proposal = self.kofi.get("records/break_closing/" + credit["id"])["proposal"]

@@ -1,0 +1,31 @@
+// What one client has said about a break of a statement, and two people have not decided yet. At level 2
+// such a break neither ends by itself nor is booked: its money may stand in a second break.
+#pragma once
+#include "domain/ids.hpp"
+#include "domain/refusal.hpp"
+
+#include <pqxx/transaction_base>
+
+#include <optional>
+
+namespace settled {
+
+/// The files that have come after the break `b`, and are not accepted. A file of later days has no part in
+/// the balances of evidence.
+inline constexpr const char* uploads_after_break = R"(
+    select f.id from bank_statements_raw f join bank_statements s on s.file_id = f.id
+    where f.standing in ('unconfirmed','faulty') and s.account_id = b.account_id and f.imported_at > b.opened_at
+      and (b.item like 'line %' or b.item like 'entry %' or s.first_day <= all (
+        select max(t.last_day) from bank_statements t join bank_statements_raw g on g.id = t.file_id
+        where t.account_id = b.account_id and t.final and t.closing is not null and g.standing = 'evidence'
+        having count(*) > 0)))";
+
+/// Each item of the account $1 that is in a suggestion, with that match.
+inline constexpr const char* suggested_items = R"(
+    (select id, unnest(array(select 'line ' || unnest(lines)) || array(select 'entry ' || unnest(entries))) as item
+     from reconciliation_matches where account_id = $1 and state = 'suggested') suggested)";
+
+/// Names the file or the suggestion that people must decide before they book this break of the account.
+std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id);
+
+}  // namespace settled
