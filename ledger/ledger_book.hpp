@@ -65,7 +65,7 @@ class LedgerBook {
   StatementDesk statements{settings_, core_, records_, breaks_, funds_, steps, fact_book, break_desk};
   NettingDesk netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
   AccountDesk accounts{settings_, core_, records_, open_, breaks_, funds_, sums_};
-  RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways, open_, actions_};
+  RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways, open_, actions_, steps};
 
   /// An approved funding, credit line, tier or closing of a break is carried out at once.
   /// REQUIRES: a funding's account has none with its reference; `known` is of the break that is closed.

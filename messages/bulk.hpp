@@ -82,6 +82,7 @@ struct ListBulks {
   Uuid before;
   int limit = 50;
   ListFilter filter = {};
+  bool after_changes = false;  // it waits for the changes that are under way
 };
 struct BulkPage {
   std::vector<BulkView> jobs;

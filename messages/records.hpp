@@ -61,7 +61,8 @@ struct RevokeStolenKey {
 };
 struct KeyRevoked {
   MadeWithKey made = {};
-  /// Those that the clients of these keys have ordered since then, and that still wait. People cancel them.
+  /// Those that the clients of these keys have ordered since then, and that no bank has accepted. These are
+  /// recalled.
   std::vector<SettlementId> waiting_orders = {};
   std::vector<ActionId> actions = {};  // that they have asked for. These end
 };

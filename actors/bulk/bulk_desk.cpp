@@ -275,7 +275,10 @@ BulkDeskWithTimers::behavior_type bulk_desk(BulkDeskSelf self, BulkDeskSettings 
         show_job(self, promise, q.job);
         return promise;
       },
-      [=](const ListBulks& q) { return self->delegate(self->state.settings.answers, q); },
+      [=](const ListBulks& q) {
+        const auto& stores = self->state.settings;
+        return self->delegate(q.after_changes ? stores.store : stores.answers, q);
+      },
       [=](const ReadBulkItems& q) { return self->delegate(self->state.settings.answers, q); },
       [=](const FollowBulk& q) { follow(self, q); },
       [=](const BulkMoved& moved) {

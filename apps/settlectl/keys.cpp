@@ -67,12 +67,10 @@ void print_made_with_key(const json& made) {
     print_err(say_control("theft_proposal", text(one, "kind"), text(one, "name")));
   for (const json& id : made.at("actions")) print_err(say_control("theft_action", id.get<std::string>()));
   for (const json& id : made.at("files")) print_err(say_control("theft_file", id.get<std::string>()));
+  for (const json& id : made.at("waiting_orders"))
+    print_err(say_control("theft_order", id.get<std::string>()));
   for (const json& one : made.at("changes"))
     print_err(say_control("theft_change", text(one, "kind"), text(one, "name")));
-  std::string orders;
-  for (const json& id : made.at("waiting_orders"))
-    orders.append(orders.empty() ? "" : " ").append(id.get<std::string>());
-  if (!orders.empty()) print_err(say_control("theft_orders", orders));
 }
 
 int revoke_key(const Context& context, const KeyFlags& o) {

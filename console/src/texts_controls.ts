@@ -31,13 +31,10 @@ export const controlTexts = {
   made_identity: ["Identity {name}", "Identité {name}"],
   made_proposal: ["Proposal {kind} {name}", "Proposition {kind} {name}"],
   made_action: ["Request {id}", "Demande {id}"],
-  made_file: ["File {id}: stopped, or paused if it is approved", "Fichier {id} : arrêté, ou suspendu s'il est approuvé"],
+  made_file: ["File {id}", "Fichier {id}"],
   theft_changes: [
     "These were changed or approved since then, and stay. Check them: {records}",
     "Ceci a été modifié ou approuvé depuis, et demeure. Vérifiez : {records}",
   ],
-  theft_orders: [
-    "These orders have come since then, and still wait. Cancel those that are not yours:",
-    "Ces ordres sont arrivés depuis et attendent encore. Annulez ceux qui ne sont pas les vôtres :",
-  ],
+  theft_orders: ["These orders end, unless they have left:", "Ces ordres prennent fin, sauf s'ils sont déjà partis :"],
 } as const;

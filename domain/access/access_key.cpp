@@ -64,7 +64,7 @@ void check_key(const RecordCheck& check) {
   // The request may have been on its way while its key was revoked.
   if (const auto maker = access_key_from(check.records, text_of(check.value, "made_with"));
       !before && maker && maker->revoked_at != 0)
-    check.problems.push_back({Errc::unauthorized, "", say_request("api_key_revoked")});
+    check.problems.push_back(key_is_revoked());
   const auto client = fields.text("client", true);
   if (client.empty() || is_built_in(client) || check.records.in_force(client_type.name, client, check.now))
     return;
@@ -132,6 +132,14 @@ std::vector<AccessKey> access_keys(const Records& records) {
   std::sort(keys.begin(), keys.end(),
             [](const auto& a, const auto& b) { return a.created_at < b.created_at; });
   return keys;
+}
+
+Refusal key_is_revoked() { return {Errc::unauthorized, "", say_request("api_key_revoked")}; }
+
+std::optional<Refusal> revoked_meanwhile(const Records& records, const Caller& caller) {
+  const auto versions = records.history(key_type.name, caller.key);
+  if (versions.empty() || !versions.back().removed()) return std::nullopt;
+  return key_is_revoked();
 }
 
 KeyFault fault_of(const AccessKey& key, const Records& records, bool in_production) {

@@ -12,9 +12,10 @@ bool comes_from(const AccessKey& key, const MadeWithKey::StolenKey& stolen) {
 }
 }  // namespace
 
-bool MadeWithKey::is_by_thief(std::string_view client, Micros at) const {
-  return std::ranges::any_of(
-      keys, [&](const StolenKey& one) { return one.key.client == client && at >= one.since; });
+bool MadeWithKey::could_act_as(std::string_view client, Micros from, Micros to) const {
+  return std::ranges::any_of(keys, [&](const StolenKey& one) {
+    return one.key.client == client && to >= one.since && from <= one.until;
+  });
 }
 
 MadeWithKey made_with_key(const Records& records, std::string_view id, Micros since) {
@@ -24,6 +25,15 @@ MadeWithKey made_with_key(const Records& records, std::string_view id, Micros si
     if (key.id != id &&
         std::ranges::any_of(made.keys, [&](const auto& stolen) { return comes_from(key, stolen); }))
       made.keys.push_back({key, key.created_at});
+  // What a client has done after the end of its stolen key is its own, unless the thief had a token, too.
+  const auto gave_tokens = [&](std::string_view name) {
+    return std::ranges::any_of(records.history(identity_type.name, name), [&](const Record& one) {
+      return one.state == RecordState::in_force && made.is_by_thief(one.changed_by, one.at);
+    });
+  };
+  if (std::ranges::none_of(records.names(identity_type.name), gave_tokens))
+    for (auto& stolen : made.keys)
+      if (stolen.key.revoked_at != 0) stolen.until = stolen.key.revoked_at;
   for (const Record* identity : records.in_force(identity_type.name, std::numeric_limits<Micros>::max()))
     if (made.is_by_thief(identity->changed_by, identity->at)) made.identities.push_back(identity->name);
   for (const Record* proposal : records.proposals())

@@ -2,6 +2,8 @@
 #pragma once
 #include "domain/access/access_key.hpp"
 
+#include <limits>
+
 namespace settled {
 
 struct MadeWithKey {
@@ -9,6 +11,7 @@ struct MadeWithKey {
   struct StolenKey {
     AccessKey key;
     Micros since = 0;
+    Micros until = std::numeric_limits<Micros>::max();
   };
   /// The key itself comes first. Also those that have ended, because what they have made goes on.
   std::vector<StolenKey> keys = {};
@@ -18,7 +21,9 @@ struct MadeWithKey {
   /// Other records that they have changed or approved since. These stay, for people to read.
   std::vector<Record> changes = {};
 
-  bool is_by_thief(std::string_view client, Micros at) const;
+  /// True if the thief could act as this client at some moment of that time.
+  bool could_act_as(std::string_view client, Micros from, Micros to) const;
+  bool is_by_thief(std::string_view client, Micros at) const { return could_act_as(client, at, at); }
 };
 /// REQUIRES: there is such a key.
 MadeWithKey made_with_key(const Records& records, std::string_view id, Micros since);

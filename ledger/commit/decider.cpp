@@ -1,5 +1,6 @@
 #include "ledger/commit/decider.hpp"
 
+#include "domain/access/access_key.hpp"
 #include "domain/bank.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
@@ -321,6 +322,12 @@ std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
   return with_successors(batch_.rows, [&] { return book_.queue.cancel(request, batch_.rows); });
 }
 
+std::optional<KeyRevoked> Decider::revoke_stolen_key(const RevokeStolenKey& request) {
+  // A settlement that this batch has opened or moved cannot end in it, too.
+  if (!batch_.rows.opened.empty() || !batch_.rows.changed.empty()) return std::nullopt;
+  return book_.rule_desk.revoke_stolen_key(request, batch_.rows);
+}
+
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {
   if (request.plan) return book_.queue.plan_waiting(request, batch_.rows);
   if (book_.restore.known.was_restored) store_.bring_up_to_date(book_.restore.known);
@@ -367,6 +374,8 @@ PastPayment Decider::past_for(ActionKind kind, const SettlementPtr& s) {
 }
 
 std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
+  if (auto refusal = revoked_meanwhile(book_.records().records(), request.caller))
+    return ActionAnswered{.refusal = std::move(*refusal)};
   // People may have charged a payment by hand while a restored backup had lost it.
   if (request.kind == ActionKind::resolve && request.verdict == "executed" &&
       book_.restore.known.was_restored)
@@ -393,6 +402,8 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
 }
 
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
+  if (auto refusal = revoked_meanwhile(book_.records().records(), request.caller))
+    return ActionAnswered{.refusal = std::move(*refusal)};
   if (!request.caller.participant.empty()) {
     if (!may_step(request.settlement)) return std::nullopt;
     return book_.people.decide_own({new_id_()}, request, batch_.rows);
@@ -461,6 +472,8 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
 }
 
 std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
+  if (auto refusal = revoked_meanwhile(book_.records().records(), request.caller))
+    return ActionAnswered{.refusal = std::move(*refusal)};
   auto known = facts_of(request.id);
   if (!known) return std::nullopt;
   const SettlementPtr& s = known->payment.settlement;

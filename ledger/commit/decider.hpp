@@ -37,6 +37,7 @@ class Decider {
   std::optional<Submissions> open_settlements(const OpenSettlements& request);
   std::optional<SettlementFound> advance(const AdvanceSettlement& request);
   std::optional<ActionAnswered> cancel(const CancelSettlement& request);
+  std::optional<KeyRevoked> revoke_stolen_key(const RevokeStolenKey& request);
   std::optional<Released> release_waiting(const ReleaseWaiting& request);
   std::optional<OrdersTried> try_orders(const TryOrders& request);
   std::optional<ActionAnswered> propose(const ProposeAction& request);

@@ -392,7 +392,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::accounts, &AccountDesk::change_account),
       operation(self, &LedgerBook::rule_desk, &RuleDesk::change_rules),
       operation(self, &LedgerBook::rule_desk, &RuleDesk::change_record),
-      operation(self, &LedgerBook::rule_desk, &RuleDesk::revoke_stolen_key),
+      operation(self, &Decider::revoke_stolen_key),
       operation(self, &LedgerBook::queue, &OrderQueue::screen_again),
       operation(self, &Decider::decide_record),
       operation(self, &LedgerBook::on_behalf, &OnBehalf::record_notice),

@@ -1,5 +1,6 @@
 #include "ledger/operations/order_opener.hpp"
 
+#include "domain/access/access_key.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
@@ -87,6 +88,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   Settlement& s = draft.s;
   Admission& admission = found.admission;
   if (admission.refusal.code != Errc::ok) return admission.refusal;
+  if (auto refusal = revoked_meanwhile(facts_.records.records(), caller)) return refusal;
   // The intake has seen the order's texts. Its parties are known only now.
   if (auto refusal = screener_.suspended_party(s)) return refusal;
   if (settings_.listed || gives_back(s.order)) {

@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/rules/rule_records.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/catalogue/connectors.hpp"
 #include "text/catalogue/windows.hpp"
 
@@ -73,6 +74,12 @@ std::vector<Refusal> check_open_payments(const auto& change, const OpenOrders& o
            say_connector("drain_first")}};
 }
 
+/// Money in transit must arrive somewhere, and a row ends with its file, from which it can be run again.
+bool can_be_kept_back(const Settlement& s) {
+  if (s.order.job || out_of_transit(s.order) || reverses(s.order)) return false;
+  return holds_nothing(s.status) || (s.accepted_at == 0 && !collects(s.order));
+}
+
 /// A bank's name moves no money, and a suspension cannot wait for a second person.
 bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
   const auto& bank = request.put_bank;
@@ -106,7 +113,7 @@ RecordsFound RuleDesk::decide_record(const DecideRecord& request, LedgerBatch& b
 KeyRevoked RuleDesk::revoke_stolen_key(const RevokeStolenKey& request, LedgerBatch& batch) {
   KeyRevoked revoked{records_.revoke_stolen(request, settings_.clock(), core_, batch)};
   for (const auto& [id, s] : open_.all())
-    if (holds_nothing(s->status) && revoked.made.is_by_thief(s->caller, s->created_at))
+    if (can_be_kept_back(s) && revoked.made.is_by_thief(s->caller, s->created_at))
       revoked.waiting_orders.push_back(id);
   std::sort(revoked.waiting_orders.begin(), revoked.waiting_orders.end());
   for (const OperatorAction& action : actions_.all()) {
@@ -114,6 +121,8 @@ KeyRevoked RuleDesk::revoke_stolen_key(const RevokeStolenKey& request, LedgerBat
     revoked.actions.push_back(action.id);
     if (!request.only_list) actions_.supersede(action, settings_.clock(), core_, batch);
   }
+  if (!request.only_list)
+    for (const SettlementId id : revoked.waiting_orders) steps_.stop(open_.at(id), Stop::recalled, batch);
   return revoked;
 }
 

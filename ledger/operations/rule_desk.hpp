@@ -4,6 +4,7 @@
 #include "domain/rules/rules.hpp"
 #include "ledger/checks/way_chooser.hpp"
 #include "ledger/ledger_book_settings.hpp"
+#include "ledger/operations/settlement_steps.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/pending_actions.hpp"
@@ -16,7 +17,7 @@ class RuleDesk {
  public:
   RuleDesk(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, Rules& rules,
            std::vector<Participant>& participants, RiskBook& risk, WayChooser& ways, const OpenOrders& open,
-           PendingActions& actions)
+           PendingActions& actions, SettlementSteps& steps)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -25,7 +26,8 @@ class RuleDesk {
         risk_(risk),
         ways_(ways),
         open_(open),
-        actions_(actions) {}
+        actions_(actions),
+        steps_(steps) {}
 
   RulesFound change_rules(const ChangeRules& request, LedgerBatch& batch);
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
@@ -43,6 +45,7 @@ class RuleDesk {
   WayChooser& ways_;
   const OpenOrders& open_;
   PendingActions& actions_;
+  SettlementSteps& steps_;
 };
 
 }  // namespace settled

@@ -114,6 +114,7 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
   const RecordType* type = this->type(request.kind);
   if (!type)
     return refused({Errc::not_found, "path:kind", say_decision("no_kind_of_record", excerpt(request.kind))});
+  if (auto refusal = revoked_meanwhile(records_, request.caller)) return refused(std::move(*refusal));
   const Record wish{.kind = request.kind,
                     .name = request.name,
                     .value = request.value,
@@ -143,6 +144,7 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
 
 RecordsFound RecordBook::propose(const ChangeRecord& request, Micros now, LedgerCore& core,
                                  LedgerBatch& batch) {
+  if (auto refusal = revoked_meanwhile(records_, request.caller)) return refused(std::move(*refusal));
   return new_version(request, RecordState::proposed, "record.proposed", now, core, batch);
 }
 
@@ -197,6 +199,7 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   if (!proposal || (!team.empty() && team_of(*proposal, records_) != team))
     return refused(
         {Errc::already_resolved, "path:name", say_decision("no_proposal", request.kind, request.name)});
+  if (auto refusal = revoked_meanwhile(records_, request.caller)) return refused(std::move(*refusal));
   if (!request.caller.person) return refused(not_a_person(request.caller));
   if (auto refusal = cannot_be_second(request.caller, proposal->changed_by, proposal->at);
       refusal && request.approve)

@@ -155,6 +155,8 @@ BulkFound end_bulk_check(pqxx::transaction_base& tx, const EndBulkCheck& q) {
   const auto stored =
       tx.exec_params1("select count(*) from bulk_rows where job = $1::uuid", to_string(job.id.uuid));
   ensure(stored[0].as<std::int64_t>() == job.rows, "all rows of the file are stored");
+  if (auto refusal = refuse_revoked_key(tx, job.uploader()))
+    return refuse_stored(tx, job.id, std::move(*refusal));
   if (job.rerun_of && job.state == BulkState::CHECKED && !take_failed_rows(tx, job))
     return refuse_stored(tx, job.id,
                          {Errc::already_resolved, "path:id",

@@ -1,5 +1,6 @@
 #include "storage/bulk/pg_bulk_decisions.hpp"
 
+#include "domain/access/access_key.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
@@ -47,6 +48,7 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
+  if (auto refusal = refuse_revoked_key(tx, q.caller)) return refusal;
   if (!same_digest(job.digest, q.digest))
     return Refusal{Errc::digest_mismatch, "/digest", say_bulk("bulk_digest", job.id.text()),
                    say_bulk("bulk_shown_digest", job.id.text())};
@@ -152,6 +154,12 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
     for (BulkJob& draft : drafts_corrected_by(tx, *job))
       replace_draft(tx, std::move(draft), job->id, q.caller);
   return shown();
+}
+
+std::optional<Refusal> refuse_revoked_key(pqxx::transaction_base& tx, const Caller& caller) {
+  const auto removals = tx.exec_params(
+      "select from records where kind = 'key' and name = $1 and coalesce(value, '') = ''", caller.key);
+  return removals.empty() ? std::nullopt : std::optional(key_is_revoked());
 }
 
 std::optional<Refusal> refuse_replacement(pqxx::transaction_base& tx, const BulkJob& job) {

@@ -11,6 +11,8 @@ namespace settled {
 
 BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& wish);
 
+/// Refuses a request that was on its way while its key was revoked.
+std::optional<Refusal> refuse_revoked_key(pqxx::transaction_base& tx, const Caller& caller);
 /// Why `job` cannot take the place of the draft `job.replaces`. Locks the draft.
 std::optional<Refusal> refuse_replacement(pqxx::transaction_base& tx, const BulkJob& job);
 /// Stops the draft for good. REQUIRES: it was never approved, and is locked.

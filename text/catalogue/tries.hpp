@@ -15,7 +15,7 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "sa banque dit avoir finalement payé {id}"},
     {"see_its_break", "two people book the payment by its break",
      "deux personnes comptabilisent le paiement à partir de son écart"},
-    {"was_recalled", "two people have recalled {id}", "deux personnes ont rappelé {id}"},
+    {"was_recalled", "{id} was recalled", "{id} a été rappelé"},
     {"was_dismissed", "{id} was dismissed", "{id} a été classé sans suite"},
     {"a_new_order", "a new order, if the money is still owed", "un nouvel ordre, si l'argent est encore dû"},
     {"equal_payout", "{id} has the same account, reference, amount and beneficiary, and is open or was paid",
@@ -32,8 +32,7 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "un nouveau virement de ce qui reste dû ; classez ensuite celui-ci"},
 
     // Why it waits for two people.
-    {"after_recall", "it repeats {id}, which two people have recalled",
-     "il reprend {id}, que deux personnes ont rappelé"},
+    {"after_recall", "it repeats {id}, which was recalled", "il reprend {id}, qui a été rappelé"},
     {"replay_after_compliance", "it repeats {id}, which was refused for compliance",
      "il reprend {id}, refusé pour des raisons de conformité"},
     {"replay_of_accepted", "it repeats {id}, which its bank has accepted and never refused",

@@ -89,20 +89,20 @@ void show_in_headers(Ticket& ticket, const Revocation& wish, const Offspring& fo
 
 bool has_signed(const MadeWithKey& thief, const BulkJob& job, Micros now) {
   // A file that a system has uploaded does not say when its first person has signed.
-  const Micros signed_at = job.first_person == job.uploaded_by ? job.uploaded_at : now;
+  const Micros signed_by = job.first_person == job.uploaded_by ? job.uploaded_at
+                           : job.approved_at != 0              ? job.approved_at
+                                                               : now;
   return thief.is_by_thief(job.uploaded_by, job.uploaded_at) ||
-         thief.is_by_thief(job.first_person, signed_at) ||
+         thief.could_act_as(job.first_person, job.uploaded_at, signed_by) ||
          thief.is_by_thief(job.approved_by, job.approved_at);
 }
 
-/// Stops the drafts from this place on, and pauses what is approved. One that has moved on stays as it is.
+/// Stops the files from this place on. One that is being checked is refused at the end of its check.
 void halt_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
                 const std::shared_ptr<const Offspring>& found, std::size_t place) {
   if (!wish.ends_all() || place == found->files.size()) return show_in_body(*ticket, wish, *found);
   const BulkJob& job = found->files[place];
-  const ChangeBulk halt{.job = job.id,
-                        .step = job.approved_by.empty() ? BulkStep::stop : BulkStep::pause,
-                        .caller = wish.caller};
+  const ChangeBulk halt{.job = job.id, .step = BulkStep::stop, .caller = wish.caller};
   desk.ask<BulkFound>(
       &FrontActors::bulk, halt, ticket,
       [=](Ticket&, const BulkFound&) { halt_files(desk, ticket, wish, found, place + 1); },
@@ -110,14 +110,19 @@ void halt_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wis
 }
 
 void follow_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
-                  const Offspring& so_far) {
-  const ListBulks unfinished{.before = {}, .limit = 1'000, .filter = {.outcome = PaymentOutcome::pending}};
-  desk.ask<BulkPage>(&FrontActors::bulk, unfinished, ticket, [=](Ticket&, const BulkPage& page) {
-    const auto found = std::make_shared<Offspring>(so_far);
-    for (const BulkView& one : page.jobs)
-      if (has_signed(found->in_ledger.made, one.job, wish.now)) found->files.push_back(one.job);
-    halt_files(desk, ticket, wish, found, 0);
-  });
+                  const std::shared_ptr<Offspring>& found, Uuid before = {}) {
+  const ListBulks page_of_all{.before = before, .limit = 200, .after_changes = true};
+  desk.ask<BulkPage>(
+      &FrontActors::bulk, page_of_all, ticket,
+      [=](Ticket&, const BulkPage& page) {
+        for (const BulkView& one : page.jobs)
+          if ((one.job.state == BulkState::CHECKING || next(one.job.state, BulkStep::stop)) &&
+              has_signed(found->in_ledger.made, one.job, wish.now))
+            found->files.push_back(one.job);
+        if (page.next) return follow_files(desk, ticket, wish, found, page.next);
+        halt_files(desk, ticket, wish, found, 0);
+      },
+      &FrontLimits::job_max);
 }
 
 /// Keys end first, so that they make no further webhook. If a later step fails, the request can be
@@ -135,8 +140,9 @@ void follow_offspring(const Desk& desk, const TicketPtr& ticket, const Revocatio
             for (const Webhook& one : page->webhooks)
               note_webhook(desk, wish.caller, one.state == "removed" ? "webhook.removed" : "webhook.changed",
                            one);
-          const Offspring found{revoked, page->webhooks};
-          wish.stolen_since ? follow_files(desk, ticket, wish, found) : show(t, wish, found);
+          const auto found = std::make_shared<Offspring>(Offspring{revoked, page->webhooks});
+          if (!wish.stolen_since) return show(t, wish, *found);
+          follow_files(desk, ticket, wish, found);
         });
   });
 }
@@ -202,9 +208,9 @@ Resource key_revocation_resource() {
   "identities": {"type": "array", "items": {"type": "string"}},
   "proposals": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}},
   "actions": {"type": "array", "items": {"type": "string"}, "description": "Requests for a second person, which end."},
-  "files": {"type": "array", "items": {"type": "string"}, "description": "Files of payments that they have uploaded or signed. A draft is stopped, and an approved one paused."},
+  "files": {"type": "array", "items": {"type": "string"}, "description": "Files of payments that they have uploaded or signed. They are stopped."},
   "changes": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}, "description": "Other records that they have changed or approved. These stay: read them."},
-  "waiting_orders": {"type": "array", "items": {"type": "string"}, "description": "Orders of these clients since then that have not left. They do not end: cancel those that are the thief's."}}}
+  "waiting_orders": {"type": "array", "items": {"type": "string"}, "description": "Orders of these clients since then that no bank has accepted. They are not sent any more."}}}
 })json",
       .routes = {
           {.method = "POST",

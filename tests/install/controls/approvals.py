@@ -1,8 +1,9 @@
 """What a release covers, and a merchant's own people."""
+import datetime
 import unittest
 from pathlib import Path
 
-from house import Case, eventually
+from house import TODAY, Case, eventually
 
 
 class Approvals(Case):
@@ -56,6 +57,34 @@ class Approvals(Case):
         approver.ctl("approvals", "approve", large["id"], "--digest", large["digest"])
         eventually(lambda: self.house.balance(shop.wallet) == 75_000)
         self.kofi.ctl("verify")
+
+    def test_the_waiting_orders_of_a_stolen_key_end_and_those_of_its_owner_go_on(self):
+        shop, admin, approver = self.team_of("robbed", 5_000)
+        dated = shop.payout(shop.wallet, 4_000, settlement_date=str(TODAY + datetime.timedelta(9))).ok()
+        shop.transfer(shop.wallet, self.house.wallet(), 90_000).ok(202)
+        admin.call("DELETE", "keys/" + shop.key_id).ok(204)
+        self.house.key_for("robbed-erp").transfer(shop.wallet, self.house.wallet(), 6_000).ok(202)
+        thiefs, owners = approver.get("approvals")["data"]
+        admin.post(f"keys/{shop.key_id}/revoke", stolen_since=str(TODAY)).ok()
+        self.refused(approver.post(f"approvals/{thiefs['id']}/approve", digest=thiefs["digest"]), 409, "already_resolved")
+        self.assertEqual((admin.get("payouts/" + dated["id"])["outcome"], admin.get("dead-letters")["data"]), ("failed", []))
+        approver.post(f"approvals/{owners['id']}/approve", digest=owners["digest"]).ok()
+        eventually(lambda: self.house.balance(shop.wallet) == 94_000)
+        self.kofi.ctl("verify")
+
+    def test_no_file_of_a_stolen_key_is_left_to_approve(self):
+        stolen, wallet, payee = self.house.enrol("clerk", person=True), self.house.wallet(900_000), self.house.wallet()
+
+        def upload(client, rows, **headers):
+            text = "msisdn,amount\n" + f"{payee['msisdn']},5\n" * rows
+            return client.call("POST", "bulk?account=" + wallet["id"], text, Content_Type="text/csv", **headers).ok()["id"]
+
+        oldest = upload(stolen, 1)
+        others = [upload(self.awa, 1) for _ in range(201)]
+        being_checked = upload(stolen, 20_000, Prefer="respond-async")
+        self.awa.post(f"keys/{stolen.key_id}/revoke", stolen_since=str(TODAY)).ok()
+        eventually(lambda: self.kofi.get("bulk/" + being_checked)["state"] != "CHECKING")
+        self.assertEqual([self.kofi.get("bulk/" + one)["status"] for one in (oldest, being_checked, others[0])], ["FAILED", "FAILED", "PENDING"])
 
     def test_whoever_has_made_a_key_stays_its_holder_after_its_client_is_removed(self):
         shop = self.house.merchant("kiosk", 100_000)
