@@ -47,8 +47,9 @@ struct ApproveAction {
 };
 /// The oldest payments that wait for this participant's own second person. Answered with OwnApprovals.
 struct ReadOwnApprovals {
-  static constexpr std::size_t most = 200;
   std::string participant;  // empty: of all
+  SettlementId after = {};  // the cursor
+  int limit = 50;
 };
 struct OwnApprovals {
   struct One {
@@ -57,6 +58,7 @@ struct OwnApprovals {
     std::vector<Text> words;
   };
   std::vector<One> all;
+  SettlementId next = {};  // none on the last page
 };
 /// The blocked list may have changed. Answered with Count: how many payments it has stopped.
 struct ScreenAgain {};

@@ -14,7 +14,7 @@ struct OwnApprovalFlags {
   std::string id, digest, reason;
 };
 
-std::vector<json> own_approvals(ApiClient& api) { return fetch(api, "/api/v1/approvals").at("data"); }
+std::vector<json> own_approvals(ApiClient& api) { return all_pages(api, "/api/v1/approvals?limit=200"); }
 
 Text own_approval_in_words(const json& one) {
   auto all = in_own(
@@ -68,7 +68,7 @@ void add_approvals(CLI::App& app, Line& line) {
   const auto add = [&](const char* name, const char* what, const char* example, auto run) {
     return run_with(command(*group, name, what, example), line, o, run);
   };
-  add("list", "The oldest 200, in words", "  settlectl approvals list\n", list_own_approvals);
+  add("list", "Oldest first, in words", "  settlectl approvals list\n", list_own_approvals);
   auto* approve = add("approve", "Let one go", "  settlectl approvals approve set_01j9…\n", approve_own);
   approve->add_option("ID", o->id)->required();
   approve->add_option("--digest", o->digest, "Of what you have read: approves without asking");

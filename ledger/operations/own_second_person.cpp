@@ -39,9 +39,14 @@ OwnApprovals TwoPeople::own_approvals(const ReadOwnApprovals& question) const {
     return row ? std::optional(core_.accounts().whole(*row)) : std::nullopt;
   };
   OwnApprovals found;
-  while (!waiting.empty() && found.all.size() < ReadOwnApprovals::most) {
+  while (!waiting.empty()) {
     const SettlementPtr& s = open_.at(*waiting.begin());
     for (const SettlementPtr& slice : open_.reviewed_with(s)) waiting.erase(slice->id);
+    if (s->id <= question.after) continue;
+    if (std::ssize(found.all) == question.limit) {
+      found.next = found.all.back().settlement->id;
+      break;
+    }
     // The receiver's name is not the participant's to read.
     const auto only_payer = [&](AccountId id) {
       return id == s->debit_account ? account_of(id) : std::nullopt;

@@ -25,14 +25,15 @@ void append_own_approval(std::string& out, const OwnApprovals::One& one, Lang la
 }
 
 Task list_own_approvals(Call& call) {
-  query_of(call);
-  return ask<OwnApprovals>(&FrontActors::ledger, ReadOwnApprovals{call.acting().participant},
-                           [](Ticket& ticket, const OwnApprovals& found) {
-                             answer_list(ticket, "data", found.all,
-                                         [&](std::string& out, const OwnApprovals::One& one) {
-                                           append_own_approval(out, one, ticket.lang);
-                                         });
-                           });
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  const ReadOwnApprovals question{
+      call.acting().participant, {cursor_of(call, *query)}, limit_of(call, *query)};
+  return ask<OwnApprovals>(&FrontActors::ledger, question, [](Ticket& ticket, const OwnApprovals& found) {
+    answer_page(
+        ticket, found.all, found.next ? base32(found.next.uuid) : "",
+        [&](std::string& out, const OwnApprovals::One& one) { append_own_approval(out, one, ticket.lang); });
+  });
 }
 
 Task decide_as_participant(Call& call, ApproveAction decision) {
@@ -65,15 +66,14 @@ Resource own_approval_resource() {
 "OwnApproval": {"type": "object", "required": ["id", "payout", "words", "amount", "currency", "shown", "digest", "requested_by", "requested_at"], "properties": {
   "id": {"type": "string", "description": "Of its settlement; for a payout, of the first slice."}, "payout": {"type": ["string", "null"]},
   "words": {"$ref": "#/components/schemas/Words"}, "amount": {"type": "string"}, "currency": {"type": "string"},
-  "shown": {"type": "string"}, "digest": {"type": "string"}, "requested_by": {"type": "string"}, "requested_at": {"$ref": "#/components/schemas/Time"}}},
-"OwnApprovals": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/OwnApproval"}}}}
+  "shown": {"type": "string"}, "digest": {"type": "string"}, "requested_by": {"type": "string"}, "requested_at": {"$ref": "#/components/schemas/Time"}}}
 })json",
       .routes = {
           {.method = "GET",
            .pattern = "/api/v1/approvals",
-           .summary = "The oldest 200 payments that wait for a participant's own second person",
+           .summary = "The payments that wait for a participant's own second person, oldest first",
            .needs = or_own(Scope::operations_read),
-           .answer = "OwnApprovals",
+           .answer = "[OwnApproval]",
            .read = list_own_approvals},
           {.method = "POST",
            .pattern = "/api/v1/approvals/{id}/approve",

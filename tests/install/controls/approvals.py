@@ -46,6 +46,8 @@ class Approvals(Case):
         shop.payout(shop.wallet, 20_000, name="Moulins du Sahel").ok()
         self.house.start()
         small, large = approver.get("approvals")["data"]
+        rest = approver.get("approvals?limit=1&cursor=" + approver.get("approvals?limit=1")["next_cursor"])
+        self.assertEqual((rest["data"], rest["next_cursor"]), ([large], None))
         self.assertNotIn(small["id"], str(self.house.held()))
         self.assertIn("Moulins du Sahel", approver.ctl("approvals", "list"))
         stranger = self.team_of("butcher", 1)[2]

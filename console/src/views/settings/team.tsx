@@ -16,7 +16,7 @@ import { followProposal } from "./record_form";
 import { Proposed } from "./records";
 
 function WaitingPayments() {
-  const { data, refusal, again } = useAsked<Page<Shown<"OwnApproval">>>("/api/v1/approvals", 10, ["settlement.", "action."]);
+  const { data, refusal, again } = useAsked<Page<Shown<"OwnApproval">>>("/api/v1/approvals?limit=200", 10, ["settlement.", "action."]);
   if (!data?.data.length) return <Trouble refusal={refusal} />;
   return (
     <Card title={t("team_payments")}>
