@@ -164,6 +164,7 @@ void Decider::find_known_keys(const std::vector<const OpenSettlements*>& request
       if (const auto* order = comparable[i++].order; found.settlement->id)
         equal_.emplace(order, std::move(found));
   if (obligations.empty()) return;
+  if (store_.may_have_nettings()) find_netted_orders(requests);
   for (const KnownPayment& found : store_.find_payments(obligations))
     payments_.emplace(obligation_of(found.settlement->order), found);
 }
@@ -598,22 +599,4 @@ std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {
   return answer;
 }
 
-Refusal Decider::netted_before(const BookNetting& request) {
-  if (request.by_window) return {};
-  const auto refuse = [&](std::size_t i, JournalId journal) {
-    const auto& o = request.obligations[i];
-    return Refusal{Errc::already_resolved, "/obligations/" + std::to_string(i) + "/obligation_id",
-                   say_window("netted_before", o.id, o.from, o.to, journal.text()),
-                   say_window("not_netted_before")};
-  };
-  for (const NettingRow& row : batch_.rows.nettings) {
-    std::set<std::array<std::string_view, 3>> owed;
-    for (const auto& o : row.owed) owed.insert({o.id, o.from, o.to});
-    for (std::size_t i = 0; i < request.obligations.size(); ++i)
-      if (const auto& o = request.obligations[i]; owed.contains({o.id, o.from, o.to}))
-        return refuse(i, row.id);
-  }
-  if (const auto found = store_.find_netted(request.obligations)) return refuse(found->place, found->journal);
-  return {};
-}
 }  // namespace settled

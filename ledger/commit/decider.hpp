@@ -99,8 +99,12 @@ class Decider {
   const SettlementPtr* transfer_with_id_of(const SettlementOrder& order) const;
   /// What the closing of this break needs from the database. Nothing: not in this batch.
   std::optional<BreakFacts> facts_of(BreakId id);
-  /// Was one of the obligations settled by an earlier netting, under any key?
+  /// Was one of the obligations settled by an earlier netting or by an order, under any key?
   Refusal netted_before(const BookNetting& request);
+  Refusal ordered_before(const BookNetting& request);
+  void find_netted_orders(const std::vector<const OpenSettlements*>& requests);
+  /// Refuses an order whose obligation a netting has settled.
+  std::optional<Refusal> netted_before(const SettlementOrder& order) const;
   /// A settlement takes one step in a batch, because its row is written once. The database must also have its
   /// last step, because the decision may read the row. False: not in this batch.
   bool may_step(SettlementId id);
@@ -120,6 +124,7 @@ class Decider {
   std::unordered_map<std::string, KnownSettlement> known_;
   boost::unordered_flat_map<ObligationKey, KnownPayment, ObligationKeyHash> payments_;  // in the database
   std::unordered_map<const SettlementOrder*, KnownPayment> equal_;  // the same, by the order of a request
+  std::unordered_map<const SettlementOrder*, JournalId> netted_;    // the same
   std::unordered_multimap<std::string, SettlementPtr>
       transfers_;  // by transfer_id; also those not durable yet
   std::unordered_map<std::string, KnownFunding> fundings_;

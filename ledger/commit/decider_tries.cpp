@@ -147,6 +147,10 @@ Submission Decider::open_try(const Caller& caller, const OpenSettlements::Item& 
                              const SettlementPtr& original) {
   const SettlementOrder& order = asked.order.order;
   const KnownPayment known = earlier_payment(asked.order);
+  // An order that was netted in its window says itself whether it still pays.
+  if (auto refusal = netted_before(order);
+      refusal && !known.pays && known.settlement->connector != netting_connector)
+    return {.refusal = std::move(*refusal)};
   if (!known.settlement->id && !asked.order.earlier_try) return record(caller, asked, original);
 
   OpenSettlements::Item item = asked;

@@ -148,8 +148,10 @@ class LedgerStore {
   /// The funding of this account with the same reference (domain/rules/funding.hpp).
   virtual std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) = 0;
   virtual std::optional<KnownNetting> find_netting(const std::string& caller, const std::string& key) = 0;
-  /// The first of these obligations that a netting has settled: the same id between the same banks.
-  virtual std::optional<NettedBefore> find_netted(const std::vector<Obligation>& obligations) = 0;
+  /// Those of these obligations that a netting has settled: the same id between the same banks.
+  virtual std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) = 0;
+  /// False: there is no netting, so orders need not ask.
+  virtual bool may_have_nettings() const = 0;
   /// Was this break ever opened with this text?
   virtual bool break_was_told(const std::string& kind, SettlementId settlement,
                               const std::string& detail) = 0;

@@ -233,8 +233,8 @@ std::optional<KnownNetting> read_netting(pqxx::transaction_base& tx, const std::
   return known_one;
 }
 
-std::optional<NettedBefore> read_netted(pqxx::transaction_base& tx,
-                                        const std::vector<Obligation>& obligations) {
+std::vector<NettedBefore> read_netted(pqxx::transaction_base& tx,
+                                      const std::vector<Obligation>& obligations) {
   PgArray ids(PgArray::Of::text), payers(PgArray::Of::text), payees(PgArray::Of::text);
   for (const Obligation& o : obligations) {
     ids.text(o.id);
@@ -248,12 +248,12 @@ std::optional<NettedBefore> read_netted(pqxx::transaction_base& tx,
       join netted_obligations n
         on n.obligation_id = any(array(select stored from untrimmed_obligations u where u.id = w.id) || w.id)
        and n.from_bank = any(spellings(w.payer)) and n.to_bank = any(spellings(w.payee))
-      order by w.place limit 1)",
+      order by w.place)",
       pqxx::binarystring(ids.bytes()), pqxx::binarystring(payers.bytes()),
       pqxx::binarystring(payees.bytes()));
-  if (rows.empty()) return std::nullopt;
-  return NettedBefore{rows[0][0].as<std::size_t>() - 1,
-                      {known(uuid_from(rows[0][1].c_str()), "a recorded id is a uuid")}};
+  std::vector<NettedBefore> found;
+  for (const auto& row : rows) found.push_back({row[0].as<std::size_t>() - 1, {uuid_in(row[1])}});
+  return found;
 }
 
 void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {

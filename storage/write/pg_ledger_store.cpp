@@ -94,6 +94,7 @@ class PgLedgerStore final : public LedgerStore {
       snapshot.epoch = row[0].as<std::int64_t>();
       snapshot.batch = row[1].as<std::int64_t>();
       snapshot.last_seq = row[2].as<std::int64_t>();
+      has_nettings_ = !tx.exec("select from netted_obligations limit 1").empty();
       const pqxx::binarystring hash(row[3]);
       snapshot.chain_started = hash.size() == snapshot.last_hash.size();
       if (snapshot.chain_started) std::copy(hash.begin(), hash.end(), snapshot.last_hash.begin());
@@ -200,9 +201,11 @@ class PgLedgerStore final : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_netting(tx, caller, key); });
   }
 
-  std::optional<NettedBefore> find_netted(const std::vector<Obligation>& obligations) override {
+  std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_netted(tx, obligations); });
   }
+
+  bool may_have_nettings() const override { return has_nettings_; }
 
   bool break_was_told(const std::string& kind, SettlementId settlement, const std::string& detail) override {
     return look_up([&](pqxx::transaction_base& tx) {
@@ -252,6 +255,7 @@ class PgLedgerStore final : public LedgerStore {
   }
 
   void commit(const LedgerBatch& batch) override {
+    if (!batch.nettings.empty()) has_nettings_ = true;
     PgSession& lane = session_of(batch.lane);
     persistently(lane, [&] {
       std::unique_lock mine(lane.busy);
@@ -532,6 +536,7 @@ class PgLedgerStore final : public LedgerStore {
   PgLedgerSettings settings_;
   PgLease lease_;
   PgNameFilter names_;
+  std::atomic<bool> has_nettings_{true};
   std::array<PgSession, 2> lanes_;
   PgSession lookups_;
   std::int64_t epoch_ = 0;

@@ -10,6 +10,10 @@ test_an_approval_covers_what_was_shown_and_a_merchant_has_its_own_second_person(
   cases approvals
 }
 
+test_a_netting_pays_nothing_twice_and_keeps_to_the_daily_sum() {
+  cases nettings
+}
+
 test_doctor_names_what_level_2_stops_and_then_it_is_stopped() {
   cases levels
 }

@@ -491,15 +491,17 @@ class MemoryLedgerStore final : public LedgerStore {
     return KnownNetting{at->second.request_digest, at->second.id, at->second.obligations};
   }
 
-  std::optional<NettedBefore> find_netted(const std::vector<Obligation>& obligations) override {
+  std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) override {
     settings_.on_read();
+    std::vector<NettedBefore> found;
     for (std::size_t i = 0; i < obligations.size(); ++i) {
       const auto& o = obligations[i];
       const auto at = books_.netted_obligations.find({o.id, o.from, o.to});
-      if (at != books_.netted_obligations.end()) return NettedBefore{i, at->second};
+      if (at != books_.netted_obligations.end()) found.push_back({i, at->second});
     }
-    return std::nullopt;
+    return found;
   }
+  bool may_have_nettings() const override { return !books_.netted_obligations.empty(); }
 
   bool break_was_told(const std::string& kind, SettlementId settlement, const std::string& detail) override {
     settings_.on_read();

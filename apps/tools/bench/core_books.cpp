@@ -36,7 +36,8 @@ class CoreStore final : public LedgerStore {
   std::optional<KnownFunding> find_funding(const std::string&, const std::string&) override { return {}; }
   std::optional<KnownFunding> find_funding(AccountId, const std::string&) override { return {}; }
   std::optional<KnownNetting> find_netting(const std::string&, const std::string&) override { return {}; }
-  std::optional<NettedBefore> find_netted(const std::vector<Obligation>&) override { return {}; }
+  std::vector<NettedBefore> find_netted(const std::vector<Obligation>&) override { return {}; }
+  bool may_have_nettings() const override { return false; }
   std::vector<SettlementPtr> find_transfers(std::span<const std::string_view>) override { return {}; }
   PaymentHistory history_of(SettlementId) override { return {}; }
   bool break_was_told(const std::string&, SettlementId, const std::string&) override { return false; }

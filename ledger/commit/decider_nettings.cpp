@@ -1,0 +1,89 @@
+// An obligation between two banks is settled once, by an order or by a netting.
+#include "domain/bank.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "ledger/commit/decider.hpp"
+#include "text/catalogue/orders.hpp"
+#include "text/catalogue/windows.hpp"
+
+#include <set>
+
+namespace settled {
+namespace {
+ObligationKey key_of_owed(const Obligation& owed) {
+  return {short_bic(owed.from), without_outer_blanks(owed.id)};
+}
+
+bool pays_the_same(const SettlementOrder& order, const Obligation& owed) {
+  return obligation_of(order) == key_of_owed(owed) && one_bank(order.payee.bank, owed.to);
+}
+}  // namespace
+
+Refusal Decider::netted_before(const BookNetting& request) {
+  if (request.by_window) return {};
+  const auto refuse = [&](std::size_t i, JournalId journal) {
+    const auto& o = request.obligations[i];
+    return Refusal{Errc::already_resolved, "/obligations/" + std::to_string(i) + "/obligation_id",
+                   say_window("netted_before", o.id, o.from, o.to, journal.text()),
+                   say_window("not_netted_before")};
+  };
+  for (const NettingRow& row : batch_.rows.nettings) {
+    std::set<std::array<std::string_view, 3>> owed;
+    for (const auto& o : row.owed) owed.insert({o.id, o.from, o.to});
+    for (std::size_t i = 0; i < request.obligations.size(); ++i)
+      if (const auto& o = request.obligations[i]; owed.contains({o.id, o.from, o.to}))
+        return refuse(i, row.id);
+  }
+  if (const auto found = store_.find_netted(request.obligations); !found.empty())
+    return refuse(found.front().place, found.front().journal);
+  return ordered_before(request);
+}
+
+Refusal Decider::ordered_before(const BookNetting& request) {
+  std::vector<ObligationKey> keys;
+  std::ranges::transform(request.obligations, std::back_inserter(keys), key_of_owed);
+  std::unordered_map<ObligationKey, SettlementPtr, ObligationKeyHash> paying;
+  for (const KnownPayment& found : store_.find_payments(keys))
+    if (found.pays) paying.emplace(obligation_of(found.settlement->order), found.settlement);
+  each_pending([&](const RequestBatch& pending) {
+    for (const auto& [key, place] : pending.paid) paying.emplace(key, pending.rows.opened[place].settlement);
+  });
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    const Obligation& owed = request.obligations[i];
+    const auto at = paying.find(keys[i]);
+    if (at != paying.end() && (at->second->archived || pays_the_same(at->second->order, owed)))
+      return {Errc::already_resolved, "/obligations/" + std::to_string(i) + "/obligation_id",
+              say_window("ordered_before", owed.id, owed.from, at->second->id.text()),
+              say_window("not_ordered_before")};
+  }
+  return {};
+}
+
+void Decider::find_netted_orders(const std::vector<const OpenSettlements*>& requests) {
+  std::vector<const SettlementOrder*> orders;
+  std::vector<Obligation> owed;
+  for (const OpenSettlements* request : requests)
+    for (const auto& item : request->items)
+      if (const SettlementOrder& order = item.order.order; pays_obligation(order)) {
+        orders.push_back(&order);
+        owed.push_back({order.obligation_id, order.payer.bank, order.payee.bank, order.amount});
+      }
+  for (const NettedBefore& found : store_.find_netted(owed))
+    netted_.emplace(orders.at(found.place), found.journal);
+}
+
+std::optional<Refusal> Decider::netted_before(const SettlementOrder& order) const {
+  if (!pays_obligation(order) || order.allow_repeat) return std::nullopt;
+  const auto stored = netted_.find(&order);
+  JournalId netting = stored == netted_.end() ? JournalId{} : stored->second;
+  each_pending([&](const RequestBatch& pending) {
+    for (const NettingRow& row : pending.rows.nettings)
+      if (std::ranges::any_of(row.owed, [&](const Obligation& one) { return pays_the_same(order, one); }))
+        netting = row.id;
+  });
+  if (!netting) return std::nullopt;
+  return Refusal{
+      Errc::obligation_exists, "/obligation_id",
+      say_window("netted_before", order.obligation_id, order.payer.bank, order.payee.bank, netting.text()),
+      say_order("or_allow_repeat")};
+}
+}  // namespace settled

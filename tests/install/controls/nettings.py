@@ -1,0 +1,33 @@
+"""A netting beside orders, and against the daily sum."""
+import datetime
+import unittest
+
+from house import TODAY, Case
+
+
+def owed(name, amount=50_000, payer="ABIDCIAB", payee="DAKRSNDA"):
+    return {"obligation_id": name, "from_bank": payer, "to_bank": payee, "amount": str(amount), "currency": "XOF"}
+
+
+class Nettings(Case):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.house.start().add_file_bank(0)
+        cls.awa.post("connectors", name="own", type="on_us", settings={"banks": ["DAKRSNDA"]}).ok()
+        cls.kofi.approve("connector/own").ok()
+        cls.payer, _ = (cls.house.account(1_000_000, kind="vostro", bank=bank) for bank in ("ABIDCIAB", "DAKRSNDA"))
+        cls.core = cls.house.enrol("core")
+
+    def test_an_obligation_is_paid_by_a_netting_or_by_an_order(self):
+        self.core.post("nettings", obligations=[owed("NETTED")]).ok()
+        self.core.post("settlements", **owed("ORDERED")).ok()
+        for _ in range(2):
+            self.refused(self.core.post("settlements", **owed("NETTED")), 409, "was netted by")
+            self.refused(self.core.post("nettings", obligations=[owed("ORDERED")]), 409, "is paid by the order")
+            self.house.start()
+        self.core.post("settlements", **owed("NETTED"), allow_repeat=True).ok()
+
+
+if __name__ == "__main__":
+    unittest.main()
