@@ -18,6 +18,8 @@ class OnBehalf {
            const std::vector<Participant>& participants, DailySums& sums)
       : settings_(settings), core_(core), records_(records), participants_(participants), sums_(sums) {}
 
+  /// True if one person may be behind the caller, so that customers' money has a daily sum, too.
+  bool may_be_one_person(const Caller& caller) const;
   /// True if the daily sum of a client of the house applies to this bank's money.
   bool speaks_for_bank(const Caller& caller, std::string_view bic) const;
   /// The participant or bank whose money the caller would move alone. Empty: its own, or the house's.
@@ -35,8 +37,6 @@ class OnBehalf {
   void count(const DailySums::Limit& limit, const Money& amount, LedgerBatch& batch);
 
  private:
-  /// True if one person may be behind the caller, so that customers' money has a daily sum, too.
-  bool may_be_one_person(const Caller& caller) const;
   /// Nothing: there is no limit.
   std::optional<DailySums::Limit> on_behalf_limit(const Caller& caller, Currency currency) const;
 

@@ -124,13 +124,23 @@ std::optional<Refusal> NettingDesk::barred(const BookNetting& request) const {
 }
 
 std::map<Currency, std::int64_t> NettingDesk::netted_on_behalf(const Caller& caller, const DryRun& plan,
+                                                               const std::vector<Settlement>& orders,
                                                                std::string& whose) const {
   std::map<Currency, std::int64_t> sums;
+  const auto count = [&](const std::string& bank, const Money& amount) {
+    if (amount.minor <= 0 || !on_behalf_.speaks_for_bank(caller, bank)) return;
+    sums[amount.currency] = must_add(sums[amount.currency], amount.minor);
+    whose = bank;
+  };
+  const bool by_one_person = on_behalf_.may_be_one_person(caller);
+  const auto today = rfc3339(settings_.clock()).substr(0, 10);
+  // Orders that wait were counted when they came in, but for their own day.
+  for (const Settlement& s : orders)
+    if (by_one_person && s.order.settlement_date > today) count(s.order.payer.bank, s.order.amount);
+  if (!orders.empty()) return sums;
+  // A person could invent the opposite obligation, which ends a debt without a payment.
   for (const auto& position : plan.netting.multilateral)
-    if (position.net < 0 && on_behalf_.speaks_for_bank(caller, position.participant)) {
-      sums[position.currency] = must_add(sums[position.currency], -position.net);
-      whose = position.participant;
-    }
+    count(position.participant, {by_one_person ? position.out.sum : -position.net, position.currency});
   return sums;
 }
 
@@ -178,13 +188,11 @@ NettingBooked NettingDesk::book_netting(JournalId journal, const BookNetting& re
   }
   if (auto refusal = why_infeasible(*plan, request.by_window)) return {.refusal = std::move(*refusal)};
   std::string whose;
-  // Orders that wait were counted when they came in.
-  const auto on_behalf =
-      request.by_window ? std::map<Currency, std::int64_t>() : netted_on_behalf(request.caller, *plan, whose);
+  const auto on_behalf = netted_on_behalf(request.caller, *plan, orders, whose);
   for (const auto& [currency, sum] : on_behalf)
     if (auto why = on_behalf_.beyond_daily_sum(request.caller, whose, {sum, currency}); !why.empty())
-      return {
-          .refusal = {Errc::forbidden, "/obligations", std::move(why), say_control("own_key_or_mandate")}};
+      return {.refusal = {Errc::forbidden, request.by_window ? "/window" : "/obligations", std::move(why),
+                          say_control("own_key_or_mandate")}};
 
   // From here on it cannot fail.
   for (const auto& [currency, sum] : on_behalf)

@@ -34,6 +34,7 @@ class NettingDesk {
   std::optional<Refusal> barred(const BookNetting& request) const;
   /// What the netting takes from participants' vostros, by currency.
   std::map<Currency, std::int64_t> netted_on_behalf(const Caller& caller, const DryRun& plan,
+                                                    const std::vector<Settlement>& orders,
                                                     std::string& whose) const;
   std::optional<Refusal> why_infeasible(const DryRun& plan, bool by_window) const;
   /// The oldest first. Without orders that `batch` opens, because their clients have no answer yet.

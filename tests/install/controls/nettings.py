@@ -28,6 +28,13 @@ class Nettings(Case):
             self.house.start()
         self.core.post("settlements", **owed("NETTED"), allow_repeat=True).ok()
 
+    def test_a_person_neither_offsets_a_debt_nor_pays_an_order_early(self):
+        self.refused(self.awa.post("nettings", obligations=[owed("REAL"), owed("INVENTED", payer="DAKRSNDA", payee="ABIDCIAB")]), 403, "mandate")
+        order = self.core.post("settlements", **owed("LATER"), settlement_date=str(TODAY + datetime.timedelta(20))).ok()
+        window = {"currency": "XOF", "value_date": order["value_date"]}
+        self.refused(self.awa.post("nettings", window=window), 403, "mandate")
+        self.core.post("nettings", window=window).ok()
+
 
 if __name__ == "__main__":
     unittest.main()
