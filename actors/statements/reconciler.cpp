@@ -50,7 +50,7 @@ class Reconciliation {
   MatchesFound answer(const MatchByHand& request) {
     auto match = store_->try_match(request.match);
     if (!match) return {.refusal = std::move(match.refusal())};
-    if (!needs_second_person(*match)) return make_match(*match, request.caller, "");
+    if (!settings_.two_people_end_breaks) return make_match(*match, request.caller, "");
     auto asked = ask<RecordsFound>(settings_.ledger, ChangeRecord{.caller = request.caller,
                                                                   .kind = std::string(hand_match_type.name),
                                                                   .name = record_name_of(*match),
@@ -76,6 +76,11 @@ class Reconciliation {
   }
 
   MatchesFound answer(const UndoMatch& request) {
+    // Its break would stay closed, and its entry could then stand for another line.
+    if (settings_.two_people_end_breaks && store_->has_a_booking(request.id))
+      return {.refusal = {Errc::illegal_transition, "path:id",
+                          say_reconciliation("match_has_booking", request.id),
+                          say_reconciliation("retract_its_file")}};
     return decided(store_->undo(request.id, request.caller.client), "statement.unmatched", request.caller);
   }
 
@@ -144,13 +149,6 @@ class Reconciliation {
   static bool has_item(const HandMatch& match, const ItemName& item) {
     return (item.of == ItemName::Of::line && std::ranges::count(match.lines, item.id) > 0) ||
            (item.of == ItemName::Of::entry && std::ranges::count(match.entries, item.id) > 0);
-  }
-
-  /// Items that are no suggestion have a break, or will get one.
-  bool needs_second_person(const HandMatch& match) {
-    const auto is_of_match = [&](const KnownBreak& one) { return one.open && has_item(match, one.item); };
-    return settings_.two_people_end_breaks &&
-           (match.suggestion == 0 || std::ranges::any_of(store_->breaks_of(match.account), is_of_match));
   }
 
   /// `first_person` is empty if the caller acts alone.

@@ -21,6 +21,8 @@ class Explainer {
         taken_back_.insert(item.payment.id);
     for (const LeftItem& item : left.items)
       if (item.lacks_line) funded_in_doubt_.insert(item.beneficiary.account);
+    for (const LeftItem& item : left.items)
+      if (item.name.of == ItemName::Of::gap) gap_ = item.amount;
   }
 
   Consequences run() {
@@ -391,15 +393,18 @@ class Explainer {
 
   void explain_incoming(const LeftItem& line) {
     using enum Beneficiary::Funded;
-    const auto& [account, funded, rival] = line.beneficiary;
+    const auto& [account, funded, rival, has_equal_credit] = line.beneficiary;
     StatementBreak& open =
         add(difference::unknown_to_us, line, booking(line) + "It names the account " + account.text() + '.');
-    const bool may_be_no_money = rival != 0 || line.may_repeat != 0 || line.has_failed_elsewhere;
-    if (!may_be_no_money && funded != by_statement)
+    const bool may_count_twice = has_equal_credit && gap_ < 0;
+    const bool may_be_no_money =
+        may_count_twice || rival != 0 || line.may_repeat != 0 || line.has_failed_elsewhere;
+    if (!may_be_no_money && funded != by_statement && !(funded == perhaps && left_.doubts_go_to_suspense))
       open.book_to = funded == by_hand ? left_.clearing : account;
     if (rival != 0)
       open.detail +=
           " Line " + std::to_string(rival) + " of another file names it too, and may be the same money.";
+    if (may_count_twice) open.detail += " An equal credit has funded it, and the bank's balance lacks money.";
     if (may_be_no_money)
       open.detail +=
           " If the bank confirms it as a payment of its own, book it to that account. Otherwise book "
@@ -420,6 +425,7 @@ class Explainer {
   const Currency currency_;
   std::set<SettlementId> taken_back_, proved_;
   std::set<AccountId> funded_in_doubt_;
+  std::int64_t gap_ = 0;                 // what the bank has more than its lines explain
   std::set<const LeftItem*> explained_;  // by the facts of their payments
   Consequences out_;
 };

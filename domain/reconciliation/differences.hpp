@@ -45,7 +45,8 @@ struct Beneficiary {
     by_statement,  // another line with this reference has funded it
     taken_back     // the same, but that funding does not stand
   } funded = Funded::no;
-  std::int64_t rival = 0;  // a line of another file that may be the same money
+  std::int64_t rival = 0;         // a line of another file that may be the same money
+  bool has_equal_credit = false;  // it has got this amount within the last month
 };
 
 /// A line or an entry that is not matched, or several that share a reference and do not add up.
@@ -92,8 +93,9 @@ struct Leftovers {
   std::vector<SettlementId> returned_in_flight =
       {};  // a line shows their return, and their doubt has not ended
   DayNumber first_day = 0;
-  DayNumber last_due = 0;   // what was booked or reported until this day should be on a statement
-  AccountId clearing = {};  // of the currency
+  DayNumber last_due = 0;              // what was booked or reported until this day should be on a statement
+  AccountId clearing = {};             // of the currency
+  bool doubts_go_to_suspense = false;  // a credit whose account may have it already
 };
 
 /// A booked line that shows a payment as made.

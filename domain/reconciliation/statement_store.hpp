@@ -56,6 +56,8 @@ class StatementStore {
   virtual std::optional<Refusal> withdraw(StatementFileId id) = 0;
   /// True if an open break would end with it.
   virtual bool has_open_breaks(StatementFileId id) = 0;
+  /// True if the match stands, and one of its entries was posted for a line or for a break.
+  virtual bool has_a_booking(std::int64_t match) = 0;
   /// The last day for which a statement of the account was fetched.
   virtual std::optional<DayNumber> last_fetched(AccountId account) = 0;
   /// The last day of which entries are archived. Empty: none.

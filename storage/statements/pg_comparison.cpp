@@ -94,7 +94,7 @@ class Comparison {
     if (first.empty()) return false;
     const auto row = first[0];
     in_.first_day = row[0].as<DayNumber>();
-    in_.last_day = row[2].as<DayNumber>(0);
+    in_.last_day = last_day_of_evidence_ != 0 ? last_day_of_evidence_ : row[2].as<DayNumber>(0);
     const auto opening = first_opening();
     first_version_ = known_first_ = known_last_ = number_in(row[1]);
     last_version_ = number_in(row[3]);
@@ -160,8 +160,7 @@ class Comparison {
   /// What the proof of the last final statement leaves unexplained, and no booking has ended.
   void add_gap(Leftovers& left) {
     if (in_.last_day == 0) return;
-    const DayNumber last_day = last_day_of_evidence_ != 0 ? last_day_of_evidence_ : in_.last_day;
-    const auto day = day_text(last_day);
+    const auto day = day_text(in_.last_day);
     const auto gap = read_proof(work_, account_, day, false).value_or(Proof{}).unexplained().value_or(0);
     const auto known = work_.one(R"(
         select count(*), coalesce(sum(amount) filter (where last_day > $2::date), 0),
@@ -178,7 +177,7 @@ class Comparison {
                                  id_, day);
     if (const auto rest = gap - number_in(known[1]) + number_in(known[2]); rest != 0)
       left.items.push_back(
-          {.name = {ItemName::Of::gap, number_in(known[0])}, .amount = rest, .day = last_day});
+          {.name = {ItemName::Of::gap, number_in(known[0])}, .amount = rest, .day = in_.last_day});
   }
 
   /// The sum of a file that the restored backup has lost does not say which payments the bank has made.
@@ -422,7 +421,10 @@ class Comparison {
       differences.emplace(group.lines.front(),
                           sum_of(in_.lines, group.lines) - sum_of(in_.entries, group.entries));
     }
-    Leftovers left{.items = {}, .first_day = in_.first_day, .last_due = in_.last_day - in_.due_days};
+    Leftovers left{.items = {},
+                   .first_day = in_.first_day,
+                   .last_due = in_.last_day - in_.due_days,
+                   .doubts_go_to_suspense = in_.distrusts_uploads};
     for (std::uint32_t place = 0; place < matching.lines.size() && left.items.size() < Leftovers::items_max;
          ++place) {
       const OpenItem& line = in_.lines.items[place];
@@ -436,11 +438,15 @@ class Comparison {
                             .day = line.day,
                             .standing = standing});
     }
+    // At level 2, a suggestion that people leave alone does not hide its entry for good.
+    const auto may_be_missing = [this](ItemStanding entry) {
+      return entry == ItemStanding::alone || (entry == ItemStanding::suggested && in_.distrusts_uploads);
+    };
     const auto most = left.items.size() + Leftovers::items_max;
     for (std::size_t place = 0; place < matching.entries.size() && left.items.size() < most; ++place)
       if (const OpenItem& entry = in_.entries.items[place];
-          matching.entries[place] == ItemStanding::alone &&
-          (entry.day >= in_.first_day || entry.taken_back) && in_.overdue(entry))
+          may_be_missing(matching.entries[place]) && (entry.day >= in_.first_day || entry.taken_back) &&
+          in_.overdue(entry))
         left.items.push_back({.name = {ItemName::Of::entry, entry.id},
                               .amount = -entry.amount,
                               .day = entry.day,

@@ -102,6 +102,14 @@ class PgStatementStore final : public StatementStore {
                 .empty();
   }
 
+  bool has_a_booking(std::int64_t match) override {
+    constexpr const char* bookings = R"(
+        select from reconciliation_matches m join ledger_entries e on e.account_id = m.account_id and e.version = any(m.entries)
+        join journal_entries j on j.id = e.journal_id
+        where m.id = $1 and m.state = 'matched' and j.caller = 'settled' and j.idem_key ~ '^(line|entry|opening|gap) ' limit 1)";
+    return !begin()->run(bookings, match).empty();
+  }
+
   Result<MatchView> undo(std::int64_t match, const std::string& by) override {
     return committed([&](StatementWork& work) { return undo_match(work, match, by); });
   }

@@ -6,6 +6,10 @@ test_at_level_2_two_people_decide_by_effect() {
   cases by_effect
 }
 
+test_no_difference_is_hidden_by_one_client_or_booked_twice() {
+  cases breaks
+}
+
 test_an_approval_covers_what_was_shown_and_a_merchant_has_its_own_second_person() {
   cases approvals
 }

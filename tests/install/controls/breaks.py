@@ -1,0 +1,171 @@
+"""Level 2 in production: one client hides no difference, and two people book none twice."""
+import datetime
+import unittest
+
+from house import TODAY, Case
+
+
+class Breaks(Case):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.house.start()
+
+    def breaks_of(self, account):
+        return sorted((one["kind"], one["amount"]) for one in self.house.open_breaks() if one["our_account"] == account["id"])
+
+    def test_an_upload_ends_no_break_until_two_people_accept_it(self):
+        for shown, missing, kind in (([], 4_000_000, "not_at_bank"), ([(100, "a part")], 3_999_900, "amount_differs")):
+            nostro = self.house.nostro()
+            self.house.agree("reconciliation_rule/" + nostro["id"], due_days=0)
+            self.house.fund(nostro, 4_000_000, f"E2E-{nostro['external_id']}-0")
+            self.house.accept(self.house.upload(nostro, 0, shown))
+            before = self.breaks_of(nostro)
+            self.assertEqual([one[0] for one in before], [kind])
+            nearly = self.house.upload(nostro, None, [(missing - 1, "nearly")])
+            self.assertEqual(self.breaks_of(nostro), before)
+            self.awa.post(f"bank-statements/{nearly['id']}/withdraw").ok()
+            whole = self.house.upload(nostro, None, [(missing, "the rest")])
+            self.assertEqual(self.breaks_of(nostro), before)
+            self.house.accept(whole)
+            self.assertEqual(self.breaks_of(nostro), [])
+
+    def test_the_balances_of_an_upload_do_not_replace_those_of_evidence(self):
+        nostro = self.house.nostro()
+        self.house.agree("reconciliation_rule/" + nostro["id"], due_days=0)
+        self.house.fund(nostro, 4_000_000, "NEVER-CAME")
+        self.house.accept(self.house.upload(nostro, 0, []))
+        for days in (-3, 300):
+            self.house.upload(nostro, 4_000_000, [], day=TODAY + datetime.timedelta(days))
+        self.assertEqual(self.breaks_of(nostro), [("not_at_bank", "4000000")])
+
+        other = self.house.nostro()
+        self.house.upload(other, 0, [], day=TODAY + datetime.timedelta(300))
+        self.house.accept(self.house.upload(other, 0, [], day=TODAY - datetime.timedelta(5)))
+        self.house.accept(self.house.upload(other, 4_000_000, []))
+        self.assertEqual(self.breaks_of(other), [("unexplained", "4000000")])
+
+    def break_of(self, account, kind):
+        return next(one["id"] for one in self.house.open_breaks() if (one["our_account"], one["kind"]) == (account["id"], kind))
+
+    def book(self, account, kind, **more):
+        return self.awa.post(f"breaks/{self.break_of(account, kind)}/close", reason="as proposed", **more)
+
+    def test_a_gap_and_the_uploaded_line_that_fills_it_are_booked_once(self):
+        nostro = self.house.nostro()
+        self.house.accept(self.house.upload(nostro, 0, [], day=TODAY - datetime.timedelta(2)))
+        self.house.accept(self.house.upload(nostro, 70_000, []))
+        self.book(nostro, "unexplained").ok(202)
+        missing = self.house.upload(nostro, 0, [(70_000, "From a client")], day=TODAY - datetime.timedelta(1))
+        self.refused(self.kofi.approve("break_closing/" + self.break_of(nostro, "unexplained")), 409, missing["id"])
+        for kind in ("unexplained", "unknown_to_us"):
+            self.refused(self.book(nostro, kind), 409, missing["id"])
+        self.house.accept(missing)
+        self.book(nostro, "unknown_to_us").ok(202)
+        self.kofi.approve("break_closing/" + self.break_of(nostro, "unknown_to_us")).ok(200)
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((self.house.balance(nostro), self.breaks_of(nostro)), (70_000, []))
+
+    def test_an_upload_gives_a_wallet_no_money(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        forged = self.house.upload(nostro, 0, [(80_000, "For " + wallet["msisdn"])])
+        self.refused(self.book(nostro, "unknown_to_us"), 409, "statement accept " + forged["id"])
+        self.house.accept(self.house.upload(nostro, 0, [(80_000, "For " + wallet["msisdn"])]))
+        self.book(nostro, "unknown_to_us").ok(202)
+
+    def test_a_break_is_not_booked_while_a_suggestion_has_its_money(self):
+        nostro = self.house.nostro()
+        self.house.accept(self.house.upload(nostro, 0, [(60_000, "From a client")]))
+        for part in (25_000, 35_000, 7_000):
+            self.house.fund(nostro, part, f"PART-{part}")
+        self.awa.post("reconciliations").ok()
+        suggestion = self.awa.get("matches?state=suggested&account=" + nostro["id"])["data"][0]
+        self.refused(self.book(nostro, "unknown_to_us"), 409, f"match accept {suggestion['id']}")
+        self.awa.ctl("match", "undo", str(suggestion["id"]))
+        self.book(nostro, "unknown_to_us").ok(202)
+
+    def test_an_upload_does_not_hide_a_line_in_a_total(self):
+        nostro = self.house.nostro()
+        self.house.fund(nostro, 5_000_000, "NOT-SHOWN-YET")
+        real = self.house.upload(nostro, 0, [(4_000_000, "From Unknown Ltd")])
+        before = self.breaks_of(nostro)
+        self.assertIn("4000000", str(before))
+        self.house.upload(nostro, None, [(1_000_000, "the rest")], prefix="OTHER")
+        self.assertLessEqual(set(before), set(self.breaks_of(nostro)))
+        self.refused(self.awa.post(f"bank-statements/{real['id']}/withdraw"), 409, "has opened breaks")
+
+    def evidence(self, account, opening, lines, days=0):
+        file = self.house.upload(account, opening, lines, day=TODAY + datetime.timedelta(days), prefix=f"DAY{days}")
+        self.house.accept(file)
+        return file
+
+    def follow_proposal(self, account, kind):
+        closed = self.break_of(account, kind)
+        self.book(account, kind).ok(202)
+        self.kofi.approve("break_closing/" + closed).ok()
+        self.awa.post("reconciliations").ok()
+        return closed
+
+    def matches(self, account, state):
+        return self.awa.get(f"matches?state={state}&account={account['id']}")["data"]
+
+    def test_the_booking_of_a_break_is_not_freed_for_another_line(self):
+        nostro = self.house.nostro()
+        self.evidence(nostro, 0, [(9_000, "From a client")])
+        self.follow_proposal(nostro, "unknown_to_us")
+        self.refused(self.awa.post(f"matches/{self.matches(nostro, 'matched')[0]['id']}/undo"), 409, "posted for it")
+
+    def test_a_suggestion_needs_two_people_and_hides_no_entry_that_is_due(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.house.fund(nostro, 9_000, "NEVER-CAME")
+        self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])])
+        record = self.awa.post(f"matches/{self.matches(nostro, 'suggested')[0]['id']}/accept").ok(202)["history"][0]["name"]
+        self.evidence(nostro, 9_000, [], 5)
+        self.assertEqual(self.breaks_of(nostro), [("not_at_bank", "9000")])
+        self.kofi.approve("hand_match/" + record).ok()
+        self.assertEqual(self.breaks_of(nostro), [])
+
+    def test_a_late_credit_funds_no_wallet_that_has_it_from_a_slip_or_an_advice(self):
+        for by_slip in (True, False):
+            nostro, wallet = self.house.nostro(), self.house.wallet(9_000 if by_slip else 0)
+            credit = [(9_000, "For " + wallet["msisdn"])]
+            self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+            self.evidence(nostro, 0, [], -1)
+            if not by_slip:
+                self.evidence(nostro, None, credit)
+            self.evidence(nostro, 0, credit, 6)
+            self.follow_proposal(nostro, "unknown_to_us")
+            self.assertEqual(self.house.balance(wallet), 9_000)
+
+    def test_a_funding_by_hand_is_compared_before_a_break_of_its_amount_is_booked(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])])
+        self.house.fund(wallet, 9_000, "SLIP")
+        self.refused(self.book(nostro, "unknown_to_us"), 409, "settlectl reconcile")
+        self.awa.post("reconciliations").ok()
+        self.follow_proposal(nostro, "unknown_to_us")
+        self.assertEqual(self.house.balance(wallet), 9_000)
+
+    def test_money_that_was_taken_back_out_of_suspense_is_given_to_no_owner(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        file = self.evidence(nostro, 0, [(9_000, "Misread")])
+        closed = self.follow_proposal(nostro, "unknown_to_us")
+        self.awa.post(f"bank-statements/{file['id']}/retract", reason="misread").ok()
+        self.kofi.approve("statement_retraction/" + file["id"]).ok()
+        self.awa.post("reconciliations").ok()
+        self.follow_proposal(nostro, "not_at_bank")
+        self.refused(self.awa.post(f"breaks/{closed}/close", reason="hers", book_to=wallet["id"]), 409, "already_resolved")
+
+    def test_an_upload_makes_no_entry_due_and_no_gap_to_book(self):
+        nostro = self.house.nostro()
+        self.evidence(nostro, 0, [], -2)
+        self.house.fund(nostro, 9_000, "ON-ITS-WAY")
+        self.house.upload(nostro, 0, [], day=TODAY + datetime.timedelta(20))
+        self.assertEqual(self.breaks_of(nostro), [])
+        advice = self.house.upload(nostro, None, [(500, "Invented")], day=TODAY - datetime.timedelta(1))
+        self.evidence(nostro, 0, [])
+        self.refused(self.book(nostro, "unexplained"), 409, advice["id"])
+
+
+if __name__ == "__main__":
+    unittest.main()
