@@ -77,9 +77,25 @@ struct BankFileBytes {
   Refusal refusal = {};
 };
 
+/// Orders that may still be paid, and that these clients have had a hand in since then: by a replay, by an
+/// approval, or as their own that have failed and can be tried again.
+struct FindHandledOrders {
+  std::vector<std::string> clients;
+  Micros since = 0;
+};
+struct HandledOrders {
+  struct One {
+    SettlementId order;
+    std::string client;
+    Micros at = 0;
+  };
+  std::vector<One> all;
+};
+
 using PayoutReaderActor = caf::typed_actor<
     caf::replies_to<ListPayouts>::with<PayoutPage>, caf::replies_to<ReadPayoutTimeline>::with<EventPage>,
     caf::replies_to<ListDeadLetters>::with<SlicePage>, caf::replies_to<ListFiledPayments>::with<SlicePage>,
     caf::replies_to<ListBankFiles>::with<BankFilePage>,
-    caf::replies_to<ReadBankFileBytes>::with<BankFileBytes>>;
+    caf::replies_to<ReadBankFileBytes>::with<BankFileBytes>,
+    caf::replies_to<FindHandledOrders>::with<HandledOrders>>;
 }  // namespace settled

@@ -58,13 +58,15 @@ struct RevokeStolenKey {
   std::string key;
   Micros since = 0;  // 0: it was not stolen, and only keys are of interest
   bool only_list = false;
+  std::vector<SettlementId> further_orders = {};  // that only the database knows as the thief's
 };
 struct KeyRevoked {
   MadeWithKey made = {};
-  /// Those that the clients of these keys have ordered since then, and that no bank has accepted. These are
+  /// The open ones that the clients of these keys have ordered since then, and the further ones. They are
   /// recalled.
   std::vector<SettlementId> waiting_orders = {};
-  std::vector<ActionId> actions = {};  // that they have asked for. These end
+  std::vector<SettlementId> still_open = {};  // of these. Only the intake can end what holds money
+  std::vector<ActionId> actions = {};         // that they have asked for. These end
 };
 
 struct RecordsFound {

@@ -97,7 +97,10 @@ int revoke_key(const Context& context, const KeyFlags& o) {
     if (!confirmed(say_control("theft_confirm"), say_control("theft_give_yes"))) return exit_failed;
   }
   const json ended = show(false);
-  print(context.json ? verbatim(dumped(ended)) : say_control("theft_ended", o.id));
+  const json& sent = ended.at("sent_orders");
+  for (const json& id : sent) print_err(say_control("theft_sent", id.get<std::string>()));
+  const auto outcome = sent.empty() ? say_control("theft_ended", o.id) : say_ctl("ctl_key_revoked", o.id);
+  print(context.json ? verbatim(dumped(ended)) : outcome);
   return exit_ok;
 }
 

@@ -326,7 +326,9 @@ std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
 std::optional<KeyRevoked> Decider::revoke_stolen_key(const RevokeStolenKey& request) {
   // A settlement that this batch has opened or moved cannot end in it, too.
   if (!batch_.rows.opened.empty() || !batch_.rows.changed.empty()) return std::nullopt;
-  return book_.rule_desk.revoke_stolen_key(request, batch_.rows);
+  const auto further = recorded(request.further_orders);
+  if (!further) return std::nullopt;
+  return book_.rule_desk.revoke_stolen_key(request, *further, batch_.rows);
 }
 
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {

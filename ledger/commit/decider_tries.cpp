@@ -38,7 +38,8 @@ bool ended_unpaid(const Settlement& s) {
 /// False if nothing that becomes known about it can matter to a later try.
 bool matters_later(const Settlement& s) {
   if (s.archived || (collects(s.order) && s.status == Status::COMPLETED)) return false;
-  return s.sent_at != 0 || s.order.first_try || is_slice(s.order) || failed_for_compliance(s);
+  return s.sent_at != 0 || s.order.first_try || is_slice(s.order) || failed_for_compliance(s) ||
+         s.stopped == Stop::recalled;
 }
 }  // namespace
 

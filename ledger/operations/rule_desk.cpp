@@ -8,6 +8,7 @@
 #include "text/catalogue/windows.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace settled {
 namespace {
@@ -74,12 +75,6 @@ std::vector<Refusal> check_open_payments(const auto& change, const OpenOrders& o
            say_connector("drain_first")}};
 }
 
-/// Money in transit must arrive somewhere, and a row ends with its file, from which it can be run again.
-bool can_be_kept_back(const Settlement& s) {
-  if (s.order.job || out_of_transit(s.order) || reverses(s.order)) return false;
-  return holds_nothing(s.status) || (s.accepted_at == 0 && !collects(s.order));
-}
-
 /// A bank's name moves no money, and a suspension cannot wait for a second person.
 bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
   const auto& bank = request.put_bank;
@@ -110,19 +105,28 @@ RecordsFound RuleDesk::decide_record(const DecideRecord& request, LedgerBatch& b
   return decided;
 }
 
-KeyRevoked RuleDesk::revoke_stolen_key(const RevokeStolenKey& request, LedgerBatch& batch) {
+KeyRevoked RuleDesk::revoke_stolen_key(const RevokeStolenKey& request,
+                                       const std::vector<SettlementPtr>& further, LedgerBatch& batch) {
   KeyRevoked revoked{records_.revoke_stolen(request, settings_.clock(), core_, batch)};
-  for (const auto& [id, s] : open_.all())
-    if (can_be_kept_back(s) && revoked.made.is_by_thief(s->caller, s->created_at))
-      revoked.waiting_orders.push_back(id);
-  std::sort(revoked.waiting_orders.begin(), revoked.waiting_orders.end());
   for (const OperatorAction& action : actions_.all()) {
     if (!revoked.made.is_by_thief(action.requested_by, action.requested_at)) continue;
     revoked.actions.push_back(action.id);
     if (!request.only_list) actions_.supersede(action, settings_.clock(), core_, batch);
   }
-  if (!request.only_list)
-    for (const SettlementId id : revoked.waiting_orders) steps_.stop(open_.at(id), Stop::recalled, batch);
+  std::map<SettlementId, SettlementPtr> orders;
+  for (const SettlementPtr& s : further)
+    if (s->id) orders.emplace(s->id, s);
+  // A row ends with its file, from which it can be run again.
+  for (const auto& [id, s] : open_.all())
+    if (!s->order.job && revoked.made.is_by_thief(s->caller, s->created_at)) orders.emplace(id, s);
+  for (const auto& [id, s] : orders) {
+    if (reverses(s->order)) continue;
+    revoked.waiting_orders.push_back(id);
+    if (request.only_list) continue;
+    // Nothing follows a payment that is stopped, but money in transit must go back.
+    if (!out_of_transit(s->order)) steps_.stop(s, Stop::recalled, batch);
+    if (open_.find(id)) revoked.still_open.push_back(id);
+  }
   return revoked;
 }
 

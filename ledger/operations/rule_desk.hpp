@@ -33,7 +33,8 @@ class RuleDesk {
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
   /// Of a record that only takes effect; LedgerBook::decide_record knows those that move money.
   RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch);
-  KeyRevoked revoke_stolen_key(const RevokeStolenKey& request, LedgerBatch& batch);
+  KeyRevoked revoke_stolen_key(const RevokeStolenKey& request, const std::vector<SettlementPtr>& further,
+                               LedgerBatch& batch);
 
  private:
   const LedgerBookSettings& settings_;

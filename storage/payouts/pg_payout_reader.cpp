@@ -1,16 +1,21 @@
 #include "storage/payouts/pg_payout_reader.hpp"
 
+#include "domain/settlements/kinds.hpp"
 #include "security/secret.hpp"
 #include "security/secrets/file_cipher.hpp"
 #include "storage/bank_files/pg_bank_file_rows.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_event.hpp"
 #include "storage/rows/pg_filter.hpp"
+#include "storage/rows/pg_flows.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bank_files.hpp"
 
+#include <fmt/format.h>
 #include <pqxx/pqxx>
 
 namespace settled {
@@ -92,6 +97,42 @@ SlicePage looked_up(pqxx::work& tx, const ListDeadLetters& q, FileCipher&) {
   return page_of(slices_with(tx, ids, "s.id desc", q.only_owner, or_null(q.before), q.limit + 1), q.limit);
 }
 
+// A replay has the client of its dead letter, so only its first event names its author.
+HandledOrders looked_up(pqxx::work& tx, const FindHandledOrders& q, FileCipher&) {
+  constexpr const char* handled = R"(
+      with recursive payable as (
+        select id, caller, created_at, parent, payout, job from settlement_transactions
+        where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
+        union all
+        select id, caller, created_at, parent, payout, job from settlement_transactions
+        where status in ('FAILED','ROLLED_BACK') and finalized_at >= $2 and job is null and stopped not in ('recalled','dismissed')
+          and (payout is not null or {})),
+      hands(id, client, at) as (
+        select id, caller, created_at from payable where parent is null and job is null
+        union all
+        select id, payload::json ->> 'client', created_at from payable,
+          lateral (select payload from events where subject = id order by seq limit 1) first
+        where payout is not null and parent is not null
+        union all
+        select coalesce(slice.id, named.id), signer.* from operator_actions a
+        cross join lateral (values (a.requested_by, a.requested_at), (a.approved_by, a.approved_at)) signer
+        join settlement_transactions named on named.id = a.settlement_id
+        left join settlement_transactions slice on slice.payout = named.payout
+        where a.kind = 'decide' and a.state = 'approved' and a.approved_at >= $2),
+      followed as (
+        select * from hands where client = any($1::text[]) and at >= $2
+        union select next.id, client, at from followed join payable next on next.parent = followed.id)
+      select * from followed where id in (select id from payable))";
+  PgArray clients(PgArray::Of::text);
+  for (const std::string& one : q.clients) clients.text(one);
+  HandledOrders found;
+  for (const auto& row : tx.exec_params(
+           fmt::format(handled, flow_where([](const FlowRow& flow) { return flow.pays_obligation; })),
+           pqxx::binarystring(clients.bytes()), rfc3339(q.since)))
+    found.all.push_back({{uuid_in(row[0])}, row[1].c_str(), micros_from(row[2].c_str())});
+  return found;
+}
+
 SlicePage looked_up(pqxx::work& tx, const ListFiledPayments& q, FileCipher&) {
   constexpr const char* ids = R"(
       select settlement_id from bank_file_payments where file_id = $1 and ($2::uuid is null or settlement_id < $2)
@@ -152,9 +193,10 @@ PayoutReaderActor::behavior_type pg_payout_reader(PayoutReaderSelf self, Databas
                                                   std::shared_ptr<FileCipher> cipher) {
   self->state.database_url = std::move(database_url);
   self->state.cipher = std::move(cipher);
-  return {looks_up<ListPayouts, PayoutPage>(self),     looks_up<ReadPayoutTimeline, EventPage>(self),
-          looks_up<ListDeadLetters, SlicePage>(self),  looks_up<ListFiledPayments, SlicePage>(self),
-          looks_up<ListBankFiles, BankFilePage>(self), looks_up<ReadBankFileBytes, BankFileBytes>(self)};
+  return {looks_up<ListPayouts, PayoutPage>(self),         looks_up<ReadPayoutTimeline, EventPage>(self),
+          looks_up<ListDeadLetters, SlicePage>(self),      looks_up<ListFiledPayments, SlicePage>(self),
+          looks_up<ListBankFiles, BankFilePage>(self),     looks_up<ReadBankFileBytes, BankFileBytes>(self),
+          looks_up<FindHandledOrders, HandledOrders>(self)};
 }
 
 std::vector<PayoutView> read_payouts(pqxx::work& tx, const std::vector<Uuid>& ids) {

@@ -7,6 +7,8 @@
 #include "http/resources/setup/keys.hpp"
 #include "text/catalogue/controls.hpp"
 
+#include <set>
+
 namespace settled {
 namespace {
 struct Revocation {
@@ -24,6 +26,7 @@ struct Offspring {
   KeyRevoked in_ledger;
   std::vector<Webhook> webhooks;
   std::vector<BulkJob> files = {};
+  std::set<SettlementId> orders = {}, sent_orders = {};
 
   std::vector<AccessKey> living_keys(const Revocation& wish) const {
     std::vector<AccessKey> keys;
@@ -51,7 +54,8 @@ void show_in_body(Ticket& ticket, const Revocation& wish, const Offspring& found
   const auto record_json = [](const Record& one) {
     return JsonObject{}.text("kind", one.kind).text("name", one.name).done();
   };
-  // Records and orders name only their client, so they would all stand in a list that has no beginning.
+  const auto id_json = [](auto id) { return json_string(id.text()); };
+  // Records name only their client, so they would all stand in a list that has no beginning.
   const auto if_stolen = [&](std::string list) { return wish.stolen_since ? std::move(list) : "[]"; };
   answer_json(ticket, 200, [&](std::string& out) {
     out = JsonObject{}
@@ -61,14 +65,12 @@ void show_in_body(Ticket& ticket, const Revocation& wish, const Offspring& found
               .raw("webhooks", json_array(found.webhooks, webhook_json))
               .raw("identities", if_stolen(json_strings(made.identities)))
               .raw("proposals", if_stolen(json_array(made.proposals, record_json)))
-              .raw("actions", if_stolen(json_array(found.in_ledger.actions,
-                                                   [](ActionId id) { return json_string(id.text()); })))
+              .raw("actions", if_stolen(json_array(found.in_ledger.actions, id_json)))
               .raw("files",
                    json_array(found.files, [](const BulkJob& job) { return json_string(job.id.text()); }))
               .raw("changes", json_array(made.changes, record_json))
-              .raw("waiting_orders",
-                   if_stolen(json_array(found.in_ledger.waiting_orders,
-                                        [](SettlementId id) { return json_string(id.text()); })))
+              .raw("waiting_orders", json_array(found.orders, id_json))
+              .raw("sent_orders", json_array(found.sent_orders, id_json))
               .done();
   });
 }
@@ -87,6 +89,40 @@ void show_in_headers(Ticket& ticket, const Revocation& wish, const Offspring& fo
   ticket.answer(std::move(response));
 }
 
+/// All at once, so that few commits take them. One that cannot be cancelled may have left.
+void cancel_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+                   const std::shared_ptr<Offspring>& found, const std::vector<SettlementId>& open) {
+  if (open.empty()) return show_in_body(*ticket, wish, *found);
+  const auto unanswered = std::make_shared<std::size_t>(open.size());
+  const auto reason = say_control("key_was_stolen", wish.key).in(Lang::en);
+  for (const SettlementId id : open)
+    desk.ask_besides<ActionAnswered>(&FrontActors::intake, CancelSettlement{wish.caller, id, reason}, ticket,
+                                     [=](Ticket& t, const ActionAnswered* answer) {
+                                       if (!answer || answer->refusal.code != Errc::ok)
+                                         found->sent_orders.insert(id);
+                                       if (--*unanswered == 0) show_in_body(t, wish, *found);
+                                     });
+}
+
+void follow_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+                   const std::shared_ptr<Offspring>& found) {
+  const KeyRevoked& first = found->in_ledger;
+  found->orders.insert(first.waiting_orders.begin(), first.waiting_orders.end());
+  FindHandledOrders question{.clients = {}, .since = first.made.keys.front().since};
+  for (const auto& stolen : first.made.keys) question.clients.push_back(stolen.key.client);
+  desk.ask<HandledOrders>(
+      &FrontActors::payouts, question, ticket, [=](Ticket& t, const HandledOrders& handled) {
+        RevokeStolenKey rest{wish.caller, wish.key, question.since};
+        for (const auto& one : handled.all)
+          if (found->in_ledger.made.is_by_thief(one.client, one.at) && found->orders.insert(one.order).second)
+            rest.further_orders.push_back(one.order);
+        if (!wish.ends_all()) return show_in_body(t, wish, *found);
+        desk.ask<KeyRevoked>(&FrontActors::ledger, rest, ticket, [=](Ticket&, const KeyRevoked& stopped) {
+          cancel_orders(desk, ticket, wish, found, stopped.still_open);
+        });
+      });
+}
+
 bool has_signed(const MadeWithKey& thief, const BulkJob& job, Micros now) {
   // A file that a system has uploaded does not say when its first person has signed.
   const Micros signed_by = job.first_person == job.uploaded_by ? job.uploaded_at
@@ -99,10 +135,13 @@ bool has_signed(const MadeWithKey& thief, const BulkJob& job, Micros now) {
 
 /// Stops the files from this place on. One that is being checked is refused at the end of its check.
 void halt_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
-                const std::shared_ptr<const Offspring>& found, std::size_t place) {
-  if (!wish.ends_all() || place == found->files.size()) return show_in_body(*ticket, wish, *found);
+                const std::shared_ptr<Offspring>& found, std::size_t place) {
+  if (!wish.ends_all() || place == found->files.size()) return follow_orders(desk, ticket, wish, found);
   const BulkJob& job = found->files[place];
-  const ChangeBulk halt{.job = job.id, .step = BulkStep::stop, .caller = wish.caller};
+  const ChangeBulk halt{.job = job.id,
+                        .step = BulkStep::stop,
+                        .caller = wish.caller,
+                        .note = say_control("key_was_stolen", wish.key)};
   desk.ask<BulkFound>(
       &FrontActors::bulk, halt, ticket,
       [=](Ticket&, const BulkFound&) { halt_files(desk, ticket, wish, found, place + 1); },
@@ -200,7 +239,7 @@ Resource key_revocation_resource() {
   "stolen_since": {"type": "string", "description": "A day or a time. What the key has made since then ends with it. The key may be revoked already.", "examples": ["2026-12-24T18:00:00Z"]},
   "dry_run": {"type": "boolean", "description": "Only the list: nothing ends."}}},
 "RecordName": {"type": "object", "required": ["kind", "name"], "properties": {"kind": {"type": "string"}, "name": {"type": "string"}}},
-"MadeWithKey": {"type": "object", "required": ["key", "all_ended", "keys", "webhooks", "identities", "proposals", "actions", "files", "changes", "waiting_orders"], "properties": {
+"MadeWithKey": {"type": "object", "required": ["key", "all_ended", "keys", "webhooks", "identities", "proposals", "actions", "files", "changes", "waiting_orders", "sent_orders"], "properties": {
   "key": {"type": "string"}, "all_ended": {"type": "boolean", "description": "False: what is listed goes on."},
   "keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}, "description": "Its successors, and the keys that they have made, as they were before this request."},
   "webhooks": {"type": "array", "description": "One that they have made is removed. One that they have changed is disabled.", "items": {"type": "object", "required": ["id", "origin", "state"], "properties": {
@@ -210,7 +249,8 @@ Resource key_revocation_resource() {
   "actions": {"type": "array", "items": {"type": "string"}, "description": "Requests for a second person, which end."},
   "files": {"type": "array", "items": {"type": "string"}, "description": "Files of payments that they have uploaded or signed. They are stopped."},
   "changes": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}, "description": "Other records that they have changed or approved. These stay: read them."},
-  "waiting_orders": {"type": "array", "items": {"type": "string"}, "description": "Orders of these clients since then that no bank has accepted. They are not sent any more."}}}
+  "waiting_orders": {"type": "array", "items": {"type": "string"}, "description": "Unpaid orders that these clients have sent, replayed or approved since then. They are recalled."},
+  "sent_orders": {"type": "array", "items": {"type": "string"}, "description": "Those of them that may have left already, and end as their banks say."}}}
 })json",
       .routes = {
           {.method = "POST",

@@ -3,7 +3,7 @@ import datetime
 import unittest
 from pathlib import Path
 
-from house import TODAY, Case, eventually
+from house import OTHER_IBAN, TODAY, Case, eventually
 
 
 class Approvals(Case):
@@ -73,6 +73,33 @@ class Approvals(Case):
         approver.post(f"approvals/{owners['id']}/approve", digest=owners["digest"]).ok()
         eventually(lambda: self.house.balance(shop.wallet) == 94_000)
         self.kofi.ctl("verify")
+
+    def test_what_a_stolen_key_has_queued_replayed_or_approved_is_not_paid(self):
+        shop, _, approver = self.team_of("looted", 5_000)
+        thief = self.house.enrol("looted-till", participant="looted")
+        for count, client in enumerate((thief, shop), 1):
+            self.house.bank_refuses_next()
+            client.payout(shop.wallet, 100 * count).ok()
+            eventually(lambda: len(shop.get("dead-letters")["data"]) == count)
+        owners, thiefs = shop.get("dead-letters")["data"]
+        self.set_gathering(600_000)
+        self.addCleanup(self.set_gathering, 100)
+        thief.post(f"dead-letters/{owners['id']}/replay", beneficiary={"name": "A Friend", "iban": OTHER_IBAN, "bank": "ABIDCIAB"}).ok()
+        payouts = [thief.payout(shop.wallet, 300).ok()["id"], shop.payout(shop.wallet, 9_000).ok()["id"], owners["payout"]]
+        waiting = approver.get("approvals")["data"][0]
+        approver.post(f"approvals/{waiting['id']}/approve", digest=waiting["digest"]).ok()
+        eventually(lambda: all(shop.get("payouts/" + one)["slices"][-1]["status"] == "queued" for one in payouts))
+        for stolen in (thief, approver):
+            self.awa.post(f"keys/{stolen.key_id}/revoke", stolen_since=str(TODAY)).ok()
+        eventually(lambda: all(shop.get("payouts/" + one)["outcome"] == "failed" for one in payouts))
+        self.refused(shop.post(f"dead-letters/{thiefs['id']}/replay"), 409, "was recalled")
+        self.assertEqual(shop.get("accounts/" + shop.wallet["id"])["available"], "100000")
+        self.kofi.ctl("verify")
+
+    def set_gathering(self, milliseconds):
+        self.awa.ctl("connector", "set", "files", f"gather_ms={milliseconds}")
+        self.kofi.approve("connector/files").ok()
+        self.house.start()
 
     def test_no_file_of_a_stolen_key_is_left_to_approve(self):
         stolen, wallet, payee = self.house.enrol("clerk", person=True), self.house.wallet(900_000), self.house.wallet()
