@@ -47,6 +47,7 @@ void Process::start() {
     certificate = std::make_unique<PortCertificate>(config.server.tls, data_dir);
   cipher = std::make_shared<FileCipher>(config.secrets, config.storage.encrypt_files);
   house_policy = std::make_shared<const Policy>(policy_of(config));
+  watchdog = std::make_unique<PgWatchdog>();
   start_database();
   start_sandbox();
   take_keys();
@@ -70,6 +71,7 @@ void Process::stop() {
   identity_provider.reset();
   traces.reset();
   sandbox.reset();
+  watchdog.reset();
   if (postgres) postgres->stop();
 }
 

@@ -15,6 +15,7 @@
 #include "security/secrets/file_cipher.hpp"
 #include "security/signing/signer.hpp"
 #include "storage/database_url.hpp"
+#include "storage/pg/pg_watchdog.hpp"
 #include "telemetry/metrics.hpp"
 
 #include <atomic>
@@ -48,6 +49,7 @@ struct Process {
   std::unique_ptr<PortCertificate> certificate;  // none: plain HTTP
   std::unique_ptr<PrivatePostgres> postgres;
   DatabaseUrl database_url, replica_url;
+  std::unique_ptr<PgWatchdog> watchdog;
   std::shared_ptr<FileCipher> cipher;
   const Signers signers{config.hsm, !has_production_rules(config.environment)};
   std::unique_ptr<SandboxChild> sandbox;

@@ -51,9 +51,10 @@ int show_cluster(const Context& context) {
   const json& nodes = cluster.at("nodes");
   const bool has_standby = std::any_of(nodes.begin(), nodes.end(),
                                        [](const json& node) { return node.at("can_take_over") == true; });
-  return cluster.at("answered_by").is_null() || (cluster.at("reaches_owner") == true && has_standby)
-             ? exit_ok
-             : exit_failed;
+  if (cluster.at("answered_by").is_null()) return exit_ok;
+  const bool can_commit = cluster.at("database_trouble").is_null() &&
+                          (cluster.at("synchronous") != true || !cluster.at("replicas").empty());
+  return cluster.at("reaches_owner") == true && has_standby && can_commit ? exit_ok : exit_failed;
 }
 
 int hand_ledger_over(const Context& context, const std::string& to) {

@@ -125,6 +125,7 @@ PgConnection::PgConnection(const DatabaseUrl& url, PgServer server)
       generation_(url.generation()),
       policy_(connection_string(url.text(), url.replica ? PgServer::any : server)) {
   init();
+  watched_ = std::make_unique<WatchedSession>(handle(), policy_.options());
   usual_receiver_ = PQsetNoticeReceiver(handle(), take_notice, this);
 }
 
@@ -148,7 +149,10 @@ void PgConnection::expect_replicated() {
       pqxx::nontransaction(*this).exec1("show synchronous_standby_names")[0].size() == 0)
     throw pqxx::broken_connection("the database has no synchronous standby");
 }
-PgConnection::~PgConnection() noexcept { close(); }
+PgConnection::~PgConnection() noexcept {
+  watched_.reset();
+  close();
+}
 
 std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url, PgServer server) {
   std::unique_ptr<PgConnection> db;
@@ -177,17 +181,18 @@ std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url
 
 std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url, PgServer server) {
   auto db = pg_connect_plainly(database_url, server);
+  db->expect_answers_within(usual_statement_max);
   pqxx::nontransaction session(*db);
-  session.exec(
-      "set statement_timeout = '30s'; set lock_timeout = '5s'; set idle_in_transaction_session_timeout = "
-      "'5s'; "
-      "set synchronous_commit = on; set timezone = 'UTC'; set datestyle = 'ISO'; set jit = off; "
-      // The second lane's transaction begins before the first lane's commit, and must still see it.
-      "set default_transaction_isolation = 'read committed'; "
-      // The server must notice a cut network, too. Otherwise a dead session of ours would keep its lock for
-      // hours.
-      "set tcp_keepalives_idle = 2; set tcp_keepalives_interval = 1; set tcp_keepalives_count = 3; "
-      "set tcp_user_timeout = 4000; set client_connection_check_interval = '2s'");
+  session.exec("set statement_timeout = '" + std::to_string(usual_statement_max.count()) +
+               "s'; set lock_timeout = '5s'; set idle_in_transaction_session_timeout = "
+               "'5s'; "
+               "set synchronous_commit = on; set timezone = 'UTC'; set datestyle = 'ISO'; set jit = off; "
+               // The second lane's transaction begins before the first lane's commit, and must still see it.
+               "set default_transaction_isolation = 'read committed'; "
+               // The server must notice a cut network, too. Otherwise a dead session of ours would keep its
+               // lock for hours.
+               "set tcp_keepalives_idle = 2; set tcp_keepalives_interval = 1; set tcp_keepalives_count = 3; "
+               "set tcp_user_timeout = 4000; set client_connection_check_interval = '2s'");
   if (mutant("async_commit")) session.exec("set synchronous_commit = off");
   return db;
 }

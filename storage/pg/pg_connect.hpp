@@ -1,6 +1,7 @@
 // How we connect to PostgreSQL: time-outs that notice a dead server, and settings that make commits durable.
 #pragma once
 #include "storage/database_url.hpp"
+#include "storage/pg/pg_watchdog.hpp"
 
 #include <pqxx/connection>
 
@@ -17,6 +18,9 @@ namespace settled {
 /// SQLSTATEs that several files use.
 inline constexpr const char* statement_cancelled = "57014";  // also by its own time limit
 inline constexpr const char* lock_not_available = "55P03";
+
+/// The statement_timeout of pg_connect.
+inline constexpr std::chrono::seconds usual_statement_max{30};
 
 /// A database URL that cannot be read. The message contains no part of a password.
 struct WrongDatabaseUrl : std::runtime_error {
@@ -52,6 +56,11 @@ class PgConnection final : public pqxx::connection_base {
   /// Its login was replaced. Open another session before the next work: the server may soon drop its user.
   bool outdated() const { return url_.generation() != generation_; }
 
+  /// Follows the session's statement_timeout, which a server that hangs cannot enforce. 0: there is none.
+  void expect_answers_within(std::chrono::seconds timeout) const {
+    watched_->deadline = timeout.count() == 0 ? timeout : timeout + std::chrono::seconds(5);
+  }
+
   /// Call after a commit, before anything depends on it. Throws pqxx::broken_connection if a standby that
   /// should have it may lack it. The commit is then in doubt.
   void expect_replicated();
@@ -73,6 +82,7 @@ class PgConnection final : public pqxx::connection_base {
   const DatabaseUrl url_;
   const int generation_;
   Policy policy_;
+  std::unique_ptr<WatchedSession> watched_;
   void (*usual_receiver_)(void*, const pg_result*) = nullptr;
   bool wait_was_cancelled_ = false;
 };

@@ -46,6 +46,7 @@ std::string one_line(std::string text) {
 /// Reads all accounts and all open settlements. REQUIRES: `tx` is a transaction of this session.
 void read_books(pqxx::transaction_base& tx, const PgConnection& session, LedgerSnapshot& snapshot) {
   tx.exec0("set local statement_timeout = '10min'");  // there may be millions of accounts
+  session.expect_answers_within(std::chrono::minutes(10));
   // The server's estimate, which costs nothing. It is -1 for a table that was never analysed.
   const auto sizes = tx.exec1(
       "select greatest(a.reltuples, 0)::bigint, greatest(w.reltuples, 0)::bigint from pg_class a, pg_class w "
@@ -99,6 +100,7 @@ class PgLedgerStore final : public LedgerStore {
       snapshot.chain_started = hash.size() == snapshot.last_hash.size();
       if (snapshot.chain_started) std::copy(hash.begin(), hash.end(), snapshot.last_hash.begin());
       read_books(tx, *lanes_[0].db, snapshot);
+      lanes_[0].db->expect_answers_within(usual_statement_max);
       read_decisions(tx, snapshot);
       snapshot.in_transit = read_transit(tx);
       if (!snapshot.records.names(risk_rule_type.name).empty())

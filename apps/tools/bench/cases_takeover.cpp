@@ -101,7 +101,8 @@ class ThreeNodes {
     Round round;
     lose_owner(SIGKILL, "kill", round);
     lose_owner(SIGSTOP, "freeze", round);
-    lose_primary(round);
+    lose_primary(&LocalCluster::lose_primary, "failover", round);
+    lose_primary(&LocalCluster::hang_primary, "hang", round);
     hand_over(round);
     return round;
   }
@@ -184,9 +185,9 @@ class ThreeNodes {
     await_rest();
   }
 
-  void lose_primary(Round& round) {
+  void lose_primary(void (LocalCluster::*strike)(), const std::string& name, Round& round) {
     const int node = standby();
-    cluster_.lose_primary();
+    (cluster_.*strike)();
     auto first_commit = std::async(std::launch::async, [this] {
       tools::eventually([this] {
         try {
@@ -200,9 +201,8 @@ class ThreeNodes {
     });
     const auto began = now_us();
     get_accepted(node);
-    round["without database"] = ms_since(began);
-    round["failover"] =
-        std::max(0.0, round["without database"] - static_cast<double>(first_commit.get() - began) / 1e3);
+    const double outage = round[name == "failover" ? "without database" : name + " in all"] = ms_since(began);
+    round[name] = std::max(0.0, outage - static_cast<double>(first_commit.get() - began) / 1e3);
     await_rest();
   }
 
@@ -251,6 +251,7 @@ std::vector<Result> takeover(Lab& lab) {
   add_worst("freeze", "ms", 10'000);
   add_worst("freeze-paid", "ms", 2'000);
   add_worst("failover", "ms", 3'000);
+  add_worst("hang", "ms", 10'000);
   add_worst("handover", "ms", {});
   add_worst("failed", "requests", 0);
   for (const auto broken = nodes.faults(); Result & result : results) {

@@ -94,6 +94,7 @@ class ClusterRound {
   void kill_standby() { end(standby_, SIGKILL); }
   void cut_owner_from_database() { cluster_.cut_from_database(owner_); }
   void lose_primary() { cluster_.lose_primary(); }
+  void hang_primary() { cluster_.hang_primary(); }
 
   void cut_owner_from_standbys() {
     for (int n = 0; n < LocalCluster::size; ++n)
@@ -196,6 +197,7 @@ ClusterStrike cluster_strike_of(const Options& options, int round) {
                                   {"owner cut from the database", &ClusterRound::cut_owner_from_database},
                                   {"standby cut from the database", &ClusterRound::cut_standby_from_database},
                                   {"primary lost", &ClusterRound::lose_primary},
+                                  {"primary hangs", &ClusterRound::hang_primary},
                                   {"hand-over", &ClusterRound::hand_over},
                                   {"rolling restart", &ClusterRound::restart_in_turn}});
   std::erase_if(all, [&](const ClusterStrike& one) {

@@ -35,6 +35,7 @@ class LocalCluster {
   int owner(int not_this = -1) const;
   void cut_from_database(int from) const;
   void lose_primary();
+  void hang_primary() { patroni_.freeze(patroni_.primary()); }
 
   RunningSettled& node(int n) { return nodes_.at(static_cast<std::size_t>(n)); }
   const Machines& machines() const { return machines_; }

@@ -11,6 +11,7 @@
 #include <fstream>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <utility>
 
 namespace settled::tools {
 namespace {
@@ -46,7 +47,8 @@ Patroni::~Patroni() {
   // An immediate shutdown, unlike a kill, gives the shared memory back.
   for (Member& member : members_) kill_child_process(member.patroni);
   for (int i = 0; i < size; ++i) {
-    for (const pid_t process : processes_in(home_of(i) / "data")) ::kill(process, SIGQUIT);
+    for (const pid_t process : processes_in(home_of(i) / "data"))
+      ::kill(process, at(i).frozen ? SIGKILL : SIGQUIT);
     eventually([&] { return processes_in(home_of(i) / "data").empty(); }, std::chrono::seconds(10));
   }
   kill_child_process(etcd_);
@@ -105,6 +107,7 @@ postgresql:
 void Patroni::start_missing() {
   const auto user = ::geteuid() == 0 ? unix_user("postgres") : std::nullopt;
   for (int i = 0; i < size; ++i) {
+    if (std::exchange(members_.at(static_cast<std::size_t>(i)).frozen, false)) kill(i);
     if (at(i).patroni != 0) continue;
     const auto home = home_of(i);
     make_private(home, user);
@@ -128,7 +131,7 @@ std::string Patroni::url(const std::string& user) const {
 
 int Patroni::member_that_is(const char* path) const {
   for (int i = 0; i < size; ++i)
-    if (at(i).patroni != 0 &&
+    if (at(i).patroni != 0 && !at(i).frozen &&
         Web(fmt::format("http://{}:{}", machines_.address(first_ + i), at(i).api_port)).get(path).status ==
             200)
       return i;
@@ -152,6 +155,13 @@ void Patroni::await_whole() const {
            status.text("replication/1/state") == "streaming" && member_that_is("/sync") >= 0;
   };
   await_patroni(whole, "PostgreSQL lacks a standby: see the logs in " + folder_.string());
+}
+
+void Patroni::freeze(int member) {
+  members_.at(static_cast<std::size_t>(member)).frozen = true;
+  ::kill(at(member).patroni, SIGSTOP);
+  for (int pass = 0; pass < 2; ++pass)  // a session may begin during the first one
+    for (const pid_t process : processes_in(home_of(member) / "data")) ::kill(process, SIGSTOP);
 }
 
 void Patroni::kill(int member) {

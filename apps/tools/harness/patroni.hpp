@@ -32,12 +32,15 @@ class Patroni {
   void await_whole() const;
   /// Patroni and PostgreSQL at once, as when the machine dies.
   void kill(int member);
+  /// The same two stand still, as when the disk hangs. They stay so until `start_missing` replaces them.
+  void freeze(int member);
   void start_missing();
 
  private:
   struct Member {
     int port = 0, api_port = 0;
     pid_t patroni = 0;
+    bool frozen = false;
   };
   const Member& at(int member) const { return members_.at(static_cast<std::size_t>(member)); }
   std::filesystem::path home_of(int member) const { return folder_ / ("pg" + std::to_string(member + 1)); }

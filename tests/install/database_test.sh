@@ -1,0 +1,46 @@
+# shellcheck shell=bash
+# A PostgreSQL that hangs, that publishes its tables, or that is a replica.
+# shellcheck source=tests/install/cluster_fixture.sh
+source "$SETTLED_SOURCE/tests/install/cluster_fixture.sh"
+
+signal_primary() {
+  local postmaster
+  postmaster=$(head -1 pg/data/postmaster.pid)
+  kill "-$1" "$postmaster"
+  xargs kill "-$1" <"/proc/$postmaster/task/$postmaster/children" || true # one may just have ended
+}
+
+start_with_replica() {
+  start_postgres
+  books=$(new_database books)
+  start_replica
+  sql "alter system set synchronous_standby_names = '*'"
+  sql 'select pg_reload_conf()' >said
+  DATABASE_URL=${books%/*},127.0.0.1:$replica_port/books start_development
+  open_accounts
+  pay before
+}
+
+test_a_primary_that_hangs_is_reported_and_left_for_its_promoted_standby() {
+  start_with_replica
+  trap 'signal_primary CONT; clean_up' EXIT
+  signal_primary STOP
+  eventually metric 'settled_database_up 0'
+  as_postgres pg_ctl -D "$PWD/pg/replica" promote >>postgres.log
+  eventually order after
+  eventually paid_once_each 2 settled-dev/sandbox
+  ends_with 0 settlectl verify --database-url "$replica"
+}
+
+test_a_commit_that_hangs_is_cut_off_and_its_order_is_paid_once() {
+  start_development
+  open_accounts
+  # The server's own time limit does not cover a commit.
+  sql "create sequence commits;
+       create function hang() returns trigger language plpgsql as
+         'begin if nextval(''commits'') = 1 then perform pg_sleep(600); end if; return null; end';
+       create constraint trigger hang after insert on settlement_keys initially deferred for each row execute function hang()" "$(database)"
+  eventually order once
+  grep -q statement_hangs settled.log
+  eventually paid_once_each 1 settled-dev/sandbox
+}
