@@ -57,7 +57,8 @@ settled_tests(tree ONE_THREAD LINK settled_domain settled_http)
 # The package clients/typescript. Needs npm.
 add_custom_target(client_tests DEPENDS settled settled-sandbox)
 add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/client_tests ${CMAKE_BINARY_DIR}/api_client)
-set_tests_properties(api_client PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} ENVIRONMENT "${test_environment}")
+add_test(NAME openapi_readers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/openapi/http_tests ${CMAKE_BINARY_DIR}/openapi)
+set_tests_properties(api_client openapi_readers PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} ENVIRONMENT "${test_environment}")
 # The connector mtn_momo against a model of MTN's API, which needs Node; and once more with Prism between them, which
 # the first run fetches with npm. The script has the name of the target that it needs (./dev).
 set(mtn_peer ${CMAKE_CURRENT_SOURCE_DIR}/peers/mtn/connectors_tests $<TARGET_FILE:connectors_tests>)

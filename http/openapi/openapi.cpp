@@ -143,7 +143,7 @@ Json parameters() {
                  "Pays all rows of the file, acc_…. A form may have it as a field; so with the next ones.")},
       {"bulk_policy",
        parameter("query", "policy", ref("BulkPolicy"), "What happens if a row cannot be paid.")},
-      {"country_code",
+      {"calling_code",
        parameter("query", "country", text, "The country code of numbers that have none, such as 221.")},
       {"pay_to", parameter("query", "pay_to", {{"enum", {"msisdn", "bank_account"}}},
                            "Which one is paid in a row that has both, and no method of payment.")},
@@ -165,7 +165,6 @@ Json parameters() {
       {"break_state", states({"open", "closed", "all"})},
       {"incident_state", states({"open", "closed", "all"})},
       {"hub_state", states({"open", "all"})},
-      {"connector", parameter("query", "connector", text, "Only of this connector.")},
       {"action_state", states({"pending", "approved", "superseded", "rejected", "all"})},
       {"needed_currency", parameter("query", "currency", ref("Currency"), "The order's currency.", true)},
       {"method", parameter("query", "method", ref("Method"), "The order's method.")},
@@ -477,6 +476,27 @@ void describe_defaults(Json& schema) {
   }
 }
 
+Json webhook_operation() {
+  const auto header = [](std::string_view name, std::string_view description) {
+    return parameter("header", name, {{"type", "string"}}, description, true);
+  };
+  return {
+      {"summary", "An event that settled sends to your webhook"},
+      {"description", "It is signed as Standard Webhooks says, and comes at least once and in any order."},
+      {"operationId", "receiveEvent"},
+      {"tags", Json::array({"webhooks"})},
+      {"security", Json::array()},
+      {"parameters", Json::array({header("webhook-id", "The event's id, also in a repeat."),
+                                  header("webhook-timestamp", "Of this try, in seconds since 1970."),
+                                  header("webhook-signature",
+                                         "Signatures with blanks between them. One must fit your secret.")})},
+      {"requestBody", {{"required", true}, {"content", json_content(ref("WebhookEvent"))}}},
+      {"responses",
+       {{"2XX", {{"description", "Received. Answer within 15 s"}}},
+        {"410", {{"description", "Switches the webhook off"}}},
+        {"default", {{"description", "The event is sent again later"}}}}}};
+}
+
 std::string make_document() {
   Json document = {
       {"openapi", "3.1.0"},
@@ -486,6 +506,7 @@ std::string make_document() {
   for (const Route& r : routes()) {
     document["paths"][std::string(r.pattern)][lower(r.method)] = operation(r);
   }
+  document["webhooks"]["event"]["post"] = webhook_operation();
   auto schemas = Json::parse(common_schemas);
   for (const Resource& resource : resources()) schemas.update(Json::parse(resource.schemas));
   add_order_fields(schemas);

@@ -260,7 +260,7 @@ Route upload_route(std::string_view pattern) {
           .body = "BulkFile",
           .status = 202,
           .answer = "Bulk",
-          .parameters = {"paying_account",   "bulk_policy",    "country_code",   "file_name",
+          .parameters = {"paying_account",   "bulk_policy",    "calling_code",   "file_name",
                          "replaces",         "paying_number",  "sheet",          "decimal",
                          "msisdn_column",    "amount_column",  "id_type_column", "currency_column",
                          "reference_column", "purpose_column", "name_column",    "bank_account_column",

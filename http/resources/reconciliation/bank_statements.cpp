@@ -161,7 +161,7 @@ std::vector<std::string_view> import_parameters() {
 }
 
 constexpr std::string_view statement_file_schemas = R"json({
-"StatementUpload": {"type": "object", "required": ["file"], "description": "Each parameter may be a field of the form.", "additionalProperties": {"type": "string"}, "properties": {
+"StatementUpload": {"type": "object", "required": ["file"], "description": "Each parameter may be a field of the form.", "additionalProperties": true, "properties": {
   "file": {"type": "string", "format": "binary", "description": "MT940, MT942, MT950, camt.052, camt.053, camt.054, .xlsx or CSV; or a ZIP file of them."}}},
 "StatementFetch": {"type": "object", "additionalProperties": false, "required": ["account", "date"], "properties": {
   "account": {"type": "string", "description": "Ours at the bank, acc_…."}, "date": {"type": "string", "format": "date"}}},
