@@ -82,7 +82,7 @@ class VaultStore final : public SecretStore {
     const std::lock_guard lock(mutex_);
     // A lease ends with the token that has asked for it.
     if (!database_.token.empty() && database_.token == token_ &&
-        (!database_.lease.due() || renew_database_lease()))
+        (database_.lease.due() ? renew_database_lease() : !is_database_lease_revoked()))
       return database_.login;
     const auto answer = expect(path);
     const DatabaseLogin login{answer.at({"data", "username"}).text, answer.at({"data", "password"}).text};
@@ -117,6 +117,15 @@ class VaultStore final : public SecretStore {
     const auto renewed = call_vault(settings_, token_, "sys/leases/renew",
                                     JsonObject{}.text("lease_id", database_.lease_id).done());
     return database_.lease.extend(time_in(renewed.at({"lease_duration"})));
+  }
+
+  /// Open sessions outlive their login, so only the next connection would notice.
+  bool is_database_lease_revoked() {
+    if (database_.lease_id.empty() || LeaseClock::now() < database_.seen_at + settings_.refresh) return false;
+    const auto lease = JsonObject{}.text("lease_id", database_.lease_id).done();
+    if (call_vault(settings_, token_, "sys/leases/lookup", lease).status == 400) return true;
+    database_.seen_at = LeaseClock::now();
+    return false;
   }
 
   VaultAnswer expect(const std::string& path, const std::string& body = {}) {
@@ -175,6 +184,7 @@ class VaultStore final : public SecretStore {
     DatabaseLogin login;
     std::string token, lease_id;
     Lease lease;
+    LeaseClock::time_point seen_at = LeaseClock::now();
   };
 
   const VaultSettings settings_;

@@ -121,6 +121,18 @@ test_payments_wait_when_vault_has_been_sealed_for_too_long() {
   eventually paid_once_each 1 dakar
 }
 
+test_a_revoked_login_is_replaced_before_its_lease_is_due() {
+  start_vault 43200 43200
+  logins_from_vault 43200 43200
+  start_development
+  open_accounts
+  vault sys/leases/revoke-prefix/database/creds/settled '{}'
+  eventually logged database_login_replaced 1
+  as_postgres pg_ctl -D "$PWD/pg/data" -m fast restart >>postgres.log
+  eventually order after
+  eventually paid_once_each 1 settled-dev/sandbox
+}
+
 test_a_refused_login_is_not_repeated() {
   start_vault 600 600
   run_bank dakar
