@@ -72,6 +72,15 @@ std::vector<std::string> problems_of_cluster(const Config& config) {
   return out;
 }
 
+std::string warning_of_cluster(const ClusterConfig& cluster) try {
+  const auto why = cluster.enabled() ? why_peers_refuse(peer_identity(cluster.tls)) : "";
+  if (why.empty()) return {};
+  return "other nodes will refuse cluster.certificate: " + why +
+         ". Name the authority that has signed it in cluster.ca_file, or renew it.";
+} catch (const WrongTlsFile&) {
+  return {};  // that is a problem
+}
+
 bool needs_synchronous_standby(const Config& config) {
   const Replication wish = config.cluster.replication;
   return wish == Replication::synchronous ||

@@ -1,6 +1,7 @@
 #include "config/warnings.hpp"
 
 #include "config/address.hpp"
+#include "config/cluster.hpp"
 #include "config/collector.hpp"
 #include "config/database_tls.hpp"
 #include "config/front_door.hpp"
@@ -19,6 +20,7 @@ std::vector<std::string> warnings(const Config& config, const std::vector<Connec
   const auto add = [&out](std::string warning) {
     if (!warning.empty()) out.push_back(std::move(warning));
   };
+  add(warning_of_cluster(config.cluster));
   if (has_production_rules(config.environment)) {
     add(problem_of_database_tls(config.database.url, environment));
     if (auto plain = problem_of_database_tls(config.cluster.replica.url, environment); !plain.empty())

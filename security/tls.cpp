@@ -73,6 +73,8 @@ void demand_client_certificates(SSL_CTX* context, const std::string& authorities
   certificates_in(authorities);
   if (SSL_CTX_load_verify_file(context, authorities.c_str()) != 1)
     wrong_file(authorities + " cannot be used: " + openssl_reason() + ". Name a file of PEM certificates.");
+  // An intermediate authority counts without its root, which would admit all that the root signs.
+  X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
   SSL_CTX_set_client_CA_list(context, SSL_load_client_CA_file(authorities.c_str()));
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
   constexpr std::array<unsigned char, 1> ours{1};  // without it, a client that resumes a session is refused
@@ -135,6 +137,20 @@ ServerIdentity peer_identity(const TlsFiles& files) {
   SSL_CTX_set_min_proto_version(identity.context.get(), TLS1_3_VERSION);
   SSL_CTX_set_num_tickets(identity.context.get(), 0);
   return identity;
+}
+
+std::string why_peers_refuse(const ServerIdentity& identity) {
+  SSL_CTX* context = identity.context.get();
+  STACK_OF(X509)* chain = nullptr;
+  SSL_CTX_get0_chain_certs(context, &chain);
+  const OpensslOwner<X509_STORE_CTX, X509_STORE_CTX_free> check(X509_STORE_CTX_new());
+  if (X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context), SSL_CTX_get0_certificate(context),
+                          chain) != 1)
+    return openssl_reason();
+  X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_PARTIAL_CHAIN);
+  return X509_verify_cert(check.get()) == 1
+             ? ""
+             : X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get()));
 }
 
 ServerIdentity server_identity(const TlsFiles& files) {

@@ -46,6 +46,8 @@ ServerIdentity server_identity(const TlsFiles& files);
 
 /// For both ends of a connection between equals: TLS 1.3, and each shows a certificate of `client_ca`.
 ServerIdentity peer_identity(const TlsFiles& files);
+/// Why an equal with the same authorities would refuse its certificate. Empty: it would not.
+std::string why_peers_refuse(const ServerIdentity& identity);
 
 struct SelfSigned {
   std::string certificate, key;  // PEM

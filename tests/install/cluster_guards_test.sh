@@ -119,3 +119,16 @@ test_a_clock_that_is_a_minute_ahead_is_named_and_ids_keep_their_order() {
   shows settlements '[one["obligation_id"] for one in it["data"]] == ["second", "first"]'
   ends_with 0 settlectl verify
 }
+
+test_an_intermediate_authority_admits_its_own_nodes_and_no_others() {
+  prepare_cluster
+  make_certificate root
+  make_certificate ca 90 -CA root.pem -CAkey root.key
+  make_certificate node 90 -CA root.pem -CAkey root.key
+  SETTLED_CLUSTER_ADDRESS=127.0.0.1:1 ends_with 0 settled --config node.toml config check
+  said 'other nodes will refuse cluster.certificate'
+  make_certificate node 90 -CA ca.pem -CAkey ca.key
+  start_node a
+  start_node b
+  has_figure b 'settled_cluster_reaches_owner 1'
+}
