@@ -211,8 +211,7 @@ struct BucketConfig {
   /// A bucket with object lock, perhaps with a folder: https://s3.example/bucket/folder. Empty: none.
   std::string s3_url;
   std::string s3_region = "us-east-1";
-  std::string s3_access_key;
-  Secret s3_secret_key;
+  Secret s3_access_key, s3_secret_key, s3_session_token;
   /// Who signs its certificate. Empty: those that the machine trusts.
   std::string s3_ca_file;
 };

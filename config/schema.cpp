@@ -147,6 +147,24 @@ Setting<Config> secret_in(const std::string& variable, std::string name, At at) 
   return key;
 }
 
+/// It is no secret. But that of temporary credentials changes with them, so it may be a reference.
+template <class At>
+Setting<Config> key_id(std::string name, At at) {
+  auto key = secret<Config>(std::move(name), at);
+  key.allowed = "the id of the key | " + key.allowed;
+  key.set = [at, by_reference = key.set](Config& config, const RawValue& raw) {
+    const auto* text = std::get_if<std::string>(&raw.value);
+    if (!text || is_reference(*text)) return by_reference(config, raw);
+    std::invoke(at, config) = Secret("", *text);
+    return decltype(by_reference(config, raw))();
+  };
+  key.show = [at](const Config& config) {
+    const Secret& id = std::invoke(at, config);
+    return id.reference().empty() ? id.reveal() : id.reference();
+  };
+  return key;
+}
+
 #define AT(member) ([](auto& c) -> auto& { return c.member; })
 
 std::vector<Setting<Config>> make_config_settings() {
@@ -256,8 +274,9 @@ std::vector<Setting<Config>> make_config_settings() {
       number<Config>("hub.remind_before_s", AT(hub.policy.remind_before), 0, 604'800, "seconds"),
       text<Config>("statements.s3_url", AT(statements.s3_url), "https://…/BUCKET | empty: in the database"),
       text<Config>("statements.s3_region", AT(statements.s3_region), "such as eu-west-3"),
-      text<Config>("statements.s3_access_key", AT(statements.s3_access_key), "the id of the key"),
+      key_id("statements.s3_access_key", AT(statements.s3_access_key)),
       secret<Config>("statements.s3_secret_key", AT(statements.s3_secret_key)),
+      secret<Config>("statements.s3_session_token", AT(statements.s3_session_token)),
       path<Config>("statements.s3_ca_file", AT(statements.s3_ca_file),
                    "a PEM file | empty: those that this machine trusts"),
       number<Config>("statements.s3_retain_days", AT(statements.s3_retain_days), 1, 36'500, "days"),
@@ -266,8 +285,9 @@ std::vector<Setting<Config>> make_config_settings() {
       path<Config>("archive.folder", AT(archive.folder), "a folder that exists | empty"),
       text<Config>("archive.s3_url", AT(archive.s3_url), "https://…/BUCKET | empty"),
       text<Config>("archive.s3_region", AT(archive.s3_region), "such as eu-west-3"),
-      text<Config>("archive.s3_access_key", AT(archive.s3_access_key), "the id of the key"),
+      key_id("archive.s3_access_key", AT(archive.s3_access_key)),
       secret<Config>("archive.s3_secret_key", AT(archive.s3_secret_key)),
+      secret<Config>("archive.s3_session_token", AT(archive.s3_session_token)),
       path<Config>("archive.s3_ca_file", AT(archive.s3_ca_file),
                    "a PEM file | empty: those that this machine trusts"),
       number<Config>("archive.after_days", AT(archive.after), 0, 36'500, "days"),

@@ -9,9 +9,38 @@
 #include <curl/curl.h>
 
 #include <stdexcept>
+#include <thread>
 
 namespace settled {
 namespace {
+struct S3Failure : std::runtime_error {
+  S3Failure(long http_status, const std::string& what) : std::runtime_error(what), status(http_status) {}
+  bool may_pass() const { return status == 0 || status == 429 || status >= 500; }
+  long status;  // 0: there was no answer
+};
+
+/// Each call may be repeated. A second PUT only adds a version with the same bytes.
+auto with_retries(const auto& call) {
+  using namespace std::chrono_literals;
+  for (const auto pause : {200ms, 1'000ms}) {
+    try {
+      return call();
+    } catch (const S3Failure& failure) {
+      if (!failure.may_pass()) throw;
+    }
+    std::this_thread::sleep_for(pause);
+  }
+  return call();
+}
+
+/// S3 signs the path in this form, and curl as it is given. What is encoded already stays so.
+std::string with_encoded_path(const std::string& url) {
+  auto encoded = url.substr(0, url.find('/', url.find("//") + 2));
+  for (const char c : url.substr(encoded.size()))
+    encoded += c == '/' || c == '%' ? std::string(1, c) : percent_encoded(std::string(1, c));
+  return encoded;
+}
+
 /// One signed request.
 class S3Call {
  public:
@@ -27,13 +56,15 @@ class S3Call {
     set(CURLOPT_LOW_SPEED_LIMIT, 1L);
     set(CURLOPT_LOW_SPEED_TIME, stalled_s);
     set(CURLOPT_AWS_SIGV4, ("aws:amz:" + settings.region + ":s3").c_str());
-    set(CURLOPT_USERNAME, settings.access_key.c_str());
+    set(CURLOPT_USERNAME, settings.access_key.latest().reveal().c_str());
     set(CURLOPT_PASSWORD, settings.secret_key.latest().reveal().c_str());
     if (!settings.ca_file.empty()) {
       set(CURLOPT_CAINFO, settings.ca_file.c_str());
       set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
     }
     add_header("x-amz-content-sha256: " + body_hash);
+    if (!settings.session_token.empty())
+      add_header("x-amz-security-token: " + settings.session_token.latest().reveal());
   }
 
   void add_header(const std::string& line) {
@@ -57,13 +88,12 @@ class S3Call {
     set(CURLOPT_HTTPHEADER, headers_.get());
     set(CURLOPT_WRITEFUNCTION, &S3Call::take);
     set(CURLOPT_WRITEDATA, this);
-    if (const auto failed = curl_easy_perform(curl_.get()))
-      throw std::runtime_error(curl_easy_strerror(failed));
+    if (const auto failed = curl_easy_perform(curl_.get())) throw S3Failure(0, curl_easy_strerror(failed));
     long status = 0;
     curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status);
     if (status / 100 != 2)
-      throw std::runtime_error("HTTP " + std::to_string(status) + ' ' + element("Code") + ": " +
-                               element("Message"));
+      throw S3Failure(status,
+                      "HTTP " + std::to_string(status) + ' ' + element("Code") + ": " + element("Message"));
     return std::move(answer_);
   }
 
@@ -114,6 +144,7 @@ class S3Store final : public ObjectStore, public ArchiveStore {
  public:
   explicit S3Store(S3Settings settings) : settings_(std::move(settings)) {
     while (settings_.url.ends_with('/')) settings_.url.pop_back();
+    settings_.url = with_encoded_path(settings_.url);
   }
 
   Object put(const Digest& hash, const FileBytes& content) override {
@@ -123,9 +154,11 @@ class S3Store final : public ObjectStore, public ArchiveStore {
 
   std::string read(const Object& object, std::size_t at, std::size_t count) override {
     // The address of the bucket may have changed since.
-    auto call = call_about(object.address.substr(object.address.rfind('/') + 1), object.version);
-    call.add_header("Range: bytes=" + std::to_string(at) + '-' + std::to_string(at + count - 1));
-    auto bytes = call.perform(count);
+    auto bytes = with_retries([&] {
+      auto call = call_about(object.address.substr(object.address.rfind('/') + 1), object.version);
+      call.add_header("Range: bytes=" + std::to_string(at) + '-' + std::to_string(at + count - 1));
+      return call.perform(count);
+    });
     if (bytes.size() != count) throw std::runtime_error("the object has another size");
     return bytes;
   }
@@ -135,13 +168,15 @@ class S3Store final : public ObjectStore, public ArchiveStore {
   }
 
   std::string get(const std::string& name, const std::string& version, std::size_t size) override {
-    return call_about(name, version).perform(size);
+    return with_retries([&] { return call_about(name, version).perform(size); });
   }
 
   void remove(const std::string& name, const std::string& version) override {
-    auto call = call_about(name, version);
-    call.remove();
-    call.perform(0);
+    with_retries([&] {
+      auto call = call_about(name, version);
+      call.remove();
+      call.perform(0);
+    });
   }
 
  private:
@@ -154,13 +189,15 @@ class S3Store final : public ObjectStore, public ArchiveStore {
   /// Returns its version.
   std::string put_locked(const std::string& name, const Digest& hash, const FileBytes& content,
                          Micros until) const {
-    S3Call call(settings_, settings_.url + '/' + name, hex_of(hash));
-    call.add_header("x-amz-checksum-sha256: " + base64_text(std::string(hash.begin(), hash.end())));
-    call.add_header("x-amz-object-lock-mode: COMPLIANCE");
-    call.add_header("x-amz-object-lock-retain-until-date: " + rfc3339(until).substr(0, 19) + 'Z');
-    call.put(content);
-    call.perform(0);
-    auto version = call.header("x-amz-version-id");
+    auto version = with_retries([&] {
+      S3Call call(settings_, settings_.url + '/' + name, hex_of(hash));
+      call.add_header("x-amz-checksum-sha256: " + base64_text(std::string(hash.begin(), hash.end())));
+      call.add_header("x-amz-object-lock-mode: COMPLIANCE");
+      call.add_header("x-amz-object-lock-retain-until-date: " + rfc3339(until).substr(0, 19) + 'Z');
+      call.put(content);
+      call.perform(0);
+      return call.header("x-amz-version-id");
+    });
     if (version.empty() || version == "null") throw std::runtime_error("the bucket has no object lock");
     return version;
   }

@@ -11,8 +11,9 @@ namespace settled {
 
 struct S3Settings {
   std::string url;  // of the bucket, or of a folder in it
-  std::string region, access_key;
-  Secret secret_key;
+  std::string region;
+  Secret access_key, secret_key;
+  Secret session_token;  // of temporary credentials; may be empty
   std::string ca_file = {};
   std::chrono::days retain{2'557};
 };

@@ -20,6 +20,10 @@ start_with_bucket() {
   make_bucket "$@"
   SETTLED_STATEMENTS_S3_URL=$s3_url/audit SETTLED_STATEMENTS_S3_ACCESS_KEY=testkey \
     S3_SECRET=testsecret1 SETTLED_STATEMENTS_S3_SECRET_KEY=env:S3_SECRET start_development
+  fetch_a_day
+}
+
+fetch_a_day() {
   settlectl account open --kind nostro --bank DAKRSNDA --currency XOF --external-id SBX-DAKRSNDA-XOF >said
   curl -sf "$(member 'it["sandbox"]' <settled-dev/endpoint.json)/sandbox/statements?account=SBX-DAKRSNDA-XOF&faults=charge" >day.sta
 }
@@ -42,6 +46,24 @@ test_a_file_in_the_bucket_cannot_be_deleted_or_replaced() {
   ends_with 0 settlectl statement withdraw "$id"
   settlectl statement import day.sta --json >report.json
   settlectl statement file "$(member 'it["id"]' <report.json)" | cmp - day.sta
+}
+
+test_temporary_credentials_write_under_a_prefix_of_a_busy_bucket() {
+  make_bucket -H 'x-amz-bucket-object-lock-enabled: true'
+  curl -sf --aws-sigv4 aws:amz:us-east-1:sts -u testkey:testsecret1 -d 'Action=AssumeRole&Version=2011-06-15' "$s3_url/" >role
+  local part port
+  for part in AccessKeyId SecretAccessKey SessionToken; do sed -n "s/.*<$part>\([^<]*\).*/\1/p" role >$part; done
+  port=$(free_port)
+  python3 "$SETTLED_SOURCE/tests/install/busy_bucket.py" "$port" "${s3_url##*:}" 2>busy.log &
+  children+=("$!")
+  eventually curl "http://127.0.0.1:$port"
+  printf '%s\n' '[statements]' "s3_url = 'http://127.0.0.1:$port/audit/year=2026'" 's3_access_key = "file:AccessKeyId"' \
+    's3_secret_key = "file:SecretAccessKey"' 's3_session_token = "file:SessionToken"' >settled.toml
+  start_development
+  fetch_a_day
+  ends_with 0 settlectl statement import day.sta
+  grep -q SlowDown busy.log
+  [[ $(s3 "audit/year%3D2026/$(sha256sum day.sta | cut -c 1-64)") == 200 ]]
 }
 
 test_a_bucket_without_a_lock_imports_nothing() {
