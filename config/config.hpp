@@ -278,6 +278,8 @@ struct SecurityConfig {
   /// It never leaves the process. It signs the receipts of notices, so that a participant can prove what it
   /// has declared. It signs payment tokens, too. Development makes one by itself.
   Secret secret_key;
+  /// The one before it. Webhooks are signed with both, until each has been rotated.
+  Secret former_secret_key;
   /// Controls that would stop a program of an earlier release hold from level 2 on. `init` writes the
   /// highest.
   int controls = 1;

@@ -300,6 +300,7 @@ std::vector<Setting<Config>> make_config_settings() {
            {"OTEL_EXPORTER_OTLP_ENDPOINT"}),
       secret_in("OTEL_EXPORTER_OTLP_HEADERS", "telemetry.otlp_headers", AT(telemetry.otlp_headers)),
       secret_in("SECRET_KEY", "security.secret_key", AT(security.secret_key)),
+      secret<Config>("security.former_secret_key", AT(security.former_secret_key)),
       number<Config>("security.controls", AT(security.controls), 1, 2, "the level of controls"),
       list<Config>("security.connector_secrets", AT(security.connector_secrets),
                    R"(["vault:secret/connectors/", …])"),

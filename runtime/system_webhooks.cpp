@@ -29,6 +29,7 @@ WebhookDeskActor System::Impl::start_webhooks() {
       .steady = steady,
       .only_public = only_public,
       .own_key = process.secret_key,
+      .former_key = config.security.former_secret_key.reveal(),
       .has_changed = [this] { return webhooks_changed.exchange(false); },
       .audience_of =
           [this](const std::string& participant) { return audience_of(records.get(), participant); },

@@ -20,8 +20,13 @@ void WebhookDispatcher::load() {
     lane.choice = {webhook.types, audience->parties};
     lane.audience = std::move(*audience);
     if (lane.webhook.version == webhook.version) continue;
-    lane.receiver->set({webhook.url, webhook_secret(links_.own_key, webhook.salt),
-                        webhook_secret(links_.own_key, webhook.former_salt), webhook.former_ends_at});
+    const auto secrets_of = [this](const std::string& salt) {
+      std::vector secrets{webhook_secret(links_.own_key, salt)};
+      if (!links_.former_key.empty()) secrets.push_back(webhook_secret(links_.former_key, salt));
+      return secrets;
+    };
+    lane.receiver->set(
+        {webhook.url, secrets_of(webhook.salt), secrets_of(webhook.former_salt), webhook.former_ends_at});
     lane.cursor = std::max(lane.cursor, webhook.after_seq);
     lane.due_at = lane.rests_until = 0;
     lane.down = lane.down || (lane.webhook.version == 0 && webhook.failing_since != 0);

@@ -22,7 +22,7 @@ struct EventAudience {
 struct DispatcherLinks {
   Clock clock, steady;
   bool only_public = true;
-  std::string own_key;  // of which secrets are made
+  std::string own_key, former_key;  // of which secrets are made; the second may be empty
   /// True once after each change of a webhook or a participant.
   std::function<bool()> has_changed;
   /// Nothing: there is no such participant, and its events wait.

@@ -72,8 +72,9 @@ WebhookReceiver::Progress WebhookReceiver::look() {
 }
 
 HttpRequest WebhookReceiver::request_for(Letter& letter, Micros now) const {
-  std::vector<std::string> secrets{address_.secret};
-  if (now < address_.former_ends_at) secrets.push_back(address_.former_secret);
+  auto secrets = address_.secrets;
+  if (now < address_.former_ends_at)
+    secrets.insert(secrets.end(), address_.former_secrets.begin(), address_.former_secrets.end());
   HttpRequest request{.method = "POST",
                       .url = address_.url,
                       .headers = {"Content-Type: application/json", "User-Agent: settled"},

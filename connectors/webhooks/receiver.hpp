@@ -28,7 +28,8 @@ class WebhookReceiver : public std::enable_shared_from_this<WebhookReceiver> {
   explicit WebhookReceiver(ReceiverLine& line) : line_(line) {}
 
   struct Address {
-    std::string url, secret, former_secret;
+    std::string url;
+    std::vector<std::string> secrets, former_secrets;  // one for each key of the house
     Micros former_ends_at = 0;
   };
   /// Forgets its failures.

@@ -19,7 +19,7 @@ export class Door {
   folder = mkdtempSync(join(tmpdir(), "settled-door-"));
   first = newSecret();
   second = newSecret();
-  #secret = newSecret();
+  secret = newSecret();
   #child;
 
   constructor(port) {
@@ -37,7 +37,7 @@ export class Door {
     const endpoint = join(this.folder, "data/endpoint.json");
     copyPreparedData(join(this.folder, "data"));
     rmSync(endpoint, { force: true });
-    const keys = { API_KEY: this.first, SECRET_KEY: this.#secret, SECOND: this.second, SETTLED_SECURITY_APPROVER_KEY: "env:SECOND" };
+    const keys = { API_KEY: this.first, SECRET_KEY: this.secret, SECOND: this.second, SETTLED_SECURITY_APPROVER_KEY: "env:SECOND" };
     this.#child = spawn(join(SETTLED_BIN, "settled"), ["--data-dir", join(this.folder, "data"), "--http-port", this.port], {
       stdio: ["ignore", log, log],
       env: { PATH: "/usr/sbin:/usr/bin:/bin", ASAN_OPTIONS, LSAN_OPTIONS, GRPC_PORT: "0", ...keys, ...settings },

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { after, afterEach, before, describe, it } from "node:test";
 import { Webhook } from "standardwebhooks";
-import { assertRefused, Door, freePort } from "./door.mjs";
+import { assertRefused, Door, freePort, newSecret } from "./door.mjs";
 import { until } from "./night.mjs";
 
 const door = new Door(await freePort());
@@ -170,6 +170,17 @@ describe("webhooks", () => {
     await until("the second call", () => hook.calls[1]);
     assert.equal(new Webhook(newest).verify(...hook.calls[1]).id, event);
     assert.throws(() => new Webhook(secret).verify(...hook.calls[1]), /No matching signature/);
+  });
+
+  it("keeps its secret when the house replaces SECRET_KEY", async () => {
+    const hook = await newWebhook(keys.shop);
+    await door.stop("SIGTERM");
+    const FORMER = door.secret;
+    door.secret = newSecret();
+    await door.start({ FORMER, SETTLED_SECURITY_FORMER_SECRET_KEY: "env:FORMER" });
+    const { event } = await door.ask(keys.shop, "POST", `${hook.path}/test`, {});
+    await hook.hasGot(1);
+    assert.equal(hook.events()[0].id, event);
   });
 
   it("follows no redirect, and survives a receiver that is silent or never ends", async () => {

@@ -127,10 +127,10 @@ RailMaker::Secrets take_secrets(MadeRail& made) {
 /// A connector sends its secrets to its address. People who may change a record must not get at these.
 bool has_secret_of_process(const std::string& value, const Config& config) {
   std::vector<std::string> own{config.database.url};
-  for (const Secret* one :
-       {&config.database.source, &config.vault.token, &config.vault.secret_id, &config.hsm.pin,
-        &config.security.api_key, &config.security.approver_key, &config.security.secret_key,
-        &config.jwt.secret, &config.oidc.client_secret, &config.archive.s3_secret_key})
+  for (const Secret* one : {&config.database.source, &config.vault.token, &config.vault.secret_id,
+                            &config.hsm.pin, &config.security.api_key, &config.security.approver_key,
+                            &config.security.secret_key, &config.security.former_secret_key,
+                            &config.jwt.secret, &config.oidc.client_secret, &config.archive.s3_secret_key})
     own.push_back(one->latest().reveal());
   if (const auto password = config.variables.find("PGPASSWORD"); password != config.variables.end())
     own.push_back(password->second);
