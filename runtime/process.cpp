@@ -7,9 +7,13 @@
 #include "runtime/oidc_provider.hpp"
 #include "runtime/sandbox_connectors.hpp"
 #include "runtime/system.hpp"
+#include "security/hmac.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/refused_pins.hpp"
 #include "telemetry/log.hpp"
 #include "telemetry/version.hpp"
+
+#include <pqxx/except>
 
 #include <csignal>
 #include <fstream>
@@ -65,6 +69,13 @@ void Process::announce(const std::string& grpc_address) const {
                   .database_url = development ? database : without_password(database),
                   .api_key = development ? api_key : "",
                   .approver_key = development ? approver_key : ""});
+}
+
+bool Process::try_pin(const std::string& pin, const std::function<bool()>& log_in) const try {
+  return try_pin_once(database_url, hmac_sha256_hex(secret_key, "pin\n" + config.hsm.token + '\n' + pin),
+                      log_in);
+} catch (const pqxx::failure& away) {
+  throw SecretsAway(verbatim(away.what()));
 }
 
 void Process::stop() {

@@ -51,7 +51,8 @@ struct Process {
   DatabaseUrl database_url, replica_url;
   std::unique_ptr<PgWatchdog> watchdog;
   std::shared_ptr<FileCipher> cipher;
-  const Signers signers{config.hsm, !has_production_rules(config.environment)};
+  const Signers signers{config.hsm, !has_production_rules(config.environment),
+                        std::bind_front(&Process::try_pin, this)};
   std::unique_ptr<SandboxChild> sandbox;
   std::string api_key, approver_key, secret_key;
   SharedSignIn sign_in;
@@ -67,6 +68,7 @@ struct Process {
   void start_database();
   void start_sandbox();
   void take_keys();
+  bool try_pin(const std::string& pin, const std::function<bool()>& log_in) const;
   std::string sandbox_url() const { return sandbox ? sandbox->url() : config.sandbox.url; }
 };
 }  // namespace settled

@@ -26,7 +26,8 @@ std::string signed_xml(std::string_view document, const NssKey& key, SignatureAl
 /// pkcs11_token.cpp. Thread-safe.
 class Pkcs11Token {
  public:
-  explicit Pkcs11Token(HsmSettings settings) : settings_(std::move(settings)) {}
+  Pkcs11Token(HsmSettings settings, PinGuard guard)
+      : settings_(std::move(settings)), guard_(std::move(guard)) {}
   /// Logs in if that is needed. Throws SecurityError.
   NssKey key(const std::string& label);
 
@@ -35,6 +36,7 @@ class Pkcs11Token {
   void log_in(PK11SlotInfo* slot);
 
   const HsmSettings settings_;
+  const PinGuard guard_;  // may be empty
   std::mutex mutex_;
   std::vector<std::string> refused_pins_;  // a token locks after a few wrong ones
 };

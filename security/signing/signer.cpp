@@ -82,8 +82,9 @@ void signing_failed() {
   throw SecurityError(say_secret("not_signed", name ? name : "?"));
 }
 
-Signers::Signers(HsmSettings hsm, bool allows_software_keys)
-    : token_(std::make_shared<Pkcs11Token>(std::move(hsm))), allows_software_keys_(allows_software_keys) {}
+Signers::Signers(HsmSettings hsm, bool allows_software_keys, PinGuard guard)
+    : token_(std::make_shared<Pkcs11Token>(std::move(hsm), std::move(guard))),
+      allows_software_keys_(allows_software_keys) {}
 
 std::shared_ptr<Signer> Signers::open(const std::string& key, SignatureAlgorithm algorithm) const {
   start_nss();

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -41,12 +42,15 @@ struct HsmSettings {
 /// "hsm:LABEL" names a key in the HSM.
 inline constexpr std::string_view hsm_scheme = "hsm:";
 
+/// Calls `log_in`, unless it knows that the token refuses this PIN. False: it is refused.
+using PinGuard = std::function<bool(const std::string& pin, const std::function<bool()>& log_in)>;
+
 class Pkcs11Token;
 
 /// Makes signers. It logs in to the HSM when the first key there is needed.
 class Signers {
  public:
-  Signers(HsmSettings hsm, bool allows_software_keys);
+  Signers(HsmSettings hsm, bool allows_software_keys, PinGuard guard = {});
   /// `key` is "hsm:LABEL", or a private key as PEM. Blocks, and throws SecurityError.
   std::shared_ptr<Signer> open(const std::string& key, SignatureAlgorithm algorithm) const;
 

@@ -65,16 +65,33 @@ test_a_wrong_pin_is_tried_once() {
   make_token
   echo 000000 >pin
   # OpenSC's spy logs each call to the module.
-  PKCS11SPY=$module PKCS11SPY_OUTPUT=$PWD/spy SETTLED_HSM_MODULE=$(echo /usr/lib/*/pkcs11-spy.so) start_development
+  SETTLED_HSM_MODULE=$(echo /usr/lib/*/pkcs11-spy.so)
+  export PKCS11SPY=$module PKCS11SPY_OUTPUT=$PWD/spy SETTLED_HSM_MODULE
+  start_development
   run_bank dakar
   add_bank dakar dakar
-  for _ in 1 2 3; do
+  for before in true true kill_and_start; do
+    $before
     ends_with 65 settlectl connector set dakar signing_key=hsm:rsa
     said 'refused the PIN'
   done
   [[ $(grep -c ': C_Login$' spy) == 1 ]]
   echo 246813 >pin
   eventually settlectl connector set dakar signing_key=hsm:rsa
+}
+
+test_a_token_that_was_away_at_the_start_is_used_when_it_is_back() {
+  make_token
+  run_bank dakar
+  start_development
+  open_accounts
+  add_bank dakar dakar signing_key=hsm:rsa
+  mv tokens away && mkdir tokens
+  kill_and_start
+  order WAITS >said
+  eventually shows connectors/dakar '"has no token" in it["trouble"]'
+  mv away/* tokens
+  eventually paid_once_each 1 dakar
 }
 
 test_an_answer_with_a_wrong_signature_leaves_the_payment_in_doubt() {
