@@ -1,31 +1,8 @@
 # shellcheck shell=bash
 # Secrets, certificates and logins of the database from a real Vault.
 # needs: build/tools/vault/bin/vault
-
-vault() { curl -sf -H 'X-Vault-Token: root' "$VAULT_ADDR/v1/$1" ${2:+-d "$2"}; } # path, body
-put() {                                                                          # path, then KEY=FILE
-  vault "secret/data/$1" "$(python3 -c 'import json, sys
-print(json.dumps({"data": {key: open(file).read() for key, file in (one.split("=") for one in sys.argv[1:])}}))' "${@:2}")" >/dev/null
-}
-seal() { vault sys/seal '{}'; }
-unseal() { vault sys/unseal "{\"key\":\"$(sed -n 's/^Unseal Key: //p' vault.out)\"}" >/dev/null; }
-
-start_vault() { # the seconds that a token lasts, and at most with its renewals
-  VAULT_ADDR=http://127.0.0.1:$(free_port)
-  export VAULT_ADDR
-  # Without these, its drivers for clouds would look for one.
-  SNOWFLAKE_DISABLE_PLATFORM_DETECTION=true AWS_EC2_METADATA_DISABLED=true "$SETTLED_SOURCE/build/tools/vault/bin/vault" server -dev \
-    -dev-no-store-token -dev-root-token-id=root "-dev-listen-address=${VAULT_ADDR#http://}" >vault.out 2>&1 &
-  children+=("$!")
-  eventually vault secret/config
-  vault sys/policies/acl/settled "$(blocks_of secrets.md '```hcl' | python3 -c 'import json, sys; print(json.dumps({"policy": sys.stdin.read()}))')"
-  vault sys/auth/approle '{"type":"approle"}'
-  vault auth/approle/role/settled "{\"role_id\":\"house\",\"token_policies\":\"settled\",\"token_ttl\":$1,\"token_max_ttl\":$2}" >/dev/null
-  vault auth/approle/role/settled/secret-id '{}' | member 'it["data"]["secret_id"]' >secret_id
-  printf '%s\n' '[vault]' 'auth = "approle"' 'role_id = "house"' 'secret_id = "file:secret_id"' 'refresh_s = 1' >settled.toml
-  echo first-key-of-the-bank >hmac
-  put bank/dakar hmac=hmac
-}
+# shellcheck source=tests/install/vault_fixture.sh
+source "$SETTLED_SOURCE/tests/install/vault_fixture.sh"
 
 logins_last() { # seconds, and at most with their renewals
   vault database/roles/settled "$(blocks_of secrets.md '```sql' | python3 -c 'import json, sys
@@ -149,17 +126,9 @@ test_a_refused_login_is_not_repeated() {
   said 'has the keys hmac'
 }
 
-# Vault is real. The Kubernetes API that it asks about the token is a stand-in.
 test_a_pod_signs_in_with_its_service_account() {
   start_vault 600 600
-  local port
-  port=$(free_port)
-  python3 "$SETTLED_SOURCE/tests/install/token_review.py" "$port" jwt 2>review.log &
-  children+=("$!")
-  eventually test -s jwt
-  vault sys/auth/kubernetes '{"type":"kubernetes"}'
-  vault auth/kubernetes/config "{\"kubernetes_host\":\"http://127.0.0.1:$port\",\"disable_local_ca_jwt\":true}"
-  vault auth/kubernetes/role/pod '{"bound_service_account_names":"settled","bound_service_account_namespaces":"pay","token_policies":"settled"}' >/dev/null
+  let_pods_sign_in pod
   printf '%s\n' 'hub.token = "vault:bank/dakar#hmac"' '[vault]' 'auth = "kubernetes"' 'role = "pod"' 'jwt_file = "jwt"' >settled.toml
   ends_with 0 settled config check
   SETTLED_VAULT_ROLE=other ends_with 78 settled config check
