@@ -18,6 +18,7 @@ RUN groupadd --gid 10001 settled \
     && rm -rf /tmp/package /var/lib/apt/lists/* /etc/ssl/private/ssl-cert-snakeoil.key
 ENV SETTLED_STORAGE_DATA_DIR=/var/lib/settled \
     SETTLED_SERVER_HTTP_HOST=0.0.0.0 \
+    SETTLED_SERVER_GRPC_PLAIN_TEXT=true \
     SETTLED_LOG_FORMAT=json \
     SETTLED_LOG_TO=stdout \
     LANG=C.UTF-8

@@ -16,6 +16,7 @@ services:
       DATABASE_URL: postgresql://settled:${POSTGRES_PASSWORD:-settled}@postgres/settled
     ports:
       - 127.0.0.1:8086:8086
+      - 127.0.0.1:50056:50056
       - 127.0.0.1:9090:9090 # of Prometheus, which shares this network
     volumes:
       - settled:/var/lib/settled

@@ -49,6 +49,8 @@ struct ServerConfig {
   /// Unless it is set, it is a free one if `http_port` is.
   std::uint16_t grpc_port = 50056;
   bool grpc_enabled = true;
+  /// Without TLS, gRPC listens on `http_host` only if this is set.
+  bool grpc_plain_text = false;
   /// Then health reports a port that cannot be opened. Otherwise another `settled` may well have it.
   bool grpc_port_is_set = false;
   /// No thread waits for an answer, so two threads serve thousands of connections.

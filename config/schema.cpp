@@ -182,6 +182,7 @@ std::vector<Setting<Config>> make_config_settings() {
       also(number<Config>("server.http_port", AT(server.http_port), 0, 65535), {"HTTP_PORT"}, "--http-port"),
       also(number<Config>("server.grpc_port", AT(server.grpc_port), 0, 65535), {"GRPC_PORT"}, "--grpc-port"),
       on_off<Config>("server.grpc_enabled", AT(server.grpc_enabled)),
+      on_off<Config>("server.grpc_plain_text", AT(server.grpc_plain_text)),
       number<Config>("server.http_threads", AT(server.http_threads), 1, 64),
       path<Config>("server.tls_certificate", AT(server.tls.certificate), "a PEM file | empty: plain HTTP"),
       path<Config>("server.tls_key", AT(server.tls.key), "a PEM file without a passphrase"),

@@ -76,7 +76,8 @@ void System::Impl::open_port(FrontActors asked) {
 std::string System::Impl::open_grpc_port() {
   ServerConfig server = config.server;
   if (!server.grpc_enabled) return {};
-  if (!process.certificate && !is_this_machine(server.http_host)) server.http_host = "127.0.0.1";
+  if (!process.certificate && !server.grpc_plain_text && !is_this_machine(server.http_host))
+    server.http_host = "127.0.0.1";
   rpc::ServerSettings settings{
       .address = port_address(server, server.grpc_port),
       .admits = access_to(server, nullptr).admits,
@@ -98,8 +99,10 @@ std::string System::Impl::open_grpc_port() {
     return {};
   }
   auto address = port_address(server, grpc->port());
-  log_info("grpc",
-           {{"address", address}, {"tls", process.certificate ? "on" : "off: for this machine only"}});
+  log_info("grpc", {{"address", address},
+                    {"tls", process.certificate      ? "on"
+                            : server.grpc_plain_text ? "off"
+                                                     : "off: for this machine only"}});
   return address;
 }
 

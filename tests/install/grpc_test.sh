@@ -47,3 +47,11 @@ test_without_tls_it_is_for_this_machine_and_a_port_that_is_taken_stops_nothing()
   said '"ready":true' "is taken by pid ${children[0]}"
   stop_settled
 }
+
+test_with_the_variables_of_the_image_grpc_listens_where_rest_does() {
+  local variable
+  while read -r variable; do export "${variable?}"; done < <(grep -o 'SETTLED_SERVER_[A-Z_]*=[^ ]*' "$SETTLED_SOURCE/Dockerfile")
+  start_development
+  python3 -c 'import grpc, sys; grpc.channel_ready_future(grpc.insecure_channel("127.0.0.2:" + sys.argv[1])).result(60)' \
+    "$(member 'it["grpc"].split(":")[1]' <settled-dev/endpoint.json)"
+}
