@@ -4,6 +4,7 @@ set(share share/settled)
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/${share})
 file(CREATE_LINK ${CMAKE_SOURCE_DIR}/examples ${CMAKE_BINARY_DIR}/${share}/examples SYMBOLIC)
 file(CREATE_LINK ${CMAKE_SOURCE_DIR}/deploy/settled.toml ${CMAKE_BINARY_DIR}/${share}/settled.toml SYMBOLIC)
+file(CREATE_LINK ${CMAKE_SOURCE_DIR}/deploy/patroni ${CMAKE_BINARY_DIR}/${share}/patroni SYMBOLIC)
 
 set(programs settled settlectl settled-sandbox)
 install(TARGETS ${programs} RUNTIME DESTINATION bin)
@@ -11,6 +12,7 @@ install(DIRECTORY examples DESTINATION ${share} PATTERN demo.sh EXCLUDE)
 install(FILES deploy/settled.toml proto/settlement.proto DESTINATION ${share})
 install(FILES deploy/prometheus/alerts.yml deploy/prometheus/alertmanager.yml DESTINATION ${share}/prometheus)
 install(FILES deploy/grafana/settled.json DESTINATION ${share}/grafana)
+install(DIRECTORY deploy/patroni DESTINATION ${share})
 install(FILES README.md CHANGELOG.md DESTINATION share/doc/settled)
 install(DIRECTORY docs DESTINATION share/doc/settled)
 
@@ -19,10 +21,13 @@ install(CODE "execute_process(COMMAND \"${CMAKE_SOURCE_DIR}/dev\" pages --if-old
 install(DIRECTORY build/release/bin/pages DESTINATION ${share} PATTERN version EXCLUDE)
 
 # The unit names the prefix, which `cmake --install --prefix` may still change.
-install(CODE "
-  get_filename_component(prefix \"\${CMAKE_INSTALL_PREFIX}\" ABSOLUTE)
-  configure_file(\"${CMAKE_SOURCE_DIR}/deploy/systemd/settled.service.in\" \"${generated}/settled.service\" @ONLY)")
-install(FILES ${generated}/settled.service DESTINATION lib/systemd/system)
+foreach(unit settled.service settled-backup.service)
+  install(CODE "
+    get_filename_component(prefix \"\${CMAKE_INSTALL_PREFIX}\" ABSOLUTE)
+    configure_file(\"${CMAKE_SOURCE_DIR}/deploy/systemd/${unit}.in\" \"${generated}/${unit}\" @ONLY)")
+  install(FILES ${generated}/${unit} DESTINATION lib/systemd/system)
+endforeach()
+install(FILES deploy/systemd/settled-backup.timer DESTINATION lib/systemd/system)
 foreach(program ${programs})
   install(CODE "execute_process(COMMAND \"${CMAKE_SOURCE_DIR}/deploy/manual_page.sh\" \"$<TARGET_FILE:${program}>\"
                                 OUTPUT_FILE \"${generated}/${program}.1\" COMMAND_ERROR_IS_FATAL ANY)")

@@ -192,3 +192,12 @@ test_a_restore_brings_no_identity_back_that_had_ended() {
   restore_the_backup
   [[ $(sql "select name from records where kind = 'identity' and value is null order by 1" "$(database)" | xargs) == 'dismissed removed' ]]
 }
+
+test_the_commands_of_the_timer_keep_a_week_of_backups() {
+  start_development
+  mkdir backups
+  touch -d '9 days ago' backups/{settled-oldZ.dump,by-hand.dump}
+  sed -n 's#@prefix@/bin/##; s#/etc/settled/##; s#/var/lib/settled-##; s/^ExecStart=//p' "$SETTLED_SOURCE/deploy/systemd/settled-backup.service.in" >unit
+  ends_with 0 bash -e unit
+  [[ $(echo backups/*.dump) == backups/by-hand.dump\ backups/settled-2*Z.dump && ! -e backups/settled-oldZ.dump ]]
+}

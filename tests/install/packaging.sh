@@ -47,8 +47,9 @@ check_rules() {
   package=$(./dev package)
   lintian --suppress-tags no-copyright-file --fail-on error "$package"
   dpkg-deb -x "$package" "$work/files"
-  sed "s|=/usr/bin|=$work/files/usr/bin|" "$work/files/lib/systemd/system/settled.service" >"$work/settled.service"
-  systemd-analyze verify --recursive-errors=no --man=no "$work/settled.service"
+  cp "$work"/files/lib/systemd/system/* "$work"
+  sed -i "s|=/usr/bin/settle|=$work/files/usr/bin/settle|" "$work"/*.service
+  systemd-analyze verify --recursive-errors=no --man=no "$work"/*.{service,timer}
   systemd-analyze security --offline=true --threshold=24 "$work/settled.service" | tail -n 1
 }
 

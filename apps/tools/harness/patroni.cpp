@@ -2,6 +2,7 @@
 
 #include "apps/tools/harness/running_settled.hpp"
 #include "apps/tools/harness/web.hpp"
+#include "config/places.hpp"
 #include "postgres/postgres_cluster.hpp"
 #include "security/hmac.hpp"
 
@@ -69,33 +70,20 @@ void Patroni::start(const std::filesystem::path& etcd) {
 }
 
 std::string Patroni::settings_of(int member) const {
-  return fmt::format(R"(scope: settled
-name: pg{number}
+  return fmt::format(R"(name: pg{number}
 restapi: {{listen: "{host}:{api}", connect_address: "{host}:{api}"}}
 etcd3: {{host: "{etcd}"}}
 watchdog: {{mode: "off"}}
-bootstrap:
-  dcs:
-    ttl: {ttl}
-    loop_wait: 1
-    retry_timeout: {retry}
-    synchronous_mode: true
-    synchronous_mode_strict: true
-    postgresql: {{use_pg_rewind: true, parameters: {{wal_keep_size: 1GB}}}}
-  initdb: [data-checksums, {{encoding: UTF8}}, {{locale: C}}]
+bootstrap: {{dcs: {{ttl: {ttl}, retry_timeout: {retry}}}}}
 postgresql:
   listen: "{host}:{port}"
   connect_address: "{host}:{port}"
   data_dir: "{home}/data"
   pgpass: "{home}/pgpass"
   bin_dir: "{programs}"
-  basebackup: {{checkpoint: fast}}
   remove_data_directory_on_rewind_failure: true
-  pg_hba: [host all all all scram-sha-256, host replication all all scram-sha-256]
-  parameters: {{unix_socket_directories: "", shared_buffers: 512MB, wal_retrieve_retry_interval: 500ms}}
-  authentication:
-    superuser: {{username: postgres, password: "{password}"}}
-    replication: {{username: replicator, password: "{password}"}}
+  parameters: {{unix_socket_directories: ""}}
+  authentication: {{superuser: {{password: "{password}"}}, replication: {{password: "{password}"}}}}
 )",
                      fmt::arg("number", member + 1), fmt::arg("host", machines_.address(first_ + member)),
                      fmt::arg("api", at(member).api_port), fmt::arg("port", at(member).port),
@@ -111,10 +99,11 @@ void Patroni::start_missing() {
     if (at(i).patroni != 0) continue;
     const auto home = home_of(i);
     make_private(home, user);
+    std::ofstream(home / "cluster.yml") << content_of(share_folder() / "patroni/cluster.yml");
     std::ofstream(home / "patroni.yml") << settings_of(i);
     machines_.on(first_ + i, [&] {
       members_.at(static_cast<std::size_t>(i)).patroni =
-          spawn_child({.command = {"/usr/bin/env", "-C", home, "patroni", "patroni.yml"},
+          spawn_child({.command = {"/usr/bin/env", "-C", home, "patroni", home},
                        .environment = {"PATH=/usr/bin:/bin"},
                        .log = home.string() + ".log",
                        .become = user});
