@@ -104,11 +104,29 @@ void check_server_encoding(const std::string& encoding) {
 }
 
 namespace {
+/// A pooler gives its client an id of its own. In transaction mode, it lends an idle session to the next one.
+bool shares_sessions(PgConnection& db) {
+  const auto backend_of = [](auto&& session) {
+    return session.exec1("select pg_backend_pid()")[0].template as<int>();
+  };
+  const int first = backend_of(pqxx::nontransaction(db));
+  if (first == PQbackendPID(db.handle())) return false;
+  const auto other = pg_connect_plainly(db.url().text(), PgServer::any);
+  pqxx::read_transaction held(*other);
+  return backend_of(held) == first || backend_of(pqxx::nontransaction(db)) != first;
+}
+}  // namespace
+
 void check_server_of(PgConnection& db) {
   check_server_version(PQserverVersion(db.handle()));
   check_server_encoding(pqxx::nontransaction(db).exec1("show server_encoding")[0].c_str());
+  if (shares_sessions(db))
+    throw UnsuitableDatabase(
+        "database.url names a pooler in transaction mode; settled needs sessions of its own. Nothing was "
+        "changed. Name PostgreSQL itself, or set pool_mode = session.");
 }
 
+namespace {
 /// To replace a view, we must wait for its readers. A takeover has no time for that.
 enum class Views : bool { replaced, kept_if_ours };
 

@@ -31,4 +31,6 @@ void check_server_version(int version);
 void check_server_encoding(const std::string& encoding);
 /// Both, for this database.
 void check_server(const std::string& database_url);
+class PgConnection;
+void check_server_of(PgConnection& db);
 }  // namespace settled

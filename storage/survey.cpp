@@ -10,11 +10,10 @@
 
 namespace settled {
 
-DatabaseSurvey survey_database(const std::string& database_url) {
-  const auto db = pg_connect_plainly(database_url, PgServer::primary);
-  check_server_version(PQserverVersion(db->handle()));
+DatabaseSurvey survey_database(const std::string& database_url, bool also_replica) {
+  const auto db = pg_connect_plainly(database_url, also_replica ? PgServer::any : PgServer::primary);
+  check_server_of(*db);
   pqxx::nontransaction session(*db);
-  check_server_encoding(session.exec1("show server_encoding")[0].c_str());
   const auto any = [&](const std::string& query) { return !session.exec(query + " limit 1").empty(); };
   const auto has = [&](const std::string& table) {
     return any("select where to_regclass('" + table + "') is not null");

@@ -19,6 +19,6 @@ struct DatabaseSurvey {
 
 /// Changes nothing. Throws UnsuitableDatabase if the server is too old or the encoding is not UTF-8,
 /// WrongDatabaseUrl, and what libpqxx throws.
-DatabaseSurvey survey_database(const std::string& database_url);
+DatabaseSurvey survey_database(const std::string& database_url, bool also_replica = false);
 
 }  // namespace settled

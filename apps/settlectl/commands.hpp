@@ -74,6 +74,7 @@ int timeline(const Context& context, const std::string& id);
 struct VerifyOptions {
   std::string database_url, sandbox, acknowledged;
   std::vector<std::string> bank_logs;  // CONNECTOR=URL
+  bool replica = false;
 };
 int verify_books(const Context& context, const VerifyOptions& options);
 

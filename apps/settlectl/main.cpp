@@ -281,6 +281,8 @@ void add_verify(CLI::App& app, Line& line, MainFlags& options) {
       "while settled is down. Each payment is compared with the log of the bank that its connector leads\n"
       "to. Payments whose bank's log is not there are counted as not compared.\n");
   c->add_option("--database-url", o.database_url, "Default: that of endpoint.json");
+  c->add_flag("--replica", o.replica, "The database may be a standby, which lacks the last commits")
+      ->needs("--database-url");
   c->add_option("--sandbox", o.sandbox,
                 "URL of the bank behind the connector \"sandbox\" (default: that of endpoint.json), or none");
   c->add_flag("--all")->description("Read the sealed periods too, which is the default");

@@ -263,6 +263,7 @@ json as_json(const Verdict& v) {
 int verify_books(const Context& context, const VerifyOptions& options) {
   const auto endpoint = read_endpoint(context).value_or(Endpoint{});
   VerifyInput input;
+  input.also_replica = options.replica;
   input.database_url = options.database_url.empty() ? database_url_of(context) : options.database_url;
   if (input.database_url.empty()) throw Stop(exit_away, say_ctl("ctl_no_database", context.data_dir));
   // The sandbox of the data folder belongs only to the database of that folder.

@@ -314,7 +314,8 @@ Verdict verify(const VerifyInput& input) {
   if (!banks.empty()) verdict.bank = Verdict::Bank{};
   for (KnownBank& bank : banks) take_new_effects(bank, true, *verdict.bank);
   try {
-    const auto db = connect_for_history(input.database_url, PgServer::primary);
+    const auto db =
+        connect_for_history(input.database_url, input.also_replica ? PgServer::any : PgServer::primary);
     {
       pqxx::nontransaction setup(*db);
       setup.exec("reset max_parallel_workers_per_gather");

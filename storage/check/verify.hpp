@@ -47,6 +47,7 @@ struct VerifyInput {
   std::vector<BankLog> bank_logs;
   /// Ids that a client has received ("set_…"). Each must be recorded.
   std::optional<std::vector<std::string>> acknowledged;
+  bool also_replica = false;
 };
 
 struct Verdict {

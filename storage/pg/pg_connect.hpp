@@ -53,6 +53,7 @@ class PgConnection final : public pqxx::connection_base {
   PgConnection(const DatabaseUrl& url, PgServer server);
   ~PgConnection() noexcept;
   pg_conn* handle() const { return policy_.handle_of; }
+  const DatabaseUrl& url() const { return url_; }
   /// Its login was replaced. Open another session before the next work: the server may soon drop its user.
   bool outdated() const { return url_.generation() != generation_; }
 

@@ -44,3 +44,13 @@ test_a_commit_that_hangs_is_cut_off_and_its_order_is_paid_once() {
   grep -q statement_hangs settled.log
   eventually paid_once_each 1 settled-dev/sandbox
 }
+
+test_a_backup_and_verify_read_a_replica_only_when_told() {
+  start_with_replica
+  books=$replica eventually counts 1 "settlement_transactions where status = 'COMPLETED'"
+  ends_with 69 settlectl backup books.dump --database-url "$replica"
+  ends_with 0 settlectl backup books.dump --replica --database-url "$replica"
+  ends_with 0 settlectl verify --replica --database-url "$replica"
+  settlectl restore books.dump --json --database-url "$(new_database trial)" >report.json
+  holds 'it["recorded"] == 1'
+}

@@ -150,6 +150,11 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "Pas de fichier : les valeurs par défaut et l'environnement."},
     {"database_unknown", "Not checked: no URL is known, and a private database runs only with its settled.",
      "Non vérifiée : aucune URL n'est connue, et une base privée ne tourne qu'avec son settled."},
+    {"no_backup_tool",
+     "No backup can be made here. {cause} The apt repository of the PostgreSQL project has newer clients "
+     "than Debian.",
+     "Aucune sauvegarde ne peut être faite ici. {cause} Le dépôt apt du projet PostgreSQL a des clients plus "
+     "récents que Debian."},
     {"database_unsafe",
      "{setting} is off, so a power failure can lose acknowledged orders. Turn it on in PostgreSQL.",
      "{setting} est désactivé, une coupure de courant peut donc perdre des ordres acceptés. Activez-le dans "

@@ -30,7 +30,7 @@ namespace fs = std::filesystem;
 
 struct BackupFlags {
   std::string file, database_url;
-  bool nothing_lost = false;
+  bool nothing_lost = false, replica = false;
 };
 
 constexpr int first_schema_with_mark = 38;  // of note_restore
@@ -41,11 +41,11 @@ class LedgerDatabase {
  public:
   enum class IfNone : std::uint8_t { refuse, make };
 
-  LedgerDatabase(const Context& context, const std::string& named, IfNone if_none) {
+  LedgerDatabase(const Context& context, const BackupFlags& o, IfNone if_none) : also_replica_(o.replica) {
     try {
-      url_ = named.empty() ? database_url_of(context) : named;
+      url_ = o.database_url.empty() ? database_url_of(context) : o.database_url;
       if (url_.empty()) start_private(context, if_none);
-      survey_ = survey_database(url_);
+      survey_ = survey_database(url_, also_replica_);
     } catch (const Stop&) {
       throw;
     } catch (const UnsuitableDatabase& wrong) {
@@ -62,7 +62,9 @@ class LedgerDatabase {
   /// Without a password, which other users could read in the command line. A long step is no broken
   /// connection.
   std::string dbname() const {
-    return "--dbname=" + connection_string(without_password(url_), PgServer::primary) + " tcp_user_timeout=0";
+    return "--dbname=" +
+           connection_string(without_password(url_), also_replica_ ? PgServer::any : PgServer::primary) +
+           " tcp_user_timeout=0";
   }
 
   /// Runs one of PostgreSQL's programs, in the version that fits the server.
@@ -92,6 +94,7 @@ class LedgerDatabase {
     url_ = private_->database_url();
   }
 
+  const bool also_replica_;
   std::unique_ptr<PrivatePostgres> private_;
   std::string url_;
   DatabaseSurvey survey_;
@@ -172,7 +175,7 @@ int back_up(const Context& context, const BackupFlags& o) {
   if (::access(file.parent_path().c_str(), W_OK | X_OK) != 0)
     throw Stop(exit_cannot_write,
                say_install("backup_folder", file.parent_path().string(), std::strerror(errno)));
-  const LedgerDatabase database(context, o.database_url, LedgerDatabase::IfNone::refuse);
+  const LedgerDatabase database(context, o, LedgerDatabase::IfNone::refuse);
   if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_there"));
 
   const PartFile dump(file), sum(sum_file);
@@ -204,7 +207,7 @@ int restore(const Context& context, const BackupFlags& o) {
     throw Stop(exit_data, say_ctl("ctl_unreadable", o.file));
   if (std::string noted; std::ifstream(file + ".sha256") >> noted && noted != checksum_of(file))
     throw Stop(exit_data, say_install("backup_damaged", o.file, say_install("other_checksum")));
-  const LedgerDatabase database(context, o.database_url, LedgerDatabase::IfNone::make);
+  const LedgerDatabase database(context, o, LedgerDatabase::IfNone::make);
   if (database.survey().has_tables)
     throw Stop(exit_cannot_write, say_install("restore_not_empty", context.data_dir));
   if (const auto damage = damage_in(file, database); !damage.empty())
@@ -243,7 +246,7 @@ int restore(const Context& context, const BackupFlags& o) {
 }
 
 int set_quarantine(const Context& context, const BackupFlags& o) {
-  const LedgerDatabase database(context, o.database_url, LedgerDatabase::IfNone::refuse);
+  const LedgerDatabase database(context, o, LedgerDatabase::IfNone::refuse);
   if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_to_mark"));
   try {
     note_restore(database.url());
@@ -272,7 +275,9 @@ void add_backup(CLI::App& app, Line& line) {
               "  settlectl backup books.dump\n"
               "  settlectl backup /var/backups/settled\n\n"
               "Payments go on meanwhile. FILE.sha256 gets the checksum. No file is overwritten.\n"),
-      "The new file, or a folder for one that is named after the time", back_up);
+      "The new file, or a folder for one that is named after the time", back_up)
+      ->add_flag("--replica", o->replica, "The database may be a standby, which lacks the last commits")
+      ->needs("--database-url");
   add(command(app, "restore", "Fill an empty database from a backup, and check its books",
               "  settlectl restore books.dump\n"
               "  settlectl restore books.dump --database-url postgresql:///trial\n"

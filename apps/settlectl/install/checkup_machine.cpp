@@ -1,6 +1,7 @@
 #include "apps/settlectl/install/checkup.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "postgres/private_postgres.hpp"
 #include "security/tls.hpp"
 #include "storage/migrate.hpp"
 #include "storage/survey.hpp"
@@ -48,6 +49,17 @@ std::optional<DatabaseSurvey> examine_database(const Context& context, Checkup& 
   else
     found.ok(check, say_install("database_ok", survey.server_major, survey.schema));
   return survey;
+}
+
+void examine_backup_tool(const DatabaseSurvey& database, Checkup& found) {
+  try {
+    const auto tried =
+        run_to_end({.command = {find_postgres_client("pg_dump", database.server_major), "--version"}});
+    if (tried.code != 0) throw std::runtime_error(tried.said);
+    found.ok("backup", verbatim(tried.said));
+  } catch (const std::runtime_error& missing) {
+    found.fail("backup", say_install("no_backup_tool", missing.what()));
+  }
 }
 
 void examine_clock(const std::optional<DatabaseSurvey>& database, Checkup& found) {
@@ -105,7 +117,9 @@ void examine_certificates(const Config& config, Checkup& found) {
 
 void examine_machine(const Context& context, const std::optional<LoadedConfig>& local, Checkup& found) {
   examine_configuration(local, found);
-  examine_clock(examine_database(context, found), found);
+  const auto database = examine_database(context, found);
+  if (database) examine_backup_tool(*database, found);
+  examine_clock(database, found);
   examine_disk(context.data_dir, found);
   if (local) examine_certificates(local->config, found);
 }
