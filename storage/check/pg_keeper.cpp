@@ -5,6 +5,7 @@
 #include "storage/read/pg_daily.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
+#include <fmt/format.h>
 #include <pqxx/pqxx>
 
 #include <chrono>
@@ -23,13 +24,15 @@ std::string time_of(std::int64_t micros) {
 
 /// Creates the archive's partition of each month before its first row comes.
 void make_partitions(pqxx::work& tx, const std::string& old) {
-  for (const auto& row : tx.exec(R"(
+  for (const auto& row : tx.exec(
+           R"(
          select distinct to_char(month, 'YYYY_MM'), month::date, (month + interval '1 month')::date
          from (select date_trunc('month', placed_at) as month from fund_locks where )" +
-                                 old + ") months"))
-    tx.exec("create table if not exists fund_locks_archive_" + std::string(row[0].c_str()) +
-            " partition of fund_locks_archive for values from ('" + row[1].c_str() + "') to ('" +
-            row[2].c_str() + "')");
+           old + ") months where to_regclass('fund_locks_archive_' || to_char(month, 'YYYY_MM')) is null"))
+    tx.exec(fmt::format(R"(
+        create table fund_locks_archive_{0} partition of fund_locks_archive for values from ('{1}') to ('{2}');
+        alter table fund_locks_archive_{0} replica identity full)",
+                        row[0].c_str(), row[1].c_str(), row[2].c_str()));
 }
 
 Count answer(pqxx::connection_base& db, const ArchiveFinished& q) {

@@ -116,6 +116,15 @@ test_a_full_disk_leaves_no_part_of_a_file() {
   books_say 'count(*) = 3 from settlement_transactions'
 }
 
+test_each_table_can_be_published() {
+  live_a_month
+  in_books "update fund_locks set ended_at = ended_at - interval '999 days'"
+  ends_with 0 settlectl jobs run cleanup
+  books_say "count(*) > 0 from fund_locks_archive"
+  books_say "count(*) = 0 from pg_class t where relkind = 'r' and relnamespace = 'public'::regnamespace
+             and relreplident <> 'f' and pg_get_replica_identity_index(t.oid) is null"
+}
+
 test_a_changed_file_is_noticed_and_names_are_purged_before_the_rest() {
   live_a_month
   use_folder

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A PostgreSQL that hangs, that publishes its tables, or that is a replica.
+# A PostgreSQL that hangs, or that is a replica.
 # shellcheck source=tests/install/cluster_fixture.sh
 source "$SETTLED_SOURCE/tests/install/cluster_fixture.sh"
 
