@@ -30,6 +30,7 @@ class ArchiveFolder final : public ArchiveStore {
       throw std::runtime_error("it has another size than was written");
     return content_of_file(folder_ / name);
   }
+  bool can_remove(const std::string& name) override { return std::filesystem::exists(folder_ / name); }
   void remove(const std::string& name, const std::string&) override {
     if (!std::filesystem::is_directory(folder_))
       throw std::runtime_error("there is no folder " + folder_.string());

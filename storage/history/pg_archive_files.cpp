@@ -66,7 +66,7 @@ std::vector<std::string> ArchiveFiles::purge() {
     from archives a where a.seal = f.archive and purged_at is null)",
                       now, rules_.anonymous_after.count(), rules_.retain.count());
   const auto due = session.exec_params(R"(
-    select name, version from archive_files
+    select name, version, archive is not null and not found_for_purge as must_be_there from archive_files
     where purged_at is null and (archive is null or due_since + '7 days' <= $1) and (version = '' or locked_until < $1) order by name)",
                                        now);
   std::vector<std::string> names;
@@ -74,6 +74,10 @@ std::vector<std::string> ArchiveFiles::purge() {
     const std::string name = file[0].c_str();
     if (name.find('/') != name.npos)
       throw std::runtime_error("archive_files names a file outside the archive");
+    if (file["must_be_there"].as<bool>() && !rules_.store->can_remove(name))
+      throw std::runtime_error("the archive's file " + name +
+                               " is not there, so it cannot be purged. Mount the archive's disk");
+    session.exec_params("update archive_files set found_for_purge = true where name = $1", name);
     rules_.store->remove(name, file[1].c_str());
     session.exec_params("update archive_files set purged_at = $2 where name = $1", name, now);
     names.push_back(name);

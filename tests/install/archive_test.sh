@@ -144,7 +144,11 @@ test_a_changed_file_is_noticed_and_names_are_purged_before_the_rest() {
   run_archive_after -8300
   zstdcat archive/*.zst >said
   said 779990001
-  run_archive_after 8
+  mv archive unmounted && mkdir archive
+  ends_with 1 run_archive_after 8
+  books_say 'count(purged_at) = 0 from archive_files'
+  mv -T unmounted archive
+  run_archive_after 0
   zstdcat "${ledger%%.*}".*.zst >left
   ends_with 1 grep 779990001 left
   ends_with 0 settlectl evidence check "${ledger%%.*}.manifest"
