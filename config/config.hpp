@@ -230,6 +230,8 @@ struct HistoryConfig {
   std::chrono::seconds seal_every{3'600};
   /// The public keys of earlier SECRET_KEYs, with commas between them.
   std::string former_keys;
+  /// The newest seal also goes to the archive's bucket or folder, where a node with a new disk finds it.
+  bool anchor_in_archive = false;
 };
 
 /// [archive]. Without a folder or a bucket, everything stays in the database.

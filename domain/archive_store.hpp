@@ -14,6 +14,8 @@ class ArchiveStore {
   /// Returns when the file is durable: with its version, if the store can lock it.
   virtual std::string put(const std::string& name, const std::string& bytes, Micros locked_until) = 0;
   virtual std::string get(const std::string& name, const std::string& version, std::size_t size) = 0;
+  /// What was last put under this name, of at most 4 KiB. Empty: nothing was.
+  virtual std::string newest(const std::string& name) = 0;
   /// False if it may only be out of sight, as on a disk that is not mounted.
   virtual bool can_remove(const std::string& /*name*/) { return true; }
   /// A file that is not there is no error.

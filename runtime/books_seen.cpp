@@ -42,6 +42,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
     books.era = std::max({wall_time(), found.era + 1, seen.era + 1});
   }
   const bool changed = first && apply_lift(books.quarantine, !sign.empty());
+  if (changed && !books.quarantine) before_lift_();
   if ((begun || changed || found.restored) && !note_quarantine(database_url, found, books))
     return std::nullopt;
 
@@ -50,7 +51,6 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
   const bool lifted = why.empty() && !quarantine_.get().empty();
   quarantine_.set(why);
   if (books.era != seen.era) {
-    std::filesystem::remove(data_dir_ / "last_seal");  // a restored backup has fewer seals
     mark->lift_quarantine();
     mark->go_back_to(begun ? SeenEvent{books.last_event, books.last_hash, books.era}
                            : SeenEvent{.era = books.era});

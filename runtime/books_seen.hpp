@@ -5,6 +5,7 @@
 #include "runtime/records_seen.hpp"
 #include "runtime/shared_value.hpp"
 
+#include <functional>
 #include <memory>
 
 namespace settled {
@@ -12,9 +13,15 @@ namespace settled {
 /// Thread-safe.
 class BooksSeen {
  public:
-  /// `lift` is the number of the quarantine that a person has checked.
-  BooksSeen(std::filesystem::path data_dir, std::optional<std::int64_t> lift, bool in_cluster)
-      : data_dir_(std::move(data_dir)), lift_(lift), in_cluster_(in_cluster) {}
+  /// `lift` is the number of the quarantine that a person has checked. `before_lift` runs before its end is
+  /// recorded.
+  BooksSeen(
+      std::filesystem::path data_dir, std::optional<std::int64_t> lift, bool in_cluster,
+      std::function<void()> before_lift = [] {})
+      : data_dir_(std::move(data_dir)),
+        lift_(lift),
+        in_cluster_(in_cluster),
+        before_lift_(std::move(before_lift)) {}
 
   /// If the database ends before the last event that this node has seen, or has another event in its place,
   /// it is an older copy. Only the first look of a process can lift a quarantine. Throws what libpqxx throws.
@@ -44,6 +51,7 @@ class BooksSeen {
   const std::filesystem::path data_dir_;
   const std::optional<std::int64_t> lift_;
   const bool in_cluster_;
+  const std::function<void()> before_lift_;
   std::mutex looking_;
   std::string installation_;  // guarded by it
   SharedValue<std::shared_ptr<HighWater>> high_water_;

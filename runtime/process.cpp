@@ -55,6 +55,7 @@ void Process::start() {
   start_database();
   start_sandbox();
   take_keys();
+  guard_seals();
 }
 
 void Process::announce(const std::string& grpc_address) const {

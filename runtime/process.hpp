@@ -15,6 +15,7 @@
 #include "security/secrets/file_cipher.hpp"
 #include "security/signing/signer.hpp"
 #include "storage/database_url.hpp"
+#include "storage/history/pg_seal_guard.hpp"
 #include "storage/pg/pg_watchdog.hpp"
 #include "telemetry/metrics.hpp"
 
@@ -36,6 +37,7 @@ struct Process {
   void end_process(int code);
   /// With the newest login. Blocks, and throws SecurityError.
   std::string current_url_of(const DatabaseConfig& database) const;
+  SealKey seal_key() const;
 
   Config config;
   const std::string program_dir;
@@ -45,7 +47,10 @@ struct Process {
   std::unique_ptr<TraceExport> traces;  // none: nobody has asked for them
   std::shared_ptr<const Policy> house_policy;
   std::unique_ptr<DataFolder> data_folder;
-  BooksSeen books_seen{config.storage.data_dir, config.settlement.lift_quarantine, config.cluster.enabled()};
+  BooksSeen books_seen{
+      config.storage.data_dir, config.settlement.lift_quarantine, config.cluster.enabled(),
+      [this] { reseal(database_url, seal_key(), seals->anchor(), "the end of a quarantine"); }};
+  std::shared_ptr<SealGuard> seals;
   std::unique_ptr<PortCertificate> certificate;  // none: plain HTTP
   std::unique_ptr<PrivatePostgres> postgres;
   DatabaseUrl database_url, replica_url;
@@ -68,6 +73,7 @@ struct Process {
   void start_database();
   void start_sandbox();
   void take_keys();
+  void guard_seals();
   bool try_pin(const std::string& pin, const std::function<bool()>& log_in) const;
   std::string sandbox_url() const { return sandbox ? sandbox->url() : config.sandbox.url; }
 };

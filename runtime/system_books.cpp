@@ -140,8 +140,10 @@ ReaderActor System::Impl::start_reader(const char* name, const std::string& whos
 }
 
 void System::Impl::start_scheduler() {
-  const PgKeeperSettings keeping{
-      .database_url = database_url, .key = seal_key(), .period_max = config.history.seal_every};
+  const PgKeeperSettings keeping{.database_url = database_url,
+                                 .key = process.seal_key(),
+                                 .period_max = config.history.seal_every,
+                                 .seals = process.seals};
   const auto keeper =
       caf::actor_cast<KeeperActor>(supervised(ActorKind::keeper, [keeping](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_keeper, keeping));

@@ -30,6 +30,7 @@ class ArchiveFolder final : public ArchiveStore {
       throw std::runtime_error("it has another size than was written");
     return content_of_file(folder_ / name);
   }
+  std::string newest(const std::string& name) override { return content_of_file(folder_ / name); }
   bool can_remove(const std::string& name) override { return std::filesystem::exists(folder_ / name); }
   void remove(const std::string& name, const std::string&) override {
     if (!std::filesystem::is_directory(folder_))
@@ -47,22 +48,28 @@ std::shared_ptr<ArchiveStore> archive_store_of(const ArchiveConfig& archive) {
 }
 }  // namespace
 
-SealKey System::Impl::seal_key() const { return SealKey(process.secret_key, config.history.former_keys); }
+SealKey Process::seal_key() const { return SealKey(secret_key, config.history.former_keys); }
+
+void Process::guard_seals() {
+  const std::filesystem::path folder = config.storage.data_dir;
+  const auto keep = [folder](const SealAnchor& anchor) {
+    write_whole_file(folder / SealAnchor::file_name, anchor.text());
+    if (!anchor.seal.empty()) log_info("sealed", {{"seal", anchor.seal}});
+  };
+  seals = std::make_shared<SealGuard>(
+      SealAnchor::in(folder), seal_key(), keep,
+      config.history.anchor_in_archive ? archive_store_of(config.archive) : nullptr);
+}
 
 ArchivistActor System::Impl::start_archivist(const char* name) {
-  const auto seen = std::filesystem::path(config.storage.data_dir) / "last_seal";
   const ArchiveConfig& archive = config.archive;
   const ArchivistSettings settings{
       .database_url = database_url,
-      .key = seal_key(),
+      .key = process.seal_key(),
       .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
                   archive.retain, [this] { return goes_on(); }},
-      .seal_seen = [seen] { return content_of_file(seen); },
-      .saw_seal =
-          [seen](const std::string& line) {
-            write_whole_file(seen, line);
-            log_info("sealed", {{"seal", line}});
-          },
+      .seals = process.seals,
+      .quarantined = [this] { return books.quarantined(); },
       .note =
           [writer = ledger](const std::string& kind, const std::string& payload) {
             caf::anon_send(writer, NoteEvent{.kind = kind, .payload = payload});

@@ -158,7 +158,6 @@ struct System::Impl {
   /// one to which a lost order went. The hold outlasts the quarantine.
   void hold_rails_after_restore();
   void start_scheduler();
-  SealKey seal_key() const;
   ArchivistActor start_archivist(const char* name);
   /// Waits 0.5 s at most. If the ledger is small, its first check is then over, and the first order can leave
   /// at once. If it is large, orders are accepted and leave after the check.

@@ -266,6 +266,7 @@ int verify_books(const Context& context, const VerifyOptions& options) {
   input.also_replica = options.replica;
   input.database_url = options.database_url.empty() ? database_url_of(context) : options.database_url;
   if (input.database_url.empty()) throw Stop(exit_away, say_ctl("ctl_no_database", context.data_dir));
+  if (options.database_url.empty()) input.anchor = SealAnchor::in(context.data_dir);
   // The sandbox of the data folder belongs only to the database of that folder.
   const bool private_one =
       options.sandbox.empty() && input.database_url == endpoint.database_url && !endpoint.sandbox.empty();

@@ -171,6 +171,15 @@ class S3Store final : public ObjectStore, public ArchiveStore {
     return with_retries([&] { return call_about(name, version).perform(size); });
   }
 
+  std::string newest(const std::string& name) override {
+    try {
+      return get(name, "", 0);
+    } catch (const S3Failure& failure) {
+      if (failure.status != 404) throw;
+      return {};
+    }
+  }
+
   void remove(const std::string& name, const std::string& version) override {
     with_retries([&] {
       auto call = call_about(name, version);

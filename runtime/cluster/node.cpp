@@ -5,8 +5,11 @@
 #include "rpc/gate.hpp"
 #include "runtime/cluster/repeat.hpp"
 #include "runtime/system_impl.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/cluster.hpp"
+
+#include <pqxx/pqxx>
 
 namespace settled {
 using namespace std::chrono_literals;
@@ -87,6 +90,7 @@ void Node::start() {
   lease_.start();
   follower_.start();
   certificates_ = repeat(10s, [this] { look_at_certificates(); });
+  seals_ = repeat(std::min(10s, process_.config.history.seal_every), [this] { follow_seals(); });
   terms_ = repeat(20ms, [this, served = std::string()]() mutable {
     const auto term = lease_.state()->claimed;
     if (std::exchange(served, term.owner) != term.owner) serve_term(term);
@@ -103,6 +107,15 @@ Node::~Node() {
     mesh_.stop_waiting();
   follower_.stop();
   reader_->stop();
+}
+
+void Node::follow_seals() const try {
+  if (!lease_.state()->has_our_schema) return;
+  const auto db = pg_connect(process_.database_url);
+  pqxx::nontransaction session(*db);
+  process_.seals->follow(session);
+} catch (const std::exception&) {
+  // The lease watch reports a database that is away.
 }
 
 void Node::look_at_certificates() {

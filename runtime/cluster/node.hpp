@@ -34,6 +34,8 @@ class Node {
   MeshSettings mesh_settings();
   void to_the_owner(Request request, Responder responder);
   void look_at_certificates();
+  /// So that this node notices a replaced seal when it takes over.
+  void follow_seals() const;
 
   // On the thread of the terms.
   void serve_term(const Term& term);
@@ -52,6 +54,6 @@ class Node {
   LeaseWatch lease_;
   Words hand_over_to_;
   std::atomic<Micros> certificate_ends_at_{0};
-  std::jthread terms_, certificates_;
+  std::jthread terms_, certificates_, seals_;
 };
 }  // namespace settled

@@ -135,9 +135,16 @@ void BooksCheck::end_step(const Step& step) {
   if (!judged || part.period == 0) return;
   // With normal priority, because a writer holds locks that commits need.
   const auto db = connect_for_check(step.database_url);
+  const auto may_sign = [&] {
+    pqxx::nontransaction session(*db);
+    return !step.seals || step.seals->may_sign(session, part.period);
+  };
+  const bool signs = !part.wrong && may_sign();
   pqxx::work tx(*db);
-  part.wrong ? note_period_wrong(tx, part.period) : note_period_right(tx, *db, part.period, step.key);
+  if (signs) seal_period(tx, *db, part.period, step.key);
+  part.wrong ? note_period_wrong(tx, part.period) : note_period_right(tx, part.period);
   tx.commit();
+  if (pqxx::nontransaction session(*db); signs && step.seals) step.seals->follow(session);
 }
 
 std::optional<BooksCheck::Seconds> BooksCheck::go_on(const Step& step) {

@@ -5,6 +5,7 @@
 #include "messages/operating.hpp"
 #include "security/evidence/seal_key.hpp"
 #include "storage/database_url.hpp"
+#include "storage/history/pg_seal_guard.hpp"
 #include "storage/pg/pg_connect.hpp"
 
 #include <chrono>
@@ -33,6 +34,7 @@ class BooksCheck {
     std::chrono::milliseconds stands_back_max{};
     /// A ledger with fewer events is read whole, whatever is sealed.
     std::int64_t whole_below = 0;
+    std::shared_ptr<SealGuard> seals = {};  // may be null
   };
   /// Returns the pause before the next step, or nothing if the report is complete. Throws what libpqxx
   /// throws.

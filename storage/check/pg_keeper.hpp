@@ -35,6 +35,7 @@ struct PgKeeperSettings {
   /// A period is closed when it has this many events, or has lasted so long.
   std::int64_t period_events = 10'000;
   std::chrono::seconds period_max{3'600};
+  std::shared_ptr<SealGuard> seals = {};  // null: each period is signed
 };
 
 /// The keeper sends this to itself, to continue the check.

@@ -67,7 +67,7 @@ int period_checked_longest_ago(pqxx::transaction_base& tx) {
       .as<int>(0);
 }
 
-void note_period_right(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key) {
+void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key) {
   if (tx.exec_params("update seals set sealed_at = now() where number = $1 and sealed_at is null", number)
           .affected_rows() > 0) {
     tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
@@ -76,10 +76,13 @@ void note_period_right(pqxx::transaction_base& tx, const PgConnection& db, int n
     index_period(tx, number);
     failpoint("in_seal_commit");
   }
+}
+
+void note_period_right(pqxx::transaction_base& tx, int number) {
   // It goes to the end of the line, also if the clock was set back.
   tx.exec_params(R"(
     update seals set checked_at = greatest(now(), (select max(checked_at) from seals where checked_at < 'infinity') + '1 us')
-    where number = $1)",
+    where number = $1 and sealed_at is not null)",
                  number);
 }
 

@@ -38,8 +38,10 @@ std::vector<int> unproved_periods(pqxx::transaction_base& tx);
 /// 0: none is sealed.
 int period_checked_longest_ago(pqxx::transaction_base& tx);
 
-/// All rules hold. The first time, this signs it, keeps its sums and adds it to the index of searches.
-void note_period_right(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key);
+/// Signs it and keeps its sums, unless it is sealed. REQUIRES: it was found right.
+void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key);
+/// One that is not sealed stays unproved.
+void note_period_right(pqxx::transaction_base& tx, int number);
 /// A sealed period is then read by each check until it is right. Of another, the recorded end may itself be
 /// what is wrong, so it is opened again, with all after it.
 void note_period_wrong(pqxx::transaction_base& tx, int number);

@@ -7,6 +7,7 @@
 #include "storage/check/pg_scope.hpp"
 #include "storage/check/pg_verify.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_seal_guard.hpp"
 #include "storage/history/pg_sealed_records.hpp"
 #include "storage/pg/pg_connect.hpp"
 
@@ -334,6 +335,10 @@ Verdict verify(const VerifyInput& input) {
     if (has_column(tx, "archives", "seal")) check_seals(tx, *db, verdict);
     if (has_column(tx, "installation", "quarantine"))
       verdict.quarantine = tx.exec1("select quarantine from installation")[0].c_str();
+    // A restored backup lacks seals. With its quarantine, the verdict is no all-clear either.
+    if (verdict.quarantine.empty() && input.anchor != SealAnchor{} && has_column(tx, "seals", "signature"))
+      if (const auto fault = fault_of_seals(tx, input.anchor); !fault.empty())
+        report(verdict, {"seal", "the history", "the seals of this house", fault.in(Lang::en)});
     verdict.orphan_holds =
         verdict.wrong_by_check.contains("orphan hold") ? verdict.wrong_by_check["orphan hold"] : 0;
     if (input.acknowledged) check_acknowledged(tx, *input.acknowledged, verdict);

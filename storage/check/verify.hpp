@@ -5,6 +5,8 @@
 // It may run at any time. It reads the database in one snapshot, and the bank's log once before and once
 // after that. So payments that are made in the meantime are never reported as errors.
 #pragma once
+#include "storage/history/seal_anchor.hpp"
+
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -48,6 +50,7 @@ struct VerifyInput {
   /// Ids that a client has received ("set_…"). Each must be recorded.
   std::optional<std::vector<std::string>> acknowledged;
   bool also_replica = false;
+  SealAnchor anchor = {};  // of the database's own node
 };
 
 struct Verdict {

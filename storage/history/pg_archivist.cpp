@@ -2,8 +2,6 @@
 
 #include "storage/history/pg_archive.hpp"
 #include "storage/history/pg_partitions.hpp"
-#include "storage/history/pg_sealed_records.hpp"
-#include "text/catalogue/history.hpp"
 #include "text/json/json_text.hpp"
 
 #include <fmt/format.h>
@@ -13,21 +11,9 @@ namespace settled {
 namespace {
 /// Throws if a seal is not ours, or one that we have seen is gone.
 void watch_seals(pqxx::transaction_base& tx, const ArchivistSettings& settings) {
-  const auto key_after = [&](const std::string& key) {
-    return tx.exec_params1("select min(public_key) from seals where public_key > $1", key)[0].as<std::string>(
-        "");
-  };
-  for (auto key = key_after(""); !key.empty(); key = key_after(key))
-    if (std::ranges::count(settings.key.trusted(), key) == 0)
-      throw std::runtime_error(say_history("seal_of_other_key", key).in(Lang::en));
-
-  const auto seen = settings.seal_seen();
-  const auto ours = tx.exec_params(
-      R"(select split_part($1, E'\t', 3) from installation where id::text = split_part($1, E'\t', 2))", seen);
-  if (!ours.empty() && line_of_seal(tx, ours[0][0].as<int>()) != seen)
-    throw std::runtime_error(fmt::format(
-        "seal {} in the database is not the one that this node has seen. See docs/runbook.md#history",
-        ours[0][0].c_str()));
+  settings.seals->look(tx);
+  if (const auto fault = settings.seals->fault(); !fault.empty() && !settings.quarantined())
+    throw std::runtime_error(fault.in(Lang::en));
 }
 
 std::string look_after(const ArchivistSettings& settings, Micros now) {
@@ -38,7 +24,6 @@ std::string look_after(const ArchivistSettings& settings, Micros now) {
   pqxx::work tx(*db);
   watch_seals(tx, settings);
   const int seals = tx.exec1("select max(number) from seals where sealed_at is not null")[0].as<int>(0);
-  if (const auto line = line_of_seal(tx, seals); line != settings.seal_seen()) settings.saw_seal(line);
   if (const auto bound = bound_to_first_partition(tx); !bound.empty())
     throw std::runtime_error(
         "these see only the first partition of their table, so their owners must create them again: " +

@@ -6,6 +6,7 @@
 #pragma once
 #include "messages/history.hpp"
 #include "storage/history/pg_archive_files.hpp"
+#include "storage/history/pg_seal_guard.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 
@@ -15,10 +16,9 @@ struct ArchivistSettings {
   DatabaseUrl database_url;
   SealKey key;
   ArchiveRules archive;
-  /// The newest seal, kept outside the database. Without it, a superuser could remove seals, and we would
-  /// sign his rows.
-  std::function<std::string()> seal_seen;
-  std::function<void(const std::string&)> saw_seal;
+  std::shared_ptr<SealGuard> seals;
+  /// A restored backup lacks seals, which its quarantine says already.
+  std::function<bool()> quarantined;
   /// For the event log.
   std::function<void(const std::string& kind, const std::string& payload)> note;
 };

@@ -1,6 +1,8 @@
 #include "storage/history/pg_evidence.hpp"
 
+#include "security/secret.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_seal_guard.hpp"
 #include "storage/history/pg_sealed_records.hpp"
 #include "storage/rows/pg_period.hpp"
 
@@ -88,9 +90,11 @@ constexpr Attachment attachments[] = {
 
 class EvidenceReader {
  public:
-  explicit EvidenceReader(const DatabaseUrl& url)
-      : db_(connect_for_history(url, PgServer::primary)), tx_(*db_) {
+  explicit EvidenceReader(const EvidenceSource& source)
+      : db_(connect_for_history(source.url, PgServer::primary)), tx_(*db_) {
     keep_partitions_in_place(tx_);
+    if (auto fault = fault_of_seals(tx_, source.anchor); !fault.empty())
+      throw SecurityError(std::move(fault));
   }
 
   bool write_payment(const Uuid& id, EvidenceWriter& out) {
@@ -142,11 +146,11 @@ class EvidenceReader {
 };
 }  // namespace
 
-bool write_payment_evidence(const DatabaseUrl& url, const Uuid& id, EvidenceWriter& out) {
-  return EvidenceReader(url).write_payment(id, out);
+bool write_payment_evidence(const EvidenceSource& source, const Uuid& id, EvidenceWriter& out) {
+  return EvidenceReader(source).write_payment(id, out);
 }
 
-void write_period_evidence(const DatabaseUrl& url, Micros from, Micros to, EvidenceWriter& out) {
-  EvidenceReader(url).write_period(from, to, out);
+void write_period_evidence(const EvidenceSource& source, Micros from, Micros to, EvidenceWriter& out) {
+  EvidenceReader(source).write_period(from, to, out);
 }
 }  // namespace settled

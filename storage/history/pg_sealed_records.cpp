@@ -24,7 +24,7 @@ constexpr RecordKindOfSeal sealed_kinds[] = {
     {"payment",
      R"(id, status, flow, amount, fee, currency, debit_account, credit_account, connector, reference,
        left(encode(sha256(request_digest || convert_to(row(from_bank, to_bank, payer_msisdn, payee_msisdn, payer_party, payee_party,
-                                                           payer_name, payee_name)::text, 'UTF8')), 'hex'), 32) as parties)",
+                                                           payer_name, payee_name{more})::text, 'UTF8')), 'hex'), 32) as parties)",
      R"((select seq, subject from events where stream = 0 and seq > {after} and seq <= {last}
            and kind in ('settlement.completed', 'settlement.failed')) e,
         lateral (select * from settlement_transactions where id = e.subject offset 0) s order by seq)"},
@@ -33,8 +33,14 @@ constexpr RecordKindOfSeal sealed_kinds[] = {
           select * from ledger_entries where account_id = b.account_id and version > b.version_before and version <= b.version offset 0) e
         order by b.account_id, e.version)"}};
 
-std::string select_records(const RecordKindOfSeal& kind, int number, std::int64_t after, std::int64_t last) {
-  return fmt::format("select {} from ", kind.columns) +
+constexpr int newest_form = 2;
+
+/// An order between banks has its payee's account in `metadata`.
+std::string select_records(const RecordKindOfSeal& kind, int number, std::int64_t after, std::int64_t last,
+                           int form = 1) {
+  const char* more =
+      form < 2 ? "" : ", obligation_id, metadata, purpose, owner, payee_address, clearing_number";
+  return "select " + fmt::format(fmt::runtime(kind.columns), fmt::arg("more", more)) + " from " +
          fmt::format(fmt::runtime(kind.from), fmt::arg("number", number), fmt::arg("after", after),
                      fmt::arg("last", last));
 }
@@ -43,9 +49,13 @@ std::string select_records(const RecordKindOfSeal& kind, int number, std::int64_
 void each_record(pqxx::transaction_base& tx, const PgConnection& db, int number, auto f) {
   const auto after = end_of_period(tx, number - 1).seq, last = end_of_period(tx, number).seq;
   tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
+  // `verify` also reads a database of a release, which lacks the column.
+  const int form =
+      tx.exec_params1("select max(to_json(s) ->> 'form') from seals s where number = $1", number)[0].as<int>(
+          1);
   std::string record;
   for (const auto& kind : sealed_kinds)
-    copy_lines(db.handle(), select_records(kind, number, after, last), [&](std::string_view values) {
+    copy_lines(db.handle(), select_records(kind, number, after, last, form), [&](std::string_view values) {
       f(record.assign(kind.name).append("\t").append(values), values.substr(0, values.find('\t')));
     });
 }
@@ -76,6 +86,7 @@ std::string line_of_seal(pqxx::transaction_base& tx, int number) {
 }
 
 void sign_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key) {
+  tx.exec_params("update seals set form = $2 where number = $1", number, newest_form);
   tx.exec_params("update seals set root = $2, public_key = null, signature = null where number = $1", number,
                  root_of_period(tx, db, number));
   tx.exec_params("update seals set public_key = $2, signature = $3 where number = $1", number,

@@ -132,3 +132,15 @@ test_an_intermediate_authority_admits_its_own_nodes_and_no_others() {
   start_node b
   has_figure b 'settled_cluster_reaches_owner 1'
 }
+
+test_a_standby_keeps_the_anchor_of_the_seals() {
+  # shellcheck source=tests/install/history_fixture.sh
+  source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
+  start_two_nodes
+  open_accounts
+  eventually grep -q ^seal b/last_seal
+  remove_seals
+  stop_node a
+  eventually owns b
+  forgery_is_noticed
+}

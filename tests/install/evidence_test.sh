@@ -20,6 +20,9 @@ test_a_payout_comes_with_its_bank_messages_and_statement_lines_and_is_checked_wi
   stop_settled
   rm -r settled-dev
   ends_with 0 settlectl evidence check all.zst --key "$key"
+  said 'is intact'
+  ends_with 0 settlectl evidence check one --key ''
+  [[ $(<said) != *intact* ]]
   ends_with 1 settlectl evidence check one --key "0$key"
   [[ $(tail -n 1 one) == end?$(head -n -1 one | sha256sum | cut -c 1-64)* ]]
 }
@@ -36,11 +39,59 @@ test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidenc
 
   # Without its seals the books look right, but the node has seen them.
   ends_with 0 settlectl jobs run history
-  in_books 'truncate seals, seal_balances, seal_accounts, seal_sums, seal_day_sums, seal_movements, search_blocks'
+  remove_seals
   ends_with 1 settlectl jobs run history
   said 'not the one that this node has seen'
   curl -s "$url/metrics" >said
   said 'settled_job_failing{name="history"} 1'
+}
+
+test_the_seal_covers_the_obligation_and_the_account_in_the_metadata() {
+  start_development
+  pay_a_little
+  local change
+  for change in "obligation_id = 'FORGED'" "obligation_id = 'OLD-1', metadata = '{\"creditor_iban\":\"SN00\"}'"; do
+    in_books "update settlement_transactions set $change where idem_key = 'old-key'"
+    ends_with 1 settlectl verify
+    said 'a changed event, entry or payment'
+  done
+}
+
+test_no_value_in_the_database_switches_the_anchor_off_and_a_reseal_counts_once() {
+  start_development
+  pay_a_little
+  ends_with 0 settlectl jobs run history
+  remove_seals
+  in_books "update installation set era = extract(epoch from now()) * 1e6; insert into reseals values (9e15, '', '', '', '')"
+  restart
+  forgery_is_noticed
+  in_books 'update installation set id = gen_random_uuid()'
+  restart
+  forgery_is_noticed
+  ends_with 1 settlectl verify
+  ends_with 1 settlectl evidence "$(id_of true)" --out forged
+  [[ ! -e forged ]]
+
+  ends_with 0 settlectl evidence reseal --reason explained
+  eventually all_is_sealed
+  ends_with 0 settlectl jobs run history
+  books_are_right
+  books_say "former_seal like 'seal%' from reseals where reason = 'explained'"
+  remove_seals
+  forgery_is_noticed
+}
+
+test_the_end_of_a_quarantine_accepts_the_seals_of_its_backup() {
+  start_development
+  pay_a_little
+  ends_with 0 settlectl backup books.dump
+  transfer 201 lost 3
+  eventually all_is_sealed
+  restore_the_backup
+  lift_the_quarantine
+  transfer 201 later 4
+  eventually all_is_sealed
+  books_are_right
 }
 
 test_a_kill_while_sealing_and_a_new_secret_key_stop_no_payment() {
@@ -55,11 +106,12 @@ test_a_kill_while_sealing_and_a_new_secret_key_stop_no_payment() {
   start_development
   order 200 new-key NEW-1
   eventually all_is_sealed
-  books_are_right
+  ends_with 1 settlectl verify
   ends_with 1 settlectl jobs run history
   said "$former" history.former_keys
   SETTLED_HISTORY_FORMER_KEYS=$former restart
   ends_with 0 settlectl jobs run history
+  books_are_right
 }
 
 test_a_long_statement_comes_whole_or_is_visibly_cut() {

@@ -101,3 +101,19 @@ test_an_archived_month_is_locked_until_its_retention_ends() {
   done
   ends_with 0 settlectl evidence check ./*.manifest
 }
+
+test_a_node_with_a_new_disk_finds_the_anchor_in_the_bucket() {
+  # shellcheck source=tests/install/history_fixture.sh
+  source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
+  make_bucket -H 'x-amz-bucket-object-lock-enabled: true'
+  export SETTLED_ARCHIVE_S3_ACCESS_KEY=testkey S3_SECRET=testsecret1 SETTLED_ARCHIVE_S3_SECRET_KEY=env:S3_SECRET \
+    SETTLED_ARCHIVE_S3_URL=$s3_url/audit SETTLED_HISTORY_ANCHOR_IN_ARCHIVE=true
+  start_development
+  pay_a_little
+  ends_with 0 settlectl jobs run history
+  remove_seals
+  stop_settled
+  rm settled-dev/last_seal
+  start_development
+  forgery_is_noticed
+}

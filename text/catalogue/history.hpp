@@ -68,6 +68,16 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "{part} est modifié ou absent. Placez une copie intacte à côté du manifeste"},
     {"evidence_of_other_key", "another key has signed it: {key}", "une autre clé l'a signé : {key}"},
     {"seal_not_signed", "seal {number} has a wrong signature", "la signature du sceau {number} est fausse"},
+    {"seal_replaced",
+     "seal {number} in the database is not the one that this node has seen. See docs/runbook.md#history",
+     "le sceau {number} de la base n'est pas celui que ce nœud a vu. Voir docs/runbook.fr.md#history"},
+    {"no_evidence_meanwhile", "No evidence is exported: {cause}", "Aucune preuve n'est exportée : {cause}"},
+    {"resealed", "The nodes now take the seals of this database, and sign the periods that have none.",
+     "Les nœuds acceptent désormais les sceaux de cette base, et signent les périodes qui n'en ont pas."},
+    {"evidence_unproved",
+     "{file} fits its own signature, and its origin is not checked: {about}, exported at {time}.",
+     "{file} correspond à sa propre signature, et son origine n'est pas vérifiée : {about}, exporté le "
+     "{time}."},
     {"seal_of_other_key",
      "a seal is signed by the unknown key {key}. If the house has used it before, add it to "
      "history.former_keys",

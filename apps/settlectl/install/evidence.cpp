@@ -8,6 +8,7 @@
 #include "security/secret.hpp"
 #include "storage/history/pg_evidence.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_seal_guard.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/encoding/hex.hpp"
@@ -24,7 +25,7 @@
 namespace settled::ctl {
 namespace {
 struct EvidenceFlags {
-  std::string id, from, to, file, key, database_url;
+  std::string id, from, to, file, key, database_url, reason;
 };
 
 SealKey own_seal_key(const Context& context) {
@@ -80,13 +81,17 @@ int check_evidence(const Context& context, const std::string& file, const std::s
                    {"about", found.about},
                    {"made_at", found.made_at},
                    {"key", found.public_key},
+                   {"key_checked", !key.empty()},
                    {"seals", found.seals},
                    {"sealed_records", found.sealed_records},
                    {"rows", found.rows},
                    {"details_missing", !whole}});
     return exit_ok;
   }
-  print(say_history("evidence_intact", file, found.about, found.made_at), Colour::green);
+  if (key.empty())
+    print(say_history("evidence_unproved", file, found.about, found.made_at), Colour::yellow);
+  else
+    print(say_history("evidence_intact", file, found.about, found.made_at), Colour::green);
   if (found.seals > 0)
     print(say_history("evidence_sealed", grouped(found.sealed_records), grouped(found.seals),
                       found.last_sealed_at));
@@ -100,14 +105,14 @@ int check_evidence(const Context& context, const std::string& file, const std::s
   throw Stop(exit_failed, say_history("evidence_refused", file, wrong.text));
 }
 
-using EvidenceLines = std::function<void(const std::string& database_url, EvidenceWriter&)>;
+using EvidenceLines = std::function<void(const EvidenceSource&, EvidenceWriter&)>;
 
 EvidenceLines lines_of_payment(const std::string& text) {
   const auto payout = PayoutId::from(text);
   const auto id = payout ? SettlementId{payout->uuid} : SettlementId::from(text);
   if (!id) throw Stop(exit_usage, say_history("evidence_of_what"));
-  return [text, uuid = id->uuid](const std::string& url, EvidenceWriter& out) {
-    if (!write_payment_evidence(url, uuid, out)) throw Stop(exit_data, say_ctl("ctl_nothing_found", text));
+  return [text, uuid = id->uuid](const EvidenceSource& source, EvidenceWriter& out) {
+    if (!write_payment_evidence(source, uuid, out)) throw Stop(exit_data, say_ctl("ctl_nothing_found", text));
   };
 }
 
@@ -116,7 +121,9 @@ EvidenceLines lines_of_period(const EvidenceFlags& o) {
   const Micros from = time_from(o.from).value_or(0),
                to = time_from(o.to).value_or(0) + (to_a_day ? micros(std::chrono::days(1)) : 0);
   if (from <= 0 || from >= to) throw Stop(exit_usage, say_history("evidence_of_what"));
-  return [=](const std::string& url, EvidenceWriter& out) { write_period_evidence(url, from, to, out); };
+  return [=](const EvidenceSource& source, EvidenceWriter& out) {
+    write_period_evidence(source, from, to, out);
+  };
 }
 
 /// Leaves no file if it fails.
@@ -145,15 +152,29 @@ void write_evidence(const std::string& path, const SealKey& key, const std::stri
   }
 }
 
-int export_evidence(const Context& context, const EvidenceFlags& o) try {
+int export_evidence(const Context& context, const EvidenceFlags& o, const std::string& url) {
   const auto lines = o.id.empty() ? lines_of_period(o) : lines_of_payment(o.id);
-  const auto url = o.database_url.empty() ? database_url_of(context) : o.database_url;
-  if (url.empty()) throw Stop(exit_away, say_ctl("ctl_no_database", context.data_dir));
   const auto key = own_seal_key(context);
+  auto anchor = o.database_url.empty() ? SealAnchor::in(context.data_dir) : SealAnchor();
+  anchor.keys = key.trusted();
   const auto about = o.id.empty() ? o.from + ".." + o.to : o.id;
   const auto file = o.file.empty() ? about + (o.id.empty() ? ".evidence.zst" : ".evidence") : o.file;
-  write_evidence(file, key, about, [&](EvidenceWriter& out) { lines(url, out); });
+  write_evidence(file, key, about, [&](EvidenceWriter& out) { lines({url, anchor}, out); });
   return check_evidence(context, file, key.public_key());
+}
+
+int accept_seals(const Context& context, const EvidenceFlags& o, const std::string& url) {
+  reseal(url, own_seal_key(context), SealAnchor::in(context.data_dir), o.reason);
+  context.json ? print_as_json({{"resealed", true}}) : print(say_history("resealed"));
+  return exit_ok;
+}
+
+int at_database(const Context& context, const EvidenceFlags& o, decltype(export_evidence) run) try {
+  const auto url = o.database_url.empty() ? database_url_of(context) : o.database_url;
+  if (url.empty()) throw Stop(exit_away, say_ctl("ctl_no_database", context.data_dir));
+  return run(context, o, url);
+} catch (const SecurityError& wrong) {
+  throw Stop(exit_failed, say_history("no_evidence_meanwhile", wrong.text));
 } catch (const InArchive&) {
   throw Stop(exit_data, say_history("evidence_in_archive"));
 } catch (const WrongDatabaseUrl& e) {
@@ -188,10 +209,14 @@ void add_evidence(CLI::App& app, Line& line) {
   check->add_option("--key", o->key, "The public key that must have signed it");
   auto* key = command(*evidence, "key", "Print the public key that signs seals and evidence",
                       "  settlectl evidence key\n");
+  auto* again = command(*evidence, "reseal", "Accept a history whose seals were replaced. Needs SECRET_KEY",
+                        "  settlectl evidence reseal --reason 'rows corrected, see report 12'\n");
+  again->add_option("--reason", o->reason, "Is kept with the former seal, in the table reseals")->required();
   evidence->callback([=, &line] {
     line.run = [=, &line] {
       if (check->parsed()) return check_evidence(line.context, o->file, o->key);
-      return key->parsed() ? print_seal_key(line.context) : export_evidence(line.context, *o);
+      if (key->parsed()) return print_seal_key(line.context);
+      return at_database(line.context, *o, again->parsed() ? accept_seals : export_evidence);
     };
   });
 }

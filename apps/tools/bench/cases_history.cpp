@@ -26,6 +26,7 @@ struct ArchiveInMemory final : ArchiveStore {
   std::string get(const std::string& name, const std::string&, std::size_t) override {
     return files.at(name);
   }
+  std::string newest(const std::string& name) override { return files[name]; }
   void remove(const std::string& name, const std::string&) override { files.erase(name); }
 };
 

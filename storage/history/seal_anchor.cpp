@@ -1,0 +1,35 @@
+#include "storage/history/seal_anchor.hpp"
+
+#include <fmt/format.h>
+
+#include <fstream>
+#include <sstream>
+
+namespace settled {
+
+std::string SealAnchor::text() const {
+  return fmt::format("{}\n{}\n{}\n", seal, taken_at, fmt::join(keys, " "));
+}
+
+SealAnchor SealAnchor::from(const std::string& text) {
+  SealAnchor anchor;
+  std::istringstream lines(text);
+  std::getline(lines, anchor.seal) >> anchor.taken_at;
+  for (std::string key; lines >> key;) anchor.keys.push_back(key);
+  return anchor;
+}
+
+SealAnchor SealAnchor::in(const std::filesystem::path& data_folder) {
+  std::ostringstream text;
+  text << std::ifstream(data_folder / file_name).rdbuf();
+  return from(text.str());
+}
+
+int SealAnchor::number() const {
+  std::string word, installation;
+  int found = 0;
+  std::istringstream(seal) >> word >> installation >> found;
+  return found;
+}
+
+}  // namespace settled
