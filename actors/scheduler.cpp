@@ -15,6 +15,13 @@ constexpr const char* check_invariants = "check_invariants";
 /// A job that takes long uses at most a twentieth of the time.
 Micros pause_after(Micros took) { return 20 * took; }
 
+/// A failure is a concern until the job succeeds, so a job with a long interval tries again sooner. Not the
+/// archive: each failed export may leave files that a bucket has locked.
+Micros interval_of(const JobView& job) {
+  const auto every = micros(std::chrono::seconds(job.every_s));
+  return job.last_ok || job.name == "archive" ? every : std::min(every, micros(std::chrono::minutes(5)));
+}
+
 JobsReport report_of(const SchedulerState& state, const std::string& only = "") {
   JobsReport report;
   for (const auto& [name, job] : state.jobs)
@@ -37,7 +44,7 @@ void ended(SchedulerSelf self, const std::string& name, bool ok, std::string res
   self->request(state.settings.keeper, state.settings.keeper_max, KeepJob{view})
       .then([](const Count&) {}, [](const caf::error&) {});
   const auto took = state.settings.steady() - job.started;
-  const auto every = micros(std::chrono::seconds(view.every_s));
+  const auto every = interval_of(view);
   // The keeper spreads a check over time by itself, so no longer pause is needed.
   const auto pause = name == check_invariants ? every : std::max(every, ok ? pause_after(took) : took);
   self->delayed_send(self, std::chrono::microseconds(pause), JobDue{name, view.runs});
@@ -179,9 +186,10 @@ void plan(SchedulerSelf self) {
               view.last_result = k.last_result;
               view.last_ok = k.last_ok;
               view.runs = k.runs;
+              if (!view.last_ok) state.settings.on_job(view);
             }
             for (const auto& [name, job] : state.jobs) {
-              const auto every = micros(std::chrono::seconds(job.view.every_s));
+              const auto every = interval_of(job.view);
               const auto due = job.view.last_started + every;
               // The ledger is checked at every start, without a pause. If the clock was set back, the last
               // run lies in the future: wait for one interval at most.

@@ -20,6 +20,7 @@
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
 #include "messages/cluster.hpp"
+#include "messages/concerns.hpp"
 #include "messages/connectors.hpp"
 #include "messages/nats.hpp"
 #include "messages/payouts.hpp"
@@ -59,6 +60,7 @@ struct FrontActors {
   WebhookDeskActor webhooks = {};
   NatsBridgeActor nats = {};  // null: NATS is not configured
   ClusterActor cluster = {};  // null: this process is in none
+  ConcernsActor concerns = {};
 };
 
 struct FrontLimits {

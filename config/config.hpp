@@ -234,6 +234,14 @@ struct HistoryConfig {
   bool anchor_in_archive = false;
 };
 
+/// [concerns]: from when on something is one.
+struct ConcernsConfig {
+  FundingLimits large_break;
+  std::chrono::days break_age{7};
+  std::chrono::days statement_age{4};  // a long weekend has none
+  std::chrono::hours backup_age{26};   // 0: another program makes the backups
+};
+
 /// [archive]. Without a folder or a bucket, everything stays in the database.
 struct ArchiveConfig : BucketConfig {
   std::string folder;
@@ -347,6 +355,7 @@ struct Config {
   HubConfig hub;
   StatementsConfig statements;
   HistoryConfig history;
+  ConcernsConfig concerns;
   ArchiveConfig archive;
   SecurityConfig security;
   JwtConfig jwt;

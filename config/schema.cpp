@@ -80,7 +80,8 @@ Setting<Config> amount_limits() {
   return key;
 }
 
-Setting<Config> daily_sums(const char* name, FundingLimits LimitsConfig::*sums) {
+template <class At>
+Setting<Config> sums_by_currency(const char* name, At sums) {
   Setting<Config> key;
   key.name = name;
   key.allowed = R"(["XOF=5000000", …])";
@@ -88,14 +89,14 @@ Setting<Config> daily_sums(const char* name, FundingLimits LimitsConfig::*sums) 
     std::vector<std::string> values;
     if (read_list(raw, {}, values)) return R"(is not a list of texts. Write ["XOF=5000000"].)";
     for (const auto& value : values)
-      if (const auto wrong = read_funding_limit(value, config.limits.*sums))
+      if (const auto wrong = read_funding_limit(value, sums(config)))
         return "has \"" + value + "\": " + wrong->detail.in(Lang::en) +
                R"(. Write a currency and an amount: ["XOF=5000000"].)";
     return std::nullopt;
   };
   key.show = [sums](const Config& config) {
     std::string out;
-    for (const auto& [currency, most] : config.limits.*sums)
+    for (const auto& [currency, most] : sums(config))
       out += (out.empty() ? "" : ",") + std::string(currency.code()) + '=' + format_amount(most, currency);
     return out;
   };
@@ -236,8 +237,8 @@ std::vector<Setting<Config>> make_config_settings() {
       choice<Config>("settlement.windows", AT(settlement.windows),
                      std::array{WindowUse::by_environment, WindowUse::always_open, WindowUse::scheduled}),
       amount_limits(),
-      daily_sums("limits.funding_alone_max", &LimitsConfig::funding_alone_max),
-      daily_sums("limits.on_behalf_max", &LimitsConfig::on_behalf_max),
+      sums_by_currency("limits.funding_alone_max", AT(limits.funding_alone_max)),
+      sums_by_currency("limits.on_behalf_max", AT(limits.on_behalf_max)),
       number<Config>("limits.operator_share_percent", AT(limits.operator_share_percent), 1, 100, "percent"),
       number<Config>("settlement.unknown_limit_s", AT(settlement.unknown_limit), 1, 604'800, "seconds"),
       path<Config>("compliance.blocked_list", AT(compliance.blocked_list), "a file: name; reason; source"),
@@ -281,6 +282,10 @@ std::vector<Setting<Config>> make_config_settings() {
       path<Config>("statements.s3_ca_file", AT(statements.s3_ca_file),
                    "a PEM file | empty: those that this machine trusts"),
       number<Config>("statements.s3_retain_days", AT(statements.s3_retain_days), 1, 36'500, "days"),
+      sums_by_currency("concerns.large_break", AT(concerns.large_break)),
+      number<Config>("concerns.break_days", AT(concerns.break_age), 1, 366, "days"),
+      number<Config>("concerns.statement_days", AT(concerns.statement_age), 1, 366, "days"),
+      number<Config>("concerns.backup_hours", AT(concerns.backup_age), 0, 8'784, "hours"),
       number<Config>("history.seal_every_s", AT(history.seal_every), 1, 86'400, "seconds"),
       text<Config>("history.former_keys", AT(history.former_keys), "public keys with commas between them"),
       on_off<Config>("history.anchor_in_archive", AT(history.anchor_in_archive)),

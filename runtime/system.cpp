@@ -48,37 +48,22 @@ FrontActors System::Impl::start_as_owner() {
   wait_for_the_rules();
   wait_for_the_first_check();
   hub = start_hub();
-  return {intake_actor,
-          ledger,
-          reader,
-          start_health(),
-          scheduler_actor,
-          searcher,
-          start_bank_watch(),
-          hub,
-          start_bulk(),
-          start_supervisor(),
-          reconciler_actor,
-          statement_reader,
-          start_rail_yard(),
-          start_exchange_log(),
-          start_certifier(),
-          start_payout_reader(),
-          start_webhooks(),
-          start_nats(),
-          start_cluster_desk()};
+  return with_concerns({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher,
+                        start_bank_watch(), hub, start_bulk(), start_supervisor(), reconciler_actor,
+                        statement_reader, start_rail_yard(), start_exchange_log(), start_certifier(),
+                        start_payout_reader(), start_webhooks(), start_nats(), start_cluster_desk()});
 }
 
 FrontActors System::Impl::start_as_reader() {
   if (process.replica_url.replica) database_url = process.replica_url;
   make_front();
   start_statement_reader();
-  return {.reader = start_reader("reader"),
-          .health = start_standby_health(),
-          .searcher = start_reader("searcher"),
-          .statements = statement_reader,
-          .payouts = start_payout_reader(),
-          .cluster = start_cluster_desk()};
+  return with_concerns({.reader = start_reader("reader"),
+                        .health = start_standby_health(),
+                        .searcher = start_reader("searcher"),
+                        .statements = statement_reader,
+                        .payouts = start_payout_reader(),
+                        .cluster = start_cluster_desk()});
 }
 
 void System::Impl::stop() {

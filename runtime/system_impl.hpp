@@ -223,6 +223,8 @@ struct System::Impl {
   /// FIGURES.
   std::string exposition();
   HealthActor start_health();
+  /// Adds the actor of concerns, which asks the others.
+  FrontActors with_concerns(FrontActors others);
   BankWatchActor start_bank_watch();
   HubDeskActor start_hub();
   void open_port(FrontActors asked);

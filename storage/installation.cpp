@@ -46,6 +46,11 @@ bool has_event(const std::string& database_url, std::int64_t number, const Diges
               .empty();
 }
 
+void note_backup(const std::string& database_url, Micros at) {
+  pqxx::nontransaction(*pg_connect(database_url))
+      .exec_params0("update installation set backed_up_at = $1", rfc3339(at));
+}
+
 bool note_quarantine(const std::string& database_url, const Installation& before, const Installation& after) {
   const auto db = pg_connect(database_url);
   const auto next = after.quarantine.value_or(Quarantine{.number = -1});

@@ -40,4 +40,7 @@ void note_environment(const std::string& database_url, std::string_view name, Mi
 /// Marks a database that has gone back in time. The next settled on it begins a quarantine, whatever its data
 /// folder has seen.
 void note_restore(const std::string& database_url);
+/// A backup has all that was committed at this time.
+void note_backup(const std::string& database_url, Micros at);
+
 }  // namespace settled

@@ -237,6 +237,8 @@ struct Metrics::Impl {
           .Add({});
   prometheus::Family<prometheus::Gauge>& job_failing =
       gauges("settled_job_failing", "1 if the last run of this job has failed");
+  prometheus::Family<prometheus::Gauge>& concerns =
+      gauges("settled_concerns", "How many things of this kind are not well");
   /// Of the settings that exist now.
   struct SettingGauges {
     prometheus::Family<prometheus::Gauge>& family;
@@ -426,6 +428,10 @@ void Metrics::books_checked(double at, double seconds) {
 }
 void Metrics::database_up(bool is) { impl_->database_up.Set(is ? 1 : 0); }
 void Metrics::secrets_readable(bool are) { impl_->secrets_readable.Set(are ? 1 : 0); }
+void Metrics::concerns(std::string_view kind, std::string_view severity, std::int64_t count) {
+  impl_->concerns.Add({{"kind", std::string(kind)}, {"severity", std::string(severity)}})
+      .Set(static_cast<double>(count));
+}
 void Metrics::job_failing(const std::string& name, bool is) {
   impl_->job_failing.Add({{"name", name}}).Set(is ? 1 : 0);
 }

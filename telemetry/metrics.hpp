@@ -71,6 +71,7 @@ class Metrics {
   void database_up(bool is);
   void secrets_readable(bool are);
   void job_failing(const std::string& name, bool is);
+  void concerns(std::string_view kind, std::string_view severity, std::int64_t count);
   /// Of the disk that has the data folder.
   void disk(double free_bytes, double size_bytes);
   /// When the certificate of the port ends, in seconds since 1970.

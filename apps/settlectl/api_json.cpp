@@ -89,6 +89,14 @@ void print_action(const json& action) {
   print(say_ctl("ctl_action_waits", text(action, "id")));
 }
 
+std::string concern_in_words(const json& concern) {
+  std::string facts = text(concern, "cause");
+  const auto add = [&](const std::string& one) { facts.append(facts.empty() ? "" : "; ").append(one); };
+  if (const auto count = concern.value("count", 0LL); count > 1) add(grouped(count) + " ×");
+  for (const json& sum : concern.at("sums")) add(money(sum));
+  return text(concern, "title") + (facts.empty() ? "" : " (" + facts + ')') + ". " + text(concern, "remedy");
+}
+
 void print_words(const json& request) {
   if (!request.contains("words")) return;
   for (const json& sentence : request.at("words")) print_err(verbatim(sentence.get<std::string>()));

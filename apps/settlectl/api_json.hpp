@@ -45,6 +45,8 @@ void print_proposal(const json& story);
 void print_action(const json& action);
 /// Prints its member "words" on stderr, if it has one.
 void print_words(const json& request);
+/// Its title, cause, count, sums and remedy.
+std::string concern_in_words(const json& concern);
 /// Prints one line of a timeline.
 void print_event(const json& event);
 /// Asks a question on stderr. Only the answers "yes" and "oui" count as yes. Throws Stop if there is no

@@ -4,6 +4,7 @@
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/time.hpp"
 
@@ -79,7 +80,7 @@ bool has_open(const json& payments, const std::string& connector) {
 }
 
 struct Situation {
-  json health, invariants;
+  json health, invariants, concerns;
   json connectors = json::array(), payments = json::array();
   json waiting = json::array();  // the newest orders without a hold
   std::vector<Signature> signatures;
@@ -87,13 +88,7 @@ struct Situation {
   long long breaks = 0;
 
   bool books_wrong() const { return invariants.is_object() && invariants.value("ok", json()) == json(false); }
-  bool well() const {
-    const auto bad = [&](const json& c) { return text(c, "state") != "working"; };
-    const auto doubt = [](const json& one) { return one.at("in_doubt").value("count", 0LL) > 0; };
-    return !books_wrong() && health.value("ready", true) && breaks == 0 && signatures.empty() &&
-           std::none_of(connectors.begin(), connectors.end(), bad) &&
-           std::none_of(payments.begin(), payments.end(), doubt);
-  }
+  bool well() const { return concerns.at("needs_a_person") == false; }
   /// The details of the parts with this name that are not well.
   std::vector<std::string> trouble_of(const std::string& name) const {
     std::vector<std::string> details;
@@ -120,6 +115,10 @@ void ask_the_books(ApiClient& client, Situation& now) {
 Situation ask_situation(ApiClient& client) {
   Situation now;
   now.health = fetch(client, "/api/v1/health/detailed");
+  now.concerns = ask_if_there(client, "/api/v1/concerns");
+  // A server of an earlier release has no such list, so nothing says that all is well.
+  if (now.concerns.is_null())
+    now.concerns = {{"data", json::array()}, {"needs_a_person", true}, {"missing", true}};
   try {
     ask_the_books(client, now);
   } catch (const Stop&) {
@@ -138,10 +137,11 @@ void print_reasons_to_wait(const Situation& now) {
       print_line(say_ctl("ctl_order_waits", text(order, "id"), text(why, "detail")));
 }
 
-void print_health(const Situation& now) {
-  for (const auto& item : now.health.value("items", json::array()))
-    if (!item.value("ok", true) && text(item, "name") != "lost")
-      print_line(text(item, "name") + ": " + text(item, "detail"));
+void print_concerns(const Situation& now) {
+  if (now.concerns.contains("missing")) print_line(say_concern("server_lacks_concerns"));
+  for (const json& one : now.concerns.at("data"))
+    if (text(one, "kind") != "signatures")
+      print_line(concern_in_words(one), 2);  // these are named one by one
   const auto lost = now.trouble_of("lost");
   if (!lost.empty()) print_line(say_ctl("ctl_lost_in_restore"));
   for (const auto& change : lost) print_line("  " + change, 4);
@@ -163,7 +163,8 @@ json situation_as_json(const Situation& now) {
     signatures.push_back({{"type", one.type}, {"id", one.id}, {"asked_by", one.asked_by}});
   for (const auto& item : now.health.value("items", json::array()))
     if (!item.value("ok", true)) trouble.push_back(item);
-  if (!now.database_answers) return {{"ok", false}, {"trouble", trouble}};
+  if (!now.database_answers)
+    return {{"ok", false}, {"trouble", trouble}, {"concerns", now.concerns.at("data")}};
   return {{"ok", now.well()},
           {"connectors", now.connectors},
           {"payments", now.payments},
@@ -171,14 +172,16 @@ json situation_as_json(const Situation& now) {
           {"signatures_missing", signatures.size()},
           {"signatures", signatures},
           {"breaks_open", now.breaks},
-          {"trouble", trouble}};
+          {"trouble", trouble},
+          {"concerns", now.concerns.at("data")}};
 }
 
 std::string headline(const Situation& now) {
   if (!now.well()) return coloured(say_ctl("ctl_needs_attention"), Colour::yellow);
   // Orders wait for their window every night, so this calls no person.
-  return now.waiting.empty() ? coloured(say_ctl("ctl_all_well"), Colour::green)
-                             : in_own(say_ctl("ctl_orders_wait"));
+  if (!now.waiting.empty()) return in_own(say_ctl("ctl_orders_wait"));
+  return now.concerns.at("data").empty() ? coloured(say_ctl("ctl_all_well"), Colour::green)
+                                         : in_own(say_concern("nothing_is_urgent"));
 }
 
 void print_connectors(const Situation& now) {
@@ -225,7 +228,7 @@ int situation(const Context& context) {
              "  " + headline(now));
   print_connectors(now);
   print_reasons_to_wait(now);
-  print_health(now);
+  print_concerns(now);
   if (!now.database_answers) return code;
   if (now.invariants.is_object())
     print_line(now.books_wrong() ? say_ctl("ctl_books_wrong") : say_ctl("ctl_books_right"));

@@ -104,6 +104,8 @@ export const officeTexts = {
   task_review: ["Review", "Examen"],
   task_doubt: ["In doubt", "En doute"],
   task_breaks: ["Break", "Écart"],
+  task_concern: ["Needs a person", "À traiter"],
+  task_notice: ["Can wait", "Peut attendre"],
   task_dead: ["Dead letter", "Virement rejeté"],
   task_returned: ["Came back", "Virement retourné"],
   task_partly_returned: ["A part came back", "Retourné en partie"],

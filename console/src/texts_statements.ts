@@ -2,6 +2,10 @@
 export const statementTexts = {
   view_statements: ["Statements", "Relevés"],
   statements_none: ["No statement of a bank yet", "Aucun relevé de banque pour l'instant"],
+  statements_missing: [
+    "{count} {count|account has|accounts have} no recent accepted statement",
+    "{count} {count|compte n'a|comptes n'ont} pas de relevé accepté récent",
+  ],
   statements_agree: ["The banks' statements agree with our books", "Les relevés des banques concordent avec nos livres"],
   statements_differ: ["{count|1 account needs|{count} accounts need} a look", "{count|1 compte est|{count} comptes sont} à examiner"],
   our_accounts: ["Our accounts at banks", "Nos comptes en banque"],

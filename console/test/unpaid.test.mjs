@@ -157,6 +157,10 @@ test("money of a closed break leaves suspense for its owner when a second person
   );
   await post(`breaks/${id}/close`, { reason: "Nobody knows it", book_to: "suspense" });
   await approve(id);
+  for (const view of ["todo", "statements"]) {
+    await visit(view);
+    await sees(/Money is in suspense · 7.000/);
+  }
   const owner = await post("accounts", { kind: "vostro", bank: "LOMETGTG", name: "Golfe", currency: "XOF" });
   await visit(`breaks/${id}?state=closed`);
   await button("Book to its owner…").click();

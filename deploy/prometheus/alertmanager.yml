@@ -8,6 +8,15 @@ route:
       group_wait: 10s
       repeat_interval: 30m
 
+# One fault pages once: its consequences are silent while it lasts.
+inhibit_rules:
+  - source_matchers: ['alertname =~ "SettledDown|SettledDatabaseAway|SettledNoOwner|SettledNoReplica"']
+    target_matchers: ['alertname =~ "SettledUptimeFast|SettledBooksNotChecked|SettledNoStandby|SettledNotReady"']
+    equal: [job]
+  - source_matchers: [alertname = SettledBooksWrong]
+    target_matchers: [alertname = SettledSendsStopped]
+    equal: [job]
+
 receivers:
   - name: pager
     pagerduty_configs:

@@ -10,6 +10,39 @@
 # `promtool test rules alerts_test.yml` tests them. tests/tree/monitoring_test.cpp checks that each metric, view and
 # section exists.
 groups:
+  # The kinds that are left out have an alert of their own below, so that one fault pages once.
+  - name: settled-concerns
+    rules:
+      - alert: SettledConcernPages
+        expr: settled_concerns{severity="page",kind!~"not_ready|database|sends_stopped|disk|secrets|no_standby|stuck_money"} > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "A person is needed at once: {{ $labels.kind }}. settlectl status has the cause and the remedy."
+          summary_fr: "Il faut quelqu'un immédiatement : {{ $labels.kind }}. settlectl status donne la cause et le remède."
+          console: "{{ $externalLabels.settled_url }}/console/todo"
+          runbook: docs/runbook.md#first
+
+      - alert: SettledConcernWaits
+        expr: settled_concerns{severity="attention",kind!~"connector|in_doubt"} > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "This has waited for a person for an hour: {{ $labels.kind }}. settlectl status has the cause and the remedy."
+          summary_fr: "Ceci attend quelqu'un depuis une heure : {{ $labels.kind }}. settlectl status donne la cause et le remède."
+          console: "{{ $externalLabels.settled_url }}/console/todo"
+          runbook: docs/runbook.md#first
+
+      - alert: SettledConcernLasts
+        expr: settled_concerns{severity="notice",kind!~"renewal|delivery"} > 0
+        for: 4h
+        labels: {severity: ticket}
+        annotations:
+          summary: "This has lasted for four hours: {{ $labels.kind }}. settlectl status has the cause and the remedy."
+          summary_fr: "Ceci dure depuis quatre heures : {{ $labels.kind }}. settlectl status donne la cause et le remède."
+          console: "{{ $externalLabels.settled_url }}/console/todo"
+          runbook: docs/runbook.md#first
+
   - name: settled-money
     rules:
       - alert: SettledSendsStopped

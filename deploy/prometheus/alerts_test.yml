@@ -351,3 +351,22 @@ tests:
         exp_samples:
           - {labels: '{alertname="SettledNoReplica"}', value: 1}
           - {labels: '{alertname="SettledNodeCertificateEnds"}', value: 1}
+
+  - name: A large break pages, lesser concerns become tickets, and a kind with its own alert adds none
+    interval: 1m
+    input_series:
+      - {series: 'up{job="settled"}', values: '1+0x300'}
+      - {series: 'settled_concerns{kind="grave_break",severity="page"}', values: '1+0x10 0+0x289'}
+      - {series: 'settled_concerns{kind="database",severity="page"}', values: '1+0x300'}
+      - {series: 'settled_concerns{kind="hub",severity="attention"}', values: '1+0x300'}
+      - {series: 'settled_concerns{kind="no_backup",severity="notice"}', values: '1+0x300'}
+    promql_expr_test:
+      - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="SettledConcernPages",severity="page"}', value: 1}
+      - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
+        eval_time: 250m
+        exp_samples:
+          - {labels: '{alertname="SettledConcernWaits",severity="ticket"}', value: 1}
+          - {labels: '{alertname="SettledConcernLasts",severity="ticket"}', value: 1}

@@ -5,6 +5,7 @@ api() { # method, path, body; prints the answer
   curl -s -X "$1" "${url:?}/api/v1/$2" -H "X-API-Key: $(<settled-dev/api_key)" ${3:+-H 'Content-Type: application/json' -d "$3"}
 }
 shows() { api GET "$1" >report.json && holds "$2"; } # path, condition
+is_a_concern() { shows concerns "'$1' in [one['kind'] for one in it['data']]"; }
 database() { member 'it["database_url"]' <settled-dev/endpoint.json; }
 counts() { [[ $(sql "select count(*) from $2" "${books:-$(database)}") == "$1" ]]; } # number, the rest of the query
 metric() { curl -s "$url/metrics" | grep "^$1" >/dev/null; }

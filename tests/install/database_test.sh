@@ -26,6 +26,7 @@ test_a_primary_that_hangs_is_reported_and_left_for_its_promoted_standby() {
   trap 'signal_primary CONT; clean_up' EXIT
   signal_primary STOP
   eventually metric 'settled_database_up 0'
+  is_a_concern database
   as_postgres pg_ctl -D "$PWD/pg/replica" promote >>postgres.log
   eventually order after
   eventually paid_once_each 2 settled-dev/sandbox

@@ -64,6 +64,8 @@ remove_seals() { eventually in_books 'truncate seals, seal_balances, seal_accoun
 forgery_is_noticed() {
   eventually ends_with 1 settlectl jobs run history
   said 'not the one that this node has seen'
+  ends_with 1 settlectl status
+  said 'may be forged'
   eventually books_say 'count(*) > 0 from seals'
   ends_with 0 settlectl jobs run check_invariants
   books_say 'count(sealed_at) = 0 from seals'

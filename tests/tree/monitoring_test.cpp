@@ -1,5 +1,7 @@
 // The alerts and the dashboard name metrics, views of the console and sections of the runbook. All of them
 // must exist.
+#include "domain/concerns.hpp"
+
 #include <boost/test/unit_test.hpp>
 
 #include <cstdlib>
@@ -81,6 +83,25 @@ BOOST_AUTO_TEST_CASE(each_alert_speaks_two_languages_and_leads_to_a_view_and_to_
     for (const auto* page : {&english, &french})
       BOOST_TEST(page->find("<a id=\"" + *section.begin() + "\">") != std::string::npos,
                  name << ": the runbook has no section " << *section.begin());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(each_kind_of_concern_has_its_row_in_the_manual_and_its_section_in_both_runbooks) {
+  const auto page = text_of("docs/concerns.md");
+  std::string with_own_alert = "|";
+  for (const auto& kinds : found(text_of("deploy/prometheus/alerts.yml"), R"re(kind!~"([^"]+)")re"))
+    with_own_alert += kinds + '|';
+  for (const auto& row : settled::concern_rows()) {
+    const std::string name(row.name), section(row.section);
+    auto line = "[`" + name;
+    line.append("`](runbook.md#")
+        .append(section)
+        .append(with_own_alert.find('|' + name + '|') == std::string::npos ? ") | " : ") * | ")
+        .append(to_string(row.severity));
+    BOOST_TEST(page.find(line) != std::string::npos, line);
+    for (const char* runbook : {"docs/runbook.md", "docs/runbook.fr.md"})
+      BOOST_TEST(text_of(runbook).find("<a id=\"" + section + "\">") != std::string::npos,
+                 runbook << " lacks " << section);
   }
 }
 

@@ -8,6 +8,7 @@
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/cluster.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/connectors.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -48,7 +49,7 @@ std::span<const std::span<const Phrase>> catalogues() {
        proof_catalogue,   secret_catalogue,    beneficiary_catalogue, connector_catalogue,
        payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
        webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
-       sheet_catalogue,   approval_catalogue,  level_catalogue});
+       sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue});
   return all;
 }
 

@@ -11,6 +11,7 @@
 #include "storage/pg/pg_connect.hpp"
 #include "storage/survey.hpp"
 #include "telemetry/version.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/install.hpp"
 
@@ -162,6 +163,16 @@ int schema_in(const std::string& file, const LedgerDatabase& database) {
   return highest;
 }
 
+/// A backup of a replica counts for the ledger of this machine.
+void note_in_ledger(const Context& context, const BackupFlags& o, const LedgerDatabase& database,
+                    Micros at) try {
+  constexpr int first_schema_with_backups = 64;
+  const auto url = o.replica ? database_url_of(context) : database.url();
+  if (!url.empty() && database.survey().schema >= first_schema_with_backups) note_backup(url, at);
+} catch (const std::exception& refused) {
+  print_err(say_concern("backup_not_noted", refused.what()));
+}
+
 int back_up(const Context& context, const BackupFlags& o) {
   auto file = fs::absolute(o.file);
   if (fs::is_directory(file)) {
@@ -178,6 +189,7 @@ int back_up(const Context& context, const BackupFlags& o) {
   const LedgerDatabase database(context, o, LedgerDatabase::IfNone::refuse);
   if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_there"));
 
+  const Micros began = wall_time();
   const PartFile dump(file), sum(sum_file);
   const auto dumped_all = database.run(
       "pg_dump", {"--format=custom", "--no-password", "--file=" + dump.path(), database.dbname()});
@@ -188,6 +200,7 @@ int back_up(const Context& context, const BackupFlags& o) {
     dump.fail(std::strerror(errno));
   dump.finish();
   sum.finish();
+  note_in_ledger(context, o, database, began);
   const auto bytes = fs::file_size(file);
   if (context.json)
     print_json({json{{"file", file.string()},

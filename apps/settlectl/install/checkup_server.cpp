@@ -3,6 +3,7 @@
 #include "apps/settlectl/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/bank.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/levels.hpp"
 
@@ -21,10 +22,13 @@ bool examine_health(ApiClient& client, Checkup& found) {
     found.ok("server", say_install("server_ok", client.url(), text(health, "version")));
   else
     found.fail("server", say_install("server_not_ready", client.url()));
-  for (const json& item : health.at("items")) {
-    const auto name = text(item, "name");
-    if (item.value("ok", true) || name.starts_with("rail:")) continue;  // connectors have their own check
-    found.warn("server", verbatim(name + ": " + text(item, "detail")));
+  const auto concerns = ask_if_there(client, "/api/v1/concerns");
+  if (concerns.is_null()) found.warn("server", say_concern("server_lacks_concerns"));
+  for (const json& one : concerns.is_null() ? json::array() : concerns.at("data")) {
+    if (text(one, "subject").starts_with("rail:")) continue;  // connectors have their own check
+    found.results.push_back(
+        {"server", text(one, "severity") == "page" ? Checkup::Level::failure : Checkup::Level::warning,
+         verbatim(concern_in_words(one))});
   }
   return ready;
 }

@@ -134,6 +134,7 @@ class OldLedger {
     const std::map<std::string, std::string> questions{
         {"day", "reports/daily/" + today},
         {"shift", "report"},
+        {"concerns", "concerns"},
         {"summary", "settlements/summary?created_from=" + today},
         {"transfers", "transfers"},
         {"bank", "settlements?limit=5&bank=" + oldest("from_bank")},
@@ -188,6 +189,7 @@ std::vector<Result> long_history(Lab& lab) {
   for (const char* name :
        {"day", "shift", "summary", "transfers", "bank", "amount", "reference", "statement"})
     add_growth(name, "ms", 250, 2);
+  add("concerns", median(column(after, "concerns")), "ms", 100);
   add("cpu", median(column(after, "cpu")), "µs", 1.4 * median(column(before, "cpu")));
   add("more-memory",
       (median(column(after, "memory")) - median(column(before, "memory"))) / static_cast<double>(old - young),

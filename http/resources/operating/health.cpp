@@ -13,11 +13,7 @@ namespace {
 template <class Show>
 Task ask_health(Show show) {
   return [show](Desk desk, const TicketPtr& ticket) {
-    const auto silent = [=] {
-      HealthReport report;
-      report.items.push_back({"service", false, "the actors did not answer in time"});
-      guarded(ticket, [&] { show(*ticket, report); });
-    };
+    const auto silent = [=] { guarded(ticket, [&] { show(*ticket, silent_health()); }); };
     const auto& state = desk.self->state;
     if (!state.actors.health) return silent();
     desk.self->request(state.actors.health, state.limits.health_max, ReadHealth{})
@@ -32,10 +28,70 @@ Task in_short(Call&) {
   });
 }
 
-Task in_detail(Call&) {
-  return ask_health([](Ticket& ticket, const HealthReport& report) {
-    answer_json(ticket, 200, [&](std::string& out) { append_health(out, report, true); });
+std::string concerns_json(const std::vector<Concern>& all, Lang lang) {
+  const auto sum_json = [](const Money& sum) {
+    return JsonObject{}
+        .text("amount", format_amount(sum.minor, sum.currency))
+        .text("currency", sum.currency.code())
+        .done();
+  };
+  return json_array(all, [&](const Concern& one) {
+    const ConcernRow& row = row_of(one.kind);
+    return JsonObject{}
+        .text("kind", row.name)
+        .text("severity", to_string(row.severity))
+        .text("subject", one.subject)
+        .text("title", row.title.in(lang))
+        .text("cause", one.cause.in(lang))
+        .text("since", rfc3339(one.since))
+        .number("count", one.count)
+        .raw("sums", json_array(one.sums, sum_json))
+        .text("remedy", row.remedy.in(lang))
+        .text("runbook", fmt::format("docs/runbook{}.md#{}", lang == Lang::fr ? ".fr" : "", row.section))
+        .done();
   });
+}
+
+Task list_concerns(Call&) {
+  return ask<ConcernList>(
+      &FrontActors::concerns, ReadConcerns{}, [](Ticket& ticket, const ConcernList& list) {
+        answer_json(ticket, 200, [&](std::string& out) {
+          out = R"({"data":)" + concerns_json(list.all, ticket.lang);
+          append_json_nullable(out, "next_cursor", "");
+          append_json_bool(out, "needs_a_person", std::ranges::any_of(list.all, &Concern::needs_a_person));
+          append_json_time(out, "database_read_at", list.database_read_at);
+          out += '}';
+        });
+      });
+}
+
+void show_in_detail(Ticket& ticket, const HealthReport& report) {
+  answer_json(ticket, 200, [&](std::string& out) { append_health(out, report, true); });
+}
+
+/// Each concern that wakes a person, and is no item already, becomes one.
+HealthReport with_grave_concerns(const ConcernList& list) {
+  HealthReport report = list.health;
+  for (const Concern& one : list.all)
+    if (const ConcernRow& row = row_of(one.kind);
+        row.severity == Urgency::page &&
+        std::ranges::count(list.health.items, one.subject, &HealthItem::name) == 0)
+      report.items.push_back({"concern:" + std::string(row.name), false, row.title.in(Lang::en)});
+  return report;
+}
+
+Task in_detail(Call&) {
+  return [](Desk desk, const TicketPtr& ticket) {
+    const auto& state = desk.self->state;
+    const auto without_concerns = [=](const caf::error&) { ask_health(show_in_detail)(desk, ticket); };
+    if (!state.actors.concerns) return without_concerns({});
+    desk.self->request(state.actors.concerns, state.limits.health_max, ReadConcerns{.asks_database = false})
+        .then(
+            [=](const ConcernList& list) {
+              guarded(ticket, [&] { show_in_detail(*ticket, with_grave_concerns(list)); });
+            },
+            without_concerns);
+  };
 }
 
 Task ready(Call&) {
@@ -97,6 +153,16 @@ Resource health_resource() {
 "Health": {"type": "object", "required": ["status", "version", "commit", "schema"], "properties": {"status": {"enum": ["ok", "degraded"]},
   "version": {"type": "string", "examples": ["0.2.0"]}, "commit": {"type": "string"},
   "schema": {"type": "integer", "description": "The number of the last migration of the database."}}},
+"Concern": {"type": "object", "required": ["kind", "severity", "subject", "title", "cause", "since", "count", "sums", "remedy", "runbook"], "properties": {
+  "kind": {"type": "string", "description": "docs/concerns.md lists them. More may come.", "examples": ["grave_break"]},
+  "severity": {"enum": ["page", "attention", "notice"], "description": "page wakes a person, attention needs one now, and a notice can wait."},
+  "subject": {"type": "string", "description": "Tells those of one kind apart. It may be empty."},
+  "title": {"type": "string"}, "cause": {"type": "string"}, "since": {"$ref": "#/components/schemas/Time"}, "count": {"type": "integer"},
+  "sums": {"type": "array", "items": {"type": "object", "required": ["amount", "currency"], "properties": {"amount": {"type": "string"}, "currency": {"type": "string"}}}},
+  "remedy": {"type": "string"}, "runbook": {"type": "string"}}},
+"Concerns": {"type": "object", "required": ["data", "needs_a_person", "database_read_at"], "properties": {
+  "data": {"type": "array", "items": {"$ref": "#/components/schemas/Concern"}}, "needs_a_person": {"type": "boolean"},
+  "database_read_at": {"$ref": "#/components/schemas/Time"}}},
 "Live": {"type": "object", "required": ["status"], "properties": {"status": {"const": "live"}}},
 "Ready": {"type": "object", "required": ["status"], "properties": {"status": {"enum": ["ready", "not_ready"]},
   "reasons": {"type": "array", "items": {"type": "string"}}, "recovering": {"type": "integer"}}},
@@ -157,6 +223,15 @@ Resource health_resource() {
                .needs = Scope::operations_read,
                .answer = "HealthDetailed",
                .read = in_detail,
+               .about_health = true,
+               .answered_by = AnsweredBy::owner_if_there},
+              {.method = "GET",
+               .pattern = "/api/v1/concerns",
+               .summary = "All that is not well, the gravest first",
+               .needs = Scope::operations_read,
+               .answer = "Concerns",
+               .refusals = {Errc::database_unavailable},
+               .read = list_concerns,
                .about_health = true,
                .answered_by = AnsweredBy::owner_if_there},
               {.method = "GET",

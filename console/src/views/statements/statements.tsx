@@ -1,7 +1,7 @@
 // Do the banks say what our books say?
 import { useState } from "preact/hooks";
-import { type Account, type Comparison, post, type StatementFile } from "../../api";
-import { count, isZero } from "../../format";
+import { type Account, type Comparison, post, type Shown, type StatementFile } from "../../api";
+import { count, isZero, listed } from "../../format";
 import { accountName } from "../../kit/fields";
 import { Named } from "../../kit/page";
 import { Answer, Mark, Money, Section, type Tone, Trouble, When } from "../../parts";
@@ -49,16 +49,24 @@ function Overview() {
   const accounts = useList<Comparison>("/api/v1/reconciliations", 15, changes);
   const files = useList<StatementFile>("/api/v1/bank-statements", 60, changes);
   const troubled = accounts.rows.filter((row) => toneOfAccount(row) !== "good").length;
+  const concerns = useAsked<Shown<"Concerns">>(may("operations:read") ? "/api/v1/concerns" : null, 15, changes).data?.data;
+  const open = concerns?.filter(({ kind }) => kind === "no_statement" || kind === "suspense") ?? [];
+  const missing = open.filter(({ kind }) => kind === "no_statement").length;
+  const headline = () => {
+    if (accounts.loaded && !accounts.rows.length) return t("statements_none");
+    if (troubled) return t("statements_differ", { count: troubled });
+    if (missing) return t("statements_missing", { count: missing });
+    return accounts.loaded && concerns ? (open[0]?.title ?? t("statements_agree")) : t("view_statements");
+  };
   const sum = (amount: string | null, { currency }: Comparison) => (amount === null ? "–" : <Money amount={amount} currency={currency} />);
   return (
     <>
-      <Answer tone={troubled ? "act" : undefined}>
-        {!accounts.loaded
-          ? t("view_statements")
-          : !accounts.rows.length
-            ? t("statements_none")
-            : t(troubled ? "statements_differ" : "statements_agree", { count: troubled })}
-      </Answer>
+      <Answer tone={troubled ? "act" : open.length ? "wait" : undefined}>{headline()}</Answer>
+      {open.map(({ kind, subject, title, cause, sums }) => (
+        <p key={kind + subject}>
+          <Mark tone="wait" /> {[title, cause, listed(sums)].filter(Boolean).join(" · ")}
+        </p>
+      ))}
       <Trouble refusal={accounts.refusal} />
       {accounts.rows.length > 0 && (
         <>

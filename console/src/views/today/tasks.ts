@@ -10,7 +10,7 @@ import { recordPath, recordTitle } from "../proposal";
 import { titleWithSum } from "../signatures";
 
 export interface Task {
-  kind: "signatures" | "files" | "review" | "doubt" | "breaks" | "dead" | "returned" | "partly_returned";
+  kind: "concern" | "notice" | "signatures" | "files" | "review" | "doubt" | "breaks" | "dead" | "returned" | "partly_returned";
   title: string;
   note?: string | null;
   at: string | null;
@@ -36,9 +36,28 @@ function useSource<T>(wanted: boolean, path: string, on: string[], task: (item: 
   return { ...asked, loaded: !wanted || !!asked.data, tasks: () => asked.data?.data.flatMap((item) => task(item) || []) ?? [] };
 }
 
+/** Their items are tasks of their own. */
+const listedOneByOne = ["signatures", "in_doubt", "stuck_money", "grave_break", "open_break", "dead_letters"];
+const viewOfConcern: Record<string, string> = { no_statement: "statements", suspense: "breaks", connector: "banks", renewal: "connectors" };
+
+function taskOfConcern({ kind, severity, title, cause, sums, remedy, since }: Shown<"Concern">): Task | false {
+  return (
+    !listedOneByOne.includes(kind) && {
+      kind: severity === "notice" ? "notice" : "concern",
+      title: sums.reduce(withSum, title),
+      note: [cause, remedy].filter(Boolean).join(" · "),
+      at: since,
+      href: to(viewOfConcern[kind] ?? "books"),
+    }
+  );
+}
+
+const rankOf = ({ kind }: Task): number => Number(kind === "notice") - Number(kind === "concern");
+
 export function useTasks(): void {
   const operates = may("operations:read");
   const sources = [
+    useSource<Shown<"Concern">>(operates && ofTheHouse(), "concerns", ["incident.", "break.", "statement."], taskOfConcern),
     useSource<Action>(operates, "actions?limit=200", ["action."], (one) => ({
       kind: "signatures",
       title: titleWithSum(one),
@@ -128,7 +147,7 @@ export function useTasks(): void {
   ];
   useEffect(() => {
     tasks.value = {
-      all: sources.flatMap((one) => one.tasks()),
+      all: sources.flatMap((one) => one.tasks()).sort((a, b) => rankOf(a) - rankOf(b)),
       more: sources.some((one) => one.data?.next_cursor),
       loaded: sources.every((one) => one.loaded),
       refusal: sources.find((one) => one.refusal)?.refusal,

@@ -8,6 +8,8 @@ import { Reject } from "../signing";
 import { isForMe, type Task, tasks } from "./tasks";
 
 const tones: Record<Task["kind"], Tone> = {
+  concern: "act",
+  notice: "wait",
   signatures: "held",
   files: "held",
   review: "wait",
@@ -23,7 +25,7 @@ export function TaskList({ some, brief }: { some: Task[]; brief?: boolean }) {
   return (
     <ul class="lines">
       {some.map(({ kind, title, note, at, href, request }) => (
-        <li key={href}>
+        <li key={`${href} ${title} ${note}`}>
           <div>
             <Link href={href}>{title}</Link>
             <small>

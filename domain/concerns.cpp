@@ -1,0 +1,76 @@
+#include "domain/concerns.hpp"
+
+#include "text/catalogue/concerns.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace settled {
+
+std::string_view to_string(Urgency urgency) {
+  constexpr std::array<std::string_view, 3> names{"page", "attention", "notice"};
+  return names.at(static_cast<std::size_t>(urgency));
+}
+
+std::span<const ConcernRow> concern_rows() {
+  using K = ConcernKind;
+  using enum Urgency;
+  static const std::vector<ConcernRow> rows{
+      {K::not_ready, "not_ready", page, "down", say_concern("concern_not_ready"),
+       say_concern("remedy_not_ready")},
+      {K::database, "database", page, "database", say_concern("concern_database"),
+       say_concern("remedy_database")},
+      {K::sends_stopped, "sends_stopped", page, "books", say_concern("concern_sends_stopped"),
+       say_concern("remedy_sends_stopped")},
+      {K::seals, "seals", page, "history", say_concern("concern_seals"), say_concern("remedy_seals")},
+      {K::disk, "disk", page, "disk", say_concern("concern_disk"), say_concern("remedy_disk")},
+      {K::secrets, "secrets", page, "secrets", say_concern("concern_secrets"), say_concern("remedy_secrets")},
+      {K::no_standby, "no_standby", page, "cluster", say_concern("concern_no_standby"),
+       say_concern("remedy_no_standby")},
+      {K::part, "part", page, "upkeep", say_concern("concern_part"), say_concern("remedy_part")},
+      {K::front, "front", page, "upkeep", say_concern("concern_front"), say_concern("remedy_front")},
+      {K::stuck_money, "stuck_money", page, "breaks", say_concern("concern_stuck_money"),
+       say_concern("remedy_stuck_money")},
+      {K::grave_break, "grave_break", page, "breaks", say_concern("concern_grave_break"),
+       say_concern("remedy_grave_break")},
+      {K::open_break, "open_break", attention, "breaks", say_concern("concern_open_break"),
+       say_concern("remedy_open_break")},
+      {K::connector, "connector", attention, "bank-silent", say_concern("concern_connector"),
+       say_concern("remedy_connector")},
+      {K::in_doubt, "in_doubt", attention, "bank-silent", say_concern("concern_in_doubt"),
+       say_concern("remedy_in_doubt")},
+      {K::signatures, "signatures", attention, "people", say_concern("concern_signatures"),
+       say_concern("remedy_signatures")},
+      {K::hub, "hub", attention, "upkeep", say_concern("concern_hub"), say_concern("remedy_hub")},
+      {K::clock, "clock", attention, "upkeep", say_concern("concern_clock"), say_concern("remedy_clock")},
+      {K::job, "job", attention, "history", say_concern("concern_job"), say_concern("remedy_job")},
+      {K::unread, "unread", attention, "database", say_concern("concern_unread"),
+       say_concern("remedy_unread")},
+      {K::dead_letters, "dead_letters", notice, "payouts", say_concern("concern_dead_letters"),
+       say_concern("remedy_dead_letters")},
+      {K::suspense, "suspense", notice, "breaks", say_concern("concern_suspense"),
+       say_concern("remedy_suspense")},
+      {K::no_statement, "no_statement", notice, "statements", say_concern("concern_no_statement"),
+       say_concern("remedy_no_statement")},
+      {K::no_backup, "no_backup", notice, "upkeep", say_concern("concern_no_backup"),
+       say_concern("remedy_no_backup")},
+      {K::unsealed, "unsealed", notice, "upkeep", say_concern("concern_unsealed"),
+       say_concern("remedy_unsealed")},
+      {K::renewal, "renewal", notice, "secrets", say_concern("concern_renewal"),
+       say_concern("remedy_renewal")},
+      {K::delivery, "delivery", notice, "nats", say_concern("concern_delivery"),
+       say_concern("remedy_delivery")},
+      {K::calendar, "calendar", notice, "upkeep", say_concern("concern_calendar"),
+       say_concern("remedy_calendar")},
+  };
+  return rows;
+}
+
+const ConcernRow& row_of(ConcernKind kind) {
+  const auto rows = concern_rows();
+  const auto row = std::ranges::find(rows, kind, &ConcernRow::kind);
+  ensure(row != rows.end(), "each kind of concern has its row");
+  return *row;
+}
+
+}  // namespace settled

@@ -1,0 +1,72 @@
+// What keeps a house from "all is well". `status`, `doctor`, the inbox and the alerts show one list of these.
+#pragma once
+#include "domain/money.hpp"
+#include "text/text.hpp"
+#include "text/time.hpp"
+
+#include <span>
+#include <string>
+#include <vector>
+
+namespace settled {
+
+enum class Urgency : std::uint8_t {
+  page,       // wakes a person
+  attention,  // needs a person now, and wakes none
+  notice,     // can wait
+};
+std::string_view to_string(Urgency urgency);
+
+/// The gravest first.
+enum class ConcernKind : std::uint8_t {
+  not_ready,
+  database,
+  sends_stopped,
+  seals,
+  disk,
+  secrets,
+  no_standby,
+  part,
+  front,
+  stuck_money,
+  grave_break,
+  open_break,
+  connector,
+  in_doubt,
+  signatures,
+  hub,
+  clock,
+  job,
+  unread,
+  dead_letters,
+  suspense,
+  no_statement,
+  no_backup,
+  unsealed,
+  renewal,
+  delivery,
+  calendar
+};
+
+struct ConcernRow {
+  ConcernKind kind;
+  std::string_view name;
+  Urgency severity;
+  std::string_view section;  // of docs/runbook.md
+  Text title, remedy;
+};
+std::span<const ConcernRow> concern_rows();
+const ConcernRow& row_of(ConcernKind kind);
+
+struct Concern {
+  ConcernKind kind = ConcernKind::part;
+  std::string subject = {};  // tells those of one kind apart
+  Text cause = {};
+  Micros since = 0;  // 0: its source does not know
+  std::int64_t count = 1;
+  std::vector<Money> sums = {};
+
+  bool needs_a_person() const { return row_of(kind).severity != Urgency::notice; }
+};
+
+}  // namespace settled

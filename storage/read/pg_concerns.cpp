@@ -1,0 +1,155 @@
+#include "storage/read/pg_concerns.hpp"
+
+#include "storage/pg/pg_columns.hpp"
+#include "storage/pg/pg_connect.hpp"
+#include "text/catalogue/concerns.hpp"
+#include "text/json/json_text.hpp"
+
+#include <caf/typed_event_based_actor.hpp>
+#include <fmt/format.h>
+#include <pqxx/pqxx>
+
+namespace settled {
+namespace {
+using ReadSome = std::vector<Concern> (*)(pqxx::transaction_base&, const ConcernLimits&);
+
+/// `things` selects kind, subject, since, currency and amount. Each kind and subject is one concern.
+std::vector<Concern> concerns_about(pqxx::transaction_base& tx, const std::string& things) {
+  std::vector<Concern> all;
+  for (const auto& row : tx.exec(fmt::format(R"(
+         select kind, subject, min(min(since)) over (partition by kind, subject), currency, least(sum(amount), 9e18)::bigint, count(*)
+         from ({}) t(kind, subject, since, currency, amount) group by kind, subject, currency order by kind, subject, currency)",
+                                             things))) {
+    const auto kind = std::ranges::find(concern_rows(), row[0].c_str(), &ConcernRow::name)->kind;
+    if (all.empty() || all.back().kind != kind || all.back().subject != row[1].c_str())
+      all.push_back({.kind = kind,
+                     .subject = row[1].c_str(),
+                     .cause = verbatim(row[1].c_str()),
+                     .since = row[2].is_null() ? 0 : micros_from(row[2].c_str()),
+                     .count = 0});
+    all.back().count += row[5].as<std::int64_t>();
+    if (const auto currency = currency_from(row[3].c_str()))
+      all.back().sums.push_back({row[4].as<std::int64_t>(0), *currency});
+  }
+  return all;
+}
+
+// The first kinds are those of the alert SettledMoneyNeedsPeople. A doubt and an order that will fail have
+// alerts, too.
+std::vector<Concern> concerning_breaks(pqxx::transaction_base& tx, const ConcernLimits& limits) {
+  JsonObject large;
+  for (const auto& [currency, minor] : limits.large_break) large.number(currency.code(), minor);
+  return concerns_about(tx, fmt::format(R"(
+      select case when kind in ('stuck_in_transit','late_success','late_refusal','contradiction','no_verdict','payer_owes') then 'stuck_money'
+                  when kind in ('unknown_outcome','failure_ahead') then 'open_break'
+                  when sum(amount) over (partition by kind, currency) >= coalesce(({}::json ->> currency)::bigint, 1000000)
+                    or opened_at < now() - interval '{} days' then 'grave_break'
+                  else 'open_break' end, kind, opened_at, currency, amount
+      from breaks where state = 'open')",
+                                        tx.quote(large.done()), limits.break_age.count()));
+}
+
+std::vector<Concern> concerning_work(pqxx::transaction_base& tx, const ConcernLimits&) {
+  return concerns_about(tx, R"(
+      select 'in_doubt', connector, unknown_since, currency, amount from settlement_transactions where unknown_since is not null
+      union all select 'signatures', 'actions', requested_at, null, null from operator_actions where state = 'pending'
+      union all select 'signatures', 'files', uploaded_at, null, null from bulk_jobs where state = 'CHECKED'
+      union all select 'suspense', '', null, currency, abs(balance) from accounts where kind = 'suspense' and balance <> 0)");
+}
+
+std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx, const ConcernLimits&) {
+  return concerns_about(
+      tx, "select 'dead_letters'::text, ''::text, finalized_at, currency, amount from payout_dead_letters");
+}
+
+// A trial installation is not asked for statements before it has imported one.
+std::vector<Concern> concerning_statements(pqxx::transaction_base& tx, const ConcernLimits& limits) {
+  std::vector<Concern> all;
+  for (const auto& row : tx.exec_params(R"(
+         select type_id('acc', a.id), bank, currency, balance, last_day, coalesce(last_day + 1, created_at)
+         from accounts a left join lateral (
+           select last_day from bank_statements s join bank_statements_raw f on f.id = s.file_id
+           where account_id = a.id and stage = 'compared' and final and standing = 'evidence' order by last_day desc limit 1) newest on true
+         where (kind = 'nostro' or kind = 'treasury') and status = 'open' and version > 0
+           and coalesce(last_day < current_date - $1::int, $2 or exists (select from bank_statements))
+         order by bank, currency)",
+                                        limits.statement_age.count(), limits.production)) {
+    const std::string bank = row[1].c_str(), currency = row[2].c_str(), day = row[4].c_str();
+    all.push_back({.kind = ConcernKind::no_statement,
+                   .subject = row[0].c_str(),
+                   .cause = day.empty() ? say_concern("never_a_statement", bank, currency)
+                                        : say_concern("last_statement", bank, currency, day),
+                   .since = micros_from(row[5].c_str()),
+                   .sums = {{row[3].as<std::int64_t>(), *currency_from(currency)}}});
+  }
+  return all;
+}
+
+std::vector<Concern> concerning_history(pqxx::transaction_base& tx, const ConcernLimits& limits) {
+  std::vector<Concern> all;
+  for (const auto& row : tx.exec_params(R"(
+         select at, last_seq - seq + 1 from ledger_writers, events
+         where writer = 0 and stream = 0
+           and seq = 1 + coalesce((select last_seq from seals where sealed_at is not null order by number desc limit 1), 0)
+           and (last_seq - seq >= 30000 or at < now() - make_interval(secs => 2 * $1 + 600)))",
+                                        limits.seal_every.count()))
+    all.push_back({.kind = ConcernKind::unsealed,
+                   .since = micros_from(row[0].c_str()),
+                   .count = row[1].as<std::int64_t>()});
+  if (!limits.production || limits.backup_age.count() == 0) return all;
+  for (const auto& row : tx.exec_params("select coalesce(backed_up_at, created_at) from installation where "
+                                        "(backed_up_at > now() - make_interval(hours => $1)) is not true",
+                                        limits.backup_age.count()))
+    all.push_back({.kind = ConcernKind::no_backup, .since = micros_from(row[0].c_str())});
+  return all;
+}
+
+class ConcernReader {
+ public:
+  ConcernReader(DatabaseUrl url, ConcernLimits limits) : url_(std::move(url)), limits_(std::move(limits)) {}
+
+  /// If the connection has died since the last question, it tries once more on a new one.
+  caf::result<StoredConcerns> answer(const ReadStoredConcerns& question) {
+    if (Steady::now() > question.awaited_until) return caf::make_error(caf::sec::request_timeout);
+    const bool fresh = !db_ || db_->outdated();
+    try {
+      if (fresh) db_ = pg_connect(url_);
+      return read();
+    } catch (const std::exception& e) {
+      db_.reset();
+      return fresh ? caf::make_error(caf::sec::runtime_error, e.what()) : answer(question);
+    }
+  }
+
+ private:
+  using Steady = std::chrono::steady_clock;
+
+  StoredConcerns read() {
+    pqxx::read_transaction tx(*db_);
+    tx.exec0("set local enable_seqscan = off; set local statement_timeout = '8s'");
+    if (const auto began = Steady::now(); began >= dead_letters_due_) {
+      dead_letters_ = concerning_dead_letters(tx, limits_);
+      if (const auto took = Steady::now() - began; took > std::chrono::milliseconds(50))
+        dead_letters_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
+    }
+    StoredConcerns found{dead_letters_};
+    for (const ReadSome some :
+         {concerning_breaks, concerning_work, concerning_statements, concerning_history})
+      std::ranges::move(some(tx, limits_), std::back_inserter(found.all));
+    return found;
+  }
+
+  const DatabaseUrl url_;
+  const ConcernLimits limits_;
+  std::unique_ptr<PgConnection> db_;
+  std::vector<Concern> dead_letters_;
+  Steady::time_point dead_letters_due_;
+};
+}  // namespace
+
+ConcernReaderActor::behavior_type pg_concern_reader(const DatabaseUrl& url, const ConcernLimits& limits) {
+  return {[reader = std::make_shared<ConcernReader>(url, limits)](const ReadStoredConcerns& question) {
+    return reader->answer(question);
+  }};
+}
+}  // namespace settled
