@@ -4,6 +4,7 @@
 #include "connectors/mojaloop_hub/hub_answers.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <mutex>
 #include <utility>
 
@@ -42,6 +43,9 @@ std::optional<HubError> validation_error(const HttpResponse& response) {
   return said && said->code == "3100" ? std::move(said) : std::nullopt;
 }
 
+constexpr const char* no_participants =
+    "participants: HTTP 404. Set HUB_LEDGER_URL (hub.ledger_url) to the address of the central ledger";
+
 bool not_found(const HttpResponse& response) {
   const auto said = validation_error(response);
   return said && said->text.find("not found") != std::string::npos;
@@ -57,7 +61,8 @@ struct MojaloopHub::Shared {
 
   MojaloopHubSettings settings;
   std::mutex mutex;
-  HubNames names;  // with mutex
+  HubNames names;                               // with mutex
+  std::atomic<bool> lacks_participants{false};  // then no settlement can close
 
   HttpRequest get(std::string url) const {
     return {.url = std::move(url), .headers = {}, .body = {}, .total_max = settings.read_max};
@@ -132,6 +137,8 @@ void MojaloopHub::read_names(const std::shared_ptr<Shared>& shared, HttpClient& 
   shared->call(client, "participants", shared->get(shared->settings.ledger_url + "/participants"),
                [=, settlement = std::move(settlement)](const HttpResponse& response) {
                  auto names = response.status == 200 ? hub_names_from(response.body) : std::nullopt;
+                 shared->lacks_participants = response.status == 404;
+                 if (response.status == 404) return done({.trouble = no_participants});
                  if (!names) return done({.trouble = "participants: " + trouble_of(response)});
                  shared->know(std::move(*names));
                  HubReading reading{.kind = HubReading::Kind::found, .settlement = settlement};
@@ -158,12 +165,15 @@ void MojaloopHub::take(const HubStep& step, std::function<void(HubStepAnswer)> d
 
 void MojaloopHub::list_new(std::function<void(HubList)> done) {
   auto request = shared_->get(shared_->settings.base_url + "/settlements?state=PENDING_SETTLEMENT");
-  shared_->call(*client_, "list", std::move(request), [done = std::move(done)](const auto& response) {
-    // Our filter is fixed and valid, so this is the empty list. Its words differ between releases of the hub.
-    if (validation_error(response)) return done({});
-    auto ids = response.status == 200 ? hub_ids_from(response.body) : std::nullopt;
-    if (!ids) return done({.ids = {}, .trouble = trouble_of(response)});
-    done({.ids = std::move(*ids), .trouble = {}});
-  });
+  shared_->call(*client_, "list", std::move(request),
+                [shared = shared_, done = std::move(done)](const auto& response) {
+                  const char* trouble = shared->lacks_participants ? no_participants : "";
+                  // Our filter is fixed and valid, so this is the empty list. Its words differ between
+                  // releases of the hub.
+                  if (validation_error(response)) return done({.ids = {}, .trouble = trouble});
+                  auto ids = response.status == 200 ? hub_ids_from(response.body) : std::nullopt;
+                  if (!ids) return done({.ids = {}, .trouble = trouble_of(response)});
+                  done({.ids = std::move(*ids), .trouble = trouble});
+                });
 }
 }  // namespace settled

@@ -34,3 +34,12 @@ test_a_kill_before_the_chain_has_an_event_loses_neither_the_event_nor_its_break(
 test_a_kill_after_the_chain_has_an_event_does_not_double_it() {
   killed_at 'delete on hub_events' "old.kind = 'hub.notice_refused'"
 }
+
+test_a_hub_without_its_ledger_is_a_concern_that_names_the_setting() {
+  run_bank hub
+  curl -sf "$(url_of hub)/hub/sandbox/settlements" --json '{"transfers":[{"from":"mtn-ci","to":"wave-sn","amount":"500","currency":"XOF"}]}' >said
+  HUB_BASE_URL=$(url_of hub)/hub/v2 HUB_LEDGER_URL=$(url_of hub)/hub/elsewhere start_development
+  eventually is_a_concern hub
+  ends_with 1 settlectl status
+  said HUB_LEDGER_URL
+}
