@@ -19,3 +19,16 @@ test_a_failed_job_is_known_after_a_restart_until_it_succeeds() {
   ends_with 0 settlectl jobs run archive
   ends_with 0 settlectl status
 }
+
+test_a_bundle_has_the_state_of_the_server_and_no_secret_name_or_sum() {
+  start_development
+  open_accounts
+  run_bank dakar
+  add_bank banque-privee dakar
+  ends_with 0 settlectl bank hold banque-privee --reason 'call Awa Diop'
+  settlectl doctor --bundle >said 2>&1 || true
+  mv settled-support.json report.json
+  holds '"connector" in [one["kind"] for one in it["concerns"]] and it["jobs"][0]["last_ok"] and it["metrics"]["settled_ready"] == "1"'
+  ends_with 1 grep -E "banque-privee|Awa|DAKRSNDA|XOF|127\.0|$PWD|$(<hmac)|$(<settled-dev/api_key)" report.json
+  ends_with 73 settlectl doctor --bundle report.json
+}

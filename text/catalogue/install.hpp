@@ -155,6 +155,9 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "than Debian.",
      "Aucune sauvegarde ne peut être faite ici. {cause} Le dépôt apt du projet PostgreSQL a des clients plus "
      "récents que Debian."},
+    {"bundle_unwritten", "{file} cannot be written. Name a new file in a folder that you may write.",
+     "{file} ne peut pas être écrit. Indiquez un nouveau fichier dans un dossier où vous pouvez écrire."},
+    {"bundle_written", "For your supporter: {file}", "Pour votre support : {file}"},
     {"database_unsafe",
      "{setting} is off, so a power failure can lose acknowledged orders. Turn it on in PostgreSQL.",
      "{setting} est désactivé, une coupure de courant peut donc perdre des ordres acceptés. Activez-le dans "

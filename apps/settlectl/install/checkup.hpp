@@ -3,6 +3,7 @@
 #include "apps/settlectl/context.hpp"
 #include "config/load.hpp"
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -16,6 +17,9 @@ struct Checkup {
     std::string_view check;  // "database", "clock" …
     Level level;
     Text words;  // what is so, and what to do
+    const char* verdict() const {
+      return std::array{"ok", "warning", "failure"}.at(static_cast<std::size_t>(level));
+    }
   };
   std::vector<Result> results;
 
@@ -32,5 +36,8 @@ struct Checkup {
 void examine_machine(const Context& context, const std::optional<LoadedConfig>& local, Checkup& found);
 /// Its health, connectors, accounts, windows and controls.
 void examine_server(const Context& context, Checkup& found);
+/// A new file for a supporter, without secrets, names or numbers. Throws Stop.
+void write_support_bundle(const Context& context, const std::optional<LoadedConfig>& local,
+                          const Checkup& found, const std::string& file);
 
 }  // namespace settled::ctl

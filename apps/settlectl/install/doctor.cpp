@@ -24,25 +24,25 @@ std::string on_one_line(const Text& words) {
 }
 
 void print_result(const Context& context, const Checkup::Result& result) {
-  constexpr std::array names{"ok", "warning", "failure"};
   constexpr std::array colours{Colour::green, Colour::yellow, Colour::red};
   const auto level = static_cast<std::size_t>(result.level);
   if (context.json)
     return print_json(
-        {json{{"check", result.check}, {"result", names.at(level)}, {"text", on_one_line(result.words)}}});
+        {json{{"check", result.check}, {"result", result.verdict()}, {"text", on_one_line(result.words)}}});
   const auto padded = [](std::string_view word, std::size_t columns) {
     return std::string(word).append(columns - word.size(), ' ');
   };
-  print_line(coloured(padded(names.at(level), 9), colours.at(level)) + padded(result.check, 15) +
+  print_line(coloured(padded(result.verdict(), 9), colours.at(level)) + padded(result.check, 15) +
                  on_one_line(result.words),
              24);
 }
 
-int doctor(Context context) {
+int doctor(Context context, const std::string& bundle) {
+  std::optional<LoadedConfig> local;
   Checkup found;
   const auto endpoint = read_endpoint(context);
   if (context.url.empty() || (endpoint && endpoint->http == context.url)) {
-    const auto local = local_config(context);
+    local = local_config(context);
     examine_machine(context, local, found);
     if (local && context.api_key.empty()) context.api_key = local->config.security.api_key.reveal();
   } else {
@@ -55,6 +55,10 @@ int doctor(Context context) {
   };
   const auto failures = count(Checkup::Level::failure);
   if (!context.json) print(say_install("doctor_sum", failures, count(Checkup::Level::warning)));
+  if (!bundle.empty()) {
+    write_support_bundle(context, local, found, bundle);
+    print_err(say_install("bundle_written", bundle));
+  }
   return failures == 0 ? exit_ok : exit_failed;
 }
 
@@ -72,6 +76,7 @@ int ready(const Context& context) {
 }  // namespace
 
 void add_doctor(CLI::App& app, Line& line) {
+  const auto bundle = std::make_shared<std::string>();
   command(app, "doctor", "Check an installation, and say what to do",
           "  sudo settlectl doctor\n"
           "  settlectl --config ./settled.toml doctor --json\n\n"
@@ -80,7 +85,11 @@ void add_doctor(CLI::App& app, Line& line) {
           "It asks each bank whether it answers, and changes nothing. Without a key it takes the "
           "configuration's.\n"
           "Exit codes: 0 no failure, perhaps warnings; 1 a failure.\n")
-      ->callback([&line] { line.run = [&line] { return doctor(line.context); }; });
+      ->callback([&line, bundle] { line.run = [&line, bundle] { return doctor(line.context, *bundle); }; })
+      ->add_option("--bundle", *bundle,
+                   "Also write this file for a supporter, without secrets, names or numbers")
+      ->expected(0, 1)
+      ->default_str("settled-support.json");
   command(app, "ready", "Ask once whether the server takes orders; for the health check of a container",
           "  settlectl ready\n\nIt needs no key. Exit codes: 0 ready, 1 not ready or away.\n")
       ->callback([&line] { line.run = [&line] { return ready(line.context); }; });
