@@ -53,7 +53,10 @@ export const payoutTexts = {
     "A bank has refused a payment to this account for compliance.",
     "Une banque a refusé un paiement vers ce compte pour des raisons de conformité.",
   ],
-  stopped_recalled: ["Recalled by two people, or because its key was stolen.", "Rappelée par deux personnes, ou parce que sa clé a été volée."],
+  stopped_recalled: [
+    "Recalled by two people, or because its key was stolen.",
+    "Rappelée par deux personnes, ou parce que sa clé a été volée.",
+  ],
   stopped_dismissed: ["Somebody has dismissed it.", "Quelqu'un l'a classée sans suite."],
   filed_filed: ["No answer yet", "Sans réponse"],
   filed_accepted: ["Accepted", "Accepté"],

@@ -13,8 +13,10 @@ pod_user=$(sed -n 's/ *runAsUser: //p' "$manifests/deployment.yaml")
 # Only addresses and ports differ from the manifests'. The mounts are seen by this process alone.
 in_pod() { # more variables, then the command
   local variables
-  mapfile -t variables < <(sed -nE 's/^  ([A-Z_]+): "?([^"]*)"?$/\1=\2/p' "$manifests"/{configmap,secret}.yaml
-    sed -nE 's/.*name: ([A-Z_]+), value: (\/[^}]*).*/\1=\2/p' "$manifests/deployment.yaml")
+  mapfile -t variables < <(
+    sed -nE 's/^  ([A-Z_]+): "?([^"]*)"?$/\1=\2/p' "$manifests"/{configmap,secret}.yaml
+    sed -nE 's/.*name: ([A-Z_]+), value: (\/[^}]*).*/\1=\2/p' "$manifests/deployment.yaml"
+  )
   # shellcheck disable=SC2016 # for the inner shell
   unshare --mount --propagation private bash -ec 'mount --bind "$1" pod/run/bin; mount --bind "$2" pod/run/agent
     mount --rbind pod/run /run; mount --bind pod/lib /var/lib; mount --bind pod/tmp /tmp; mount -o remount,bind,ro /

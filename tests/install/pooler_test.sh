@@ -4,7 +4,7 @@
 
 test_a_pooler_is_refused_in_transaction_mode_and_works_in_session_mode() {
   start_postgres
-  books=$(new_database books)
+  new_database books >/dev/null
   local port pooler user=()
   port=$(free_port) pooler=postgresql://settled:open-sesame@127.0.0.1:$port
   echo '"settled" "open-sesame"' >users
