@@ -126,6 +126,8 @@ KeyRevoked RuleDesk::revoke_stolen_key(const RevokeStolenKey& request,
     // Nothing follows a payment that is stopped, but money in transit must go back.
     if (!out_of_transit(s->order)) steps_.stop(s, Stop::recalled, batch);
     if (open_.find(id)) revoked.still_open.push_back(id);
+    if (final_status(s->status))
+      core_.event(batch, settings_.clock(), "settlement.stopped", id.uuid, R"({"because":"recalled"})");
   }
   return revoked;
 }

@@ -106,7 +106,10 @@ HandledOrders looked_up(pqxx::work& tx, const FindHandledOrders& q, FileCipher&)
         union all
         select id, caller, created_at, parent, payout, job from settlement_transactions
         where status in ('FAILED','ROLLED_BACK') and finalized_at >= $2 and job is null and stopped not in ('recalled','dismissed')
-          and (payout is not null or {})),
+          and (payout is not null or {})
+        union all
+        select id, caller, created_at, parent, payout, job from settlement_transactions
+        where payout is not null and returned <> 0 and job is null and stopped not in ('recalled','dismissed')),
       hands(id, client, at) as (
         select id, caller, created_at from payable where parent is null and job is null
         union all

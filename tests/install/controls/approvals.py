@@ -96,6 +96,15 @@ class Approvals(Case):
         self.assertEqual(shop.get("accounts/" + shop.wallet["id"])["available"], "100000")
         self.kofi.ctl("verify")
 
+    def test_the_dead_letter_of_a_stolen_key_is_not_replayed(self):
+        shop, admin, _ = self.team_of("burgled", 5_000)
+        self.house.bank_refuses_next()
+        shop.payout(shop.wallet, 100).ok()
+        dead = eventually(lambda: admin.get("dead-letters")["data"])[0]
+        admin.post(f"keys/{shop.key_id}/revoke", stolen_since=str(TODAY)).ok()
+        self.refused(self.awa.post(f"dead-letters/{dead['id']}/replay"), 409, "was recalled")
+        self.kofi.ctl("verify")
+
     def set_gathering(self, milliseconds):
         self.awa.ctl("connector", "set", "files", f"gather_ms={milliseconds}")
         self.kofi.approve("connector/files").ok()
