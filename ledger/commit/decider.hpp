@@ -59,6 +59,8 @@ class Decider {
 
   // The other tries of an order's obligation (decider_tries.cpp).
 
+  /// False if nothing that becomes known about it can matter to a later try.
+  static bool matters_later(const Settlement& s);
   /// Sends a dead letter again, once.
   Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
   /// Opens an order whose key is new, as far as the other tries of its obligation allow.

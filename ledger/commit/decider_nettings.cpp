@@ -3,6 +3,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "ledger/commit/decider.hpp"
 #include "text/catalogue/orders.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/catalogue/windows.hpp"
 
 #include <set>
@@ -11,6 +12,10 @@ namespace settled {
 namespace {
 ObligationKey key_of_owed(const Obligation& owed) {
   return {short_bic(owed.from), without_outer_blanks(owed.id)};
+}
+
+std::array<std::string_view, 3> in_one_spelling(const Obligation& owed) {
+  return {without_outer_blanks(owed.id), short_bic(owed.from), short_bic(owed.to)};
 }
 
 bool pays_the_same(const SettlementOrder& order, const Obligation& owed) {
@@ -28,10 +33,9 @@ Refusal Decider::netted_before(const BookNetting& request) {
   };
   for (const NettingRow& row : batch_.rows.nettings) {
     std::set<std::array<std::string_view, 3>> owed;
-    for (const auto& o : row.owed) owed.insert({o.id, o.from, o.to});
+    for (const auto& o : row.owed) owed.insert(in_one_spelling(o));
     for (std::size_t i = 0; i < request.obligations.size(); ++i)
-      if (const auto& o = request.obligations[i]; owed.contains({o.id, o.from, o.to}))
-        return refuse(i, row.id);
+      if (owed.contains(in_one_spelling(request.obligations[i]))) return refuse(i, row.id);
   }
   if (const auto found = store_.find_netted(request.obligations); !found.empty())
     return refuse(found.front().place, found.front().journal);
@@ -41,19 +45,25 @@ Refusal Decider::netted_before(const BookNetting& request) {
 Refusal Decider::ordered_before(const BookNetting& request) {
   std::vector<ObligationKey> keys;
   std::ranges::transform(request.obligations, std::back_inserter(keys), key_of_owed);
-  std::unordered_map<ObligationKey, SettlementPtr, ObligationKeyHash> paying;
+  std::unordered_map<ObligationKey, SettlementPtr, ObligationKeyHash> paying, unpaid;
   for (const KnownPayment& found : store_.find_payments(keys))
-    if (found.pays) paying.emplace(obligation_of(found.settlement->order), found.settlement);
+    (found.pays ? paying : unpaid).emplace(obligation_of(found.settlement->order), found.settlement);
   each_pending([&](const RequestBatch& pending) {
     for (const auto& [key, place] : pending.paid) paying.emplace(key, pending.rows.opened[place].settlement);
   });
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const Obligation& owed = request.obligations[i];
+    const auto field = "/obligations/" + std::to_string(i) + "/obligation_id";
     const auto at = paying.find(keys[i]);
     if (at != paying.end() && (at->second->archived || pays_the_same(at->second->order, owed)))
-      return {Errc::already_resolved, "/obligations/" + std::to_string(i) + "/obligation_id",
+      return {Errc::already_resolved, field,
               say_window("ordered_before", owed.id, owed.from, at->second->id.text()),
               say_window("not_ordered_before")};
+    // A netting cannot wait for the review that a new order would get.
+    if (const auto tried = unpaid.find(keys[i]); tried != unpaid.end() && matters_later(tried->second))
+      if (auto clearance = clearance_of_new_order(tries_of(first_try_of(tried->second)));
+          clearance.next != Clearance::Next::go)
+        return {Errc::already_resolved, field, std::move(clearance.why.detail), say_try("a_new_order")};
   }
   return {};
 }

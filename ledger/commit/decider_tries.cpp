@@ -34,14 +34,13 @@ Submission paid_before(const SettlementPtr& first) {
 bool ended_unpaid(const Settlement& s) {
   return s.status == Status::FAILED || s.status == Status::ROLLED_BACK;
 }
+}  // namespace
 
-/// False if nothing that becomes known about it can matter to a later try.
-bool matters_later(const Settlement& s) {
+bool Decider::matters_later(const Settlement& s) {
   if (s.archived || (collects(s.order) && s.status == Status::COMPLETED)) return false;
   return s.sent_at != 0 || s.order.first_try || is_slice(s.order) || failed_for_compliance(s) ||
          s.stopped == Stop::recalled;
 }
-}  // namespace
 
 std::vector<Try> Decider::tries_of(SettlementId first) {
   std::map<SettlementId, SettlementPtr> rows;

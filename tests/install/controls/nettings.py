@@ -1,8 +1,11 @@
 """A netting beside orders, and against the daily sum."""
+import copy
 import datetime
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
-from house import TODAY, Case
+from house import TODAY, Case, Client
 
 
 def owed(name, amount=50_000, payer="ABIDCIAB", payee="DAKRSNDA"):
@@ -27,6 +30,22 @@ class Nettings(Case):
             self.refused(self.core.post("nettings", obligations=[owed("ORDERED")]), 409, "is paid by the order")
             self.house.start()
         self.core.post("settlements", **owed("NETTED"), allow_repeat=True).ok()
+
+    def test_of_two_nettings_at_once_in_two_spellings_one_is_booked(self):
+        def net(number):
+            house = copy.copy(self.house)
+            house.kept_line = None
+            with closing(house.line()):
+                return Client(house, self.core.key).post("nettings", obligations=[owed(f"RACE-{number // 2}", 10, "ABIDCIAB" + "XXX" * (number % 2))]).status
+
+        with ThreadPoolExecutor(8) as clients:
+            self.assertEqual(sorted(clients.map(net, range(80))), [201] * 40 + [409] * 40)
+
+    def test_a_recalled_obligation_is_not_netted(self):
+        thief = self.house.enrol("thief")
+        order = thief.post("settlements", **owed("STOLEN"), settlement_date=str(TODAY + datetime.timedelta(9))).ok()
+        self.awa.post(f"keys/{thief.key_id}/revoke", stolen_since=str(TODAY)).ok()
+        self.refused(self.core.post("nettings", obligations=[owed("STOLEN")]), 409, order["id"])
 
     def test_a_person_neither_offsets_a_debt_nor_pays_an_order_early(self):
         self.refused(self.awa.post("nettings", obligations=[owed("REAL"), owed("INVENTED", payer="DAKRSNDA", payee="ABIDCIAB")]), 403, "mandate")
