@@ -407,8 +407,8 @@ class Explainer {
     if (may_count_twice) open.detail += " An equal credit has funded it, and the bank's balance lacks money.";
     if (may_be_no_money)
       open.detail +=
-          " If the bank confirms it as a payment of its own, book it to that account. Otherwise book "
-          "nothing.";
+          " If the bank confirms it as a payment of its own, book it to that account. Otherwise book " +
+          std::string(may_count_twice && rival == 0 ? "it and the gap to suspense." : "nothing.");
     if (funded == by_statement) open.detail += " Another line with this reference has funded it already.";
     if (funded == by_hand)
       open.detail += " A person has recorded this funding, but not its arrival at the bank.";

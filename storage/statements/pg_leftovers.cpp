@@ -122,17 +122,20 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
     if (same_reference(row[0].c_str(), reference)) found.funded = row[1].as<bool>() ? by_statement : by_hand;
   if (found.funded != no) return found;
   const auto day = date_of("$3");
-  // People may fund an account on a slip, weeks before the bank shows the money.
+  // People may fund an account on a slip, weeks before or after the bank shows the money. A gap that was
+  // closed may have been the sign of a credit that counts twice.
   const auto alike = work.run(fmt::format(R"(
       -- What a closed break has funded has no value date, and may have been closed much later.
       select case j.caller when 'settled' then coalesce(j.value_date = {0}, j.at::date >= {0} - $4::int)
-                           else coalesce(j.value_date, j.at::date) between {0} - 31 and {0} + $4::int end
+                             or exists (select from breaks where account_id = $5 and kind = 'unexplained' and closed_at >= j.at)
+                           else coalesce(j.value_date, j.at::date) >= {0} - 31 end
       from ledger_entries e join journal_entries j on j.id = e.journal_id
       where e.account_id = $1 and e.version > (select version_before($1, {0} - 31)) and e.amount = -$2::bigint
       union all select true from archive_end where {0} - $4::int <= last_at::date
       order by 1 desc limit 1)",
                                           day),
-                              to_string(found.account.uuid), line.amount, line.day, rule.tolerance_days);
+                              to_string(found.account.uuid), line.amount, line.day, rule.tolerance_days,
+                              to_string(ours.id.uuid));
   found.has_equal_credit = !alike.empty();
   if (found.has_equal_credit && alike[0][0].as<bool>()) found.funded = perhaps;
   return found;

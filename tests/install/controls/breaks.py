@@ -137,6 +137,24 @@ class Breaks(Case):
             self.follow_proposal(nostro, "unknown_to_us")
             self.assertEqual(self.house.balance(wallet), 9_000)
 
+    def test_the_booking_of_a_gap_lets_no_credit_fund_a_wallet_again(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+        self.evidence(nostro, 0, [], -7)
+        for opening, days in ((None, -6), (0, -2)):
+            self.evidence(nostro, opening, [(9_000, "For " + wallet["msisdn"])], days)
+        for kind in ("unexplained", "unknown_to_us"):
+            self.follow_proposal(nostro, kind)
+        self.assertEqual((self.house.balance(wallet), self.house.balance(nostro), self.breaks_of(nostro)), (9_000, 9_000, []))
+
+    def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
+        self.house.fund(wallet, 9_000, "LATE-SLIP")
+        self.awa.post("reconciliations").ok()
+        self.follow_proposal(nostro, "unknown_to_us")
+        self.assertEqual(self.house.balance(wallet), 9_000)
+
     def test_a_funding_by_hand_is_compared_before_a_break_of_its_amount_is_booked(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])])
