@@ -5,11 +5,13 @@
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
+#include "text/catalogue/history.hpp"
 
 #include <pqxx/pqxx>
 
@@ -106,6 +108,8 @@ BulkEvents answer(pqxx::work& tx, const ReadBulkEvents&) { return read_bulk_even
 
 BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
   auto job = read_bulk_job(tx, q.job);
+  if (!job && is_archived_id(tx, q.job.uuid))
+    return bulk_refused({Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")});
   if (!job || !job->shown()) return no_bulk_job(q.job);
   if (job->state == BulkState::CHECKED) job->twins = twins_of(tx, *job);
   return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};

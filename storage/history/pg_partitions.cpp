@@ -90,7 +90,9 @@ ArchiveEnd end_of_archive(pqxx::transaction_base& tx) {
 bool is_archived_id(pqxx::transaction_base& tx, const Uuid& id) {
   return !tx.exec_params(R"(
     select from archive_end, installation
-    where $1::uuid between first_id_at(created_at) and last_id and substr($1::uuid::text, 15, 1) = '7')",
+    where $1::uuid between first_id_at(created_at) and last_id and substr($1::uuid::text, 15, 1) = '7'
+      and not exists (select from settlement_transactions where id = $1::uuid)
+      and not exists (select from bulk_jobs where id = $1::uuid) and not exists (select from accounts where id = $1::uuid))",
                          to_string(id))
               .empty();
 }

@@ -38,7 +38,7 @@ struct ArchiveEnd {
   Micros at = 0;
 };
 ArchiveEnd end_of_archive(pqxx::transaction_base& tx);
-/// For an id that no row has: true if it was made in a time that is archived.
+/// True if it was made in a time that is archived, and no settlement, bulk job or account has it.
 bool is_archived_id(pqxx::transaction_base& tx, const Uuid& id);
 
 /// The answer to a question would need rows that have left for the archive.

@@ -4,6 +4,7 @@
 #include "security/secret.hpp"
 #include "security/secrets/file_cipher.hpp"
 #include "storage/bank_files/pg_bank_file_rows.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
@@ -76,6 +77,7 @@ PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
       page.payouts, q.before, q.limit, read,
       [](const PayoutView& one) { return one.front().settlement().id.uuid; },
       [&](const PayoutView& one) { return q.filter.takes(outcome_of(one)); });
+  if (page.payouts.empty() && q.with_slice && is_archived_id(tx, q.with_slice)) throw InArchive();
   return page;
 }
 
@@ -182,6 +184,8 @@ auto looks_up(PayoutReaderSelf self) {
         // Each query has an index, and the tables may grow faster than they are analysed.
         tx.exec0("set local statement_timeout = '4s'; set local enable_seqscan = off; set local jit = off");
         return looked_up(tx, question, *state.cipher);
+      } catch (const InArchive&) {
+        return caf::make_error(in_archive);
       } catch (const std::exception& e) {
         state.db.reset();
         if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());

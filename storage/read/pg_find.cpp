@@ -3,6 +3,7 @@
 #include "domain/phone.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/written/written_phone.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_settlement_search.hpp"
 #include "storage/rows/pg_search_index.hpp"
@@ -51,6 +52,7 @@ class Finder {
   FoundThings run() {
     by_id();
     if (found_.things.empty()) by_content();
+    if (found_.things.empty() && names_what_is_archived()) throw InArchive();
     if (found_.things.size() > things_max) {
       found_.things.resize(things_max);
       found_.more = true;
@@ -59,6 +61,16 @@ class Finder {
   }
 
  private:
+  bool names_what_is_archived() {
+    if (const auto id = SettlementId::from(text_)) return is_archived_id(tx_, id->uuid);
+    if (const auto id = PayoutId::from(text_)) return is_archived_id(tx_, id->uuid);
+    return !tx_.exec_params(R"(
+        select from archived_obligations
+        where hashtextextended(obligation_id, 0) = hashtextextended($1::text, 0) and obligation_id = $1)",
+                            text_)
+                .empty();
+  }
+
   void by_id() {
     if (const auto id = SettlementId::from(text_)) settlement(id->uuid, "id");
     if (const auto id = PayoutId::from(text_)) slices("payout = $1", to_string(id->uuid), "id", {});

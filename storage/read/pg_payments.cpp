@@ -160,6 +160,7 @@ RefundPage list_refunds(pqxx::transaction_base& tx, const ListRefunds& q) {
 
 EventPage read_payment_timeline(pqxx::transaction_base& tx, const ReadPaymentTimeline& q) {
   const auto first = first_leg(tx, q.id);
+  if (!first && is_archived_id(tx, q.id.uuid)) throw InArchive();
   EventPage page;
   if (!first) return page;
   if (q.with_exchanges) page.exchanges = exchanges_of(tx, *first, true);

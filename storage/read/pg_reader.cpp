@@ -107,6 +107,7 @@ EventPage read(pqxx::work& tx, const ReadTimeline& q) {
              order by seq limit $3)",
                       to_string(q.subject), q.after, q.limit + 1, q.only_bank, q.only_owner))
     page.events.push_back(event_from_row(row));
+  if (page.events.empty() && is_archived_id(tx, q.subject)) throw InArchive();
   if (q.with_exchanges) page.exchanges = exchanges_of(tx, q.subject, false);
   cut_page(page.events, q.limit, page, [](auto& p, const auto& last) { p.next = last.seq; });
   return page;

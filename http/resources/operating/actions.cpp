@@ -73,13 +73,19 @@ Task propose(Call& call) {
   if (!id) return {};
   auto in = body_of(call, parse_proposal(call.request.body, kind));
   if (!in) return {};
-  return ask<ActionAnswered>(&FrontActors::ledger,
-                             ProposeAction{call.acting(), kind, *id, std::move(in->verdict),
-                                           std::move(in->reason), std::move(in->bank_reference)},
-                             [](Ticket& ticket, const ActionAnswered& answered) {
-                               if (refused(ticket, answered.refusal)) return;
-                               answer_action(ticket, 201, answered.action);
-                             });
+  const ProposeAction wish{
+      call.acting(), kind, *id, std::move(in->verdict), std::move(in->reason), std::move(in->bank_reference)};
+  return [wish](Desk desk, const TicketPtr& ticket) {
+    desk.ask<ActionAnswered>(
+        &FrontActors::ledger, wish, ticket, [=](Ticket& t, const ActionAnswered& answered) {
+          // Only the reader knows whether it is archived.
+          if (answered.refusal.code == Errc::not_found)
+            return desk.ask<SettlementFound>(
+                &FrontActors::reader, ReadSettlement{wish.settlement}, ticket,
+                [why = answered.refusal](Ticket& asker, const SettlementFound&) { refused(asker, why); });
+          if (!refused(t, answered.refusal)) answer_action(t, 201, answered.action);
+        });
+  };
 }
 
 constexpr int list_max = 1'000;

@@ -189,7 +189,7 @@ Resource report_resource() {
                .needs = Scope::operations_read,
                .answer = "Found",
                .parameters = {"text"},
-               .refusals = {Errc::search_too_long},
+               .refusals = {Errc::search_too_long, Errc::archived},
                .read = find,
                .answered_by = AnsweredBy::any_node},
               {.method = "GET",
