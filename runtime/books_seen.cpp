@@ -3,8 +3,12 @@
 #include "telemetry/log.hpp"
 #include "text/time.hpp"
 
+#include <fstream>
+
 namespace settled {
 namespace {
+constexpr const char* last_lift_file = "last_lift";
+
 std::string sign_of_other_end(std::int64_t last_event, const SeenEvent& seen) {
   const auto number = std::to_string(seen.number);
   return last_event < seen.number
@@ -45,6 +49,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
   if (changed && !books.quarantine) before_lift_();
   if ((begun || changed || found.restored) && !note_quarantine(database_url, found, books))
     return std::nullopt;
+  if (first) remember_lift();
 
   const auto why = books.quarantine ? books.quarantine->why : "";
   if (!why.empty() && why != quarantine_.get()) log_error("quarantine", {{"why", why}});
@@ -111,11 +116,23 @@ bool BooksSeen::apply_lift(std::optional<Quarantine>& stands, bool just_begun) c
     ignored("the quarantine has the number " + std::to_string(stands->number));
     return std::exchange(stands->number_was_set, false);
   }
-  if (stands->number_was_set)
+  if (stands->number_was_set || lift_of_last_start() == lift_)
     return ignored("it was set before this quarantine began: start once without it, and then with it");
   log_info("quarantine_lifted", {{"number", stands->number}});
   stands.reset();
   return true;
+}
+
+std::optional<std::int64_t> BooksSeen::lift_of_last_start() const {
+  std::int64_t number = 0;
+  return std::ifstream(data_dir_ / last_lift_file) >> number ? std::optional(number) : std::nullopt;
+}
+
+void BooksSeen::remember_lift() const {
+  if (!lift_)
+    std::filesystem::remove(data_dir_ / last_lift_file);
+  else if (lift_ != lift_of_last_start())
+    std::ofstream(data_dir_ / last_lift_file) << *lift_ << '\n';
 }
 
 SeenEvent BooksSeen::last_event() const {

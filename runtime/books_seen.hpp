@@ -47,6 +47,9 @@ class BooksSeen {
   Quarantine quarantine_of(const std::string& sign, std::int64_t last_event, Micros last_event_at = 0) const;
   /// Returns true if it has changed the quarantine.
   bool apply_lift(std::optional<Quarantine>& stands, bool just_begun) const;
+  /// A lift accepts the seals as they are. So the database alone does not say whether it was used before.
+  std::optional<std::int64_t> lift_of_last_start() const;
+  void remember_lift() const;
 
   const std::filesystem::path data_dir_;
   const std::optional<std::int64_t> lift_;

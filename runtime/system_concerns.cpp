@@ -41,8 +41,10 @@ FrontActors System::Impl::with_concerns(FrontActors others) {
         if (!holds.why_held(rail->name()).empty())
           all.push_back({ConcernKind::connector, "rail:" + rail->name() + ":held",
                          say_concern("held_by_people", rail->name())});
-      if (auto fault = process.seals->fault(); !fault.empty() && !books.quarantined())
-        all.push_back({ConcernKind::seals, "", std::move(fault)});
+      if (auto fault = process.seals->fault(); !fault.empty())
+        all.push_back(books.quarantined()
+                          ? Concern{ConcernKind::sends_stopped, "seals", say_concern("lift_would_reseal")}
+                          : Concern{ConcernKind::seals, "", std::move(fault)});
       return all;
     };
     sources.on_list = std::bind_front(show_in_metric, std::ref(metrics));

@@ -133,8 +133,9 @@ class EvidenceReader {
     for (const auto& one : attachments) write_rows(tx_, *db_, one.name, with_ + one.select, out);
     std::vector<int> periods;
     for (const auto& row : tx_.exec_params(with_ + R"(
-           select distinct number from told, lateral (select * from seals where last_seq >= told.seq order by last_seq limit 1) s
-           where sealed_at is not null and number > $1 order by number)",
+           select distinct number from told, lateral (
+             select * from seals where last_seq >= told.seq and sealed_at is not null and number > 0 order by last_seq limit 1) s
+           where number > $1 order by number)",
                                            end_of_archive(tx_).seal))
       periods.push_back(row[0].as<int>());
     write_periods(tx_, *db_, periods, out, shows);

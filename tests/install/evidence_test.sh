@@ -94,6 +94,20 @@ test_the_end_of_a_quarantine_accepts_the_seals_of_its_backup() {
   books_are_right
 }
 
+test_a_false_quarantine_hides_no_forgery_and_no_lift_that_was_left_set_ends_it() {
+  start_development --lift-quarantine 7
+  pay_a_little
+  ends_with 0 settlectl jobs run history
+  remove_seals
+  in_books "update installation set quarantine = 'quarantine 7: x', quarantine_number = 7, lift_was_set = false"
+  stop_settled
+  start_development --lift-quarantine 7
+  ends_with 0 settlectl jobs run history
+  books_say 'count(*) = 0 from reseals'
+  call 200 concerns
+  said 'may be forged'
+}
+
 test_a_kill_while_sealing_and_a_new_secret_key_stop_no_payment() {
   start_development
   pay_a_little

@@ -94,6 +94,11 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
      "Le serveur est plus ancien que ce settlectl, et n'a pas de liste des points d'attention. Terminez la "
      "mise à niveau."},
     {"held_by_people", "{connector} is held", "{connector} est bloqué"},
+    {"lift_would_reseal",
+     "seals are missing or changed, and the end of the quarantine signs their history anew. If nobody has "
+     "restored a backup, do not lift it: the history may be forged",
+     "des sceaux manquent ou ont changé, et la fin de la quarantaine signe leur historique à nouveau. Si "
+     "personne n'a restauré de sauvegarde, ne la levez pas : l'historique est peut-être falsifié"},
     {"nothing_is_urgent", "NOTHING IS URGENT", "RIEN N'EST URGENT"},
     {"backup_not_noted", "The backup is good, but the ledger does not know of it: {cause}",
      "La sauvegarde est bonne, mais le grand livre l'ignore : {cause}"},
