@@ -66,6 +66,8 @@ void complete_list(ConcernsState& state, ConcernList& list) {
   add_health(list.health, all);
   std::ranges::copy(state.stored, std::back_inserter(all));
   std::ranges::move(state.sources.of_process(), std::back_inserter(all));
+  if (state.ledger_is_silent && list.health.ready && !has(ConcernKind::database))
+    all.push_back({ConcernKind::database, "ledger", verbatim("ledger: its session does not answer")});
   // One fault is one concern: no job runs without the database.
   if (has(ConcernKind::database))
     std::erase_if(all, [](const Concern& one) { return one.kind == ConcernKind::job; });
@@ -89,7 +91,7 @@ void gather_concerns(ConcernsSelf self, std::chrono::seconds database_max,
   auto& state = self->state;
   const bool asks_database = state.sources.database && database_max > 0s;
   const auto list = std::make_shared<ConcernList>();
-  const auto missing = std::make_shared<int>(1 + (state.sources.scheduler ? 1 : 0) + (asks_database ? 1 : 0));
+  const auto missing = std::make_shared<int>(1 + (state.sources.scheduler ? 1 : 0) + (asks_database ? 2 : 0));
   const auto part_done = [=, &state] {
     if (--*missing > 0) return;
     complete_list(state, *list);
@@ -116,20 +118,28 @@ void gather_concerns(ConcernsSelf self, std::chrono::seconds database_max,
               list->all.push_back({ConcernKind::part, "scheduler", verbatim("scheduler: does not answer")});
               part_done();
             });
-  if (asks_database)
-    self->request(state.sources.database, database_max,
-                  ReadStoredConcerns{std::chrono::steady_clock::now() + database_max})
-        .then(
-            [=, &state](StoredConcerns& found) {
-              state.stored = std::move(found.all);
-              state.read_at = state.sources.clock();
-              state.read_has_failed = false;
-              part_done();
-            },
-            [=, &state](const caf::error&) {
-              state.read_has_failed = true;
-              part_done();
-            });
+  if (!asks_database) return;
+  // One session can hang while the server answers all others.
+  const auto note_ledger = [=, &state](bool is_silent) {
+    state.ledger_is_silent = is_silent;
+    part_done();
+  };
+  self->request(state.sources.ledger, database_max, ReadRules{})
+      .then([=](const RulesFound&) { note_ledger(false); },
+            [=](const caf::error& why) { note_ledger(why == caf::sec::request_timeout); });
+  self->request(state.sources.database, database_max,
+                ReadStoredConcerns{std::chrono::steady_clock::now() + database_max})
+      .then(
+          [=, &state](StoredConcerns& found) {
+            state.stored = std::move(found.all);
+            state.read_at = state.sources.clock();
+            state.read_has_failed = false;
+            part_done();
+          },
+          [=, &state](const caf::error&) {
+            state.read_has_failed = true;
+            part_done();
+          });
 }
 }  // namespace
 

@@ -23,7 +23,8 @@ void show_in_metric(Metrics& metrics, const std::vector<Concern>& all) {
 }  // namespace
 
 FrontActors System::Impl::with_concerns(FrontActors others) {
-  ConcernSources sources{.health = others.health, .scheduler = others.scheduler, .clock = clock};
+  ConcernSources sources{
+      .health = others.health, .scheduler = others.scheduler, .ledger = others.ledger, .clock = clock};
   if (others.ledger) {
     const ConcernsConfig& from = config.concerns;
     const ConcernLimits limits{from.large_break,          from.break_age,

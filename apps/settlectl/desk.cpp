@@ -123,7 +123,10 @@ Situation ask_situation(ApiClient& client) {
     ask_the_books(client, now);
   } catch (const Stop&) {
     // If the database is away, health says why. That helps more than this refusal.
-    if (now.trouble_of("database").empty() && now.trouble_of("ledger").empty()) throw;
+    const auto explains = [](const json& one) { return text(one, "kind") == "database"; };
+    if (now.trouble_of("database").empty() && now.trouble_of("ledger").empty() &&
+        std::ranges::none_of(now.concerns.at("data"), explains))
+      throw;
     now.database_answers = false;
   }
   return now;

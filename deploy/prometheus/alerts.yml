@@ -262,7 +262,7 @@ groups:
           runbook: docs/runbook.md#down
 
       - alert: SettledDatabaseAway
-        expr: settled_database_up == 0
+        expr: settled_database_up == 0 or max without (kind, severity) (settled_concerns{kind="database"}) > 0
         for: 30s
         labels: {severity: page}
         annotations:

@@ -352,7 +352,7 @@ tests:
           - {labels: '{alertname="SettledNoReplica"}', value: 1}
           - {labels: '{alertname="SettledNodeCertificateEnds"}', value: 1}
 
-  - name: A large break pages, lesser concerns become tickets, and a kind with its own alert adds none
+  - name: A large break pages, lesser concerns become tickets, and a kind with its own alert raises only that
     interval: 1m
     input_series:
       - {series: 'up{job="settled"}', values: '1+0x300'}
@@ -365,8 +365,10 @@ tests:
         eval_time: 5m
         exp_samples:
           - {labels: '{alertname="SettledConcernPages",severity="page"}', value: 1}
+          - {labels: '{alertname="SettledDatabaseAway",severity="page"}', value: 1}
       - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
         eval_time: 250m
         exp_samples:
           - {labels: '{alertname="SettledConcernWaits",severity="ticket"}', value: 1}
           - {labels: '{alertname="SettledConcernLasts",severity="ticket"}', value: 1}
+          - {labels: '{alertname="SettledDatabaseAway",severity="page"}', value: 1}

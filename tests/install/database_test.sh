@@ -46,6 +46,16 @@ test_a_commit_that_hangs_is_cut_off_and_its_order_is_paid_once() {
   eventually paid_once_each 1 settled-dev/sandbox
 }
 
+test_a_frozen_session_of_the_ledger_is_a_concern() {
+  start_development
+  open_accounts
+  frozen=$(sql "select distinct pid from pg_locks where locktype = 'advisory' and granted and mode = 'ExclusiveLock'" "$(database)")
+  trap 'xargs kill -CONT <<<"$frozen"; clean_up' EXIT
+  xargs kill -STOP <<<"$frozen"
+  order held || true
+  eventually is_a_concern database
+}
+
 test_a_backup_and_verify_read_a_replica_only_when_told() {
   start_with_replica
   books=$replica eventually counts 1 "settlement_transactions where status = 'COMPLETED'"
