@@ -49,8 +49,8 @@ class Shares(Case):
         self.others_go_on()
 
     def test_connections_of_one_merchant(self):
-        for _ in range(4_200):
-            self.half_sent("transfers", self.greedy, 1_000)
+        lines = [self.half_sent("transfers", self.greedy, 1_000) for _ in range(4_200)]
+        self.assertEqual(self.status_on(lines[-1]), 503)  # so the server has read those before it
         self.refused(self.greedy.call("GET", "accounts"), 503, "your share of the connections")
         self.others_go_on()
 
