@@ -23,7 +23,8 @@ start_with_replica() {
 
 test_a_primary_that_hangs_is_reported_and_left_for_its_promoted_standby() {
   start_with_replica
-  trap 'signal_primary CONT; clean_up' EXIT
+  # The old primary ends first: a commit there would wait for its standby for ever.
+  trap 'signal_primary CONT; as_postgres pg_ctl -D pg/data -m immediate stop >>postgres.log; clean_up' EXIT
   signal_primary STOP
   eventually metric 'settled_database_up 0'
   is_a_concern database
