@@ -143,7 +143,8 @@ void System::Impl::start_scheduler() {
   const PgKeeperSettings keeping{.database_url = database_url,
                                  .key = process.seal_key(),
                                  .period_max = config.history.seal_every,
-                                 .seals = process.seals};
+                                 .seals = process.seals,
+                                 .seal_form = config.security.controls < 2 ? 1 : 2};
   const auto keeper =
       caf::actor_cast<KeeperActor>(supervised(ActorKind::keeper, [keeping](caf::event_based_actor* self) {
         return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_keeper, keeping));

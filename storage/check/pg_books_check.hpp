@@ -35,6 +35,7 @@ class BooksCheck {
     /// A ledger with fewer events is read whole, whatever is sealed.
     std::int64_t whole_below = 0;
     std::shared_ptr<SealGuard> seals = {};  // may be null
+    int seal_form = 1;
   };
   /// Returns the pause before the next step, or nothing if the report is complete. Throws what libpqxx
   /// throws.

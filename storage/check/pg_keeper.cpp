@@ -178,7 +178,7 @@ void go_on_with_the_check(PgKeeperSelf self, std::chrono::milliseconds stretch) 
   const auto pause = at_the_database(settings.database_url, [&] {
     return state.check.go_on({settings.database_url, settings.key, settings.period_events,
                               settings.period_max, stretch, settings.stands_back_max, settings.period_events,
-                              settings.seals});
+                              settings.seals, settings.seal_form});
   });
   if (pause && *pause) {
     self->delayed_send(self, std::chrono::duration_cast<std::chrono::milliseconds>(**pause),

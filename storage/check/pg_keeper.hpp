@@ -36,6 +36,8 @@ struct PgKeeperSettings {
   std::int64_t period_events = 10'000;
   std::chrono::seconds period_max{3'600};
   std::shared_ptr<SealGuard> seals = {};  // null: each period is signed
+  /// 2 covers more of a payment, and the `verify` of schema 53 takes it for a forgery.
+  int seal_form = 1;
 };
 
 /// The keeper sends this to itself, to continue the check.

@@ -67,8 +67,10 @@ int period_checked_longest_ago(pqxx::transaction_base& tx) {
       .as<int>(0);
 }
 
-void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key) {
-  if (tx.exec_params("update seals set sealed_at = now() where number = $1 and sealed_at is null", number)
+void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,
+                 int form) {
+  if (tx.exec_params("update seals set sealed_at = now(), form = $2 where number = $1 and sealed_at is null",
+                     number, form)
           .affected_rows() > 0) {
     tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
     sign_period(tx, db, number, key);

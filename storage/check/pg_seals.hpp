@@ -39,7 +39,8 @@ std::vector<int> unproved_periods(pqxx::transaction_base& tx);
 int period_checked_longest_ago(pqxx::transaction_base& tx);
 
 /// Signs it and keeps its sums, unless it is sealed. REQUIRES: it was found right.
-void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key);
+void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,
+                 int form);
 /// One that is not sealed stays unproved.
 void note_period_right(pqxx::transaction_base& tx, int number);
 /// A sealed period is then read by each check until it is right. Of another, the recorded end may itself be

@@ -33,8 +33,6 @@ constexpr RecordKindOfSeal sealed_kinds[] = {
           select * from ledger_entries where account_id = b.account_id and version > b.version_before and version <= b.version offset 0) e
         order by b.account_id, e.version)"}};
 
-constexpr int newest_form = 2;
-
 /// An order between banks has its payee's account in `metadata`.
 std::string select_records(const RecordKindOfSeal& kind, int number, std::int64_t after, std::int64_t last,
                            int form = 1) {
@@ -86,7 +84,6 @@ std::string line_of_seal(pqxx::transaction_base& tx, int number) {
 }
 
 void sign_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key) {
-  tx.exec_params("update seals set form = $2 where number = $1", number, newest_form);
   tx.exec_params("update seals set root = $2, public_key = null, signature = null where number = $1", number,
                  root_of_period(tx, db, number));
   tx.exec_params("update seals set public_key = $2, signature = $3 where number = $1", number,

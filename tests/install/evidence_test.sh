@@ -46,8 +46,8 @@ test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidenc
   said 'settled_job_failing{name="history"} 1'
 }
 
-test_the_seal_covers_the_obligation_and_the_account_in_the_metadata() {
-  start_development
+test_at_level_2_the_seal_covers_the_obligation_and_the_account_in_the_metadata() {
+  SETTLED_SECURITY_CONTROLS=2 start_development
   pay_a_little
   local change
   for change in "obligation_id = 'FORGED'" "obligation_id = 'OLD-1', metadata = '{\"creditor_iban\":\"SN00\"}'"; do
