@@ -72,8 +72,7 @@ class ServerProbe {
   /// False: the server is silent.
   bool connect() {
     constexpr std::array<const char*, 5> names{"dbname", "host", "hostaddr", "port", nullptr};
-    const auto words =
-        words_ + " host='' hostaddr='' port='' target_session_attrs=any application_name=settled-watchdog";
+    const auto words = words_ + " host='' hostaddr='' port='' application_name=settled-watchdog";
     const std::array<const char*, 5> values{words.c_str(), server_.host.c_str(), server_.address.c_str(),
                                             server_.port.c_str(), nullptr};
     line_.reset(PQconnectStartParams(names.data(), values.data(), 1));
