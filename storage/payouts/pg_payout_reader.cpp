@@ -131,9 +131,8 @@ HandledOrders looked_up(pqxx::work& tx, const FindHandledOrders& q, FileCipher&)
   PgArray clients(PgArray::Of::text);
   for (const std::string& one : q.clients) clients.text(one);
   HandledOrders found;
-  for (const auto& row : tx.exec_params(
-           fmt::format(handled, flow_where([](const FlowRow& flow) { return flow.pays_obligation; })),
-           pqxx::binarystring(clients.bytes()), rfc3339(q.since)))
+  for (const auto& row : tx.exec_params(fmt::format(handled, has_an_obligation()),
+                                        pqxx::binarystring(clients.bytes()), rfc3339(q.since)))
     found.all.push_back({{uuid_in(row[0])}, row[1].c_str(), micros_from(row[2].c_str())});
   return found;
 }

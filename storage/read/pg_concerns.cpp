@@ -57,7 +57,7 @@ std::vector<Concern> concerning_work(pqxx::transaction_base& tx, const ConcernLi
       union all select 'suspense', '', null, currency, abs(balance) from accounts where kind = 'suspense' and balance <> 0)");
 }
 
-std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx, const ConcernLimits&) {
+std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {
   return concerns_about(
       tx, "select 'dead_letters'::text, ''::text, finalized_at, currency, amount from payout_dead_letters");
 }
@@ -128,7 +128,7 @@ class ConcernReader {
     pqxx::read_transaction tx(*db_);
     tx.exec0("set local enable_seqscan = off; set local statement_timeout = '8s'");
     if (const auto began = Steady::now(); began >= dead_letters_due_) {
-      dead_letters_ = concerning_dead_letters(tx, limits_);
+      dead_letters_ = concerning_dead_letters(tx);
       if (const auto took = Steady::now() - began; took > std::chrono::milliseconds(50))
         dead_letters_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
     }

@@ -6,6 +6,7 @@
 #include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_settlement_search.hpp"
+#include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
@@ -64,10 +65,7 @@ class Finder {
   bool names_what_is_archived() {
     if (const auto id = SettlementId::from(text_)) return is_archived_id(tx_, id->uuid);
     if (const auto id = PayoutId::from(text_)) return is_archived_id(tx_, id->uuid);
-    return !tx_.exec_params(R"(
-        select from archived_obligations
-        where hashtextextended(obligation_id, 0) = hashtextextended($1::text, 0) and obligation_id = $1)",
-                            text_)
+    return !tx_.exec_params("select from archived_obligations where " + has_obligation("$1::text"), text_)
                 .empty();
   }
 

@@ -20,4 +20,8 @@ std::string flow_where(Wanted wanted) {
   return flow_in(flows_where(wanted));
 }
 
+inline std::string has_an_obligation() {
+  return flow_where([](const FlowRow& row) { return row.pays_obligation; });
+}
+
 }  // namespace settled

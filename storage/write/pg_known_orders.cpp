@@ -28,10 +28,6 @@ constexpr const char* still_pays = R"((
         select next.* from legs, lateral (select id, kind, status from settlement_transactions where parent = legs.id offset 0) next)
       select from legs where kind = 'reversal' and status = 'COMPLETED'))))";
 
-std::string has_an_obligation() {
-  return flow_where([](const FlowRow& row) { return row.pays_obligation; });
-}
-
 // As is_equal in domain/settlements/tries.cpp.
 constexpr const char* equal_payments = R"(
     select place, its, pays

@@ -77,15 +77,16 @@ int ready(const Context& context) {
 
 void add_doctor(CLI::App& app, Line& line) {
   const auto bundle = std::make_shared<std::string>();
-  command(app, "doctor", "Check an installation, and say what to do",
-          "  sudo settlectl doctor\n"
-          "  settlectl --config ./settled.toml doctor --json\n\n"
-          "Checks configuration, database, clock, disk, certificates, connectors, accounts, windows and "
-          "controls.\n"
-          "It asks each bank whether it answers, and changes nothing. Without a key it takes the "
-          "configuration's.\n"
-          "Exit codes: 0 no failure, perhaps warnings; 1 a failure.\n")
-      ->callback([&line, bundle] { line.run = [&line, bundle] { return doctor(line.context, *bundle); }; })
+  auto* c =
+      command(app, "doctor", "Check an installation, and say what to do",
+              "  sudo settlectl doctor\n"
+              "  settlectl --config ./settled.toml doctor --json\n\n"
+              "Checks configuration, database, clock, disk, certificates, connectors, accounts, windows and "
+              "controls.\n"
+              "It asks each bank whether it answers, and changes nothing. Without a key it takes the "
+              "configuration's.\n"
+              "Exit codes: 0 no failure, perhaps warnings; 1 a failure.\n");
+  run_with(c, line, bundle, doctor)
       ->add_option("--bundle", *bundle,
                    "Also write this file for a supporter, without secrets, names or numbers")
       ->expected(0, 1)
