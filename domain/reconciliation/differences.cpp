@@ -263,8 +263,8 @@ class Explainer {
             ? "The debits of " + name + " are " + money(now.surplus) + " more than its amount."
             : money(amount) + " of the return of " + name + " is in our books, and no statement has it.";
     if (now.surplus > 0 && now.came_back > 0) words += ' ' + money(now.came_back) + " has come back.";
-    if (payer_owes && payment.charged_for)
-      words += " Its payer is charged for " + payment.charged_for.text() +
+    if (payer_owes && !payment.charged_for.empty())
+      words += " Its payer is charged for " + payment.charged_for +
                ", another try. Recall that one before you write this off. If some of it comes back, a break "
                "asks you to give this item to the payer.";
     else if (payer_owes)
@@ -275,7 +275,7 @@ class Explainer {
     StatementBreak& found = add(now.surplus > 0 ? difference::paid_twice : difference::not_at_bank, item,
                                 (item.name.of == ItemName::Of::line ? booking(item) : "") + words);
     found.posting = amount;
-    if (payer_owes && !payment.charged_for) found.book_to = s.debit_account;
+    if (payer_owes && payment.charged_for.empty()) found.book_to = s.debit_account;
     return found;
   }
 

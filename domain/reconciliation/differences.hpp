@@ -81,7 +81,7 @@ struct LeftPayment {
   std::vector<PaymentFact> facts;
   bool has_late_break = false;    // a break late_success is open
   bool awaits_statement = false;  // so is that one, or the break of a report; a statement may end it
-  SettlementId charged_for = {};  // another try of its obligation, which is paid
+  std::string charged_for = {};   // another try of its obligation, which is paid
 };
 
 struct Leftovers {

@@ -67,6 +67,7 @@ struct PaymentHistory {
   bool may_be_unpaid = false;  // it has had a break late_refusal
   bool at_its_bank = false;    // its bank has said that it has it, or a debit with its reference is a break
   std::vector<PaymentFact> facts = {};
+  JournalId netted_by = {};  // a netting of listed obligations has settled its obligation since
 };
 
 /// True if money that comes back belongs to the account that has paid. For the other flows a compensation

@@ -103,8 +103,7 @@ std::optional<Refusal> charged_for_another(std::span<const Try> rivals, std::str
   for (const Try& rival : rivals)
     if (charge_for(rival) > 0 || !final_status(rival.settlement->status))
       return Refusal{Errc::illegal_transition, std::move(field),
-                     say_try("charged_for_other_try", rival.settlement->id.text()),
-                     say_try("recall_or_write_off")};
+                     say_try("charged_for_other_try", rival.name()), say_try("recall_or_write_off")};
   return std::nullopt;
 }
 

@@ -49,7 +49,7 @@ Clearance refused_for(const Try& one, Errc code, Text why, Text remedy = {}) {
 }
 
 Clearance refused_as_paid(const Try& one) {
-  const auto id = one.settlement->id.text();
+  const auto id = one.name();
   if (paid_late(one))
     return refused_for(one, one.settlement->order.job ? Errc::already_resolved : Errc::illegal_transition,
                        say_try("bank_paid_after_all", id), say_try("see_its_break"));
@@ -66,19 +66,23 @@ bool has_tries(const SettlementOrder& order) {
   return !needs_approval(order) && !out_of_transit(order) && !gives_back(order);
 }
 
-std::vector<Try> rivals_of(const Settlement& s, std::vector<Try> all) {
+std::vector<Try> rivals_of(const Try& one, std::vector<Try> all) {
+  const Settlement& s = one.settlement;
   std::map<SettlementId, SettlementId> parents{{s.id, s.order.parent}};
-  for (const Try& one : all) parents.emplace(one.settlement->id, one.settlement->order.parent);
+  for (const Try& each : all) parents.emplace(each.settlement->id, each.settlement->order.parent);
   const auto follows = [&](SettlementId later, SettlementId earlier) {
     for (auto at = parents.find(later); at != parents.end(); at = parents.find(at->second))
       if (at->second == earlier) return true;
     return false;
   };
-  std::erase_if(all, [&](const Try& one) {
-    const Settlement& other = one.settlement;
+  std::erase_if(all, [&](const Try& each) {
+    const Settlement& other = each.settlement;
     const bool same_payout = s.order.payout.id && other.order.payout.id == s.order.payout.id;
     return other.id == s.id || (same_payout && !follows(other.id, s.id) && !follows(s.id, other.id));
   });
+  if (const JournalId netting = one.history.netted_by)
+    all.push_back(
+        {.settlement = Settlement{.order = s.order, .status = Status::COMPLETED}, .netting = netting});
   return all;
 }
 

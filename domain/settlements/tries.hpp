@@ -11,6 +11,9 @@ namespace settled {
 struct Try {
   SettlementPtr settlement;
   PaymentHistory history = {};
+  JournalId netting = {};  // it is no settlement, and stands for this netting
+
+  std::string name() const { return netting ? netting.text() : settlement->id.text(); }
 };
 
 /// What all tries of its obligation name as the first one. For a payout, that is the payout.
@@ -18,8 +21,9 @@ SettlementId first_try_of(const Settlement& s);
 /// False for money that a customer or the transit account has: a late success of that finds its own way back.
 bool has_tries(const SettlementOrder& order);
 
-/// Those of `all` that pay the same money as `s`. Slices that were cut beside one another do not.
-std::vector<Try> rivals_of(const Settlement& s, std::vector<Try> all);
+/// Those of `all` that pay the same money as `one`, and the netting that has taken its place. Slices that
+/// were cut beside one another do not.
+std::vector<Try> rivals_of(const Try& one, std::vector<Try> all);
 
 /// True if the payee has some of its money, or may get it.
 bool may_have_paid(const Try& one);

@@ -469,7 +469,7 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   }
   known.payment = past_of(*s, false);
   if (((*s)->returned != 0 || (*s)->compensated_by || known.closed) && has_tries((*s)->order))
-    known.payment.rivals = rivals_of(*s, tries_of(first_try_of(*s)));
+    known.payment.rivals = rivals_of(known.payment, tries_of(first_try_of(*s)));
   if (is_about_a_report(*open)) known.payment.unnamed_credits = store_.unnamed_credits(*s);
   return known;
 }

@@ -71,7 +71,7 @@ PastPayment Decider::past_of(const SettlementPtr& s, bool with_rivals) {
         past.history.facts.push_back(row.fact);
   });
   if (with_rivals && ended_unpaid(s) && has_tries(s->order))
-    past.rivals = rivals_of(s, tries_of(first_try_of(s)));
+    past.rivals = rivals_of(past, tries_of(first_try_of(s)));
   return past;
 }
 
@@ -108,7 +108,8 @@ KnownPayment Decider::earlier_payment(const NewSettlement& fresh) const {
 bool Decider::may_open_tries(const OpenSettlements& request) {
   bool has_news = false;
   each_pending([&](const RequestBatch& pending) {
-    has_news = has_news || !pending.rows.facts.empty() || !pending.rows.stopped.empty();
+    has_news = has_news || !pending.rows.facts.empty() || !pending.rows.stopped.empty() ||
+               !pending.rows.nettings.empty();
   });
   return !has_news || std::ranges::none_of(request.items, [&](const OpenSettlements::Item& item) {
     const NewSettlement& one = item.order;
@@ -163,7 +164,7 @@ Submission Decider::open_try(const Caller& caller, const OpenSettlements::Item& 
     auto tries = tries_of(first);
     const auto own =
         std::ranges::find(tries, (*earlier)->id, [](const Try& one) { return one.settlement->id; });
-    clearance = clearance_to_repeat(*own, rivals_of(*earlier, tries));
+    clearance = clearance_to_repeat(*own, rivals_of(*own, tries));
   }
   if (known.settlement->id && !paying->id && (known.pays || matters_later(known.settlement)) &&
       first_try_of(known.settlement) != first) {
@@ -195,7 +196,7 @@ Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& it
 
   const SettlementId first = first_try_of(dead);
   const auto tries = tries_of(first);
-  auto clearance = clearance_to_repeat(past_of(dead, false), rivals_of(dead, tries));
+  auto clearance = clearance_to_repeat(past_of(dead, false), rivals_of({dead}, tries));
   // The recall of any slice may mean the whole payout.
   for (const Try& one : tries)
     if (clearance.next == Clearance::Next::go && one.settlement->stopped == Stop::recalled)

@@ -241,9 +241,9 @@ void split_sums(StatementWork& work, const std::string& account, const std::stri
   left.items = std::move(items);
 }
 
-SettlementId other_charged_try(StatementWork& work, const Settlement& s) {
+std::string other_charged_try(StatementWork& work, const Settlement& s) {
   for (const Try& rival : read_rivals(work.transaction(), s))
-    if (charge_for(rival) > 0) return rival.settlement->id;
+    if (charge_for(rival) > 0) return rival.name();
   return {};
 }
 

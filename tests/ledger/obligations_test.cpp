@@ -14,6 +14,17 @@ struct Owing : tests::TwoBanks {
     one.order.allow_repeat = repeat;
     return one;
   }
+  /// Its bank refuses it, and a netting settles the obligation.
+  SettlementId netted_after_refusal(bool repeat) {
+    open_account(AccountKind::vostro, "DAKRSNDA");
+    const auto first = submit(rent("k1", 100, repeat)).settlement->id;
+    advance(first, {Event::reject}, Outcome::rejected);
+    const BookNetting netting{.caller = "test",
+                              .idempotency_key = "n",
+                              .obligations = {{"rent", "ABIDCIAB", "DAKRSNDA", {100, vostro.currency}}}};
+    BOOST_REQUIRE_EQUAL(to_string(ask<NettingBooked>(netting).refusal.code), "ok");
+    return first;
+  }
   void check_refused(const Submission& answer, SettlementId first) {
     BOOST_TEST((answer.kind == Submission::Kind::refused));
     BOOST_TEST(to_string(answer.refusal.code) == "obligation_exists");
@@ -69,6 +80,24 @@ BOOST_AUTO_TEST_CASE(a_payment_that_its_bank_made_after_all_counts) {
   advance(first, {Event::confirm}, Outcome::completed);  // late: opens a break
   BOOST_TEST(query("select count(*) from breaks where kind = 'late_success' and state = 'open'") == 1);
   check_refused(submit(rent("k2")), first);
+}
+
+BOOST_AUTO_TEST_CASE(an_instalment_that_was_netted_is_not_retried_and_a_later_one_is) {
+  auto retry = rent("k2", 100, true);
+  retry.earlier_try = netted_after_refusal(true);
+  BOOST_TEST(to_string(submit(retry).refusal.code) == "already_resolved");
+  retry.earlier_try = submit(rent("k3", 100, true)).settlement->id;
+  advance(retry.earlier_try, {Event::reject}, Outcome::rejected);
+  BOOST_TEST((submit(retry).kind == Submission::Kind::accepted));
+}
+
+BOOST_AUTO_TEST_CASE(a_late_payment_is_not_charged_to_a_payer_who_has_paid_by_a_netting) {
+  const auto first = netted_after_refusal(false);
+  advance(first, {Event::confirm}, Outcome::completed);
+  const ProposeAction charge{.caller = "ada", .settlement = first, .verdict = "executed", .reason = "paid"};
+  BOOST_TEST(
+      ask<ActionAnswered>(charge).refusal.detail.in(Lang::en).starts_with("the payer is charged for jrn_"));
+  expect_account(vostro, 900, 0);
 }
 
 BOOST_AUTO_TEST_CASE(a_new_ledger_writer_knows_what_was_paid) {
