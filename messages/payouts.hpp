@@ -77,8 +77,8 @@ struct BankFileBytes {
   Refusal refusal = {};
 };
 
-/// Orders that may still be paid, and that these clients have had a hand in since then: by a replay, by an
-/// approval, or as their own that have failed and can be tried again.
+/// Orders that these clients have sent, replayed or approved since then, and that may still be paid. A payout
+/// that is paid counts, too: it may come back, and be replayed.
 struct FindHandledOrders {
   std::vector<std::string> clients;
   Micros since = 0;
@@ -88,6 +88,7 @@ struct HandledOrders {
     SettlementId order;
     std::string client;
     Micros at = 0;
+    bool paid = false;
   };
   std::vector<One> all;
 };

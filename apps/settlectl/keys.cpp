@@ -69,6 +69,7 @@ void print_made_with_key(const json& made) {
   for (const json& id : made.at("files")) print_err(say_control("theft_file", id.get<std::string>()));
   for (const json& id : made.at("waiting_orders"))
     print_err(say_control("theft_order", id.get<std::string>()));
+  for (const json& id : made.at("paid_orders")) print_err(say_control("theft_paid", id.get<std::string>()));
   for (const json& one : made.at("changes"))
     print_err(say_control("theft_change", text(one, "kind"), text(one, "name")));
 }

@@ -173,6 +173,10 @@ Submission Decider::open_try(const Caller& caller, const OpenSettlements::Item& 
     if (!paying->id && !first) first = first_try_of(known.settlement);
     if (!paying->id && clearance.next == Clearance::Next::go) clearance = of_equal;
   }
+  // A collection that has gone back is no try any more.
+  if (!known.pays && known.settlement->stopped == Stop::recalled && clearance.next == Clearance::Next::go)
+    clearance = {Clearance::Next::review,
+                 {Errc::ok, "", say_try("after_recall", known.settlement->id.text())}};
   if (!paying->id && pays_obligation(order) && !order.allow_repeat) paying = clearance.payer;
   if (paying->id) {
     if (auto refused = refuse_repeat(order, paying)) return std::move(*refused);

@@ -123,11 +123,9 @@ KeyRevoked RuleDesk::revoke_stolen_key(const RevokeStolenKey& request,
     if (reverses(s->order)) continue;
     revoked.waiting_orders.push_back(id);
     if (request.only_list) continue;
-    // Nothing follows a payment that is stopped, but money in transit must go back.
-    if (!out_of_transit(s->order)) steps_.stop(s, Stop::recalled, batch);
+    const auto stopped = steps_.stop(s, Stop::recalled, batch);
     if (open_.find(id)) revoked.still_open.push_back(id);
-    if (final_status(s->status))
-      core_.event(batch, settings_.clock(), "settlement.stopped", id.uuid, R"({"because":"recalled"})");
+    if (final_status(s->status) && stopped->stopped != s->stopped) steps_.note_stop(stopped, batch);
   }
   return revoked;
 }

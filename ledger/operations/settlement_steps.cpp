@@ -129,7 +129,8 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
   end_doubt(row, batch);
   if (is_slice(row->order) && row->decline == Decline::compliance)
     return SettlementFound{true, hold_beneficiary(row, batch), true};
-  if (row->status == Status::ROLLED_BACK && row->stopped != Stop::no) return SettlementFound{true, row, true};
+  if (row->status == Status::ROLLED_BACK && row->stopped != Stop::no)
+    return SettlementFound{true, row, true, open_successor(row, batch)};
   if (row->status == Status::ROLLED_BACK && is_slice(row->order) &&
       (step.attempt.answer.try_elsewhere ||
        (step.path.back() == Event::expire && row->last_outcome != to_string(Outcome::rejected))))

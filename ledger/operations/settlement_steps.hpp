@@ -63,6 +63,8 @@ class SettlementSteps {
   SettlementPtr stop(const SettlementPtr& known, Stop why, LedgerBatch& batch);
   /// A bank has taken another try of their obligation.
   void stop_rivals(const std::vector<Try>& rivals, LedgerBatch& batch, Stop why = Stop::superfluous);
+  /// `stop` writes this event only for one that is open.
+  void note_stop(const Settlement& s, LedgerBatch& batch);
   /// A bank has refused this slice for compliance. No other one leaves for its beneficiary without two
   /// people.
   SettlementPtr hold_beneficiary(const SettlementPtr& refused, LedgerBatch& batch);

@@ -14,10 +14,16 @@ SettlementPtr SettlementSteps::stop(const SettlementPtr& known, Stop why, Ledger
   batch.stopped.push_back({s.id, why});
   if (!open) return s;
 
-  core_.event(batch, settings_.clock(), "settlement.stopped", s.id.uuid,
-              JsonObject{}.text("because", to_string(why)).done());
+  note_stop(s, batch);
   const SettlementPtr row = *open = std::move(s);
-  return holds_nothing(row->status) && !ends_blindly() ? end_waiting(row, refusal_of(why), batch) : row;
+  // Money in transit needs a successor, which a cancel or its turn in the queue opens.
+  const bool ends_now = holds_nothing(row->status) && !out_of_transit(row->order) && !ends_blindly();
+  return ends_now ? end_waiting(row, refusal_of(why), batch) : row;
+}
+
+void SettlementSteps::note_stop(const Settlement& s, LedgerBatch& batch) {
+  core_.event(batch, settings_.clock(), "settlement.stopped", s.id.uuid,
+              JsonObject{}.text("because", to_string(s.stopped)).done());
 }
 
 void SettlementSteps::stop_rivals(const std::vector<Try>& rivals, LedgerBatch& batch, Stop why) {

@@ -92,6 +92,11 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   Draft draft{.s = s, .before = &*ended};
   auto refusal = plan(facts_, draft);
   if (s.fee != 0) open_house_accounts(s, batch);
+  if (ended->stopped == Stop::recalled && !reverses(s.order)) {
+    s.stopped = Stop::recalled;
+    batch.stopped.push_back({s.id, s.stopped});
+    refusal = refusal_of(s.stopped);
+  }
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = closed_while_waiting(core_, s);
   if (!refusal) refusal = screener_.suspended_party(s);

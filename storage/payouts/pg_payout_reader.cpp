@@ -103,15 +103,21 @@ SlicePage looked_up(pqxx::work& tx, const ListDeadLetters& q, FileCipher&) {
 HandledOrders looked_up(pqxx::work& tx, const FindHandledOrders& q, FileCipher&) {
   constexpr const char* handled = R"(
       with recursive payable as (
-        select id, caller, created_at, parent, payout, job from settlement_transactions
+        select id, caller, created_at, parent, payout, job, false as paid from settlement_transactions
         where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
         union all
-        select id, caller, created_at, parent, payout, job from settlement_transactions
-        where status in ('FAILED','ROLLED_BACK') and finalized_at >= $2 and job is null and stopped not in ('recalled','dismissed')
-          and (payout is not null or {})
-        union all
-        select id, caller, created_at, parent, payout, job from settlement_transactions
-        where payout is not null and returned <> 0 and job is null and stopped not in ('recalled','dismissed')),
+        select id, caller, created_at, parent, payout, job, status = 'COMPLETED' and returned < amount
+        from settlement_transactions
+        where job is null and stopped not in ('recalled','dismissed') and id in (
+          select id from settlement_transactions
+          where status in ('FAILED','ROLLED_BACK') and finalized_at >= $2 and (payout is not null or {})
+          union all
+          select id from settlement_transactions
+          where id >= first_id_at($2) and status = 'COMPLETED' and (payout is not null or flow = 'bank_collection')
+          union all
+          select slice.id from operator_actions a join settlement_transactions named on named.id = a.settlement_id
+          join settlement_transactions slice on slice.payout = named.payout and slice.status = 'COMPLETED'
+          where a.kind = 'decide' and a.approved_at >= $2)),
       hands(id, client, at) as (
         select id, caller, created_at from payable where parent is null and job is null
         union all
@@ -127,13 +133,14 @@ HandledOrders looked_up(pqxx::work& tx, const FindHandledOrders& q, FileCipher&)
       followed as (
         select * from hands where client = any($1::text[]) and at >= $2
         union select next.id, client, at from followed join payable next on next.parent = followed.id)
-      select * from followed where id in (select id from payable))";
+      select id, client, at, paid from followed join payable using (id))";
+  tx.exec0("set local statement_timeout = '30s'");  // it reads all settlements since then
   PgArray clients(PgArray::Of::text);
   for (const std::string& one : q.clients) clients.text(one);
   HandledOrders found;
   for (const auto& row : tx.exec_params(fmt::format(handled, has_an_obligation()),
                                         pqxx::binarystring(clients.bytes()), rfc3339(q.since)))
-    found.all.push_back({{uuid_in(row[0])}, row[1].c_str(), micros_from(row[2].c_str())});
+    found.all.push_back({{uuid_in(row[0])}, row[1].c_str(), micros_from(row[2].c_str()), row[3].as<bool>()});
   return found;
 }
 

@@ -42,6 +42,20 @@ test_a_recalled_payment_is_paid_neither_by_the_next_bank_nor_by_one_key() {
   books_are_right FILASNDA FILBSNDA
 }
 
+test_a_thiefs_payout_that_comes_back_after_the_revocation_is_not_replayed() {
+  begin_with_a_bank
+  ends_with 0 settlectl client set till --participant house --role operator
+  settlectl --json key create till >stolen
+  ends_with 0 payout 250 --wait --api-key "$(member 'it["key"]' <stolen)"
+  ends_with 0 settlectl key revoke "$(member 'it["id"]' <stolen)" --stolen-since 2020-01-01 --yes
+  said "$(last_slice) is paid"
+  bank_returns 250 R1
+  eventually payer_has 1000000
+  ends_with 65 settlectl payout replay "$(last_slice)"
+  said recalled
+  ends_with 0 settlectl verify
+}
+
 test_after_the_recall_of_one_slice_the_replay_of_another_waits_for_two_people() {
   begin_with_a_bank 'slice_max=100 XOF'
   refuses_next FILASNDA AC04

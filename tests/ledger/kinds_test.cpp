@@ -235,6 +235,26 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_paid_on_goes_back) {
   BOOST_TEST(house_balance(AccountKind::transit) == 0);
 }
 
+BOOST_AUTO_TEST_CASE(what_is_collected_after_its_recall_goes_back_and_not_on) {
+  account(AccountKind::nostro, "LOMETGLO", 1'000);
+  const auto collection = collect(400);
+  book.steps.stop(collection, Stop::recalled, batch);
+  commit();
+  const auto reversal = ends(collection, true);
+  BOOST_TEST(to_string(reversal->order.kind()) == "reversal");
+  ends(reversal, true);
+  BOOST_TEST(house_balance(AccountKind::transit) == 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_recalled_second_leg_leaves_no_money_in_transit) {
+  account(AccountKind::nostro, "LOMETGLO", 1'000);
+  const auto payout = ends(collect(400), true);
+  book.steps.stop(payout, Stop::recalled, batch);
+  commit();
+  ends(ends(payout, false), true);
+  BOOST_TEST(house_balance(AccountKind::transit) == 0);
+}
+
 BOOST_AUTO_TEST_CASE(without_money_at_the_second_bank_it_goes_back_at_once) {
   account(AccountKind::nostro, "LOMETGLO", 399);
   const auto reversal = ends(collect(400), true);

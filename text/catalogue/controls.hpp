@@ -107,6 +107,8 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
     {"theft_change", "Changed or approved since then, and stays: settlectl record show {kind} {name}",
      "Modifié ou approuvé depuis, et maintenu : settlectl record show {kind} {name}"},
     {"theft_order", "  order {order}, unless it has left", "  ordre {order}, sauf s'il est déjà parti"},
+    {"theft_paid", "{order} is paid. If it comes back, it is not sent again.",
+     "{order} est payé. S'il revient, il n'est pas renvoyé."},
     {"theft_sent", "{order} may have left already. Look at it, and ask its bank to send it back.",
      "{order} est peut-être déjà parti. Examinez-le, et demandez à sa banque de le renvoyer."},
     {"key_was_stolen", "the key {key} was stolen", "la clé {key} a été volée"},

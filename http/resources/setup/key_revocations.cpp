@@ -26,7 +26,9 @@ struct Offspring {
   KeyRevoked in_ledger;
   std::vector<Webhook> webhooks;
   std::vector<BulkJob> files = {};
-  std::set<SettlementId> orders = {}, sent_orders = {};
+  std::set<SettlementId> orders = {}, sent_orders = {}, paid_orders = {};
+  std::vector<SettlementId> to_recall = {};
+  std::set<SettlementId> to_cancel = {};
 
   std::vector<AccessKey> living_keys(const Revocation& wish) const {
     std::vector<AccessKey> keys;
@@ -71,6 +73,7 @@ void show_in_body(Ticket& ticket, const Revocation& wish, const Offspring& found
               .raw("changes", json_array(made.changes, record_json))
               .raw("waiting_orders", json_array(found.orders, id_json))
               .raw("sent_orders", json_array(found.sent_orders, id_json))
+              .raw("paid_orders", json_array(found.paid_orders, id_json))
               .done();
   });
 }
@@ -91,7 +94,8 @@ void show_in_headers(Ticket& ticket, const Revocation& wish, const Offspring& fo
 
 /// All at once, so that few commits take them. One that cannot be cancelled may have left.
 void cancel_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
-                   const std::shared_ptr<Offspring>& found, const std::vector<SettlementId>& open) {
+                   const std::shared_ptr<Offspring>& found) {
+  const auto& open = found->to_cancel;
   if (open.empty()) return show_in_body(*ticket, wish, *found);
   const auto unanswered = std::make_shared<std::size_t>(open.size());
   const auto reason = say_control("key_was_stolen", wish.key).in(Lang::en);
@@ -104,6 +108,22 @@ void cancel_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& 
                                      });
 }
 
+/// In portions, so that other clients' orders get commits in between.
+void recall_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+                   const std::shared_ptr<Offspring>& found) {
+  constexpr std::ptrdiff_t portion = 500;
+  auto& rest = found->to_recall;
+  const auto first = rest.end() - std::min(std::ssize(rest), portion);
+  RevokeStolenKey some{wish.caller, wish.key, found->in_ledger.made.keys.front().since};
+  some.further_orders.assign(first, rest.end());
+  rest.erase(first, rest.end());
+  desk.ask<KeyRevoked>(&FrontActors::ledger, some, ticket, [=](Ticket&, const KeyRevoked& stopped) {
+    found->to_cancel.insert(stopped.still_open.begin(), stopped.still_open.end());
+    if (found->to_recall.empty()) return cancel_orders(desk, ticket, wish, found);
+    recall_orders(desk, ticket, wish, found);
+  });
+}
+
 void follow_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
                    const std::shared_ptr<Offspring>& found) {
   const KeyRevoked& first = found->in_ledger;
@@ -111,16 +131,16 @@ void follow_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& 
   FindHandledOrders question{.clients = {}, .since = first.made.keys.front().since};
   for (const auto& stolen : first.made.keys) question.clients.push_back(stolen.key.client);
   desk.ask<HandledOrders>(
-      &FrontActors::payouts, question, ticket, [=](Ticket& t, const HandledOrders& handled) {
-        RevokeStolenKey rest{wish.caller, wish.key, question.since};
+      &FrontActors::payouts, question, ticket,
+      [=](Ticket& t, const HandledOrders& handled) {
         for (const auto& one : handled.all)
-          if (found->in_ledger.made.is_by_thief(one.client, one.at) && found->orders.insert(one.order).second)
-            rest.further_orders.push_back(one.order);
+          if (found->in_ledger.made.is_by_thief(one.client, one.at) &&
+              (one.paid ? found->paid_orders : found->orders).insert(one.order).second)
+            found->to_recall.push_back(one.order);
         if (!wish.ends_all()) return show_in_body(t, wish, *found);
-        desk.ask<KeyRevoked>(&FrontActors::ledger, rest, ticket, [=](Ticket&, const KeyRevoked& stopped) {
-          cancel_orders(desk, ticket, wish, found, stopped.still_open);
-        });
-      });
+        recall_orders(desk, ticket, wish, found);
+      },
+      &FrontLimits::job_max);
 }
 
 bool has_signed(const MadeWithKey& thief, const BulkJob& job, Micros now) {
@@ -239,7 +259,7 @@ Resource key_revocation_resource() {
   "stolen_since": {"type": "string", "description": "A day or a time. What the key has made since then ends with it. The key may be revoked already.", "examples": ["2026-12-24T18:00:00Z"]},
   "dry_run": {"type": "boolean", "description": "Only the list: nothing ends."}}},
 "RecordName": {"type": "object", "required": ["kind", "name"], "properties": {"kind": {"type": "string"}, "name": {"type": "string"}}},
-"MadeWithKey": {"type": "object", "required": ["key", "all_ended", "keys", "webhooks", "identities", "proposals", "actions", "files", "changes", "waiting_orders", "sent_orders"], "properties": {
+"MadeWithKey": {"type": "object", "required": ["key", "all_ended", "keys", "webhooks", "identities", "proposals", "actions", "files", "changes", "waiting_orders", "sent_orders", "paid_orders"], "properties": {
   "key": {"type": "string"}, "all_ended": {"type": "boolean", "description": "False: what is listed goes on."},
   "keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}, "description": "Its successors, and the keys that they have made, as they were before this request."},
   "webhooks": {"type": "array", "description": "One that they have made is removed. One that they have changed is disabled.", "items": {"type": "object", "required": ["id", "origin", "state"], "properties": {
@@ -250,6 +270,7 @@ Resource key_revocation_resource() {
   "files": {"type": "array", "items": {"type": "string"}, "description": "Files of payments that they have uploaded or signed. They are stopped."},
   "changes": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}, "description": "Other records that they have changed or approved. These stay: read them."},
   "waiting_orders": {"type": "array", "items": {"type": "string"}, "description": "Unpaid orders that these clients have sent, replayed or approved since then. They are recalled."},
+  "paid_orders": {"type": "array", "items": {"type": "string"}, "description": "Their slices of payouts and collections at banks that are paid. What comes back of them is not sent again."},
   "sent_orders": {"type": "array", "items": {"type": "string"}, "description": "Those of them that may have left already, and end as their banks say."}}}
 })json",
       .routes = {
