@@ -269,17 +269,23 @@ class Reconciliation {
     return true;
   }
 
-  /// Returns how many it has opened. A break that people have closed stays closed.
+  /// Returns how many it has opened. A break that people have closed stays closed, unless they have booked
+  /// only its other half.
   std::size_t update_breaks(AccountId account, const std::vector<StatementBreak>& found) {
     Differences missing;
     for (const StatementBreak& one : found)
       missing.emplace(std::tuple(one.item, one.kind, one.payment), &one);
     const auto known = store_->breaks_of(account);
     std::vector<BreakId> gone, matched;
+    std::set<ItemName> halves;
     std::size_t open = 0;
     for (const bool is_open : {true, false})
       for (const KnownBreak& old : known) {
         if (old.open != is_open) continue;
+        if (old.lacks_its_half && settings_.two_people_end_breaks) {
+          halves.insert(old.item);
+          continue;
+        }
         const auto same = missing.find({old.item, old.kind, old.payment});
         const bool stands = same != missing.end() && same->second->posting == old.posting &&
                             (!is_open || same->second->book_to == old.book_to);
@@ -293,6 +299,11 @@ class Reconciliation {
     std::vector<StatementBreak> fresh;
     for (const auto& [item, one] : missing)
       if (open + fresh.size() < settings_.open_breaks_max) fresh.push_back(*one);
+    for (StatementBreak& one : fresh)
+      if (halves.contains(one.item))
+        one.detail +=
+            " It was closed with no booking, but an opposite difference was booked. The books differ from "
+            "the bank until this is booked too.";
     in_portions(gone, [&](std::vector<BreakId> some) {
       ask<Count>(settings_.ledger, ReportDifferences{.account = account, .gone = std::move(some)});
     });

@@ -36,6 +36,8 @@ struct KnownBreak {
   /// It is open, its item is not matched, and something that one client can cause would explain it: a
   /// suggestion, or a file that came later and is no evidence.
   bool may_be_explained_away = false;
+  /// People have booked nothing for it, and have booked the gap or the line that cancels it.
+  bool lacks_its_half = false;
 };
 
 /// How the reason begins with which a match by hand closes a break. That break opens again with its item.

@@ -10,6 +10,14 @@
 
 namespace settled {
 namespace {
+/// Where two people have booked the break with this alias. Null: they have not closed it.
+std::string booked_to(std::string_view alias) {
+  return fmt::format(R"((
+      select value::json ->> 'book_to' from records
+      where kind = 'break_closing' and name = type_id('brk', {}.id) and state = 'in_force' order by version limit 1))",
+                     alias);
+}
+
 class PgStatementStore final : public StatementStore {
  public:
   explicit PgStatementStore(const DatabaseUrl& database_url) : db_(connect_for_statements(database_url)) {}
@@ -118,12 +126,18 @@ class PgStatementStore final : public StatementStore {
     std::vector<KnownBreak> breaks;
     // What people have closed matters as long as its item is open. A loss that the facts still show after its
     // booking is a further one.
-    for (const auto& row : begin()->run(fmt::format(R"(
+    for (const auto& row :
+         begin()->run(fmt::format(R"(
            select id, kind, item, posting, book_to, state = 'open', settlement_id,
                   state = 'open' and (item like 'opening %' or item like 'gap %' or exists (
                     select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
                       and o.id = split_part(item, ' ', 2)::bigint))
-                  and (exists ({}) or item in (select suggested.item from {}))
+                  and (exists ({}) or item in (select suggested.item from {})),
+                  state <> 'open' and settlement_id is null and {} = 'nothing' and exists (
+                    select from breaks half
+                    where half.account_id = $1 and sign(half.posting) = -sign(b.posting)
+                      and (half.kind, b.kind) in (('unexplained', 'unknown_to_us'), ('unknown_to_us', 'unexplained'))
+                      and half.opened_at < b.closed_at and b.opened_at < half.closed_at and {} <> 'nothing')
            from breaks b
            where account_id = $1 and (state = 'open' or closed_by <> 'settled' and not starts_with(close_reason, $2) and (item like 'opening %' or item like 'gap %' or exists (
              select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
@@ -133,8 +147,8 @@ class PgStatementStore final : public StatementStore {
                join ledger_entries compared on compared.account_id = r.account_id and compared.version = r.last_version
                where r.account_id = $1 and j.caller = 'settled' and j.at <= compared.at
                  and j.idem_key = item || ' of ' || type_id('brk', b.id) || ' for ' || type_id('set', settlement_id))))",
-                                                    uploads_after_break, suggested_items),
-                                        to_string(account.uuid), std::string(closed_by_match)))
+                                  uploads_after_break, suggested_items, booked_to("b"), booked_to("half")),
+                      to_string(account.uuid), std::string(closed_by_match)))
       breaks.push_back({.id = {uuid_in(row[0])},
                         .kind = row[1].c_str(),
                         .item = ItemName::from(row[2].c_str()).value(),
@@ -142,7 +156,8 @@ class PgStatementStore final : public StatementStore {
                         .book_to = {uuid_in(row[4])},
                         .open = row[5].as<bool>(),
                         .payment = {uuid_in(row[6])},
-                        .may_be_explained_away = row[7].as<bool>(false)});
+                        .may_be_explained_away = row[7].as<bool>(false),
+                        .lacks_its_half = row[8].as<bool>(false)});
     return breaks;
   }
 

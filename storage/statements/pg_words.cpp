@@ -46,8 +46,9 @@ void describe_items(StatementWork& work, const HandMatch& items, std::vector<Tex
 }
 
 void describe_break(StatementWork& work, BreakId id, std::vector<Text>& out) {
-  for (const auto& row :
-       work.run("select account_id, item, settlement_id from breaks where id = $1", to_string(id.uuid))) {
+  for (const auto& row : work.run("select account_id, item, settlement_id, detail from breaks where id = $1",
+                                  to_string(id.uuid))) {
+    out.push_back(say_approval("break_says", row[3].c_str()));
     HandMatch own{.account = {uuid_in(row[0])}};
     if (const auto item = ItemName::from(row[1].c_str())) {
       if (item->of == ItemName::Of::line) own.lines = {item->id};

@@ -30,6 +30,7 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
     {"wish_release", "Release the payment. This covers only the reasons below.",
      "Libérer le paiement. Cela ne couvre que les raisons ci-dessous."},
     {"wish_reject", "Reject the payment.", "Rejeter le paiement."},
+    {"break_says", "The break says: {detail}", "L'écart indique, en anglais : {detail}"},
     {"and_more", "And {count} more.", "Et {count} de plus."},
     // Bookings.
     {"funding_of",

@@ -147,6 +147,21 @@ class Breaks(Case):
             self.follow_proposal(nostro, kind)
         self.assertEqual((self.house.balance(wallet), self.house.balance(nostro), self.breaks_of(nostro)), (9_000, 9_000, []))
 
+    def test_the_half_of_a_doubled_credit_that_was_not_booked_is_a_break_again(self):
+        for booked, left in (("unexplained", "unknown_to_us"), ("unknown_to_us", "unexplained")):
+            nostro, wallet = self.house.nostro(), self.house.wallet()
+            self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+            self.evidence(nostro, 0, [], -7)
+            for opening, days in ((None, -6), (0, -2)):
+                self.evidence(nostro, opening, [(9_000, "For " + wallet["msisdn"])], days)
+            self.book(nostro, left, book_to="nothing").ok(202)
+            self.kofi.approve("break_closing/" + self.break_of(nostro, left)).ok()
+            self.follow_proposal(nostro, booked)
+            self.book(nostro, left).ok(202)
+            self.assertIn("until this is booked too", str(self.kofi.get("records/break_closing/" + self.break_of(nostro, left))))
+            self.follow_proposal(nostro, left)
+            self.assertEqual((self.house.balance(wallet), self.house.balance(nostro), self.breaks_of(nostro)), (9_000, 9_000, []))
+
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
