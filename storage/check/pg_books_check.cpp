@@ -10,6 +10,8 @@
 #include <pqxx/pqxx>
 
 #include <algorithm>
+#include <random>
+#include <utility>
 
 namespace settled {
 namespace {
@@ -48,6 +50,16 @@ void BooksCheck::begin(bool awaited) {
   if (awaited) interrupted_ = {};
 }
 
+// Every second one is drawn, so that no value in the database keeps a period from its check.
+int BooksCheck::choose_old_period(pqxx::transaction_base& tx) {
+  const int first = end_of_archive(tx).seal + 1, last = last_period(tx);
+  std::random_device chance;
+  if (std::exchange(draws_next_, !draws_next_) && first <= last)
+    if (const int drawn = std::uniform_int_distribution(first, last)(chance); is_proved(tx, drawn))
+      return drawn;
+  return period_checked_longest_ago(tx);
+}
+
 // Periods are closed between the steps too, so that they stay small under load. Those are for the next check.
 void BooksCheck::plan(const Step& step) {
   if (report_.checked && awaited_) return;
@@ -61,7 +73,7 @@ void BooksCheck::plan(const Step& step) {
     parts_.push_back(
         {last_period(tx) == 0 || last_event_number(tx) < step.whole_below ? Part::whole : Part::present});
 
-    if (const int oldest = period_checked_longest_ago(tx); oldest != old_.period) old_ = {Part::old, oldest};
+    if (!is_proved(tx, old_.period)) old_ = {Part::old, choose_old_period(tx)};
     if (!awaited_ && old_.period != 0 && steady_clock::now() >= old_is_due_) parts_.push_back(old_);
     for (const int number : unproved_periods(tx))
       parts_.push_back(number == interrupted_.period ? interrupted_ : Part{Part::unproved, number});

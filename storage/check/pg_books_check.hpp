@@ -51,6 +51,7 @@ class BooksCheck {
   };
 
   void plan(const Step& step);
+  int choose_old_period(pqxx::transaction_base& tx);
   /// Returns how many events came in the meantime.
   std::int64_t check_rules(const Step& step, Part& part);
   void judge(pqxx::transaction_base& tx, const PgConnection& db, const Step& step, Part& part);
@@ -61,7 +62,7 @@ class BooksCheck {
   std::deque<Part> parts_;
   /// What is left of a pause. It is made in pieces, so that periods are closed meanwhile.
   Seconds rest_{};
-  bool awaited_ = false, in_a_hurry_ = false;
+  bool awaited_ = false, in_a_hurry_ = false, draws_next_ = false;
   std::chrono::steady_clock::time_point report_is_due_;
   /// The new period at which the last check has ended.
   Part interrupted_;

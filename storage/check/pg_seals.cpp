@@ -67,6 +67,11 @@ int period_checked_longest_ago(pqxx::transaction_base& tx) {
       .as<int>(0);
 }
 
+bool is_proved(pqxx::transaction_base& tx, int period) {
+  return period > 0 &&
+         !tx.exec_params("select from seals where number = $1 and checked_at is not null", period).empty();
+}
+
 void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,
                  int form) {
   if (tx.exec_params("update seals set sealed_at = now(), form = $2 where number = $1 and sealed_at is null",

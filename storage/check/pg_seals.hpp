@@ -37,6 +37,7 @@ void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chro
 std::vector<int> unproved_periods(pqxx::transaction_base& tx);
 /// 0: none is sealed.
 int period_checked_longest_ago(pqxx::transaction_base& tx);
+bool is_proved(pqxx::transaction_base& tx, int period);
 
 /// Signs it and keeps its sums, unless it is sealed. REQUIRES: it was found right.
 void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,

@@ -4,6 +4,7 @@
 #include "security/hmac.hpp"
 #include "storage/check/pg_seals.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_seal_guard.hpp"
 #include "storage/history/pg_sealed_records.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_kept_sums.hpp"
@@ -209,8 +210,8 @@ class MonthExport {
             std::cmp_equal(tx.exec0("delete" + from_leaving(leaving_tables[i])).affected_rows(), rows_[i]));
     // Nobody can book them late any more.
     keep_sums(tx, "select *" + from_leaving() + " and status = 'ROLLED_BACK'");
-    tx.exec_params(filled("insert into archives values ({seal}, $1, {ends}, {last_id}, $2, $3)"), name_,
-                   rows_.front(), rfc3339(now_));
+    tx.exec_params(filled("insert into archives values ({seal}, $1, {ends}, {last_id}, $2, $3, $4)"), name_,
+                   rows_.front(), rfc3339(now_), signature_of_archive(tx, key_, seal_));
     tx.exec_params("update archive_files set archive = $1 where starts_with(name, $2)", seal_, name_);
     failpoint("before_archive_lock");
     replace_partitions(tx);

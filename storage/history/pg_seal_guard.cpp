@@ -1,5 +1,6 @@
 #include "storage/history/pg_seal_guard.hpp"
 
+#include "storage/history/pg_partitions.hpp"
 #include "storage/history/pg_sealed_records.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "text/catalogue/history.hpp"
@@ -50,10 +51,29 @@ Text foreign_seal(pqxx::transaction_base& tx, const std::vector<std::string>& tr
     if (std::ranges::count(trusted, key) == 0) return say_history("seal_of_other_key", key);
   return {};
 }
+
+std::string words_of_archive(pqxx::transaction_base& tx, int seal) {
+  return "archive\t" + line_of_seal(tx, seal);
+}
+
+/// Periods up to `end` are in no check and in no evidence.
+Text false_archive(pqxx::transaction_base& tx, const SealAnchor& anchor, int end) {
+  if (anchor.archived < 0 || end <= anchor.archived || resealed_at(tx, anchor) != 0) return {};
+  const auto words = words_of_archive(tx, end);
+  for (const auto& row : tx.exec_params("select signature from archives where seal = $1", end))
+    for (const std::string& key : anchor.keys)
+      if (is_signed_by(words, key, row[0].c_str())) return {};
+  return say_history("archive_not_ours", end);
+}
 }  // namespace
+
+std::string signature_of_archive(pqxx::transaction_base& tx, const SealKey& key, int seal) {
+  return key.sign(words_of_archive(tx, seal));
+}
 
 Text fault_of_seals(pqxx::transaction_base& tx, const SealAnchor& anchor) {
   auto replaced = replaced_seal(tx, anchor);
+  if (replaced.empty()) replaced = false_archive(tx, anchor, end_of_archive(tx).seal);
   return replaced.empty() ? foreign_seal(tx, anchor.keys) : replaced;
 }
 
@@ -82,8 +102,11 @@ bool SealGuard::follow(pqxx::transaction_base& tx) {
   // Before the comparison, so that seals which are removed meanwhile do not move the anchor back.
   const SealAnchor newest{line_of_seal(tx, newest_seal_number(tx))};
   const Micros resealed = resealed_at(tx, next);
-  const auto replaced = replaced_seal(tx, next);
+  const int archived = end_of_archive(tx).seal;
+  auto replaced = replaced_seal(tx, next);
+  if (replaced.empty()) replaced = false_archive(tx, next, archived);
   const bool holds = replaced.empty() && knows_shared_;
+  if (holds) next.archived = archived;
   if (holds && (resealed != 0 || newest.number() > next.number())) {
     next.seal = newest.seal;
     next.taken_at = std::max({wall_time(), resealed, next.taken_at});
@@ -108,7 +131,7 @@ void SealGuard::read_shared_copy() {
   const auto copy = SealAnchor::from(shared_->newest(SealAnchor::file_name));
   shared_seal_ = copy.seal;
   const std::scoped_lock both(following_, mutex_);
-  if (copy.taken_at > anchor_.taken_at) anchor_ = {copy.seal, copy.taken_at, anchor_.keys};
+  if (copy.taken_at > anchor_.taken_at) anchor_ = {copy.seal, copy.taken_at, anchor_.keys, copy.archived};
   knows_shared_ = true;
 }
 

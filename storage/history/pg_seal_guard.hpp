@@ -15,9 +15,12 @@ class transaction_base;
 
 namespace settled {
 
-/// A seal that was replaced, or that has a foreign key. Empty: there is none. REQUIRES: the anchor was read
-/// before the transaction's snapshot was taken.
+/// A seal that was replaced, that has a foreign key, or that is falsely said to be archived. Empty: there is
+/// none. REQUIRES: the anchor was read before the transaction's snapshot was taken.
 Text fault_of_seals(pqxx::transaction_base& tx, const SealAnchor& anchor);
+
+/// For the row of the archive that ends with this seal.
+std::string signature_of_archive(pqxx::transaction_base& tx, const SealKey& key, int seal);
 
 /// Lets each node give up its anchor for the seals of this moment. Keeps the seal of `former`.
 void reseal(const DatabaseUrl& url, const SealKey& key, const SealAnchor& former, const std::string& reason);

@@ -8,14 +8,18 @@
 namespace settled {
 
 std::string SealAnchor::text() const {
-  return fmt::format("{}\n{}\n{}\n", seal, taken_at, fmt::join(keys, " "));
+  return fmt::format("{}\n{}\n{}\n{}\n", seal, taken_at, fmt::join(keys, " "), archived);
 }
 
 SealAnchor SealAnchor::from(const std::string& text) {
   SealAnchor anchor;
   std::istringstream lines(text);
   std::getline(lines, anchor.seal) >> anchor.taken_at;
-  for (std::string key; lines >> key;) anchor.keys.push_back(key);
+  std::string line;
+  std::getline(lines.ignore(), line);
+  std::istringstream keys(line);
+  for (std::string key; keys >> key;) anchor.keys.push_back(key);
+  if (int archived = 0; lines >> archived) anchor.archived = archived;
   return anchor;
 }
 

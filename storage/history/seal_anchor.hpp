@@ -16,6 +16,7 @@ struct SealAnchor {
   std::string seal = {};               // its line; empty: there was none
   Micros taken_at = 0;                 // only a later reseal counts
   std::vector<std::string> keys = {};  // the public ones that the node trusts
+  int archived = -1;                   // the last seal that has left for the archive; -1: not known
 
   /// One line for each of the above. The file of an earlier release has only the first.
   std::string text() const;

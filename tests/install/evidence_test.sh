@@ -81,6 +81,24 @@ test_no_value_in_the_database_switches_the_anchor_off_and_a_reseal_counts_once()
   forgery_is_noticed
 }
 
+change_is_noticed() { ends_with 1 settlectl invariants && grep -q 'a changed event, entry or payment' said; }
+
+test_no_value_in_the_database_keeps_a_period_from_its_check_or_its_evidence() {
+  start_development
+  pay_a_little
+  local period
+  period=$(in_books 'select max(number) from seals')
+  order 200 later LATER
+  eventually all_is_sealed
+  in_books "insert into archives select number, 'false', last_at, first_id_at('epoch'), 0, now() from seals where number = $period"
+  ends_with 1 settlectl evidence "$(id_of true)"
+  said 'no node has signed'
+  ends_with 1 settlectl jobs run history
+  in_books "truncate archives; update settlement_transactions set to_bank = 'THIEFSND' where idem_key = 'old-key';
+            update seals set checked_at = 'infinity' where number <= $period"
+  eventually change_is_noticed
+}
+
 test_the_end_of_a_quarantine_accepts_the_seals_of_its_backup() {
   start_development
   pay_a_little

@@ -71,6 +71,11 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"seal_replaced",
      "seal {number} in the database is not the one that this node has seen. See docs/runbook.md#history",
      "le sceau {number} de la base n'est pas celui que ce nœud a vu. Voir docs/runbook.fr.md#history"},
+    {"archive_not_ours",
+     "the database says that seal {number} is archived, and no node has signed that. See "
+     "docs/runbook.md#history",
+     "selon la base, le sceau {number} est archivé, et aucun nœud ne l'a signé. Voir "
+     "docs/runbook.fr.md#history"},
     {"no_evidence_meanwhile", "No evidence is exported: {cause}", "Aucune preuve n'est exportée : {cause}"},
     {"resealed", "The nodes now take the seals of this database, and sign the periods that have none.",
      "Les nœuds acceptent désormais les sceaux de cette base, et signent les périodes qui n'en ont pas."},
