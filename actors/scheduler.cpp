@@ -104,7 +104,7 @@ void reconcile(SchedulerSelf self) {
 /// The export of a large month takes hours.
 template <class Question>
 void ask_archivist(SchedulerSelf self, const std::string& name, const ArchivistActor& archivist) {
-  self->request(archivist, std::chrono::seconds(86'400), Question{self->state.settings.clock()})
+  self->request(archivist, std::chrono::seconds(86'400), Question{self->state.settings.believed()})
       .then([=](const HistoryDone& done) { ended(self, name, done.ok, done.result); },
             [=](const caf::error& why) { ended(self, name, false, self->system().render(why)); });
 }
@@ -240,7 +240,7 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   add(self, "daily_report", "keep the report of each day that has ended", s.report_every, [=] {
     const auto& at = self->state.settings;
     ask<Count>(self, "daily_report", at.keeper,
-               KeepDays{at.report_zones, at.clock() - micros(at.report_after)},
+               KeepDays{at.report_zones, at.believed() - micros(at.report_after)},
                [](const Count& kept) { return std::to_string(kept.value) + " reports kept"; });
   });
   if (s.reconciler)

@@ -67,6 +67,7 @@ struct SchedulerSettings {
   ArchivistActor historian = {}, archivist = {};  // the same
   Clock clock;                                    // for what is recorded
   Clock steady;                                   // for waiting: never set back or forward
+  Clock believed = wall_time;                     // for what cannot be undone: it follows no jump ahead
   /// After this many checks in a row that could not run, sends stop.
   int failed_checks_max = 3;
   /// Called with the reason when the ledger could not be checked for too long. The next `on_invariants` ends

@@ -158,6 +158,7 @@ void System::Impl::start_scheduler() {
   settings.reconciler = reconciler_actor;
   settings.clock = clock;
   settings.steady = steady;
+  settings.believed = [this] { return believed.now(); };
   settings.on_unchecked = [this](const std::string& why) { books.unchecked(why); };
   settings.on_invariants = [this](const InvariantReport& report) {
     for (const auto& one : report.invariants) metrics.invariant(one.name, one.violations);
@@ -190,6 +191,7 @@ void System::Impl::wait_for_the_books() {
   database_url.fenced = true;  // for all actors that start from now on
   outlast_former_owners(database_url);
   const auto end = read_installation(database_url.text());
+  believed.ledger_ends_at(end.last_event_at);
   const Micros newest = std::max(end.last_event_at, unix_ms_of(end.newest_id) * 1'000) + 1'000;
   // An id that is further ahead is from a clock that has jumped, and must not drag all others along.
   if (newest < clock() + micros(1h)) ids_from = newest;

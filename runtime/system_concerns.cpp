@@ -38,6 +38,9 @@ FrontActors System::Impl::with_concerns(FrontActors others) {
     sources.of_process = [this] {
       std::vector<Concern> all;
       add_proposals(records.get(), all);
+      if (believed.has_jumped())
+        all.push_back({ConcernKind::clock, "jump",
+                       say_concern("clock_has_jumped", rfc3339(clock()), rfc3339(believed.now()))});
       for (const RailPtr& rail : rails.running())
         if (!holds.why_held(rail->name()).empty())
           all.push_back({ConcernKind::connector, "rail:" + rail->name() + ":held",

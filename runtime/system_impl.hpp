@@ -11,6 +11,7 @@
 #include "rpc/server.hpp"
 #include "runtime/actor_clock.hpp"
 #include "runtime/actor_tree.hpp"
+#include "runtime/believed_clock.hpp"
 #include "runtime/books_guard.hpp"
 #include "runtime/clock.hpp"
 #include "runtime/connector_holds.hpp"
@@ -79,6 +80,7 @@ struct System::Impl {
   LogReaders log_readers;
   const Clock clock = system_clock();
   const Clock steady = steady_clock();
+  BelievedClock believed{clock, steady};
   MoneyFigures money_figures{metrics, clock};
   /// No id is older than the newest one of the owner before, whose clock may have been ahead.
   std::atomic<Micros> ids_from{0};

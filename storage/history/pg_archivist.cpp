@@ -32,6 +32,17 @@ std::string look_after(const ArchivistSettings& settings, Micros now) {
                      tx.exec1("select count(*) from history_partitions")[0].c_str());
 }
 
+void expect_no_month_held_up(pqxx::transaction_base& tx, const ArchiveRules& rules, Micros now) {
+  const auto ahead = tx.exec_params(R"(
+      select s.last_at::date from seals s join seals before on before.number = s.number - 1
+      where s.last_at > $1::timestamptz + '1 day' and before.last_at < $2::timestamptz - '1 month'::interval limit 1)",
+                                    rfc3339(now), rfc3339(now - micros(rules.after)));
+  if (!ahead.empty())
+    throw std::runtime_error(fmt::format(
+        "a wrong clock has dated events {}. The months since then stay in the database until that one is due",
+        ahead[0][0].c_str()));
+}
+
 std::string move_to_archive(const ArchivistSettings& settings, Micros now) {
   if (!settings.archive.store) return "no archive is set up";
   // An export has files that belong to no archive yet. Another process must not take them for leftovers.
@@ -50,6 +61,7 @@ std::string move_to_archive(const ArchivistSettings& settings, Micros now) {
         "archive.written",
         JsonObject{}.text("file", made->manifest.name).text("sha256", made->manifest.sha256).done());
   }
+  expect_no_month_held_up(session, settings.archive, now);
   return fmt::format("{} settlements archived, {} files read again, {} purged", settlements, read,
                      purged.size());
 }

@@ -50,6 +50,11 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
      "Vérifiez les adresses du hub, ou appelez son opérateur."},
     {"concern_clock", "The clock is wrong", "L'horloge est fausse"},
     {"remedy_clock", "Set both clocks by NTP.", "Réglez les deux horloges par NTP."},
+    {"clock_has_jumped",
+     "it shows {shown}, and {expected} was expected. Reports, archive and purges keep to the earlier time. "
+     "If the clock is right, run settlectl jobs run history, and restart settled",
+     "elle indique {shown} au lieu de {expected}. Rapports, archive et purges s'en tiennent à l'heure "
+     "attendue. Si l'horloge est juste, lancez settlectl jobs run history, et redémarrez settled"},
     {"concern_job", "A job has failed, or is overdue", "Une tâche a échoué, ou est en retard"},
     {"remedy_job", "Remove the cause, and run settlectl jobs run NAME.",
      "Supprimez la cause, et lancez settlectl jobs run NOM."},
