@@ -207,6 +207,8 @@ struct JobsConfig {
   std::chrono::seconds reconcile_every{21'600};
   /// The retention of the log of exchanges. 0: no call is logged.
   std::chrono::days keep_exchanges{90};
+  /// A file of payments that is not approved by then is stopped.
+  std::chrono::days keep_drafts{35};
 };
 
 struct BucketConfig {

@@ -254,6 +254,7 @@ std::vector<Setting<Config>> make_config_settings() {
       number<Config>("jobs.report_after_s", AT(jobs.report_after), 0, 43'200, "seconds"),
       number<Config>("jobs.reconcile_every_s", AT(jobs.reconcile_every), 1, 86'400, "seconds"),
       number<Config>("jobs.keep_exchanges_days", AT(jobs.keep_exchanges), 0, 36'500, "days"),
+      number<Config>("jobs.keep_drafts_days", AT(jobs.keep_drafts), 1, 36'500, "days"),
       lift_quarantine(),
       number<Config>("settlement.send_begins_max_ms", AT(settlement.send_begins_max), 200, 600'000,
                      "milliseconds"),

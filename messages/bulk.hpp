@@ -170,6 +170,7 @@ struct ReadRunningBulks {
   bool restored = false;  // the database is an older backup: pause them all
   /// With `at_start`: the portions of earlier processes are forgotten, because those cannot commit any more.
   Micros process_start = 0;
+  Micros drafts_before = 0;  // older ones are stopped
 };
 /// The next rows that can be sent. Answer: BulkRows.
 struct ReadUnsentRows {

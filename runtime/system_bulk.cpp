@@ -83,6 +83,7 @@ BulkDeskActor System::Impl::start_bulk() {
                 .value_or(production ? 0 : largest_balance);
           },
       .quarantined = [this] { return books.quarantined(); },
+      .drafts_before = [this] { return believed.now() - micros(config.jobs.keep_drafts); },
       .restarts = config.supervision.of(ActorKind::bulk_job),
       .on_failure =
           [this](BulkId job, const std::string& why, bool given_up) {

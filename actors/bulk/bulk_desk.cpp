@@ -107,11 +107,14 @@ BulkStopActor stop_actor_of(BulkDeskSelf self, BulkId id) {
 }
 
 void take_up(BulkDeskSelf self, const TakeUpBulks& wish) {
-  self->request(self->state.settings.store, caf::infinite,
-                ReadRunningBulks{wish.at_start, wish.at_start && self->state.settings.quarantined(),
-                                 self->state.settings.job.process_start})
+  self->request(
+          self->state.settings.store, caf::infinite,
+          ReadRunningBulks{wish.at_start, wish.at_start && self->state.settings.quarantined(),
+                           self->state.settings.job.process_start, self->state.settings.drafts_before()})
       .then(
-          [self](const BulkPage& running) {
+          [=](const BulkPage& running) {
+            if (wish.at_start || wish.hourly)
+              self->delayed_send(self, std::chrono::hours(1), TakeUpBulks{.hourly = true});
             for (const BulkView& one : running.jobs)
               if (one.job.state == BulkState::STOPPED)
                 stop_actor_of(self, one.job.id);

@@ -36,6 +36,8 @@ struct BulkDeskSettings {
   std::function<std::int64_t(Currency)> alone_max;
   /// True if the database may be older than what the operators have seen.
   std::function<bool()> quarantined = [] { return false; };
+  /// Drafts that were uploaded before this time are stopped.
+  Clock drafts_before = [] { return Micros{0}; };
   /// Files that are read at the same time.
   std::size_t files_max = 4;
   RestartPolicy restarts = default_policy(ActorKind::bulk_job);
@@ -67,6 +69,7 @@ struct BulkDeskState {
 /// Desk to itself: look for jobs that are checked, run or are being stopped, and have no actor.
 struct TakeUpBulks {
   bool at_start = false;
+  bool hourly = false;  // for the end of drafts
 };
 /// Desk to itself: tell the followers that it is still there.
 struct KeepFollowers {};

@@ -37,6 +37,13 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
       answer(tx, DropBulk{job.id});
     tx.exec_params0("delete from bulk_portions where process_start <> $1", q.process_start);
   }
+  for (const BulkJob& draft :
+       read_bulk_jobs(tx, "state = 'CHECKED' and uploaded_at < " + tx.quote(rfc3339(q.drafts_before))))
+    if (draft.choices.pay_at < q.drafts_before)
+      answer(tx, ChangeBulk{.job = draft.id,
+                            .step = BulkStep::stop,
+                            .caller = std::string(runtime_client),
+                            .note = say_bulk("bulk_never_approved")});
   // Any row may have been paid after the backup was made, also by a re-run that the backup has lost.
   if (q.restored)
     tx.exec0(R"(

@@ -118,6 +118,21 @@ test_a_full_disk_leaves_no_part_of_a_file() {
   books_say 'count(*) = 3 from settlement_transactions'
 }
 
+test_a_draft_that_nobody_approves_ends_and_leaves() {
+  start_development
+  pay_a_little
+  printf 'phone,amount\n+221779990002,100\n' >draft.csv
+  call 202 "bulk?account=$(in_books "select type_id('acc', id) from accounts where msisdn = 221779990001")" --data-binary @draft.csv
+  in_books "update bulk_jobs set uploaded_at = now() - interval '36 days'"
+  use_folder
+  restart
+  eventually books_say "count(*) = 1 from events where kind = 'bulk.stopped'"
+  order 200 later LATER
+  eventually all_is_sealed
+  eventually end_the_month second
+  eventually archives_so_that 'count(*) = 0 from bulk_files'
+}
+
 test_each_table_can_be_published() {
   live_a_month
   in_books "update fund_locks set ended_at = ended_at - interval '999 days'"

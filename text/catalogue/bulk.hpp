@@ -16,6 +16,9 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     {"bulk_one_of_two",
      "{person} has approved this file. A system uploaded it, so a second person must approve it, too.",
      "{person} a approuvé ce fichier. Un système l'a déposé : une seconde personne doit aussi l'approuver."},
+    {"bulk_never_approved",
+     "It was not approved in time, and nothing was paid. If it is still due, upload it again.",
+     "Il n'a pas été approuvé à temps, et rien n'a été payé. S'il est encore dû, envoyez-le à nouveau."},
     {"bulk_restored",
      "The database was restored from a backup, so rows may have been paid that it does not know. Compare "
      "with the operators before you resume.",
