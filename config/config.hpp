@@ -250,6 +250,8 @@ struct ArchiveConfig : BucketConfig {
   /// Each from the end of a month: when it leaves the database, when its names and numbers are purged, and
   /// when the rest is.
   std::chrono::days after{400}, anonymous_after{36'500}, retain{2'557};
+
+  bool is_set_up() const { return !folder.empty() || !s3_url.empty(); }
 };
 
 /// [breaker]

@@ -56,7 +56,10 @@ RailYardActor System::Impl::start_rail_yard() {
 }
 
 ExchangeLogActor System::Impl::start_exchange_log() {
-  const ExchangeLogSettings settings{database_url, exchanges, config.jobs.keep_exchanges,
+  const auto keep = config.jobs.keep_exchanges;
+  const ExchangeLogSettings settings{database_url, exchanges,
+                                     [this, keep] { return believed.now() - micros(keep); },
+                                     config.archive.is_set_up() && keep.count() > 0,
                                      [this](std::size_t calls) { metrics.exchanges_dropped(calls); }};
   return caf::actor_cast<ExchangeLogActor>(
       supervised(ActorKind::exchange_log, [settings](caf::event_based_actor* self) {

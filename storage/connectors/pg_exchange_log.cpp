@@ -95,8 +95,10 @@ ExchangeLogWithTimers::behavior_type exchange_log(ExchangeLogWithTimers::pointer
         log->write();
         self->delayed_send(self, 200ms, WriteExchanges{});
       },
-      [=, retention = settings.retention](const PurgeExchanges&) {
-        const auto purged = log->ask([&](pqxx::work& tx) { return purge_exchanges(tx, retention); });
+      [=](const PurgeExchanges&) {
+        const auto purged = log->ask([&](pqxx::work& tx) {
+          return purge_exchanges(tx, settings.purge_before(), !settings.leaves_for_archive);
+        });
         self->delayed_send(self, purged && *purged >= 1'000 ? 100ms : 60'000ms, PurgeExchanges{});
       },
       [=](const ListExchanges& q) -> caf::result<ExchangePage> {

@@ -5,6 +5,7 @@
 // Remembers    the batch that the database has not taken yet. A crash loses it, and the queue. No proof
 //              depends on this log: the ledger records what each answer has caused.
 #pragma once
+#include "domain/clock.hpp"
 #include "messages/connectors.hpp"
 #include "storage/connectors/exchange_queue.hpp"
 #include "storage/database_url.hpp"
@@ -17,7 +18,8 @@ namespace settled {
 struct ExchangeLogSettings {
   DatabaseUrl database;
   std::shared_ptr<ExchangeQueue> queue;
-  std::chrono::days retention{0};  // 0: nothing is deleted
+  Clock purge_before;
+  bool leaves_for_archive = false;  // what belongs to a payment is not purged
   std::function<void(std::size_t calls)> on_dropped;
 };
 

@@ -43,16 +43,16 @@ void write_exchanges(PgConnection& db, const std::vector<BankExchange>& exchange
   tx.commit();
 }
 
-std::size_t purge_exchanges(pqxx::transaction_base& tx, std::chrono::days older_than) {
+std::size_t purge_exchanges(pqxx::transaction_base& tx, Micros before, bool also_of_payments) {
   // It looks only at the oldest rows of each connector, so it needs no index by time.
   return tx
       .exec_params(R"(
       delete from bank_connector_logs where ctid = any(array(
         select oldest.place from bank_connectors_registry c,
           lateral (select ctid as place, created_at from bank_connector_logs
-                   where connector = c.name order by id limit 2000) oldest
-        where oldest.created_at < now() - $1 * interval '1 day')))",
-                   older_than.count())
+                   where connector = c.name and ($2 or settlement_id is null) order by id limit 2000) oldest
+        where oldest.created_at < $1)))",
+                   rfc3339(before), also_of_payments)
       .affected_rows();
 }
 

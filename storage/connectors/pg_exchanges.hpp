@@ -7,7 +7,7 @@ namespace settled {
 
 void write_exchanges(PgConnection& db, const std::vector<BankExchange>& exchanges);
 /// Deletes a portion of those that are older. Returns how many.
-std::size_t purge_exchanges(pqxx::transaction_base& tx, std::chrono::days older_than);
+std::size_t purge_exchanges(pqxx::transaction_base& tx, Micros before, bool also_of_payments);
 
 ExchangePage read_exchanges(pqxx::transaction_base& tx, const ListExchanges& q);
 ExchangeSums sum_exchanges(pqxx::transaction_base& tx, const SumExchanges& q);

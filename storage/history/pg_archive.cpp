@@ -92,9 +92,14 @@ constexpr LeavingTable leaving_tables[] = {{"settlement_transactions", "id", tru
                                            {"fund_locks", "settlement_id"},
                                            {"fund_locks_archive", "settlement_id"},
                                            {"payment_facts", "settlement_id"},
+                                           {"bank_connector_logs", "settlement_id"},
                                            {"bulk_jobs", "id"},
                                            {"bulk_rows", "job"},
                                            {"bulk_files", "job"}};
+
+/// They also stay, because a reference counts once.
+constexpr const char* notices_of_month =
+    "select * from hub_notices where at < {ends} and at >= all(select ends from archives) order by id";
 
 /// These rows never change, so they are copied while payments go on. With the checks, attaching does not read
 /// them.
@@ -145,6 +150,7 @@ class MonthExport {
     write("details", [&](pqxx::work& tx, EvidenceWriter& out) {
       for (const auto& table : leaving_tables)
         rows_.push_back(write_rows(tx, db_, table.name, "select *" + from_leaving(table), out));
+      write_rows(tx, db_, "hub_notices", filled(notices_of_month), out);
     });
     write("manifest", [&](pqxx::work&, EvidenceWriter& out) {
       for (const auto& file : written_) out.file(file);

@@ -133,6 +133,22 @@ test_a_draft_that_nobody_approves_ends_and_leaves() {
   eventually archives_so_that 'count(*) = 0 from bulk_files'
 }
 
+test_the_calls_of_a_payment_wait_for_its_month_and_leave_with_it() {
+  live_a_month
+  in_books "insert into hub_settlements(id, state) values (7, 'SETTLED');
+    insert into hub_notices values (gen_random_uuid(), 7, 'mtn-ci', 5, 'XOF', 'NOTICE-7', '', 'hub', now() - interval '1 day', 'refused');
+    insert into bank_connector_logs overriding system value
+    select 0, created_at, 1, null, 200, connector, 'check', '', '', '', '', '', '' from bank_connector_logs limit 1;
+    update bank_connector_logs set created_at = now() - interval '91 days'"
+  use_folder
+  restart
+  eventually books_say 'count(*) = 0 from bank_connector_logs where id = 0'
+  eventually archives_so_that 'count(*) = 1 from archives'
+  zstdcat archive/*.details.* >said
+  said $'row\tbank_connector_logs' NOTICE-7
+  books_say 'count(settlement_id) = 0 from bank_connector_logs'
+}
+
 test_each_table_can_be_published() {
   live_a_month
   in_books "update fund_locks set ended_at = ended_at - interval '999 days'"
