@@ -42,7 +42,7 @@ settled_library(formats LINK settled_domain pugixml::pugixml LibXml2::LibXml2 Pk
 settled_library(messages LINK settled_domain CAF::core)
 settled_library(telemetry LINK settled_text settled_version prometheus-cpp::core spdlog::spdlog fmt::fmt)
 settled_library(security LINK settled_domain OpenSSL::SSL CURL::libcurl)
-target_link_libraries(settled_security PRIVATE PkgConfig::XMLSEC PkgConfig::ZSTD)
+target_link_libraries(settled_security PRIVATE PkgConfig::XMLSEC PkgConfig::ZSTD PkgConfig::RNP)
 settled_library(config LINK settled_security settled_telemetry tomlplusplus::tomlplusplus CLI11::CLI11)
 settled_library(postgres LINK settled_text)
 settled_library(ledger LINK settled_messages settled_security settled_telemetry)

@@ -103,6 +103,8 @@ struct StorageConfig {
   std::string data_dir = "settled-dev";
   /// Statements and uploaded files are stored under a key that Vault's transit wraps.
   bool encrypt_files = false;
+  /// The file of an OpenPGP public key, for backups and the archive's details. Empty: they are plain.
+  std::string encrypt_for;
 };
 
 /// [log]

@@ -67,7 +67,7 @@ ArchivistActor System::Impl::start_archivist(const char* name) {
       .database_url = database_url,
       .key = process.seal_key(),
       .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
-                  archive.retain, [this] { return goes_on(); }},
+                  archive.retain, [this] { return goes_on(); }, config.storage.encrypt_for},
       .seals = process.seals,
       .quarantined = [this] { return books.quarantined(); },
       .note =

@@ -172,7 +172,7 @@ class MonthExport {
         table.id, last_id_);
   }
 
-  /// The check sees the bytes that were read back. So a period that differs from its seal never leaves.
+  /// The check sees the bytes that go into the files. So a period that differs from its seal never leaves.
   void write(const std::string& content, const std::function<void(pqxx::work&, EvidenceWriter&)>& lines) {
     constexpr std::size_t part_bytes = 16U << 20U;
     EvidenceCheck check;

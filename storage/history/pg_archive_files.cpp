@@ -10,13 +10,18 @@
 namespace settled {
 
 ArchiveFiles::ArchiveFiles(const DatabaseUrl& url, ArchiveRules rules, Micros now)
-    : db_(pg_connect(url)), rules_(std::move(rules)), now_(now) {}
+    : db_(pg_connect(url)), rules_(std::move(rules)), now_(now) {
+  if (!rules_.encrypt_for.empty()) recipient_.emplace(rules_.encrypt_for);
+}
 
 ListedFile ArchiveFiles::put(const std::string& archive, Micros month_ends, const std::string& content,
-                             int part, const std::string& bytes) {
+                             int part, const std::string& plain) {
+  const bool encrypts = recipient_ && content == "details";
+  const std::string bytes = encrypts ? recipient_->encrypted(plain) : plain;
   ListedFile file{content, "", bytes.size(), sha256_hex(bytes)};
   file.name =
       content == "manifest" ? archive + ".manifest" : fmt::format("{}.{}.{:05}.zst", archive, content, part);
+  if (encrypts) file.name += PgpRecipient::suffix;
   // A bucket takes no lock that has ended.
   const Micros until =
       std::max(month_ends + micros(content == "details" ? rules_.anonymous_after : rules_.retain),

@@ -149,6 +149,38 @@ test_the_calls_of_a_payment_wait_for_its_month_and_leave_with_it() {
   books_say 'count(settlement_id) = 0 from bank_connector_logs'
 }
 
+test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_without_it() {
+  export GNUPGHOME=$PWD/g
+  mkdir -m 700 g
+  trap 'gpgconf --kill gpg-agent; clean_up' EXIT
+  gpg --batch --passphrase '' --quick-generate-key books future-default default never 2>said
+  gpg --export --armor books >books.pub
+  gpg --batch --export-secret-keys books >books.sec
+  live_a_month
+  use_folder
+  ends_with 78 settlectl backup refused --encrypt-for books.sec
+  said 'has a secret key'
+  export SETTLED_STORAGE_ENCRYPT_FOR=$PWD/books.pub
+  restart
+  eventually archives_so_that 'count(*) = 1 from archives'
+  ends_with 0 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
+  said encrypted
+  gpg --quiet --decrypt archive/*.details.*.gpg | zstdcat >said
+  said 779990001
+  echo >>"$(echo archive/*.gpg)"
+  ends_with 1 settlectl evidence check archive/*.manifest
+
+  stop_settled
+  mkdir backups
+  ends_with 0 settlectl backup backups
+  [[ $(find backups -type f | wc -l) == 2 ]]
+  mv settled-dev/postgres lost
+  ends_with 65 settlectl restore backups/*.dump.gpg
+  said 'is encrypted'
+  gpg --quiet --output books.dump --decrypt backups/*.dump.gpg
+  ends_with 0 settlectl restore books.dump
+}
+
 test_each_table_can_be_published() {
   live_a_month
   in_books "update fund_locks set ended_at = ended_at - interval '999 days'"

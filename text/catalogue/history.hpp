@@ -54,6 +54,22 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"details_missing",
      "The files with names and numbers are not here. That is right only if the month was made anonymous.",
      "Les fichiers des noms et des numéros sont absents. Ce n'est normal que si le mois a été anonymisé."},
+    {"details_encrypted",
+     "The files with names and numbers are encrypted, and are those that the manifest has signed.",
+     "Les fichiers des noms et des numéros sont chiffrés, et sont ceux que le manifeste a signés."},
+    {"pgp_unusable",
+     "nothing can be encrypted for {file}: {why}. Give one public key that can encrypt and has not expired, "
+     "as gpg --export writes it",
+     "rien ne peut être chiffré pour {file} : {why}. Donnez une seule clé publique de chiffrement non "
+     "expirée, telle que gpg --export l'écrit"},
+    {"pgp_keys", "it has {count} keys", "il contient {count} clés"},
+    {"pgp_key_is_secret", "{file} has a secret key. Keep that offline, and give what gpg --export writes",
+     "{file} contient une clé secrète. Gardez-la hors ligne, et donnez ce que gpg --export écrit"},
+    {"backup_encrypted", "Then it was encrypted for the key {key}.",
+     "Il a ensuite été chiffré pour la clé {key}."},
+    {"decrypt_backup_first",
+     "{file} is encrypted. Restore what this writes: gpg --output books.dump --decrypt {file}",
+     "{file} est chiffré. Restaurez ce que ceci écrit : gpg --output books.dump --decrypt {file}"},
     {"evidence_refused", "{file} is NOT VALID: {why}.", "{file} n'est PAS VALABLE : {why}."},
     {"no_evidence", "it is no file of evidence, or an editor has saved it. Of an archive, name the manifest",
      "ce n'est pas un fichier de preuve, ou un éditeur l'a enregistré. Pour une archive, indiquez le "

@@ -5,6 +5,7 @@
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "postgres/private_postgres.hpp"
+#include "security/pgp_recipient.hpp"
 #include "storage/check/verify.hpp"
 #include "storage/installation.hpp"
 #include "storage/migrate.hpp"
@@ -13,6 +14,7 @@
 #include "telemetry/version.hpp"
 #include "text/catalogue/concerns.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/history.hpp"
 #include "text/catalogue/install.hpp"
 
 #include <CLI/CLI.hpp>
@@ -30,7 +32,7 @@ namespace {
 namespace fs = std::filesystem;
 
 struct BackupFlags {
-  std::string file, database_url;
+  std::string file, database_url, encrypt_for;
   bool nothing_lost = false, replica = false;
 };
 
@@ -173,12 +175,41 @@ void note_in_ledger(const Context& context, const BackupFlags& o, const LedgerDa
   print_err(say_concern("backup_not_noted", refused.what()));
 }
 
+std::optional<PgpRecipient> recipient_of_backup(const Context& context, const BackupFlags& o) try {
+  if (!o.encrypt_for.empty()) return PgpRecipient(o.encrypt_for);
+  const auto file = local_config(context).value_or(LoadedConfig{}).config.storage.encrypt_for;
+  return file.empty() ? std::nullopt : std::optional(PgpRecipient(file));
+} catch (const SecurityError& wrong) {
+  throw Stop(exit_config, wrong.text);
+}
+
+void dump_and_read_back(const LedgerDatabase& database, const std::string& path, const PartFile& backup) {
+  const auto dumped_all =
+      database.run("pg_dump", {"--format=custom", "--no-password", "--file=" + path, database.dbname()});
+  if (dumped_all.code != 0) backup.fail(dumped_all.said);
+  if (const auto damage = damage_in(path, database); !damage.empty()) backup.fail(damage);
+}
+
+/// The plain dump has no name, so that not even a kill leaves it behind.
+void dump_encrypted(const LedgerDatabase& database, const PgpRecipient& recipient,
+                    const PartFile& backup) try {
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> plain(std::fopen(backup.path().c_str(), "wxe"),
+                                                              std::fclose);
+  if (!plain || ::unlink(backup.path().c_str()) != 0) backup.fail(std::strerror(errno));
+  const auto path = "/proc/" + std::to_string(::getpid()) + "/fd/" + std::to_string(::fileno(plain.get()));
+  dump_and_read_back(database, path, backup);
+  recipient.encrypt_file(path, backup.path());
+} catch (const SecurityError& failed) {
+  backup.fail(failed.what());
+}
+
 int back_up(const Context& context, const BackupFlags& o) {
+  const auto recipient = recipient_of_backup(context, o);
   auto file = fs::absolute(o.file);
   if (fs::is_directory(file)) {
     auto time = rfc3339(wall_time()).substr(0, 19);
     std::erase(time, ':');
-    file /= "settled-" + time + "Z.dump";
+    file /= "settled-" + time + "Z.dump" + (recipient ? PgpRecipient::suffix : "");
   }
   const fs::path sum_file = file.string() + ".sha256";
   for (const auto& one : {file, sum_file})
@@ -191,10 +222,10 @@ int back_up(const Context& context, const BackupFlags& o) {
 
   const Micros began = wall_time();
   const PartFile dump(file), sum(sum_file);
-  const auto dumped_all = database.run(
-      "pg_dump", {"--format=custom", "--no-password", "--file=" + dump.path(), database.dbname()});
-  if (dumped_all.code != 0) dump.fail(dumped_all.said);
-  if (const auto damage = damage_in(dump.path(), database); !damage.empty()) dump.fail(damage);
+  if (recipient)
+    dump_encrypted(database, *recipient, dump);
+  else
+    dump_and_read_back(database, dump.path(), dump);
   const auto checksum = checksum_of(dump.path());
   if (std::ofstream out(sum.path()); !(out << checksum << "  " << file.filename().string() << std::endl))
     dump.fail(std::strerror(errno));
@@ -206,11 +237,13 @@ int back_up(const Context& context, const BackupFlags& o) {
     print_json({json{{"file", file.string()},
                      {"bytes", bytes},
                      {"sha256", checksum},
+                     {"encrypted_for", recipient ? json(recipient->fingerprint()) : json()},
                      {"schema", database.survey().schema}}});
   else
     print(say_install("backup_done", file.string(), grouped(static_cast<long long>(bytes)),
                       database.survey().schema),
           Colour::green);
+  if (recipient && !context.json) print(say_history("backup_encrypted", recipient->fingerprint()));
   return exit_ok;
 }
 
@@ -220,6 +253,8 @@ int restore(const Context& context, const BackupFlags& o) {
     throw Stop(exit_data, say_ctl("ctl_unreadable", o.file));
   if (std::string noted; std::ifstream(file + ".sha256") >> noted && noted != checksum_of(file))
     throw Stop(exit_data, say_install("backup_damaged", o.file, say_install("other_checksum")));
+  if (begins_pgp_message(std::ifstream(file).get()))
+    throw Stop(exit_data, say_history("decrypt_backup_first", o.file));
   const LedgerDatabase database(context, o, LedgerDatabase::IfNone::make);
   if (database.survey().has_tables)
     throw Stop(exit_cannot_write, say_install("restore_not_empty", context.data_dir));
@@ -284,12 +319,17 @@ void add_backup(CLI::App& app, Line& line) {
     c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
     return c;
   };
-  add(command(app, "backup", "Write the whole ledger to a file, and read it back",
-              "  settlectl backup books.dump\n"
-              "  settlectl backup /var/backups/settled\n\n"
-              "Payments go on meanwhile. FILE.sha256 gets the checksum. No file is overwritten.\n"),
-      "The new file, or a folder for one that is named after the time", back_up)
-      ->add_flag("--replica", o->replica, "The database may be a standby, which lacks the last commits")
+  auto* backup =
+      add(command(app, "backup", "Write the whole ledger to a file, and read it back",
+                  "  settlectl backup books.dump\n"
+                  "  settlectl backup /var/backups/settled\n\n"
+                  "Payments go on meanwhile. FILE.sha256 gets the checksum. No file is overwritten.\n"),
+          "The new file, or a folder for one that is named after the time", back_up);
+  backup
+      ->add_option("--encrypt-for", o->encrypt_for,
+                   "The file of an OpenPGP public key. Default: storage.encrypt_for")
+      ->check(CLI::ExistingFile);
+  backup->add_flag("--replica", o->replica, "The database may be a standby, which lacks the last commits")
       ->needs("--database-url");
   add(command(app, "restore", "Fill an empty database from a backup, and check its books",
               "  settlectl restore books.dump\n"

@@ -5,6 +5,7 @@
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "security/evidence/evidence_check.hpp"
+#include "security/pgp_recipient.hpp"
 #include "security/secret.hpp"
 #include "storage/history/pg_evidence.hpp"
 #include "storage/history/pg_partitions.hpp"
@@ -41,6 +42,10 @@ void feed(EvidenceCheck& check, const FileBytes& file) {
   for (std::size_t at = 0; at < file.size(); at += FileBytes::piece) check.add(file.read(at));
 }
 
+bool is_encrypted(const ListedFile& part) {
+  return part.content == "details" && part.name.ends_with(PgpRecipient::suffix);
+}
+
 /// Adds the files of one content to what was found in their manifest. False: none of them is there.
 bool check_parts(const std::filesystem::path& folder, std::string_view content, CheckedEvidence& manifest) {
   auto parts = manifest.files;
@@ -52,8 +57,9 @@ bool check_parts(const std::filesystem::path& folder, std::string_view content, 
     const auto bytes = there(part) ? open_input(folder / part.name) : FileBytes();
     if (hex_of(sha256_of_file(bytes)) != part.sha256)
       throw SecurityError(say_history("part_changed", part.name));
-    feed(check, bytes);
+    if (!is_encrypted(part)) feed(check, bytes);
   }
+  if (std::ranges::any_of(parts, is_encrypted)) return true;
   const auto found = check.finish();
   manifest.seals += found.seals;
   manifest.sealed_records += found.sealed_records;
@@ -97,6 +103,7 @@ int check_evidence(const Context& context, const std::string& file, const std::s
                       found.last_sealed_at));
   print(say_history("evidence_rows", grouped(found.rows)));
   if (!whole) print(say_history("details_missing"), Colour::yellow);
+  if (whole && std::ranges::any_of(found.files, is_encrypted)) print(say_history("details_encrypted"));
   print(say_history("evidence_signed_by", found.public_key));
   if (key.empty()) print(say_history("compare_the_key"), Colour::yellow);
   return exit_ok;

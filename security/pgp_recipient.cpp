@@ -1,0 +1,114 @@
+#include "security/pgp_recipient.hpp"
+
+#include "security/secret.hpp"
+#include "text/catalogue/history.hpp"
+
+#include <cstring>
+#include <fstream>
+#include <rnp/rnp.h>
+
+namespace settled {
+namespace {
+/// Owns what a function of librnp writes to `handle`.
+template <class Handle, auto Destroy>
+struct RnpOwner {
+  RnpOwner() = default;
+  ~RnpOwner() {
+    if (handle) Destroy(handle);
+  }
+  RnpOwner(const RnpOwner&) = delete;
+  RnpOwner& operator=(const RnpOwner&) = delete;
+
+  Handle handle = nullptr;
+};
+using RnpInput = RnpOwner<rnp_input_t, rnp_input_destroy>;
+using RnpOutput = RnpOwner<rnp_output_t, rnp_output_destroy>;
+
+bool append_encrypted(void* text, const void* bytes, std::size_t size) {
+  static_cast<std::string*>(text)->append(static_cast<const char*>(bytes), size);
+  return true;
+}
+
+bool write_encrypted(void* file, const void* bytes, std::size_t size) {
+  return static_cast<std::ofstream*>(file)
+      ->write(static_cast<const char*>(bytes), static_cast<std::streamsize>(size))
+      .good();
+}
+}  // namespace
+
+PgpRecipient::PgpRecipient(std::string key_file) : key_file_(std::move(key_file)) {
+  rnp_ffi_t library = nullptr;
+  expect_success(rnp_ffi_create(&library, "GPG", "GPG"));
+  library_.reset(library, rnp_ffi_destroy);
+  RnpInput in;
+  expect_success(rnp_input_from_path(&in.handle, key_file_.c_str()));
+  expect_success(
+      rnp_import_keys(library, in.handle, RNP_LOAD_SAVE_PUBLIC_KEYS | RNP_LOAD_SAVE_SECRET_KEYS, nullptr));
+  std::size_t secrets = 0;
+  expect_success(rnp_get_secret_key_count(library, &secrets));
+  if (secrets > 0) throw SecurityError(say_history("pgp_key_is_secret", key_file_));
+  find_key();
+  encrypted("a key that has expired, or that only signs, fails here");
+}
+
+void PgpRecipient::find_key() {
+  RnpOwner<rnp_identifier_iterator_t, rnp_identifier_iterator_destroy> keys;
+  expect_success(rnp_identifier_iterator_create(library_.get(), &keys.handle, "fingerprint"));
+  int primaries = 0;
+  for (const char* print = nullptr; rnp_identifier_iterator_next(keys.handle, &print) == 0 && print;) {
+    rnp_key_handle_t found = nullptr;
+    expect_success(rnp_locate_key(library_.get(), "fingerprint", print, &found));
+    std::shared_ptr<rnp_key_handle_st> key(found, rnp_key_handle_destroy);
+    bool is_primary = false;
+    expect_success(rnp_key_is_primary(found, &is_primary));
+    if (!is_primary) continue;
+    ++primaries;
+    key_ = std::move(key);
+    fingerprint_ = print;
+  }
+  if (primaries != 1)
+    throw SecurityError(say_history("pgp_unusable", key_file_, say_history("pgp_keys", primaries)));
+}
+
+std::string PgpRecipient::encrypted(std::string_view bytes) const {
+  std::string result;
+  RnpInput in;
+  RnpOutput out;
+  expect_success(rnp_input_from_memory(&in.handle, reinterpret_cast<const std::uint8_t*>(bytes.data()),
+                                       bytes.size(), false));
+  expect_success(rnp_output_to_callback(&out.handle, append_encrypted, nullptr, &result));
+  encrypt(in.handle, out.handle);
+  return result;
+}
+
+void PgpRecipient::encrypt_file(const std::string& from, const std::string& to) const {
+  std::ofstream file(to, std::ios::binary);
+  RnpInput in;
+  RnpOutput out;
+  expect_success(rnp_input_from_path(&in.handle, from.c_str()));
+  expect_success(rnp_output_to_callback(&out.handle, write_encrypted, nullptr, &file));
+  try {
+    encrypt(in.handle, out.handle);
+  } catch (const SecurityError&) {
+    if (file) throw;
+  }
+  if (!file.flush()) throw SecurityError(verbatim(std::strerror(errno)));
+}
+
+// Without AEAD, which GnuPG 2.2 may not read. The message has a check of its integrity all the same.
+void PgpRecipient::encrypt(rnp_input_st* in, rnp_output_st* out) const {
+  RnpOwner<rnp_op_encrypt_t, rnp_op_encrypt_destroy> operation;
+  expect_success(rnp_op_encrypt_create(&operation.handle, library_.get(), in, out));
+  expect_success(rnp_op_encrypt_add_recipient(operation.handle, key_.get()));
+  expect_success(rnp_op_encrypt_set_cipher(operation.handle, "AES256"));
+  expect_success(rnp_op_encrypt_set_aead(operation.handle, "None"));
+  expect_success(rnp_op_encrypt_set_compression(operation.handle, "Uncompressed", 0));
+  expect_success(rnp_op_encrypt_execute(operation.handle));
+  expect_success(rnp_output_finish(out));
+}
+
+void PgpRecipient::expect_success(std::uint32_t result) const {
+  if (result != 0) throw SecurityError(say_history("pgp_unusable", key_file_, rnp_result_to_string(result)));
+}
+
+}  // namespace settled
