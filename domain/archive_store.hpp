@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace settled {
 
@@ -16,6 +17,10 @@ class ArchiveStore {
   virtual std::string get(const std::string& name, const std::string& version, std::size_t size) = 0;
   /// What was last put under this name, of at most 4 KiB. Empty: nothing was.
   virtual std::string newest(const std::string& name) = 0;
+  /// Throws if it cannot be reached as it is set up.
+  virtual void probe() = 0;
+  /// None if we may not list them.
+  virtual std::vector<std::string> names() = 0;
   /// False if it may only be out of sight, as on a disk that is not mounted.
   virtual bool can_remove(const std::string& /*name*/) { return true; }
   /// A file that is not there is no error.

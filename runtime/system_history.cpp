@@ -32,9 +32,20 @@ class ArchiveFolder final : public ArchiveStore {
   }
   std::string newest(const std::string& name) override { return content_of_file(folder_ / name); }
   bool can_remove(const std::string& name) override { return std::filesystem::exists(folder_ / name); }
-  void remove(const std::string& name, const std::string&) override {
+  void probe() override {
     if (!std::filesystem::is_directory(folder_))
-      throw std::runtime_error("there is no folder " + folder_.string());
+      throw std::runtime_error("there is no folder " + folder_.string() +
+                               ". Mount its disk, or correct archive.folder");
+  }
+  std::vector<std::string> names() override {
+    probe();
+    std::vector<std::string> all;
+    for (const auto& file : std::filesystem::directory_iterator(folder_))
+      all.push_back(file.path().filename());
+    return all;
+  }
+  void remove(const std::string& name, const std::string&) override {
+    probe();
     for (const char* unfinished : {"", ".part"}) std::filesystem::remove(folder_ / (name + unfinished));
   }
 
@@ -67,7 +78,10 @@ ArchivistActor System::Impl::start_archivist(const char* name) {
       .database_url = database_url,
       .key = process.seal_key(),
       .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
-                  archive.retain, [this] { return goes_on(); }, config.storage.encrypt_for},
+                  archive.retain, [this] { return goes_on(); }, config.storage.encrypt_for,
+                  hmac_sha256_hex(process.secret_key, "archive files")},
+      .statements =
+          config.statements.s3_url.empty() ? nullptr : make_s3_archive(s3_settings_of(config.statements)),
       .seals = process.seals,
       .quarantined = [this] { return books.quarantined(); },
       .note =

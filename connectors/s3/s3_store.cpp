@@ -7,6 +7,7 @@
 #include "text/encoding/utf8.hpp"
 
 #include <curl/curl.h>
+#include <pugixml.hpp>
 
 #include <stdexcept>
 #include <thread>
@@ -14,9 +15,11 @@
 namespace settled {
 namespace {
 struct S3Failure : std::runtime_error {
-  S3Failure(long http_status, const std::string& what) : std::runtime_error(what), status(http_status) {}
+  S3Failure(long http_status, const std::string& what, std::string error_code = {})
+      : std::runtime_error(what), status(http_status), code(std::move(error_code)) {}
   bool may_pass() const { return status == 0 || status == 429 || status >= 500; }
   long status;  // 0: there was no answer
+  std::string code;
 };
 
 /// Each call may be repeated. A second PUT only adds a version with the same bytes.
@@ -93,7 +96,8 @@ class S3Call {
     curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status);
     if (status / 100 != 2)
       throw S3Failure(status,
-                      "HTTP " + std::to_string(status) + ' ' + element("Code") + ": " + element("Message"));
+                      "HTTP " + std::to_string(status) + ' ' + element("Code") + ": " + element("Message"),
+                      element("Code"));
     return std::move(answer_);
   }
 
@@ -180,6 +184,29 @@ class S3Store final : public ObjectStore, public ArchiveStore {
     }
   }
 
+  void probe() override {
+    try {
+      get("settled-probe", "", 0);
+    } catch (const S3Failure& failure) {
+      // Without the right to list, S3 does not say that an object is missing.
+      if (failure.code == "NoSuchKey" || failure.code == "AccessDenied") return;
+      throw std::runtime_error("the bucket " + settings_.url + " cannot be used: " + failure.what() +
+                               ". Check its s3_url, s3_region (" + settings_.region + ") and keys");
+    }
+  }
+
+  // The bucket's name is the first part of the path, or else in the host's name.
+  std::vector<std::string> names() override {
+    const auto url = settings_.url + '/';
+    const auto path = url.find('/', url.find("//") + 2);
+    for (const auto end : {url.find('/', path + 1), path}) try {
+        if (end != std::string::npos) return names_in(url.substr(0, end + 1), url.substr(end + 1));
+      } catch (const S3Failure& failure) {
+        if (failure.may_pass()) throw;
+      }
+    return {};
+  }
+
   void remove(const std::string& name, const std::string& version) override {
     with_retries([&] {
       auto call = call_about(name, version);
@@ -189,6 +216,30 @@ class S3Store final : public ObjectStore, public ArchiveStore {
   }
 
  private:
+  /// `folder` is encoded as a path. curl signs the query as it is given, so its parts are sorted.
+  std::vector<std::string> names_in(const std::string& bucket, const std::string& folder) const {
+    constexpr std::size_t page_bytes_max = 4U << 20U;
+    auto query = bucket + "?delimiter=%2F&list-type=2&prefix=";
+    for (const char c : folder) query += c == '/' ? "%2F" : std::string(1, c);
+    query += "20";  // of the year
+    std::vector<std::string> all;
+    for (std::string after;;) {
+      pugi::xml_document page;
+      page.load_string(with_retries([&] {
+                         return S3Call(settings_, query + after, sha256_hex("")).perform(page_bytes_max);
+                       }).c_str());
+      const auto list = page.child("ListBucketResult");
+      if (!list) throw S3Failure(404, "this is no bucket");
+      const auto asked_after = after;
+      for (const auto& object : list.children("Contents")) {
+        const std::string key = object.child_value("Key");
+        all.push_back(key.substr(key.rfind('/') + 1));
+        after = "&start-after=" + percent_encoded(key);
+      }
+      if (after == asked_after || !list.child("IsTruncated").text().as_bool()) return all;
+    }
+  }
+
   S3Call call_about(const std::string& name, const std::string& version) const {
     return {settings_,
             settings_.url + '/' + name + (version.empty() ? "" : "?versionId=" + percent_encoded(version)),

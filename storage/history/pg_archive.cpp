@@ -1,7 +1,6 @@
 #include "storage/history/pg_archive.hpp"
 
 #include "security/evidence/evidence_check.hpp"
-#include "security/hmac.hpp"
 #include "storage/check/pg_seals.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/history/pg_seal_guard.hpp"
@@ -138,7 +137,8 @@ class MonthExport {
         last_seq_(month[2].as<std::int64_t>()),
         newest_event_(month[5].as<std::int64_t>()),
         last_id_(month[3].c_str()),
-        name_(month[4].c_str() + ('-' + random_hex(4))) {}
+        month_(month[4].c_str()),
+        export_(files.begin_export(month_, ends_)) {}
 
   MadeArchive run(int archived_seal) {
     pqxx::nontransaction(db_).exec0(filled(choose_entries) + ';' + filled(choose_settlements));
@@ -180,12 +180,12 @@ class MonthExport {
     int parts = 0;
     const auto put = [&] {
       check.add(part);
-      written_.push_back(files_.put(name_, ends_, content, ++parts, part));
+      written_.push_back(files_.put(export_, content, ++parts, part));
       part.clear();
     };
     using Form = EvidenceWriter::Form;
-    EvidenceWriter out(key_, name_ + ' ' + content, now_, content == "manifest" ? Form::text : Form::zstd,
-                       [&](std::string_view bytes) {
+    EvidenceWriter out(key_, month_ + ' ' + content, export_.made_at,
+                       content == "manifest" ? Form::text : Form::zstd, [&](std::string_view bytes) {
                          if (part.size() >= part_bytes) put();
                          part += bytes;
                        });
@@ -216,9 +216,12 @@ class MonthExport {
             std::cmp_equal(tx.exec0("delete" + from_leaving(leaving_tables[i])).affected_rows(), rows_[i]));
     // Nobody can book them late any more.
     keep_sums(tx, "select *" + from_leaving() + " and status = 'ROLLED_BACK'");
-    tx.exec_params(filled("insert into archives values ({seal}, $1, {ends}, {last_id}, $2, $3, $4)"), name_,
-                   rows_.front(), rfc3339(now_), signature_of_archive(tx, key_, seal_));
-    tx.exec_params("update archive_files set archive = $1 where starts_with(name, $2)", seal_, name_);
+    const std::string& manifest = written_.back().name;
+    tx.exec_params(filled("insert into archives values ({seal}, $1, {ends}, {last_id}, $2, $3, $4)"),
+                   manifest.substr(0, manifest.find('.')), rows_.front(), rfc3339(now_),
+                   signature_of_archive(tx, key_, seal_));
+    for (const ListedFile& file : written_)
+      tx.exec_params("update archive_files set archive = $1 where name = $2", seal_, file.name);
     failpoint("before_archive_lock");
     replace_partitions(tx);
     failpoint("in_archive_commit");
@@ -256,9 +259,8 @@ class MonthExport {
   const Micros now_, ends_;
   const int seal_;
   const std::int64_t last_seq_, newest_event_;
-  const std::string last_id_;
-  const std::string
-      name_;  // a restored backup exports a month again, and must not overwrite the first export
+  const std::string last_id_, month_;
+  const ArchiveFiles::Export export_;
   std::vector<ListedFile> written_;
   std::vector<std::int64_t> rows_;  // exported, by leaving_tables
 };

@@ -1,8 +1,11 @@
 #include "storage/history/pg_archive_files.hpp"
 
 #include "security/hmac.hpp"
+#include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "telemetry/failpoint.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <fmt/format.h>
 #include <pqxx/pqxx>
@@ -14,21 +17,48 @@ ArchiveFiles::ArchiveFiles(const DatabaseUrl& url, ArchiveRules rules, Micros no
   if (!rules_.encrypt_for.empty()) recipient_.emplace(rules_.encrypt_for);
 }
 
-ListedFile ArchiveFiles::put(const std::string& archive, Micros month_ends, const std::string& content,
-                             int part, const std::string& plain) {
+ArchiveFiles::Export ArchiveFiles::begin_export(const std::string& month, Micros month_ends) {
+  const auto first = pqxx::nontransaction(*db_).exec_params1(
+      "select least(min(made_at), $2) from archive_files where archive is null and purged_at is null and "
+      "starts_with(name, $1)",
+      month, rfc3339(now_));
+  return {month + '-' + random_hex(4), month_ends, micros_from(first[0].c_str())};
+}
+
+std::optional<ListedFile> ArchiveFiles::left_by_failed_export(const std::string& source) {
+  const auto rows = pqxx::nontransaction(*db_).exec_params(
+      "select content, name, size, sha256, source from archive_files where archive is null and purged_at is "
+      "null and version <> ''");
+  for (const auto& row : rows)
+    if (row[4].c_str() == hmac_sha256_hex(rules_.secret, source + row[3].c_str())) try {
+        read_again(row[1].c_str());
+        return ListedFile{row[0].c_str(), row[1].c_str(), row[2].as<std::size_t>(), row[3].c_str()};
+      } catch (const std::runtime_error&) {
+        if (!rules_.keep_going()) throw;  // otherwise it is in a former bucket
+      }
+  return std::nullopt;
+}
+
+ListedFile ArchiveFiles::put(const Export& of, const std::string& content, int part,
+                             const std::string& plain) {
   const bool encrypts = recipient_ && content == "details";
+  const auto source = sha256_hex(plain) + (encrypts ? recipient_->fingerprint() : "");
+  if (auto left = left_by_failed_export(source)) return std::move(*left);
+
   const std::string bytes = encrypts ? recipient_->encrypted(plain) : plain;
   ListedFile file{content, "", bytes.size(), sha256_hex(bytes)};
   file.name =
-      content == "manifest" ? archive + ".manifest" : fmt::format("{}.{}.{:05}.zst", archive, content, part);
+      content == "manifest" ? of.name + ".manifest" : fmt::format("{}.{}.{:05}.zst", of.name, content, part);
   if (encrypts) file.name += PgpRecipient::suffix;
   // A bucket takes no lock that has ended.
   const Micros until =
-      std::max(month_ends + micros(content == "details" ? rules_.anonymous_after : rules_.retain),
+      std::max(of.month_ends + micros(content == "details" ? rules_.anonymous_after : rules_.retain),
                now_ + micros(std::chrono::days(1)));
   pqxx::nontransaction(*db_).exec_params(
-      "insert into archive_files (name, content, size, sha256, locked_until) values ($1, $2, $3, $4, $5)",
-      file.name, content, file.size, file.sha256, rfc3339(until));
+      "insert into archive_files (name, content, size, sha256, locked_until, made_at, source) values ($1, "
+      "$2, $3, $4, $5, $6, $7)",
+      file.name, content, file.size, file.sha256, rfc3339(until), rfc3339(of.made_at),
+      hmac_sha256_hex(rules_.secret, source + file.sha256));
   const auto version = rules_.store->put(file.name, bytes, until);
   failpoint("after_archive_file");
   pqxx::nontransaction(*db_).exec_params("update archive_files set version = $2 where name = $1", file.name,
@@ -88,5 +118,25 @@ std::vector<std::string> ArchiveFiles::purge() {
     names.push_back(name);
   }
   return names;
+}
+
+std::size_t ArchiveFiles::count_strays() {
+  PgArray names(PgArray::Of::text);
+  for (const std::string& name : rules_.store->names())
+    if (valid_utf8(name)) names.text(name);
+  const auto strays = pqxx::nontransaction(*db_).exec_params(R"(
+    select name, to_date(left(name, 7), 'YYYY-MM')
+                 + make_interval(months => 1, days => case when name like '%.details.%' then $2::int else $3::int end) < $4 as due
+    from (select unnest($1::text[]) except select name from archive_files where purged_at is null) stray(name)
+    where name ~ '^2\d{3}-(0[1-9]|1[0-2])-[0-9a-f]+\.(manifest|ledger|details)' order by due desc, name)",
+                                                             pqxx::binarystring(names.bytes()),
+                                                             rules_.anonymous_after.count(),
+                                                             rules_.retain.count(), rfc3339(now_));
+  if (!strays.empty() && strays[0][1].as<bool>())
+    throw std::runtime_error(
+        fmt::format("the time of the archive's file {} is over, and this database does not know it, as after "
+                    "a restore. Delete it yourself, in a bucket with its versions",
+                    strays[0][0].c_str()));
+  return strays.size();
 }
 }  // namespace settled

@@ -17,6 +17,7 @@ struct ArchiveRules {
   /// False ends the work with an exception.
   std::function<bool()> keep_going = [] { return true; };
   std::string encrypt_for = {};  // the file of the key for the details; empty: they are plain
+  std::string secret = {};       // so that no row of the database passes one file off as another
 };
 
 /// It has a session of its own, so that a file is recorded while rows are being read. Throws
@@ -25,16 +26,26 @@ class ArchiveFiles {
  public:
   ArchiveFiles(const DatabaseUrl& url, ArchiveRules rules, Micros now);
 
-  /// Stores the bytes, and has read them back when it returns. The file belongs to no archive yet.
-  ListedFile put(const std::string& archive, Micros month_ends, const std::string& content, int part,
-                 const std::string& plain);
+  struct Export {
+    std::string name;  // a restored backup exports a month again, and must not overwrite the first export
+    Micros month_ends = 0;
+    Micros made_at = 0;  // of its first try whose files are still there, so that they get the same bytes
+  };
+  Export begin_export(const std::string& month, Micros month_ends);
+  /// Stores the bytes, unless a failed export has, and has read them back when it returns. The file belongs
+  /// to no archive yet.
+  ListedFile put(const Export& of, const std::string& content, int part, const std::string& plain);
   /// Reads those that were read longest ago, a thirtieth of the archive or more. Throws if one is changed or
   /// missing.
   int read_some_again();
   /// Removes those whose time is over, and what an interrupted export has left. Returns their names.
   std::vector<std::string> purge();
+  /// Counts the files that no row names. Throws if the time of one is over: it may be the only copy of what a
+  /// restore has lost, so people delete it.
+  std::size_t count_strays();
 
  private:
+  std::optional<ListedFile> left_by_failed_export(const std::string& source);
   void read_again(const std::string& name);
 
   const std::unique_ptr<PgConnection> db_;

@@ -16,6 +16,22 @@ void watch_seals(pqxx::transaction_base& tx, const ArchivistSettings& settings) 
     throw std::runtime_error(fault.in(Lang::en));
 }
 
+/// Otherwise a wrong setting would show only with the first export, a year later.
+void try_stores(PgConnection& db, const ArchivistSettings& settings) {
+  if (settings.statements) settings.statements->probe();
+  const ArchiveRules& archive = settings.archive;
+  if (!archive.encrypt_for.empty()) [[maybe_unused]]
+    const PgpRecipient usable(archive.encrypt_for);
+  if (!archive.store) return;
+  archive.store->probe();
+  const auto newest = pqxx::nontransaction(db).exec(
+      "select name from archive_files where archive is not null and due_since is null order by name desc "
+      "limit 1");
+  if (!newest.empty() && !archive.store->can_remove(newest[0][0].c_str()))
+    throw std::runtime_error(
+        fmt::format("the archive's file {} is not there. Mount the archive's disk", newest[0][0].c_str()));
+}
+
 std::string look_after(const ArchivistSettings& settings, Micros now) {
   const auto db = connect_for_history(settings.database_url);
   const auto watch = cancel_unless(*db, settings.archive.keep_going);
@@ -28,8 +44,10 @@ std::string look_after(const ArchivistSettings& settings, Micros now) {
     throw std::runtime_error(
         "these see only the first partition of their table, so their owners must create them again: " +
         bound);
-  return fmt::format("{} seals, {} partitions", seals,
-                     tx.exec1("select count(*) from history_partitions")[0].c_str());
+  const int partitions = tx.exec1("select count(*) from history_partitions")[0].as<int>();
+  tx.commit();
+  try_stores(*db, settings);
+  return fmt::format("{} seals, {} partitions", seals, partitions);
 }
 
 void expect_no_month_held_up(pqxx::transaction_base& tx, const ArchiveRules& rules, Micros now) {
@@ -62,8 +80,10 @@ std::string move_to_archive(const ArchivistSettings& settings, Micros now) {
         JsonObject{}.text("file", made->manifest.name).text("sha256", made->manifest.sha256).done());
   }
   expect_no_month_held_up(session, settings.archive, now);
-  return fmt::format("{} settlements archived, {} files read again, {} purged", settlements, read,
-                     purged.size());
+  const auto strays = files.count_strays();
+  return fmt::format("{} settlements archived, {} files read again, {} purged{}", settlements, read,
+                     purged.size(),
+                     strays == 0 ? "" : fmt::format("; {} files are unknown to this database", strays));
 }
 
 HistoryDone outcome_of_work(const std::function<std::string()>& work) {

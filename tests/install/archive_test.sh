@@ -181,6 +181,17 @@ test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_w
   ends_with 0 settlectl restore books.dump
 }
 
+test_an_export_that_the_database_does_not_know_is_named_when_its_time_is_over() {
+  use_folder
+  start_development
+  touch archive/{notes.txt,"$(date +%Y-%m)-0badcafe.details.00001.zst"}
+  ends_with 0 settlectl jobs run archive
+  said '1 files are unknown'
+  touch archive/2010-01-0badcafe.details.00001.zst
+  ends_with 1 settlectl jobs run archive
+  said 2010-01-0badcafe
+}
+
 test_each_table_can_be_published() {
   live_a_month
   in_books "update fund_locks set ended_at = ended_at - interval '999 days'"

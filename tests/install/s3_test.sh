@@ -102,6 +102,26 @@ test_an_archived_month_is_locked_until_its_retention_ends() {
   ends_with 0 settlectl evidence check ./*.manifest
 }
 
+test_a_wrong_region_is_a_concern_and_a_failed_export_is_not_locked_in_twice() {
+  # shellcheck source=tests/install/history_fixture.sh
+  source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
+  MINIO_SITE_REGION=us-east-1 make_bucket -H 'x-amz-bucket-object-lock-enabled: true'
+  live_a_month true
+  export SETTLED_ARCHIVE_S3_ACCESS_KEY=testkey S3_SECRET=testsecret1 SETTLED_ARCHIVE_S3_SECRET_KEY=env:S3_SECRET \
+    SETTLED_ARCHIVE_S3_URL=$s3_url/audit/books
+  SETTLED_ARCHIVE_S3_REGION=af-south-1 restart
+  ends_with 1 settlectl jobs run history
+  ends_with 1 settlectl status
+  said s3_region
+  FAILPOINT='before_archive_lock:throw@1' restart
+  eventually ends_with 1 settlectl jobs run archive
+  [[ $(s3 audit/books/2099-01-0badcafe.manifest -X PUT --data stray) == 200 ]]
+  ends_with 0 settlectl jobs run archive
+  said '3 settlements archived' '1 files are unknown'
+  books_say 'count(*) = 3 and count(archive) = 3 from archive_files'
+  ends_with 0 settlectl jobs run history
+}
+
 test_a_node_with_a_new_disk_finds_the_anchor_in_the_bucket() {
   # shellcheck source=tests/install/history_fixture.sh
   source "$SETTLED_SOURCE/tests/install/history_fixture.sh"

@@ -27,6 +27,8 @@ struct ArchiveInMemory final : ArchiveStore {
     return files.at(name);
   }
   std::string newest(const std::string& name) override { return files[name]; }
+  void probe() override {}
+  std::vector<std::string> names() override { return {}; }
   void remove(const std::string& name, const std::string&) override { files.erase(name); }
 };
 
