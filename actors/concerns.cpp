@@ -25,6 +25,7 @@ ConcernKind kind_of_health_item(std::string_view name) {
                                                    {"standbys", K::no_standby},
                                                    {"replication", K::no_standby},
                                                    {"grpc", K::front},
+                                                   {"ports", K::front},
                                                    {"rail", K::connector},
                                                    {"room", K::connector},
                                                    {"hub", K::hub},
@@ -43,7 +44,10 @@ void add_health(const HealthReport& report, std::vector<Concern>& all) {
     // What a restore has lost belongs to its quarantine. In a ready process, sends only wait for the first
     // check.
     if (item.ok || item.name == "lost" || (item.name == "sending" && report.ready)) continue;
-    all.push_back({kind_of_health_item(item.name), item.name, verbatim(item.name + ": " + item.detail)});
+    const ConcernKind kind = kind_of_health_item(item.name);
+    // The ledger comes first, and names the cause.
+    if (kind == ConcernKind::database && std::ranges::count(all, kind, &Concern::kind) > 0) continue;
+    all.push_back({kind, item.name, verbatim(item.name + ": " + item.detail)});
     explains_readiness = explains_readiness || all.back().needs_a_person();
   }
   if (!explains_readiness) all.push_back({ConcernKind::not_ready});
@@ -68,7 +72,12 @@ void complete_list(ConcernsState& state, ConcernList& list) {
   std::ranges::move(state.sources.of_process(), std::back_inserter(all));
   if (state.ledger_is_silent && list.health.ready && !has(ConcernKind::database))
     all.push_back({ConcernKind::database, "ledger", verbatim("ledger: its session does not answer")});
-  // One fault is one concern: no job runs without the database.
+  // One fault is one concern: the jobs of the history stop for a false seal, and no job runs without the
+  // database.
+  if (has(ConcernKind::seals))
+    std::erase_if(all, [](const Concern& one) {
+      return one.kind == ConcernKind::job && (one.subject == "history" || one.subject == "archive");
+    });
   if (has(ConcernKind::database))
     std::erase_if(all, [](const Concern& one) { return one.kind == ConcernKind::job; });
   else if (state.read_has_failed)

@@ -2,7 +2,9 @@
 #include "runtime/cluster/node.hpp"
 #include "runtime/system_impl.hpp"
 
+#include <cerrno>
 #include <filesystem>
+#include <fstream>
 
 namespace settled {
 namespace {
@@ -13,6 +15,8 @@ std::string disk_trouble(const std::string& data_dir) {
   if (unreadable || disk.available >= disk.capacity / 20) return {};
   return "only " + std::to_string(disk.available / 1'000'000) + " MB are free for " + data_dir;
 }
+
+bool lacks_descriptors() { return !std::ifstream("/dev/null") && (errno == EMFILE || errno == ENFILE); }
 
 void add_lag(const LogReaders& readers, std::vector<HealthItem>& items) {
   for (std::size_t i = 0; i < LogReaders::names.size(); ++i) {
@@ -85,6 +89,8 @@ HealthActor System::Impl::start_health() {
     add_lag(log_readers, items);
     if (node) add_cluster(node->view(), items);
     if (auto why = process.grpc_trouble.get(); !why.empty()) items.push_back({"grpc", false, std::move(why)});
+    if (lacks_descriptors())
+      items.push_back({"ports", false, "no file descriptor is left for a new connection"});
     return items;
   };
   sources.rails = [this] {

@@ -122,8 +122,11 @@ Situation ask_situation(ApiClient& client) {
   try {
     ask_the_books(client, now);
   } catch (const Stop&) {
-    // If the database is away, health says why. That helps more than this refusal.
-    const auto explains = [](const json& one) { return text(one, "kind") == "database"; };
+    // If the database or the owner is away, the list says why. That helps more than this refusal.
+    const auto explains = [](const json& one) {
+      const auto kind = text(one, "kind");
+      return kind == "database" || kind == "unread" || kind == "not_ready";
+    };
     if (now.trouble_of("database").empty() && now.trouble_of("ledger").empty() &&
         std::ranges::none_of(now.concerns.at("data"), explains))
       throw;

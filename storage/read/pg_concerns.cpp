@@ -1,7 +1,9 @@
 #include "storage/read/pg_concerns.hpp"
 
+#include "domain/webhooks/webhook.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "text/catalogue/concerns.hpp"
 #include "text/json/json_text.hpp"
 
@@ -96,6 +98,11 @@ std::vector<Concern> concerning_history(pqxx::transaction_base& tx, const Concer
     all.push_back({.kind = ConcernKind::unsealed,
                    .since = micros_from(row[0].c_str()),
                    .count = row[1].as<std::int64_t>()});
+  for (const auto& row : tx.exec("select id from webhooks, archive_end where state not in "
+                                 "('enabled','removed') and after_seq < last_seq")) {
+    const auto webhook = WebhookId{uuid_in(row[0])}.text();
+    all.push_back({ConcernKind::delivery, webhook, say_concern("webhook_missed_month", webhook)});
+  }
   if (!limits.production || limits.backup_age.count() == 0) return all;
   for (const auto& row : tx.exec_params("select coalesce(backed_up_at, created_at) from installation where "
                                         "(backed_up_at > now() - make_interval(hours => $1)) is not true",

@@ -192,6 +192,17 @@ test_an_export_that_the_database_does_not_know_is_named_when_its_time_is_over() 
   said 2010-01-0badcafe
 }
 
+test_a_webhook_that_was_off_while_its_month_left_is_a_concern() {
+  live_a_month
+  in_books "insert into webhooks(id, participant, url, types, description, state, salt, after_seq, created_by)
+            values (gen_random_uuid(), 'house', 'https://shop.example', '*', '', 'disabled', '', 1, 'ops')"
+  use_folder
+  restart
+  eventually archives_so_that 'count(*) = 1 from archives'
+  call 200 concerns
+  said 'was off while its events left'
+}
+
 test_each_table_can_be_published() {
   live_a_month
   in_books "update fund_locks set ended_at = ended_at - interval '999 days'"
