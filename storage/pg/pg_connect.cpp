@@ -203,10 +203,14 @@ std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_go
     std::mutex mutex;
     std::unique_lock mine(mutex);
     std::condition_variable_any stopped;
-    std::array<char, 256> why{};
     while (
         !stopped.wait_for(mine, stop, std::chrono::milliseconds(100), [&] { return stop.stop_requested(); }))
-      if (!keep_going()) PQcancel(session.get(), why.data(), why.size());
+      // At a server that hangs, PQcancel never returns. So nobody waits for it, and only one is under way.
+      if (!keep_going() && session.use_count() == 1)
+        std::thread([session] {
+          std::array<char, 256> why{};
+          PQcancel(session.get(), why.data(), why.size());
+        }).detach();
   });
 }
 
