@@ -217,6 +217,7 @@ Judgement Drill::judge() {
 }
 
 void Drill::close() {
+  site_.end_watch();
   if (const int code = site_.end(SIGTERM); code != 0)
     throw Broken("settled ended with " + std::to_string(code) + " after SIGTERM");
   const auto all = site_.log() + content_of(site_.data() / "sandbox" / "sandbox.log");

@@ -30,6 +30,7 @@ Done run(const Row& row, const RowSettings& settings) {
   try {
     std::filesystem::create_directories(settings.folder);
     done.text = row.run(settings);
+    done.text += "; " + settings.watch.must_have_said(row.status);
   } catch (const Skipped& e) {
     done = {Result::skipped, e.what(), 0};
   } catch (const std::exception& e) {
@@ -141,7 +142,8 @@ int run_matrix(const Options& options) {
     if (!options.rows.empty() &&
         std::find(options.rows.begin(), options.rows.end(), row.name) == options.rows.end())
       continue;
-    const RowSettings settings{options, options.folder / row.name};
+    StatusWatch watch;
+    const RowSettings settings{options, options.folder / row.name, watch};
     const auto done = run(row, settings);
     ++(done.result == Result::pass ? passed : done.result == Result::failed ? failed : skipped);
     if (options.json) {

@@ -18,11 +18,13 @@ struct Skipped : std::runtime_error {
 struct RowSettings {
   const Options& options;
   std::filesystem::path folder;  // for this row only
+  StatusWatch& watch;
   SiteSettings site() const {
     return {.folder = folder,
             .program_folder = options.program_folder,
             .program = options.program,
-            .environment = options.environment};
+            .environment = options.environment,
+            .watch = &watch};
   }
   /// `full` takes minutes, and is used with --full.
   template <class T>
@@ -37,6 +39,9 @@ struct Row {
   const char* must;  // in addition: acknowledged = recorded = executed exactly once; holds and sums are right
   /// Returns what it measured. Throws Skipped. Any other exception means that the row has failed.
   std::string (*run)(const RowSettings& settings);
+  /// What `status` must say during the fault; with "well" among them, all that it may say. Afterwards it must
+  /// be well again.
+  StatusWords status;
 };
 
 /// Throws Broken with the sentence `otherwise` unless `holds`.

@@ -158,7 +158,8 @@ std::int64_t number(const Site& site, const char* sql) {
 
 std::string fsync_slow(const RowSettings& settings) {
   auto site = settings.site();
-  site.quick = false;  // a send would have half a second from its intent, and two such commits take longer
+  site.quick = false;     // a send would have half a second from its intent, and two such commits take longer
+  site.watch_every = 5s;  // under strace, the queries of each look are a load of their own
   Drill drill(site);
   drill.open();
   auto chance = chance_of(settings.options.seed, 27, 2);
@@ -309,21 +310,31 @@ std::string restored_backup(const RowSettings& settings) {
                     std::to_string(ready.status) + " (no quarantine)";
   must(twice == 0, what);
   must(ready.status != 200, "nothing was paid twice, but readiness shows no quarantine");
+  drill.site().end_watch("sends_stopped");  // only people end this fault
   return "quarantine, nothing paid twice";
 }
 }  // namespace
 
 std::vector<Row> rows_of_disk() {
   return {
-      {"F25", "PostgreSQL's disk is full for 15 s (600 s)",
-       "settled waits and says so; answers within 5 s of there being room", disk_full},
-      {"F26", "fsync fails at PostgreSQL ×3", "the outcome of each commit is found out, never guessed",
-       fsync_fails},
-      {"F27", "fsync takes 0.3 s", "40 settled per commit, no call above 3 s", fsync_slow},
-      {"F32", "the plug is pulled ×5 (×20)", "nothing acknowledged is lost", plug_pulled},
-      {"F32-", "the same with synchronous_commit=off", "it is found out", plug_pulled_without_sync},
-      {"F33", "an older backup is restored", "nothing is paid a second time; readiness shows the quarantine",
-       restored_backup},
+      {"F25",
+       "PostgreSQL's disk is full for 15 s (600 s)",
+       "settled waits and says so; answers within 5 s of there being room",
+       disk_full,
+       {"database"}},
+      {"F26",
+       "fsync fails at PostgreSQL ×3",
+       "the outcome of each commit is found out, never guessed",
+       fsync_fails,
+       {"database"}},
+      {"F27", "fsync takes 0.3 s", "40 settled per commit, no call above 3 s", fsync_slow, {"well"}},
+      {"F32", "the plug is pulled ×5 (×20)", "nothing acknowledged is lost", plug_pulled, {"away"}},
+      {"F32-", "the same with synchronous_commit=off", "it is found out", plug_pulled_without_sync, {"away"}},
+      {"F33",
+       "an older backup is restored",
+       "nothing is paid a second time; readiness shows the quarantine",
+       restored_backup,
+       {"sends_stopped"}},
   };
 }
 }  // namespace settled::drill

@@ -53,6 +53,7 @@ std::string frozen_and_taken_over(const RowSettings& settings) {
     auto& first = drill.site();
     auto other = settings.site();
     other.folder = settings.folder / "other";
+    other.watch = nullptr;
     other.flags = {"--database-url", first.endpoint().database_url};
     other.toml = without_sandbox(first);
     {
@@ -287,15 +288,26 @@ std::string answers_lost_for_a_minute(const RowSettings& settings) {
 
 std::vector<Row> rows_of_failures() {
   return {
-      {"F04", "settled is frozen, another takes over, it wakes",
+      {"F04",
+       "settled is frozen, another takes over, it wakes",
        "nothing is written under the old epoch; a second one beside the first ends with 69",
-       frozen_and_taken_over},
-      {"F07", "the connector throws again and again", "restarts, then escalation; the ledger never restarts",
-       connector_throws},
-      {"F08", "one order always fails its actor",
-       "it is parked after three restarts, one break is opened, its neighbours are not slowed", poison_order},
-      {"F41", "the bank executes and loses every answer for 60 s",
-       "nothing is sent twice; all is completed by inquiry", answers_lost_for_a_minute},
+       frozen_and_taken_over,
+       {"away"}},
+      {"F07",
+       "the connector throws again and again",
+       "restarts, then escalation; the ledger never restarts",
+       connector_throws,
+       {"away"}},
+      {"F08",
+       "one order always fails its actor",
+       "it is parked after three restarts, one break is opened, its neighbours are not slowed",
+       poison_order,
+       {"in_doubt"}},
+      {"F41",
+       "the bank executes and loses every answer for 60 s",
+       "nothing is sent twice; all is completed by inquiry",
+       answers_lost_for_a_minute,
+       {"connector", "in_doubt"}},
   };
 }
 }  // namespace settled::drill

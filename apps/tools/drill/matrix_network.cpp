@@ -94,6 +94,10 @@ std::string swallowed(const RowSettings& settings) {
 }  // namespace
 
 std::vector<Row> rows_of_network() {
-  return {{"F24", "the way to PostgreSQL swallows everything", "settled notices within 5 s", swallowed}};
+  return {{"F24",
+           "the way to PostgreSQL swallows everything",
+           "settled notices within 5 s",
+           swallowed,
+           {"database"}}};
 }
 }  // namespace settled::drill

@@ -107,6 +107,7 @@ class PayoutDrill {
                                .bank_log = [rest = paid]() mutable { return std::exchange(rest, {}); }});
     must(books.ok(), books.ok() ? "" : books.findings.at(0).check + ' ' + books.findings.at(0).subject);
     must(cuts_ > 0, "no connection was cut");
+    site_.end_watch();
     return fmt::format(
         "{} payouts executed once; {} kills, {} cut connections; {} doubts ended by two people, {} replays",
         payouts, kills, cuts_, resolved_, replayed_);
@@ -254,7 +255,10 @@ std::string payouts_over_openssh(const RowSettings& settings) {
 }  // namespace
 
 std::vector<Row> rows_of_payouts() {
-  return {{"F70", "payouts over OpenSSH, kill -9 at each step",
-           "also a bank that checks nothing pays each once", payouts_over_openssh}};
+  return {{"F70",
+           "payouts over OpenSSH, kill -9 at each step",
+           "also a bank that checks nothing pays each once",
+           payouts_over_openssh,
+           {"away", "in_doubt"}}};
 }
 }  // namespace settled::drill

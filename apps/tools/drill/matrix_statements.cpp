@@ -92,7 +92,10 @@ std::string statements_under_kills(const RowSettings& settings) {
 }  // namespace
 
 std::vector<Row> rows_of_statements() {
-  return {{"F60", "statements are fetched again and again while settled is killed",
-           "they end doubts, each credit funds once, and the proof holds", statements_under_kills}};
+  return {{"F60",
+           "statements are fetched again and again while settled is killed",
+           "they end doubts, each credit funds once, and the proof holds",
+           statements_under_kills,
+           {"away", "in_doubt"}}};
 }
 }  // namespace settled::drill

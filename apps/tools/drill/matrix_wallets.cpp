@@ -311,6 +311,7 @@ std::string file_over_mojaloop(const RowSettings& settings) {
            job.text("paid") + " payments");
   must(std::ssize(paid) >= rows * 9 / 10, "only " + job.text("paid") + " rows were paid");
   must(verify({.database_url = site.endpoint().database_url}).ok(), "the books are not right");
+  site.end_watch();
   return job.text("paid") + " rows paid once, as the scheme's journal says; " + job.text("failed") +
          " refused";
 }
@@ -318,13 +319,26 @@ std::string file_over_mojaloop(const RowSettings& settings) {
 
 std::vector<Row> rows_of_wallets() {
   return {
-      {"F50", "a day of payments over operators, kill -9 ×3",
-       "late approvals go back; the report of the day agrees with the ledger", day_of_payments},
-      {"F51", "thousands of customers do not answer", "orders between banks go on", silent_customers},
-      {"F52", "a file, 3 % lost answers, kill -9 ×3",
-       "each good row is paid once; the re-run pays only what has failed", file_over_operator},
-      {"F53", "a file over the real Mojaloop SDK, kill -9 ×3",
-       "the ledger and the scheme's journal have the same payments", file_over_mojaloop},
+      {"F50",
+       "a day of payments over operators, kill -9 ×3",
+       "late approvals go back; the report of the day agrees with the ledger",
+       day_of_payments,
+       {"away", "in_doubt"}},
+      {"F51",
+       "thousands of customers do not answer",
+       "orders between banks go on",
+       silent_customers,
+       {"well"}},
+      {"F52",
+       "a file, 3 % lost answers, kill -9 ×3",
+       "each good row is paid once; the re-run pays only what has failed",
+       file_over_operator,
+       {"away", "in_doubt"}},
+      {"F53",
+       "a file over the real Mojaloop SDK, kill -9 ×3",
+       "the ledger and the scheme's journal have the same payments",
+       file_over_mojaloop,
+       {"away", "in_doubt"}},
   };
 }
 }  // namespace settled::drill

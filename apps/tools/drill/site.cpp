@@ -15,6 +15,11 @@ Site::Site(SiteSettings settings)
     : settings_(std::move(settings)), process_(settings_.folder / "data", settings_.folder / "settled.log") {
   fs::create_directories(data() / "sandbox");
   write_settings();
+  if (settings_.watch)
+    watching_ = std::jthread([this](const std::stop_token& stop) {
+      for (; !stop.stop_requested(); std::this_thread::sleep_for(settings_.watch_every))
+        settings_.watch->look_at(*this);
+    });
   if (settings_.cluster)
     cluster_ = std::make_unique<tools::LocalCluster>(
         tools::LocalClusterSettings{.folder = data(),
@@ -100,6 +105,11 @@ std::string Site::complaints() const {
       text +=
           (text.empty() ? "settled says: " : "; ") + item.value("name", "") + ": " + item.value("detail", "");
   return text.empty() ? "settled says that all is well" : text;
+}
+
+void Site::end_watch(const std::string& word) {
+  watching_ = {};
+  if (settings_.watch) await_status(*this, word);
 }
 
 int Site::end(int signal) {

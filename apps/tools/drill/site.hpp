@@ -1,6 +1,7 @@
 // The programs of one drill: settled, its PostgreSQL and the sandbox's bank. The drill starts them, kills
 // them, and starts them again on the same folder.
 #pragma once
+#include "apps/tools/drill/status_watch.hpp"
 #include "apps/tools/harness/local_cluster.hpp"
 #include "apps/tools/harness/running_settled.hpp"
 
@@ -14,6 +15,7 @@
 #include <stdexcept>
 #include <string>
 #include <sys/types.h>
+#include <thread>
 #include <vector>
 
 namespace settled::drill {
@@ -50,6 +52,9 @@ struct SiteSettings {
   /// Three nodes in place of one process. Then `start` makes the cluster whole, and `cluster` has the
   /// processes.
   bool cluster = false;
+  /// It outlives the site. Null: none.
+  StatusWatch* watch = nullptr;
+  std::chrono::milliseconds watch_every{200};
 };
 
 class Site {
@@ -100,6 +105,9 @@ class Site {
   std::string log() const;
   const std::filesystem::path& folder() const { return settings_.folder; }
   const std::filesystem::path& data() const { return process_.data(); }
+  const std::filesystem::path& program_folder() const { return settings_.program_folder; }
+  /// The fault is over: ends the watch, if there is one, and waits until `status` says this word.
+  void end_watch(const std::string& word = "well");
   int starts() const { return starts_; }
 
  private:
@@ -111,6 +119,7 @@ class Site {
   std::unique_ptr<tools::LocalCluster> cluster_;
   std::atomic<int> avoided_{-1};
   int starts_ = 0;
+  std::jthread watching_;
 };
 
 }  // namespace settled::drill
