@@ -150,6 +150,16 @@ class OldLedger {
                        {{"X-API-Key", stand_.server().api_key()}}, ""),
              200);
       });
+    round["concerns-idle"] = percent_for_concerns();
+  }
+
+  /// Of a core. An idle server makes the list every 15 s.
+  double percent_for_concerns() {
+    constexpr int lists = 100, every_s = 15;
+    const auto web = stand_.server().web();
+    const double before = stand_.cpu_s();
+    for (int n = 0; n < lists; ++n) must(web->get("/api/v1/concerns"), 200);
+    return 100 * (stand_.cpu_s() - before) / (lists * every_s);
   }
 
   Lab& lab_;
@@ -192,6 +202,7 @@ std::vector<Result> long_history(Lab& lab) {
        {"day", "shift", "summary", "transfers", "bank", "amount", "reference", "statement"})
     add_growth(name, "ms", 250, 2);
   add("concerns", median(column(after, "concerns")), "ms", 100);
+  add("concerns-idle", median(column(after, "concerns-idle")), "%", 1);
   add("cpu", median(column(after, "cpu")), "µs", 1.4 * median(column(before, "cpu")));
   add("more-memory",
       (median(column(after, "memory")) - median(column(before, "memory"))) / static_cast<double>(old - young),

@@ -254,10 +254,10 @@ Stand::Run Stand::measure(const std::function<Traffic()>& client) {
   Run run;
   // Not within the measurement: counting a long history costs more than thousands of orders.
   const auto completed = count("status = 'COMPLETED'");
-  const double cpu = server_->cpu_s() + lab_.cluster().cpu_s();
+  const double cpu = cpu_s();
   run.traffic = client();
   drain();
-  const double used = server_->cpu_s() + lab_.cluster().cpu_s() - cpu;
+  const double used = cpu_s() - cpu;
   run.cpu_s = used;
   run.completed = static_cast<double>(count("status = 'COMPLETED'") - completed);
   acknowledged += run.traffic.acknowledged;

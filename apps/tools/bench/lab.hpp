@@ -105,6 +105,8 @@ class Stand {
   std::string faults();
 
   Server& server() { return *server_; }
+  /// Of settled and PostgreSQL, so far.
+  double cpu_s() const { return server_->cpu_s() + lab_.cluster().cpu_s(); }
   const std::string& database() const { return database_; }
   bool on_us() const { return on_us_; }
   std::uint64_t acknowledged = 0, lost = 0;
