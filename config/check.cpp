@@ -110,6 +110,8 @@ void check_history(const Config& config, std::vector<std::string>& out) {
     out.emplace_back(
         "only what is archived can be purged. Set archive.after_days to at most archive.retain_days and "
         "archive.anonymous_after_days.");
+  if (!config.history.today_is.empty() && !time_from(config.history.today_is))
+    out.emplace_back("history.today_is is no day. Write it as 2026-12-31.");
   if (config.history.former_keys.find_first_not_of("0123456789abcdef, ") != std::string::npos)
     out.emplace_back(
         "history.former_keys takes public keys as `settlectl evidence key` prints them, not secrets.");

@@ -236,6 +236,8 @@ struct HistoryConfig {
   std::string former_keys;
   /// The newest seal also goes to the archive's bucket or folder, where a node with a new disk finds it.
   bool anchor_in_archive = false;
+  /// A person confirms the date, after the ledger has rested for long.
+  std::string today_is;
 };
 
 /// [concerns]: from when on something is one.

@@ -292,6 +292,7 @@ std::vector<Setting<Config>> make_config_settings() {
       number<Config>("history.seal_every_s", AT(history.seal_every), 1, 86'400, "seconds"),
       text<Config>("history.former_keys", AT(history.former_keys), "public keys with commas between them"),
       on_off<Config>("history.anchor_in_archive", AT(history.anchor_in_archive)),
+      text<Config>("history.today_is", AT(history.today_is), "a day, such as 2026-12-31 | empty"),
       path<Config>("archive.folder", AT(archive.folder), "a folder that exists | empty"),
       text<Config>("archive.s3_url", AT(archive.s3_url), "https://…/BUCKET | empty"),
       text<Config>("archive.s3_region", AT(archive.s3_region), "such as eu-west-3"),

@@ -7,6 +7,7 @@
 #include "text/time.hpp"
 
 #include <atomic>
+#include <cstdlib>
 
 namespace settled {
 
@@ -15,10 +16,13 @@ class BelievedClock {
   BelievedClock(Clock wall, Clock steady)
       : wall_(std::move(wall)), steady_(std::move(steady)), origin_(wall_() - steady_()) {}
 
-  /// A start more than a year after the ledger's last event is such a jump, too. 0: there is no event.
-  void ledger_ends_at(Micros last_event) {
-    if (last_event != 0 && wall_() - last_event > micros(std::chrono::days(366)))
-      origin_ = last_event - steady_();
+  /// A start 90 days after the last believed time is such a jump, too, unless a person has confirmed that
+  /// day. 0: there is none.
+  void go_on_from(Micros last_believed, Micros confirmed_day) {
+    const Micros shown = wall_();
+    const bool is_confirmed = std::abs(shown - confirmed_day) < 2 * jump_min;
+    if (last_believed != 0 && shown - last_believed > 90 * jump_min && !is_confirmed)
+      origin_ = last_believed - steady_();
   }
 
   Micros now() const {

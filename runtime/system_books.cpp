@@ -191,7 +191,8 @@ void System::Impl::wait_for_the_books() {
   database_url.fenced = true;  // for all actors that start from now on
   outlast_former_owners(database_url);
   const auto end = read_installation(database_url.text());
-  believed.ledger_ends_at(end.last_event_at);
+  believed.go_on_from(last_believed_time(database_url.text()),
+                      time_from(config.history.today_is).value_or(0));
   const Micros newest = std::max(end.last_event_at, unix_ms_of(end.newest_id) * 1'000) + 1'000;
   // An id that is further ahead is from a clock that has jumped, and must not drag all others along.
   if (newest < clock() + micros(1h)) ids_from = newest;
@@ -200,6 +201,7 @@ void System::Impl::wait_for_the_books() {
   for (const auto& name : books.records_seen().identities_that_came_back(records.get()))
     revoke_again(*actors, ledger, identity_type, name);
   note_environment(database_url.text(), to_string(config.environment), clock());
+  note_whether_backups_are_encrypted(database_url.text(), !config.storage.encrypt_for.empty());
   // Before the rails start, so that nothing leaves on an older list.
   self->request(ledger, 60s, ScreenAgain{})
       .receive([](const Count&) {}, [&](const caf::error& e) { why = actors->render(e); });

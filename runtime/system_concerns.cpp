@@ -24,7 +24,9 @@ void show_in_metric(Metrics& metrics, const std::vector<Concern>& all) {
 
 FrontActors System::Impl::with_concerns(FrontActors others) {
   ConcernSources sources{
-      .health = others.health, .scheduler = others.scheduler, .ledger = others.ledger, .clock = clock};
+      .health = others.health, .scheduler = others.scheduler, .ledger = others.ledger, .clock = [this] {
+        return believed.now();
+      }};
   if (others.ledger) {
     const ConcernsConfig& from = config.concerns;
     const ConcernLimits limits{from.large_break,          from.break_age,

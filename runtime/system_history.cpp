@@ -80,6 +80,7 @@ ArchivistActor System::Impl::start_archivist(const char* name) {
       .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
                   archive.retain, [this] { return goes_on(); }, config.storage.encrypt_for,
                   hmac_sha256_hex(process.secret_key, "archive files")},
+      .folder = archive.folder,
       .statements =
           config.statements.s3_url.empty() ? nullptr : make_s3_archive(s3_settings_of(config.statements)),
       .seals = process.seals,

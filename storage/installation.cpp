@@ -46,6 +46,23 @@ bool has_event(const std::string& database_url, std::int64_t number, const Diges
               .empty();
 }
 
+Micros last_believed_time(const std::string& database_url) {
+  return pqxx::nontransaction(*pg_connect(database_url))
+      .exec1("select (extract(epoch from believed_at) * 1000000)::bigint from installation")[0]
+      .as<Micros>(0);
+}
+
+void note_whether_backups_are_encrypted(const std::string& database_url, bool encrypted) {
+  pqxx::nontransaction(*pg_connect(database_url))
+      .exec_params0("update installation set encrypts_backups = $1 where encrypts_backups <> $1", encrypted);
+}
+
+bool backups_are_encrypted(const std::string& database_url) {
+  return pqxx::nontransaction(*pg_connect(database_url, PgServer::any))
+      .exec1("select encrypts_backups from installation")[0]
+      .as<bool>();
+}
+
 void note_backup(const std::string& database_url, Micros at) {
   pqxx::nontransaction(*pg_connect(database_url))
       .exec_params0("update installation set backed_up_at = $1", rfc3339(at));

@@ -40,6 +40,11 @@ void note_environment(const std::string& database_url, std::string_view name, Mi
 /// Marks a database that has gone back in time. The next settled on it begins a quarantine, whatever its data
 /// folder has seen.
 void note_restore(const std::string& database_url);
+/// 0: no node has noted one.
+Micros last_believed_time(const std::string& database_url);
+/// So that a backup which cannot read the configuration is not written plain.
+void note_whether_backups_are_encrypted(const std::string& database_url, bool encrypted);
+bool backups_are_encrypted(const std::string& database_url);
 /// A backup has all that was committed at this time.
 void note_backup(const std::string& database_url, Micros at);
 

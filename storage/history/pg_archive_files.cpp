@@ -101,7 +101,9 @@ std::vector<std::string> ArchiveFiles::purge() {
     from archives a where a.seal = f.archive and purged_at is null)",
                       now, rules_.anonymous_after.count(), rules_.retain.count());
   const auto due = session.exec_params(R"(
-    select name, version, archive is not null and not found_for_purge as must_be_there from archive_files
+    select name, version, archive is not null and not found_for_purge as must_be_there,
+           archive is null and checked_at is null as may_be_unwritten
+    from archive_files
     where purged_at is null and (archive is null or due_since + '7 days' <= $1) and (version = '' or locked_until < $1) order by name)",
                                        now);
   std::vector<std::string> names;
@@ -114,6 +116,10 @@ std::vector<std::string> ArchiveFiles::purge() {
                                " is not there, so it cannot be purged. Mount the archive's disk");
     session.exec_params("update archive_files set found_for_purge = true where name = $1", name);
     rules_.store->remove(name, file[1].c_str());
+    if (file["may_be_unwritten"].as<bool>()) {
+      session.exec_params("delete from archive_files where name = $1", name);
+      continue;
+    }
     session.exec_params("update archive_files set purged_at = $2 where name = $1", name, now);
     names.push_back(name);
   }

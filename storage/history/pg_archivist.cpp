@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <pqxx/pqxx>
 
+#include <filesystem>
+
 namespace settled {
 namespace {
 /// Throws if a seal is not ours, or one that we have seen is gone.
@@ -16,9 +18,21 @@ void watch_seals(pqxx::transaction_base& tx, const ArchivistSettings& settings) 
     throw std::runtime_error(fault.in(Lang::en));
 }
 
+/// An empty mount point looks like an archive without files. So the folder gets a mark when it is first seen.
+void expect_mounted(PgConnection& db, const std::filesystem::path& folder) {
+  pqxx::nontransaction session(db);
+  const auto mark = folder / ".settled";
+  if (!session.exec_params("select from installation where archive_folder <> $1", folder.string()).empty()) {
+    std::filesystem::create_directory(mark);
+    session.exec_params0("update installation set archive_folder = $1", folder.string());
+  }
+  if (!exists(mark))
+    throw std::runtime_error(fmt::format(
+        "{0} is not there. Mount the archive's disk. If it is a new one: mkdir {0}", mark.string()));
+}
+
 /// Otherwise a wrong setting would show only with the first export, a year later.
-void try_stores(PgConnection& db, const ArchivistSettings& settings) {
-  if (settings.statements) settings.statements->probe();
+void try_archive(PgConnection& db, const ArchivistSettings& settings) {
   const ArchiveRules& archive = settings.archive;
   if (!archive.encrypt_for.empty()) [[maybe_unused]]
     const PgpRecipient usable(archive.encrypt_for);
@@ -30,11 +44,16 @@ void try_stores(PgConnection& db, const ArchivistSettings& settings) {
   if (!newest.empty() && !archive.store->can_remove(newest[0][0].c_str()))
     throw std::runtime_error(
         fmt::format("the archive's file {} is not there. Mount the archive's disk", newest[0][0].c_str()));
+  if (!settings.folder.empty()) expect_mounted(db, settings.folder);
 }
 
 std::string look_after(const ArchivistSettings& settings, Micros now) {
   const auto db = connect_for_history(settings.database_url);
   const auto watch = cancel_unless(*db, settings.archive.keep_going);
+  pqxx::nontransaction(*db).exec_params0(
+      "update installation set believed_at = $1 where (abs(extract(epoch from believed_at - "
+      "$1::timestamptz)) < 3600) is not true",
+      rfc3339(now));
   make_partitions_for(*db, now, settings.archive.store != nullptr);
   analyse_grown_tables(*db);
   pqxx::work tx(*db);
@@ -46,7 +65,8 @@ std::string look_after(const ArchivistSettings& settings, Micros now) {
         bound);
   const int partitions = tx.exec1("select count(*) from history_partitions")[0].as<int>();
   tx.commit();
-  try_stores(*db, settings);
+  if (settings.statements) settings.statements->probe();
+  try_archive(*db, settings);
   return fmt::format("{} seals, {} partitions", seals, partitions);
 }
 
@@ -63,8 +83,10 @@ void expect_no_month_held_up(pqxx::transaction_base& tx, const ArchiveRules& rul
 
 std::string move_to_archive(const ArchivistSettings& settings, Micros now) {
   if (!settings.archive.store) return "no archive is set up";
+  if (settings.quarantined()) return "it waits for the end of the quarantine";
   // An export has files that belong to no archive yet. Another process must not take them for leftovers.
   const auto turn = pg_connect(settings.database_url);
+  try_archive(*turn, settings);
   pqxx::nontransaction session(*turn);
   session.exec1("set idle_session_timeout = 0; select pg_advisory_lock('archives'::regclass::bigint)");
   watch_seals(session, settings);

@@ -16,6 +16,7 @@ struct ArchivistSettings {
   DatabaseUrl database_url;
   SealKey key;
   ArchiveRules archive;
+  std::string folder;                        // of the archive; empty: it has none
   std::shared_ptr<ArchiveStore> statements;  // their bucket, only to probe it; null: there is none
   std::shared_ptr<SealGuard> seals;
   /// A restored backup lacks seals, which its quarantine says already.

@@ -172,6 +172,7 @@ test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_w
 
   stop_settled
   mkdir backups
+  ends_with 78 env -u SETTLED_STORAGE_ENCRYPT_FOR settlectl backup backups
   ends_with 0 settlectl backup backups
   [[ $(find backups -type f | wc -l) == 2 ]]
   mv settled-dev/postgres lost
@@ -201,6 +202,17 @@ test_a_webhook_that_was_off_while_its_month_left_is_a_concern() {
   eventually archives_so_that 'count(*) = 1 from archives'
   call 200 concerns
   said 'was off while its events left'
+}
+
+test_no_month_goes_to_an_empty_mount_point() {
+  live_a_month
+  use_folder
+  restart
+  ends_with 0 settlectl jobs run history
+  mv archive unmounted && mkdir archive
+  ends_with 1 settlectl jobs run archive
+  said "Mount the archive's disk"
+  books_say 'count(*) = 0 from archive_files'
 }
 
 test_each_table_can_be_published() {

@@ -32,3 +32,21 @@ test_a_bundle_has_the_state_of_the_server_and_no_secret_name_or_sum() {
   ends_with 1 grep -E "banque-privee|Awa|DAKRSNDA|XOF|127\.0|$PWD|$(<hmac)|$(<settled-dev/api_key)" report.json
   ends_with 73 settlectl doctor --bundle report.json
 }
+
+test_a_clock_that_is_two_years_ahead_is_doubted_until_a_person_confirms_the_day() {
+  # shellcheck source=tests/install/history_fixture.sh
+  source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
+  start_development
+  ends_with 0 settlectl jobs run history
+  in_books "update installation set believed_at = believed_at - interval '2 years'"
+  for _ in 1 2; do
+    restart
+    ends_with 0 settlectl jobs run history
+    ends_with 1 settlectl status
+    said history.today_is
+  done
+  SETTLED_HISTORY_TODAY_IS=$(date -u +%F) restart
+  ends_with 0 settlectl jobs run history
+  restart
+  eventually ends_with 0 settlectl status
+}

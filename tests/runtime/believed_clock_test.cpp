@@ -22,10 +22,11 @@ BOOST_FIXTURE_TEST_CASE(a_jump_of_two_years_is_not_followed_and_ends_with_its_co
   BOOST_TEST(believed.now() == wall);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_ledger_may_rest_for_months_but_not_for_years, TwoClocks) {
-  believed.ledger_ends_at(start - 300 * day);
+BOOST_FIXTURE_TEST_CASE(after_a_long_rest_a_person_confirms_the_day, TwoClocks) {
+  believed.go_on_from(start - 80 * day, 0);
+  believed.go_on_from(start - 730 * day, start);
   BOOST_TEST(believed.now() == start);
-  believed.ledger_ends_at(start - 730 * day);
+  believed.go_on_from(start - 730 * day, start - 700 * day);
   BOOST_TEST(believed.now() == start - 730 * day);
 }
 

@@ -53,9 +53,9 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
     {"remedy_clock", "Set both clocks by NTP.", "Réglez les deux horloges par NTP."},
     {"clock_has_jumped",
      "it shows {shown}, and {expected} was expected. Reports, archive and purges keep to the earlier time. "
-     "If the clock is right, run settlectl jobs run history, and restart settled",
+     "If the clock is right, restart settled with the date in history.today_is",
      "elle indique {shown} au lieu de {expected}. Rapports, archive et purges s'en tiennent à l'heure "
-     "attendue. Si l'horloge est juste, lancez settlectl jobs run history, et redémarrez settled"},
+     "attendue. Si l'horloge est juste, redémarrez settled avec la date dans history.today_is"},
     {"concern_job", "A job has failed, or is overdue", "Une tâche a échoué, ou est en retard"},
     {"remedy_job", "Remove the cause, and run settlectl jobs run NAME.",
      "Supprimez la cause, et lancez settlectl jobs run NOM."},

@@ -65,6 +65,11 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"pgp_keys", "it has {count} keys", "il contient {count} clés"},
     {"pgp_key_is_secret", "{file} has a secret key. Keep that offline, and give what gpg --export writes",
      "{file} contient une clé secrète. Gardez-la hors ligne, et donnez ce que gpg --export écrit"},
+    {"backup_needs_its_key",
+     "The backups of this ledger are encrypted, and storage.encrypt_for was not found here. Give --config or "
+     "--encrypt-for.",
+     "Les sauvegardes de ce grand livre sont chiffrées, et storage.encrypt_for est introuvable ici. Donnez "
+     "--config ou --encrypt-for."},
     {"backup_encrypted", "Then it was encrypted for the key {key}.",
      "Il a ensuite été chiffré pour la clé {key}."},
     {"decrypt_backup_first",

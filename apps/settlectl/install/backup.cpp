@@ -25,6 +25,7 @@
 #include <fcntl.h>
 #include <fstream>
 #include <sstream>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace settled::ctl {
@@ -219,6 +220,11 @@ int back_up(const Context& context, const BackupFlags& o) {
                say_install("backup_folder", file.parent_path().string(), std::strerror(errno)));
   const LedgerDatabase database(context, o, LedgerDatabase::IfNone::refuse);
   if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_there"));
+  constexpr int first_schema_with_encryption = 68;
+  if (!recipient && database.survey().schema >= first_schema_with_encryption &&
+      backups_are_encrypted(database.url()))
+    throw Stop(exit_config, say_history("backup_needs_its_key"));
+  ::umask(S_IRWXG | S_IRWXO);
 
   const Micros began = wall_time();
   const PartFile dump(file), sum(sum_file);
