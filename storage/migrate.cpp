@@ -130,6 +130,17 @@ namespace {
 /// To replace a view, we must wait for its readers. A takeover has no time for that.
 enum class Views : bool { replaced, kept_if_ours };
 
+/// Until schema 61 some tables have no replica identity, so a publication would refuse a migration's updates.
+constexpr int first_schema_with_identities = 61;
+constexpr const char* identify_published_rows = R"(
+  do $$ declare name regclass; begin
+    for name in select t.oid from pg_publication_tables p join pg_class t on t.oid = to_regclass(quote_ident(tablename))
+                where schemaname = current_schema() and pg_has_role(relowner, 'usage') and relreplident = 'd'
+                  and pg_get_replica_identity_index(t.oid) is null loop
+      execute format('alter table %s replica identity full', name);
+    end loop;
+  end $$)";
+
 int migrate_in(PgConnection& db, Views views) {
   pqxx::nontransaction session(db);
   // The role may have a limit. But a migration may write a large table anew, here or in another starter.
@@ -144,6 +155,7 @@ int migrate_in(PgConnection& db, Views views) {
   for (const auto& file : migrations_after(applied)) {
     session.exec("begin");
     session.exec(drop_lists);  // a view would keep its tables from being changed
+    if (file.number < first_schema_with_identities) session.exec(identify_published_rows);
     session.exec(std::string(file.sql));
     session.exec("insert into schema_migrations(number, name) values (" + std::to_string(file.number) + ", " +
                  session.quote(std::string(file.name)) + ")");

@@ -201,3 +201,16 @@ test_the_commands_of_the_timer_keep_a_week_of_backups() {
   ends_with 0 bash -e unit
   [[ $(echo backups/*.dump) == backups/by-hand.dump\ backups/settled-2*Z.dump && ! -e backups/settled-oldZ.dump ]]
 }
+
+test_a_database_that_publishes_all_tables_is_migrated_and_restored() {
+  start_postgres
+  local books
+  books=$(new_database books)
+  sql 'create publication warehouse for all tables' "${admin_url%/*}/books" 2>said
+  DATABASE_URL=$books start_development
+  open_accounts
+  pay one
+  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl restore books.dump --database-url "$(new_database copy)"
+  said 'left out'
+}

@@ -70,6 +70,11 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "--encrypt-for.",
      "Les sauvegardes de ce grand livre sont chiffrées, et storage.encrypt_for est introuvable ici. Donnez "
      "--config ou --encrypt-for."},
+    {"publications_left_out",
+     "This role cannot create the backup's publications, so they are left out. Have a superuser create them "
+     "again.",
+     "Ce rôle ne peut pas créer les publications de la sauvegarde : elles sont omises. Faites-les recréer "
+     "par un superutilisateur."},
     {"backup_encrypted", "Then it was encrypted for the key {key}.",
      "Il a ensuite été chiffré pour la clé {key}."},
     {"decrypt_backup_first",

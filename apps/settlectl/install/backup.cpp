@@ -253,6 +253,18 @@ int back_up(const Context& context, const BackupFlags& o) {
   return exit_ok;
 }
 
+void fill_from(const std::string& file, const LedgerDatabase& database) {
+  std::vector<std::string> words{"--single-transaction", "--no-owner",      "--no-privileges",
+                                 "--no-password",        database.dbname(), file};
+  auto restored = database.run("pg_restore", words);
+  if (restored.code != 0 && restored.said.find(" PUBLICATION ") != std::string::npos) {
+    print_err(say_history("publications_left_out"));
+    words.insert(words.begin(), "--no-publications");
+    restored = database.run("pg_restore", words);
+  }
+  if (restored.code != 0) throw Stop(exit_cannot_write, say_install("restore_failed", restored.said));
+}
+
 int restore(const Context& context, const BackupFlags& o) {
   const auto file = fs::absolute(o.file).string();
   if (!fs::is_regular_file(file) || ::access(file.c_str(), R_OK) != 0)
@@ -271,9 +283,7 @@ int restore(const Context& context, const BackupFlags& o) {
   if (schema > this_build.schema)
     throw Stop(exit_data, say_install("backup_too_new", o.file, schema, this_build.schema));
 
-  const auto restored = database.run("pg_restore", {"--single-transaction", "--no-owner", "--no-privileges",
-                                                    "--no-password", database.dbname(), file});
-  if (restored.code != 0) throw Stop(exit_cannot_write, say_install("restore_failed", restored.said));
+  fill_from(file, database);
   // A migration can take long, and a restore that is ended during it must leave the mark.
   if (schema < first_schema_with_mark) migrate(database.url());
   if (!o.nothing_lost) note_restore(database.url());
