@@ -1,6 +1,6 @@
 #include "api/desk.hpp"
 
-#include "text/catalogue/history.hpp"
+#include "domain/archived.hpp"
 
 namespace settled {
 
@@ -25,6 +25,6 @@ void Desk::await(SettlementId id, std::chrono::milliseconds patience,
 
 void answer_error(Requester& asker, const caf::error& why) {
   if (why != in_archive) return asker.fail(no_answer(why));
-  asker.decline({Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")});
+  asker.decline(in_the_archive());
 }
 }  // namespace settled

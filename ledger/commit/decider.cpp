@@ -1,6 +1,7 @@
 #include "ledger/commit/decider.hpp"
 
 #include "domain/access/access_key.hpp"
+#include "domain/archived.hpp"
 #include "domain/bank.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
@@ -232,7 +233,9 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
       return same_transfer_or_not(*first, item.order.order);
   }
   if (item.order.order.parent && !original->id)
-    return {.refusal = {Errc::not_found, "path:id", say_account("no_transfer")}};
+    return {.refusal = store_.is_archived(item.order.order.parent)
+                           ? in_the_archive()
+                           : Refusal{Errc::not_found, "path:id", say_account("no_transfer")}};
   const auto place = batch_.rows.opened.size();
   auto result =
       mutant("no_unique_idempotency") ? record(caller, item, original) : open_try(caller, item, original);

@@ -152,6 +152,8 @@ class LedgerStore {
   virtual std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) = 0;
   /// False: there is no netting, so orders need not ask.
   virtual bool may_have_nettings() const = 0;
+  /// For an id that `find` does not know.
+  virtual bool is_archived(SettlementId) { return false; }
   /// Was this break ever opened with this text?
   virtual bool break_was_told(const std::string& kind, SettlementId settlement,
                               const std::string& detail) = 0;

@@ -1,5 +1,6 @@
 #include "storage/bulk/pg_bulk.hpp"
 
+#include "messages/reading.hpp"
 #include "storage/bulk/pg_bulk_check.hpp"
 #include "storage/bulk/pg_bulk_decisions.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
@@ -11,7 +12,6 @@
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
-#include "text/catalogue/history.hpp"
 
 #include <pqxx/pqxx>
 
@@ -97,7 +97,7 @@ BulkPortionBegun answer(pqxx::work& tx, const BeginBulkPortion& q) {
 
 BulkFound answer(pqxx::work& tx, const KeepBulkPortion& q) {
   auto job = read_bulk_job(tx, q.job, true);
-  if (!job) return no_bulk_job(q.job);
+  if (!job) return no_bulk_job(tx, q.job);
   tx.exec_params0("delete from bulk_portions where id = $1", q.portion);
   job->refused += refuse_bulk_rows(tx, q.job, q.refused);
   job->last_row = std::max(job->last_row, q.last_row);
@@ -115,9 +115,7 @@ BulkEvents answer(pqxx::work& tx, const ReadBulkEvents&) { return read_bulk_even
 
 BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
   auto job = read_bulk_job(tx, q.job);
-  if (!job && is_archived_id(tx, q.job.uuid))
-    return bulk_refused({Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")});
-  if (!job || !job->shown()) return no_bulk_job(q.job);
+  if (!job || !job->shown()) return no_bulk_job(tx, q.job);
   if (job->state == BulkState::CHECKED) job->twins = twins_of(tx, *job);
   return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
 }
@@ -160,7 +158,11 @@ BulkPage answer(pqxx::work& tx, const ListBulks& q) {
   return page;
 }
 
-BulkItemPage answer(pqxx::work& tx, const ReadBulkItems& q) { return read_bulk_items(tx, q); }
+BulkItemPage answer(pqxx::work& tx, const ReadBulkItems& q) {
+  auto page = read_bulk_items(tx, q);
+  if (!page.job && is_archived_id(tx, q.job.uuid)) throw InArchive();
+  return page;
+}
 
 /// Answers on the connection. If it has died since the last time, or dies now, tries once more on a new one.
 template <class Question>
@@ -178,6 +180,8 @@ auto ask(PgBulkSelf self, const Question& q)
       tx.commit();
       db->expect_replicated();
       return answered;
+    } catch (const InArchive&) {
+      return caf::make_error(in_archive);
     } catch (const std::exception& e) {
       db.reset();
       if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());

@@ -71,7 +71,7 @@ bool take_failed_rows(pqxx::transaction_base& tx, BulkJob& job) {
 
 BulkFound begin_bulk_check(pqxx::transaction_base& tx, const BeginBulk& q) {
   const auto kept = read_bulk_job(tx, q.job.id, true);
-  if (kept ? kept->state != BulkState::CHECKING : q.again) return no_bulk_job(q.job.id);
+  if (kept ? kept->state != BulkState::CHECKING : q.again) return no_bulk_job(tx, q.job.id);
   BulkJob job = kept.value_or(q.job);
   if (!job.account) {
     const auto wallet = wallet_of_sender(tx, q.sender);
@@ -147,7 +147,7 @@ Count drop_bulk_job(pqxx::transaction_base& tx, const DropBulk& q) {
 
 BulkFound end_bulk_check(pqxx::transaction_base& tx, const EndBulkCheck& q) {
   const auto kept = read_bulk_job(tx, q.job.id, true);
-  if (!kept) return no_bulk_job(q.job.id);
+  if (!kept) return no_bulk_job(tx, q.job.id);
   if (kept->state != BulkState::CHECKING || kept->checks != q.job.checks)
     return {.found = view_bulk_job(tx, *kept), .refusals = {}};
   BulkJob job = q.job;

@@ -129,7 +129,7 @@ void record_change(pqxx::transaction_base& tx, const BulkJob& job, std::string_v
 BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   if (q.step == BulkStep::approve) wait_for_other_approvals(tx);
   auto job = read_bulk_job(tx, q.job, true);
-  if (!job || !job->shown()) return no_bulk_job(q.job);
+  if (!job || !job->shown()) return no_bulk_job(tx, q.job);
   const auto shown = [&] { return BulkFound{.found = view_bulk_job(tx, std::move(*job)), .refusals = {}}; };
   const auto to = next(job->state, q.step);
   if (!to)

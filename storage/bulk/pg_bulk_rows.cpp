@@ -1,5 +1,7 @@
 #include "storage/bulk/pg_bulk_rows.hpp"
 
+#include "domain/archived.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
@@ -250,7 +252,8 @@ std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool
 }
 
 BulkFound bulk_refused(Refusal why) { return {.found = {}, .refusals = {std::move(why)}}; }
-BulkFound no_bulk_job(BulkId id) {
+BulkFound no_bulk_job(pqxx::transaction_base& tx, BulkId id) {
+  if (is_archived_id(tx, id.uuid)) return bulk_refused(in_the_archive());
   return bulk_refused(
       {Errc::not_found, "path:id", say_bulk("bulk_no_job", id.text()), say_request("id_form")});
 }

@@ -22,7 +22,7 @@ std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool
 std::vector<BulkJob> read_bulk_jobs(pqxx::transaction_base& tx, const std::string& which);
 
 BulkFound bulk_refused(Refusal why);
-BulkFound no_bulk_job(BulkId id);
+BulkFound no_bulk_job(pqxx::transaction_base& tx, BulkId id);
 std::optional<Account> read_paying_account(pqxx::transaction_base& tx, const BulkJob& job);
 
 /// The column list of a select from bulk_rows, and its rows.

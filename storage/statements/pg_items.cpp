@@ -1,7 +1,6 @@
 #include "storage/statements/pg_items.hpp"
 
 #include "storage/rows/pg_settlement_row.hpp"
-#include "text/catalogue/history.hpp"
 
 #include <fmt/format.h>
 
@@ -137,9 +136,5 @@ std::string reopening(const std::string& change, const std::string& which) {
       insert into reconciliation_open_items(account_id, is_line, id)
       select account_id, true, unnest(lines) from ended union all select account_id, false, unnest(entries) from ended)",
                      change, which);
-}
-
-Refusal refusal_of_archived() {
-  return {Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")};
 }
 }  // namespace settled

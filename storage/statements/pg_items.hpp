@@ -75,5 +75,4 @@ std::vector<ItemView> view_entries(StatementWork& work, const Account& account, 
 /// `change` is "delete from reconciliation_matches", or an update of it.
 std::string reopening(const std::string& change, const std::string& which);
 
-Refusal refusal_of_archived();
 }  // namespace settled

@@ -1,5 +1,6 @@
 #include "storage/statements/pg_matches.hpp"
 
+#include "domain/archived.hpp"
 #include "storage/statements/pg_parts.hpp"
 #include "text/catalogue/reconciliation.hpp"
 
@@ -139,7 +140,7 @@ Result<MatchView> undo_match(StatementWork& work, std::int64_t id, const std::st
   if (work.run(reopening(undo, "id = $1"), id, by).affected_rows() == 0)
     work.run(std::string(undo) + " where id = $1 and state = 'suggested'", id, by);
   if (!work.run("select from reconciliation_matches where id = $1 and state = 'matched'", id).empty())
-    return refusal_of_archived();
+    return in_the_archive();
   auto found = read_matches(work, "m.id = $1", std::to_string(id));
   if (found.empty()) return no_such_match(id);
   return std::move(found.front());

@@ -1,4 +1,5 @@
 // A file becomes evidence, is withdrawn, or is taken back by two people.
+#include "domain/archived.hpp"
 #include "storage/statements/pg_files.hpp"
 #include "text/catalogue/reconciliation.hpp"
 
@@ -150,7 +151,7 @@ std::optional<Refusal> withdraw_file(StatementWork& work, StatementFileId file) 
   if (found.front().standing == FileStanding::evidence)
     return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("evidence_stays", file.text()),
                    say_reconciliation("two_take_it_back", file.text())};
-  if (found.front().archived) return refusal_of_archived();
+  if (found.front().archived) return in_the_archive();
   if (found.front().standing != FileStanding::withdrawn && has_bookings(work, id))
     return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("file_has_bookings", file.text()),
                    say_reconciliation("two_take_it_back", file.text())};

@@ -1,5 +1,6 @@
 #include "storage/statements/pg_statement_reader.hpp"
 
+#include "domain/archived.hpp"
 #include "security/secrets/file_cipher.hpp"
 #include "storage/statements/pg_files.hpp"
 #include "storage/statements/pg_matches.hpp"
@@ -82,7 +83,7 @@ ProofFound found(StatementWork& work, const ReadProof& q, const StatementFiles&)
     return {.refusal = {Errc::not_found, "path:id", say_reconciliation("not_our_account", q.account.text()),
                         say_reconciliation("nostro_or_treasury")}};
   if (!work.run("select from archive_end where nullif($1, '')::date < last_at::date", q.day).empty())
-    return {.refusal = refusal_of_archived()};
+    return {.refusal = in_the_archive()};
   auto proof = read_proof(work, *account, q.day, true);
   if (!proof)
     return {.refusal = {Errc::not_found, "path:id", say_reconciliation("no_statement_yet", q.account.text()),

@@ -1,5 +1,6 @@
 #include "storage/write/pg_ledger_store.hpp"
 
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_undecided.hpp"
@@ -212,6 +213,10 @@ class PgLedgerStore final : public LedgerStore {
   }
 
   bool may_have_nettings() const override { return has_nettings_; }
+
+  bool is_archived(SettlementId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return is_archived_id(tx, id.uuid); });
+  }
 
   bool break_was_told(const std::string& kind, SettlementId settlement, const std::string& detail) override {
     return look_up([&](pqxx::transaction_base& tx) {

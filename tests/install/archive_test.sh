@@ -35,8 +35,11 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   ends_with 0 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
 
   for path in {settlements,payments}/"$old"{,/timeline} "payouts/out_${old#set_}" \
-    "bulk/blk_${old#set_}" 'find?text='{"$old",OLD-1}; do call 410 "$path"; done
+    "bulk/blk_${old#set_}"{,/rows,/result} 'find?text='{"$old",OLD-1}; do call 410 "$path"; done
   call 410 "settlements/$old/compensate" --json '{"reason":"it came back"}'
+  for path in {transfers,payments}/"$old"/refund "bulk/blk_${old#set_}/"{stop,rerun}; do
+    call 410 "$path" -H "Idempotency-Key: $path" --json '{}'
+  done
   order 410 old-key OLD-1
   said "$old" 'Nothing was paid'
   order 409 new-key OLD-1

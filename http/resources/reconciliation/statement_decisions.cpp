@@ -1,9 +1,9 @@
 #include "http/resources/reconciliation/statement_decisions.hpp"
 
+#include "domain/archived.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/upload.hpp"
-#include "text/catalogue/history.hpp"
 #include "text/catalogue/reconciliation.hpp"
 #include "text/closest_name.hpp"
 #include "text/encoding/hex.hpp"
@@ -89,14 +89,13 @@ Task accept_statement_file(Call& call) {
 }
 
 Task retract_statement_file(Call& call) {
-  return propose_about_file(
-      call, statement_retraction_type, [](const ImportedFile& file) -> std::optional<Refusal> {
-        if (file.archived)
-          return Refusal{Errc::archived, "", say_history("in_archive"), say_history("ask_for_archive")};
-        if (file.standing != FileStanding::withdrawn) return std::nullopt;
-        return Refusal{Errc::illegal_transition, "path:id",
-                       say_reconciliation("file_is_gone", file.id.text())};
-      });
+  return propose_about_file(call, statement_retraction_type,
+                            [](const ImportedFile& file) -> std::optional<Refusal> {
+                              if (file.archived) return in_the_archive();
+                              if (file.standing != FileStanding::withdrawn) return std::nullopt;
+                              return Refusal{Errc::illegal_transition, "path:id",
+                                             say_reconciliation("file_is_gone", file.id.text())};
+                            });
 }
 
 }  // namespace settled
