@@ -41,9 +41,8 @@ ConcernKind kind_of_health_item(std::string_view name) {
 void add_health(const HealthReport& report, std::vector<Concern>& all) {
   bool explains_readiness = report.ready;
   for (const HealthItem& item : report.items) {
-    // What a restore has lost belongs to its quarantine. In a ready process, sends only wait for the first
-    // check.
-    if (item.ok || item.name == "lost" || (item.name == "sending" && report.ready)) continue;
+    // What a restore has lost belongs to its quarantine.
+    if (item.ok || item.name == "lost" || (item.name == "sending" && report.awaits_first_check)) continue;
     const ConcernKind kind = kind_of_health_item(item.name);
     // The ledger comes first, and names the cause.
     if (kind == ConcernKind::database && std::ranges::count(all, kind, &Concern::kind) > 0) continue;

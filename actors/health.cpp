@@ -56,7 +56,8 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
   // Not ready: new orders could not leave. The intake and inquiries go on all the same.
   const auto stopped = sources.sends_stopped();
   const auto waits = sources.sends_wait();
-  if (stopped.empty() && !waits.empty())
+  all->report.awaits_first_check = stopped.empty() && !waits.empty();
+  if (all->report.awaits_first_check)
     all->report.items.push_back({"sending", false, waits});
   else
     all->must({"sending", stopped.empty(), stopped.empty() ? "allowed" : stopped});

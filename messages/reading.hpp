@@ -188,6 +188,7 @@ struct HealthReport {
   std::int64_t in_flight = 0, unknown = 0, recovering = 0;
   std::int64_t waiting = 0;  // orders without a hold
   std::vector<RailLoad> rails = {};
+  bool awaits_first_check = false;  // that is all that holds up the sends
 };
 
 }  // namespace settled
