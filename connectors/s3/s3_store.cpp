@@ -112,10 +112,9 @@ class S3Call {
   /// Of the XML of an error.
   std::string element(const std::string& name) const {
     constexpr std::size_t size_max = 200;
-    const auto tag = answer_.find('<' + name + '>');
-    if (tag == std::string::npos) return {};
-    const auto first = tag + name.size() + 2;
-    auto text = answer_.substr(first, std::min(size_max, answer_.find('<', first) - first));
+    pugi::xml_document error;
+    error.load_string(answer_.c_str());
+    auto text = std::string(error.child("Error").child_value(name.c_str())).substr(0, size_max);
     return valid_utf8(text) && !has_control(text) ? text : excerpt(text);
   }
 

@@ -111,9 +111,9 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "{time}."},
     {"seal_of_other_key",
      "a seal is signed by the unknown key {key}. If the house has used it before, add it to "
-     "history.former_keys",
+     "history.former_keys, and for webhooks set security.former_secret_key",
      "un sceau est signé par la clé inconnue {key}. Si la maison l'a utilisée autrefois, ajoutez-la à "
-     "history.former_keys"},
+     "history.former_keys, et pour les webhooks définissez security.former_secret_key"},
     {"records_changed",
      "an event, entry or payment of period {number} was changed after it was sealed at {time}",
      "un événement, une écriture ou un paiement de la période {number} a été modifié après son scellement du "
