@@ -67,7 +67,11 @@ struct PaymentHistory {
   bool may_be_unpaid = false;  // it has had a break late_refusal
   bool at_its_bank = false;    // its bank has said that it has it, or a debit with its reference is a break
   std::vector<PaymentFact> facts = {};
-  JournalId netted_by = {};  // a netting of listed obligations has settled its obligation since
+  /// A netting of listed obligations has settled its obligation since, with this amount in its currency.
+  struct Netted {
+    JournalId by;
+    std::int64_t amount;
+  } netted = {};
 };
 
 /// True if money that comes back belongs to the account that has paid. For the other flows a compensation

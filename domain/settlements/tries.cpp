@@ -80,9 +80,11 @@ std::vector<Try> rivals_of(const Try& one, std::vector<Try> all) {
     const bool same_payout = s.order.payout.id && other.order.payout.id == s.order.payout.id;
     return other.id == s.id || (same_payout && !follows(other.id, s.id) && !follows(s.id, other.id));
   });
-  if (const JournalId netting = one.history.netted_by)
-    all.push_back(
-        {.settlement = Settlement{.order = s.order, .status = Status::COMPLETED}, .netting = netting});
+  if (const auto [netting, amount] = one.history.netted; netting) {
+    Settlement paid{.order = s.order, .status = Status::COMPLETED};
+    paid.order.amount.minor = amount;
+    all.push_back({.settlement = std::move(paid), .netting = netting});
+  }
   return all;
 }
 

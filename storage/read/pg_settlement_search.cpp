@@ -88,6 +88,14 @@ const std::string same_order_later = R"(
         = (settlement_transactions.obligation_id, settlement_transactions.from_bank,
            settlement_transactions.to_bank, settlement_transactions.amount, settlement_transactions.currency)
       and later.created_at > settlement_transactions.finalized_at offset 0)";
+const std::string netted_later = R"(
+    select from netted_obligations o join nettings n on n.id = o.netting_id,
+      json_to_recordset(n.obligations::json) owed(id text, "from" text, amount text)
+    where o.obligation_id = settlement_transactions.obligation_id and n.at >= settlement_transactions.created_at
+      and o.from_bank = any(spellings(settlement_transactions.from_bank))
+      and o.to_bank = any(spellings(settlement_transactions.to_bank))
+      and (owed.id, owed."from", replace(owed.amount, '.', '')::bigint) = (o.obligation_id, o.from_bank, settlement_transactions.amount)
+    offset 0)";
 const std::string paid_after_the_end =
     "select settlement_id from breaks where state = 'open' and kind = 'late_success'";
 
@@ -126,6 +134,7 @@ Conditions::Conditions(const ListSettlements& q, std::vector<std::string> wallet
     if (q.is_retry) add("idem_key like 'retry-set\\_%'");
     source_ = unpaid_orders;
     add("not exists (" + same_order_later + ") and id not in (" + paid_after_the_end + ")");
+    add("not exists (" + netted_later + ")");
   }
 }
 

@@ -191,25 +191,27 @@ std::vector<SettlementPtr> read_tries(pqxx::transaction_base& tx, SettlementId f
   return tries;
 }
 
-JournalId read_netting_in_place_of(pqxx::transaction_base& tx, SettlementId settlement) {
-  // The netting of a window ends orders, and these are tries of their own.
+PaymentHistory::Netted read_netting_in_place_of(pqxx::transaction_base& tx, SettlementId settlement) {
+  // The netting of a window lists the ids of its orders, so it is not found: these are tries of their own.
   static const auto query =
       fmt::format(R"(
-      select n.id from settlement_transactions s
+      select n.id, replace(owed.amount, '.', '')::bigint from settlement_transactions s
       join netted_obligations o on o.obligation_id = s.obligation_id
        and o.from_bank = any(spellings(s.from_bank)) and o.to_bank = any(spellings(s.to_bank))
       join nettings n on n.id = o.netting_id and n.at >= s.created_at
-      where s.id = $1 and {} and not exists (
-        select from settlement_transactions where {} and connector = '{}' and finalized_at = n.at offset 0))",
-                  has_an_obligation(), has_obligation("o.obligation_id"), netting_connector);
+      join json_to_recordset(n.obligations::json) owed(id text, "from" text, "to" text, amount text, currency text)
+        on (owed.id, owed."from", owed."to", owed.currency) = (o.obligation_id, o.from_bank, o.to_bank, s.currency::text)
+      where s.id = $1 and {})",
+                  flow_where([](const FlowRow& row) { return row.carrier == Carrier::banks; }));
   const auto rows = tx.exec_params(query, to_string(settlement.uuid));
-  return rows.empty() ? JournalId{} : JournalId{uuid_from(rows[0][0].c_str()).value()};
+  if (rows.empty()) return {};
+  return {{uuid_from(rows[0][0].c_str()).value()}, rows[0][1].as<std::int64_t>()};
 }
 
 std::vector<Try> read_rivals(pqxx::transaction_base& tx, const Settlement& s) {
   std::vector<Try> tries;
   for (SettlementPtr& one : read_tries(tx, first_try_of(s))) tries.push_back({std::move(one)});
-  auto rivals = rivals_of({s, {.netted_by = read_netting_in_place_of(tx, s.id)}}, std::move(tries));
+  auto rivals = rivals_of({s, {.netted = read_netting_in_place_of(tx, s.id)}}, std::move(tries));
   for (Try& rival : rivals) {
     const SettlementId id = rival.settlement->id;
     rival.history.facts = read_facts(tx, {&id, 1})[id];

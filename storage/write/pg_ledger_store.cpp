@@ -199,7 +199,7 @@ class PgLedgerStore final : public LedgerStore {
   PaymentHistory history_of(SettlementId settlement) override {
     return look_up([&](pqxx::transaction_base& tx) {
       auto history = read_history(tx, settlement);
-      if (has_nettings_) history.netted_by = read_netting_in_place_of(tx, settlement);
+      if (has_nettings_) history.netted = read_netting_in_place_of(tx, settlement);
       return history;
     });
   }

@@ -1,4 +1,6 @@
 // An obligation is paid once, whoever orders it and under whatever key.
+#include "domain/settlements/payer_charge.hpp"
+#include "storage/write/pg_known_orders.hpp"
 #include "tests/storage/two_banks.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -15,13 +17,13 @@ struct Owing : tests::TwoBanks {
     return one;
   }
   /// Its bank refuses it, and a netting settles the obligation.
-  SettlementId netted_after_refusal(bool repeat) {
+  SettlementId netted_after_refusal(bool repeat, std::int64_t netted = 100) {
     open_account(AccountKind::vostro, "DAKRSNDA");
     const auto first = submit(rent("k1", 100, repeat)).settlement->id;
     advance(first, {Event::reject}, Outcome::rejected);
     const BookNetting netting{.caller = "test",
                               .idempotency_key = "n",
-                              .obligations = {{"rent", "ABIDCIAB", "DAKRSNDA", {100, vostro.currency}}}};
+                              .obligations = {{"rent", "ABIDCIAB", "DAKRSNDA", {netted, vostro.currency}}}};
     BOOST_REQUIRE_EQUAL(to_string(ask<NettingBooked>(netting).refusal.code), "ok");
     return first;
   }
@@ -98,6 +100,13 @@ BOOST_AUTO_TEST_CASE(a_late_payment_is_not_charged_to_a_payer_who_has_paid_by_a_
   BOOST_TEST(
       ask<ActionAnswered>(charge).refusal.detail.in(Lang::en).starts_with("the payer is charged for jrn_"));
   expect_account(vostro, 900, 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_netting_of_one_franc_leaves_the_rest_of_a_late_payment_to_its_payer) {
+  const auto first = advance(netted_after_refusal(false, 1), {Event::confirm}, Outcome::completed);
+  const auto db = pg_connect(url);
+  pqxx::work tx(*db);
+  BOOST_TEST(uncharged({first}, read_rivals(tx, first)) == 99);
 }
 
 BOOST_AUTO_TEST_CASE(a_new_ledger_writer_knows_what_was_paid) {
