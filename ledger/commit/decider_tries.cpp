@@ -62,6 +62,16 @@ std::vector<Try> Decider::tries_of(SettlementId first) {
   return all;
 }
 
+std::vector<Try> Decider::paid_after_collection(const Try& leg) {
+  const SettlementOrder& order = leg.settlement->order;
+  const ObligationKey owed[] = {obligation_of(order)};
+  std::vector<Try> later;
+  for (const KnownPayment& one : store_.find_payments(owed))
+    if (one.pays && one.settlement->id > order.parent && !one.settlement->order.allow_repeat)
+      later.push_back({one.settlement});
+  return rivals_of(leg, std::move(later));
+}
+
 PastPayment Decider::past_of(const SettlementPtr& s, bool with_rivals) {
   if (!final_status(s->status)) return {{s}};
   PastPayment past{{s, store_.history_of(s->id)}};

@@ -26,7 +26,10 @@ constexpr const char* still_pays = R"((
       with recursive legs as (
         select id, kind, status from settlement_transactions where parent = t.id union all
         select next.* from legs, lateral (select id, kind, status from settlement_transactions where parent = legs.id offset 0) next)
-      select from legs where kind = 'reversal' and status = 'COMPLETED'))))";
+      select from legs where kind = 'reversal' and status = 'COMPLETED' and not exists (
+        select from legs late where kind = 'payout'
+          and (exists (select from breaks b where b.settlement_id = late.id and b.state = 'open' and b.kind = 'late_success')
+               or (select sum(amount) from payment_facts f where f.settlement_id = late.id and f.kind = 'set_aside') < 0))))))";
 
 // As is_equal in domain/settlements/tries.cpp.
 constexpr const char* equal_payments = R"(

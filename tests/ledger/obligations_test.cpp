@@ -27,6 +27,18 @@ struct Owing : tests::TwoBanks {
     BOOST_REQUIRE_EQUAL(to_string(ask<NettingBooked>(netting).refusal.code), "ok");
     return first;
   }
+  /// Collects the rent. Returns its second leg, which the payee's bank refuses, so that the money goes back.
+  SettlementId collected_and_given_back() {
+    open_account(AccountKind::nostro, "ABIDCIAB");
+    auto collection = rent("k1");
+    collection.order.flow = Flow::bank_collection;
+    const auto next = [&](SettlementId id, std::vector<Event> path) {
+      return ask<SettlementFound>(AdvanceSettlement{.id = id, .path = std::move(path)}).next->id;
+    };
+    const auto leg = next(submit(collection).settlement->id, {Event::confirm, Event::confirm});
+    next(next(leg, {Event::reject}), {Event::confirm, Event::confirm});
+    return leg;
+  }
   void check_refused(const Submission& answer, SettlementId first) {
     BOOST_TEST((answer.kind == Submission::Kind::refused));
     BOOST_TEST(to_string(answer.refusal.code) == "obligation_exists");
@@ -107,6 +119,24 @@ BOOST_AUTO_TEST_CASE(a_netting_of_one_franc_leaves_the_rest_of_a_late_payment_to
   const auto db = pg_connect(url);
   pqxx::work tx(*db);
   BOOST_TEST(uncharged({first}, read_rivals(tx, first)) == 99);
+}
+
+BOOST_AUTO_TEST_CASE(a_collection_whose_second_leg_is_paid_late_counts) {
+  advance(collected_and_given_back(), {Event::confirm}, Outcome::completed);
+  BOOST_TEST(to_string(submit(rent("k2")).refusal.code) == "obligation_exists");
+}
+
+BOOST_AUTO_TEST_CASE(a_late_second_leg_is_not_charged_to_a_payer_who_has_paid_again) {
+  const auto leg = collected_and_given_back();
+  advance(submit(rent("k2")).settlement->id, {Event::confirm, Event::confirm});
+  advance(leg, {Event::confirm}, Outcome::completed);
+  const auto late =
+      pqxx::nontransaction(*pg_connect(url)).exec1("select id from breaks")[0].as<std::string>();
+  CloseBreak closing{.caller = "ada", .id = {uuid_from(late).value()}, .reason = "paid late"};
+  BOOST_TEST(to_string(ask<ActionAnswered>(closing).refusal.code) == "ok");
+  closing.book_to = vostro.id.text();
+  BOOST_TEST(
+      ask<ActionAnswered>(closing).refusal.detail.in(Lang::en).starts_with("the payer is charged for"));
 }
 
 BOOST_AUTO_TEST_CASE(a_new_ledger_writer_knows_what_was_paid) {

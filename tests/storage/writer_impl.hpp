@@ -50,7 +50,9 @@ struct WriterOverPostgres : DatabaseFixture {
             [this] {
               return make_pg_ledger_store({.database_url = url, .owner = "test", .lease_patience = 2s});
             },
-        .book = {.clock = now, .ids = fresh_id},
+        .book = {.clock = now,
+                 .ids = fresh_id,
+                 .connector_for = [](const SettlementOrder&) { return "bank"; }},
         .beside_commit = true};
     writer = caf::actor_cast<LedgerActor>(system->spawn<caf::detached>(ledger_writer, settings));
   }
