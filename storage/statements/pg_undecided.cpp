@@ -17,8 +17,12 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
       select from (select at from reconciliation_reports where account_id = $1 order by id desc limit 1) compared,
            unnest(array[b.account_id, b.book_to]) funded(id)
       join ledger_entries e on e.account_id = funded.id join journal_entries j on j.id = e.journal_id
-      where e.version > (select version_before(funded.id, compared.at::date)) and e.at > compared.at
-        and abs(e.amount) = b.posting and j.kind = 'funding' and j.caller <> 'settled')";
+      where e.version > (select version_before(funded.id, compared.at::date)) and abs(e.amount) = b.posting
+        and j.kind = 'funding' and (j.caller <> 'settled' or funded.id = b.book_to)
+        -- A report is written at the end of its comparison, which may not have seen the last entries.
+        and (e.at > compared.at or j.id in (
+          select journal_id from ledger_entries
+          where account_id = $1 and version > (select last_version from reconciled_accounts where account_id = $1))))";
   const auto query = fmt::format(R"(
       select (select v.file_id {} where not v.evidence limit 1) as own_file, ({} order by f.id limit 1) as later_file,
              (select min(suggested.id) from {} where suggested.item = b.item) as suggestion, exists ({}) as funded

@@ -162,6 +162,18 @@ class Breaks(Case):
             self.follow_proposal(nostro, left)
             self.assertEqual((self.house.balance(wallet), self.house.balance(nostro), self.breaks_of(nostro)), (9_000, 9_000, []))
 
+    def test_two_breaks_of_one_credit_that_are_approved_at_once_fund_its_wallet_once(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.evidence(nostro, 0, [], -7)
+        for opening, days in ((None, -6), (0, -2)):
+            self.evidence(nostro, opening, [(9_000, "For " + wallet["msisdn"])], days)
+        both = [one["id"] for one in self.house.open_breaks() if (one["our_account"], one["kind"]) == (nostro["id"], "unknown_to_us")]
+        for one in both:
+            self.awa.post(f"breaks/{one}/close", reason="hers").ok(202)
+        digests = [self.kofi.get("records/break_closing/" + one)["proposal"]["digest"] for one in both]
+        answers = [self.kofi.post(f"records/break_closing/{one}/approve", digest=digest).status for one, digest in zip(both, digests)]
+        self.assertEqual((answers, self.house.balance(wallet)), ([200, 409], 9_000))
+
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
