@@ -15,10 +15,16 @@ bool abandoned(const Settlement& s) {
          s.last_outcome == to_string(Outcome::accepted);
 }
 
+bool is_recalled_refund(const Settlement& s) {
+  return s.order.flow == Flow::refund_collection && s.stopped == Stop::recalled;
+}
+
 std::optional<SettlementOrder> successor_of(const Settlement& s, bool booked_late) {
   const bool paid = s.status == Status::COMPLETED && !s.compensated_by;
   const FlowRow& row = row_of(s.order.flow);
-  const auto flow = !paid ? row.if_unpaid : booked_late && row.if_paid_late ? row.if_paid_late : row.if_paid;
+  const auto flow = !paid                                                        ? row.if_unpaid
+                    : (booked_late || is_recalled_refund(s)) && row.if_paid_late ? row.if_paid_late
+                                                                                 : row.if_paid;
   if (!flow) return std::nullopt;
   SettlementOrder order = s.order;
   order.flow = *flow;

@@ -72,6 +72,8 @@ std::string bank_field(const SettlementOrder& order, const Party& side);
 
 /// True if we gave it up while its operator still waited for the customer, who may approve it yet.
 bool abandoned(const Settlement& s);
+/// If its customer still pays it, that money goes back, as if it had come too late.
+bool is_recalled_refund(const Settlement& s);
 
 /// The order that the commit opens which ends or compensates `s`. Nothing: the money has arrived, or it never
 /// left its payer. `booked_late`: `s` had failed, and its bank has paid all the same. REQUIRES: `s` is final.

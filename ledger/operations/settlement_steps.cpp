@@ -8,6 +8,7 @@
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/orders.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>
@@ -161,7 +162,12 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
   if (s.status == Status::COMPLETED) {
     core_.end_hold(s, HoldEnd::posted, batch);
     core_.post(postings(s), s.id.uuid, now, batch);
-    count_repayment(s, batch);
+    if (is_recalled_refund(s)) {
+      s.failure_code = to_string(Errc::cancelled);
+      set_failure_detail(s, say_try("was_recalled", s.id.text()));
+    } else {
+      count_repayment(s, batch);
+    }
     if (needs_approval(s.order)) {
       risk_.agreed(s);
       funds_.count_share(s, -1);

@@ -108,7 +108,7 @@ HandledOrders looked_up(pqxx::work& tx, const FindHandledOrders& q, FileCipher&)
         union all
         select id, caller, created_at, parent, payout, job, status = 'COMPLETED' and returned < amount
         from settlement_transactions
-        where job is null and stopped not in ('recalled','dismissed') and id in (
+        where job is null and (stopped not in ('recalled','dismissed') or status = 'COMPLETED' and returned < amount) and id in (
           select id from settlement_transactions
           where status in ('FAILED','ROLLED_BACK') and finalized_at >= $2 and (payout is not null or {})
           union all

@@ -273,6 +273,17 @@ BOOST_AUTO_TEST_CASE(a_failed_refund_is_not_booked_late_when_another_one_has_tak
   BOOST_CHECK(cannot_repay_late(book.facts, first, recorded(payment)));
 }
 
+BOOST_AUTO_TEST_CASE(a_recalled_refund_that_its_customer_still_pays_goes_back) {
+  const auto paid = ends(transfer(400), true);
+  ends(paid, true);
+  const auto asked = taken(
+      send({.amount = {400, ghs}, .flow = Flow::refund_collection, .parent = paid->id}, recorded(paid)));
+  book.steps.stop(asked, Stop::recalled, batch);
+  commit();
+  BOOST_TEST(to_string(ends(asked, true)->order.flow) == "refund_reversal");
+  BOOST_TEST(recorded(paid).refunded == 0);
+}
+
 BOOST_AUTO_TEST_CASE(the_receiver_cannot_pay_the_fee_of_a_payout) {
   const auto answer =
       book.rule_desk.change_record({.caller = Caller::a_person("ada"),
