@@ -77,6 +77,10 @@ std::vector<Try> rivals_of(const Try& one, std::vector<Try> all) {
   };
   std::erase_if(all, [&](const Try& each) {
     const Settlement& other = each.settlement;
+    // Its second leg says what it has paid.
+    if (into_transit(other.order) &&
+        std::ranges::any_of(parents, [&](const auto& link) { return link.second == other.id; }))
+      return true;
     const bool same_payout = s.order.payout.id && other.order.payout.id == s.order.payout.id;
     return other.id == s.id || (same_payout && !follows(other.id, s.id) && !follows(s.id, other.id));
   });

@@ -471,9 +471,8 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
     return known;
   }
   known.payment = past_of(*s, false);
-  if ((*s)->order.flow == Flow::bank_payout) known.paid_since = paid_after_collection(known.payment);
-  if (((*s)->returned != 0 || (*s)->compensated_by || known.closed) && has_tries((*s)->order))
-    known.payment.rivals = rivals_of(known.payment, tries_of(first_try_of(*s)));
+  if ((*s)->returned != 0 || (*s)->compensated_by || known.closed)
+    known.payment.rivals = rivals_now(known.payment);
   if (is_about_a_report(*open)) known.payment.unnamed_credits = store_.unnamed_credits(*s);
   return known;
 }

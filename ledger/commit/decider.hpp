@@ -76,8 +76,8 @@ class Decider {
   std::optional<Submission> refuse_repeat(const SettlementOrder& order, const SettlementPtr& paying) const;
   /// As they are now: also those that are not durable yet.
   std::vector<Try> tries_of(SettlementId first);
-  /// See BreakFacts::paid_since.
-  std::vector<Try> paid_after_collection(const Try& leg);
+  /// All else that may pay the obligation of one that has ended.
+  std::vector<Try> rivals_now(const Try& ended);
   ActionAnswered dismiss(const CancelSettlement& request);
   /// Of a settlement that is open, there is nothing to look up.
   PastPayment past_of(const SettlementPtr& s, bool with_rivals = true);

@@ -62,14 +62,17 @@ std::vector<Try> Decider::tries_of(SettlementId first) {
   return all;
 }
 
-std::vector<Try> Decider::paid_after_collection(const Try& leg) {
-  const SettlementOrder& order = leg.settlement->order;
-  const ObligationKey owed[] = {obligation_of(order)};
-  std::vector<Try> later;
-  for (const KnownPayment& one : store_.find_payments(owed))
-    if (one.pays && one.settlement->id > order.parent && !one.settlement->order.allow_repeat)
-      later.push_back({one.settlement});
-  return rivals_of(leg, std::move(later));
+std::vector<Try> Decider::rivals_now(const Try& ended) {
+  const Settlement& s = ended.settlement;
+  auto all = store_.tries_over_legs(s);
+  if (has_tries(s.order)) std::ranges::move(tries_of(first_try_of(s)), std::back_inserter(all));
+  if (s.order.flow == Flow::bank_payout && !s.order.allow_repeat)
+    each_pending([&](const RequestBatch& pending) {
+      if (const auto* row = pending.payment_for(obligation_of(s.order));
+          row && !row->settlement->order.allow_repeat)
+        all.push_back({row->settlement});
+    });
+  return rivals_of(ended, std::move(all));
 }
 
 PastPayment Decider::past_of(const SettlementPtr& s, bool with_rivals) {
@@ -80,8 +83,7 @@ PastPayment Decider::past_of(const SettlementPtr& s, bool with_rivals) {
       if (row.settlement == s->id && std::ranges::count(past.history.facts, row.fact) == 0)
         past.history.facts.push_back(row.fact);
   });
-  if (with_rivals && ended_unpaid(s) && has_tries(s->order))
-    past.rivals = rivals_of(past, tries_of(first_try_of(s)));
+  if (with_rivals && ended_unpaid(s)) past.rivals = rivals_now(past);
   return past;
 }
 

@@ -138,6 +138,10 @@ class LedgerStore {
   virtual std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) = 0;
   /// All settlements that have this one as their first try.
   virtual std::vector<SettlementPtr> tries_of(SettlementId first) = 0;
+  /// A collection between banks pays its obligation by its second leg, which names no first try. For an order
+  /// these are such legs, and for such a leg also the orders. A leg has its payer's vostro as
+  /// `debit_account`.
+  virtual std::vector<Try> tries_over_legs(const Settlement&) { return {}; }
   /// The transfers that have one of these transfer_ids, of any wallet and in any state. One statement for any
   /// number of ids.
   virtual std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) = 0;

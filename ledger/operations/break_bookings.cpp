@@ -1,6 +1,5 @@
 // The booking that ends a break about money.
 #include "domain/records/decisions.hpp"
-#include "domain/settlements/payer_charge.hpp"
 #include "ledger/operations/break_desk.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
@@ -125,13 +124,6 @@ Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, co
   Postings both;
   for (const auto& [account, amount] : {found->posting, Posting{found->other, -found->posting.amount}})
     if (account) both.add({account, amount + (amount > 0 ? found->fee : 0)});
-  if (auto refusal = charged_for_another(known.paid_since, "/book_to")) {
-    const SettlementOrder& order = known.payment.settlement->order;
-    const AccountRow* payer = core_.accounts().vostro(order.payer.bank, order.amount.currency);
-    for (const auto& [account, debit] : both)
-      if (payer && account == payer->id && debit > uncharged(known.payment, known.paid_since))
-        return std::move(*refusal);
-  }
   if (auto refusal = funds_.cannot_post(both)) {
     refusal->field = "/book_to";
     return std::move(*refusal);

@@ -41,8 +41,6 @@ struct BreakFacts {
   bool may_be_booked = false;
   /// At level 2: why it cannot be booked yet.
   std::optional<Refusal> undecided = {};
-  /// Of the second leg of a collection that has gone back: what has paid its obligation since.
-  std::vector<Try> paid_since = {};
 };
 
 /// Was a break of this kind ever opened with this text? Then a person has read it.

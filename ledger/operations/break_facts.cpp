@@ -82,6 +82,14 @@ Result<std::int64_t> owed_by_payer(const PastPayment& past) {
   return owed;
 }
 
+/// The same for the second leg of a collection that has gone back to its payer.
+Result<std::int64_t> owed_for_leg(const PastPayment& past, AccountId vostro) {
+  Settlement leg = past.settlement;
+  leg.debit_account = vostro;
+  if (const auto owed = uncharged({leg, past.history}, past.rivals); owed > 0) return owed;
+  return charged_for_another(past.rivals, "/book_to").value_or(charged_once(leg));
+}
+
 /// Reports that are not decided may end a loss, such as a payment that ended here unpaid.
 bool ends_a_loss(std::int64_t returned, const PastPayment& past) {
   const Position told = past.position(Reliance::all), known = past.position(Reliance::with_lines);
@@ -321,8 +329,11 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    say_try("owner_of_item", currency.code())};
   const auto whole = amount;
-  if (amount < 0 && is_fact && owner->id == known.payment.settlement->debit_account) {
-    auto owed = owed_by_payer(known.payment);
+  const Settlement& s = known.payment.settlement;
+  const bool is_payer_of_leg =
+      s.order.flow == Flow::bank_payout && owner == core_.accounts().vostro(s.order.payer.bank, currency);
+  if (amount < 0 && is_fact && (is_payer_of_leg || owner->id == s.debit_account)) {
+    auto owed = is_payer_of_leg ? owed_for_leg(known.payment, owner->id) : owed_by_payer(known.payment);
     if (!owed) return std::move(owed.refusal());
     amount = std::max(amount, -*owed);
   }

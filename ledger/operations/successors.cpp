@@ -92,8 +92,8 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   Draft draft{.s = s, .before = &*ended};
   auto refusal = plan(facts_, draft);
   if (s.fee != 0) open_house_accounts(s, batch);
-  if (ended->stopped == Stop::recalled && !reverses(s.order)) {
-    s.stopped = Stop::recalled;
+  if (ended->stopped != Stop::no && !reverses(s.order)) {
+    s.stopped = ended->stopped;
     batch.stopped.push_back({s.id, s.stopped});
     refusal = refusal_of(s.stopped);
   }

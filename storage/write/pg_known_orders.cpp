@@ -211,8 +211,28 @@ PaymentHistory::Netted read_netting_in_place_of(pqxx::transaction_base& tx, Sett
   return {{uuid_from(rows[0][0].c_str()).value()}, rows[0][1].as<std::int64_t>()};
 }
 
-std::vector<Try> read_rivals(pqxx::transaction_base& tx, const Settlement& s) {
+std::vector<Try> read_tries_over_legs(pqxx::transaction_base& tx, const Settlement& s) {
+  const bool is_leg = s.order.flow == Flow::bank_payout;
+  if (s.order.allow_repeat || (!is_leg && s.order.flow != Flow::between_banks)) return {};
+  static const auto query = fmt::format(R"(
+      select {}, (select a.id from accounts a where a.kind = 'vostro' and a.bank = any(spellings($2)) and a.currency = s.currency limit 1) as vostro
+      from (select * from settlement_transactions where {} offset 0) s
+      where from_bank = any(spellings($2)) and not allow_repeat
+        and (flow = 'bank_payout' or $3 and (flow = 'between_banks' or flow = 'bank_collection' and finalized_at is null)))",
+                                        settlement_columns, has_obligation("$1::text"));
   std::vector<Try> tries;
+  for (const auto& row : tx.exec_params(query, s.order.obligation_id, s.order.payer.bank, is_leg)) {
+    Settlement one = settlement_from_row(row);
+    if (const auto vostro = uuid_from(row["vostro"].c_str()); vostro && one.order.flow == Flow::bank_payout)
+      one.debit_account = {*vostro};
+    auto facts = read_facts(tx, {&one.id, 1})[one.id];
+    tries.push_back({std::move(one), {.facts = std::move(facts)}});
+  }
+  return tries;
+}
+
+std::vector<Try> read_rivals(pqxx::transaction_base& tx, const Settlement& s) {
+  auto tries = read_tries_over_legs(tx, s);
   for (SettlementPtr& one : read_tries(tx, first_try_of(s))) tries.push_back({std::move(one)});
   auto rivals = rivals_of({s, {.netted = read_netting_in_place_of(tx, s.id)}}, std::move(tries));
   for (Try& rival : rivals) {

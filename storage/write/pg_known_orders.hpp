@@ -21,6 +21,7 @@ std::optional<SettlementPtr> read_payout_since(pqxx::transaction_base& tx, const
 std::vector<SettlementPtr> read_tries(pqxx::transaction_base& tx, SettlementId first);
 /// With their facts.
 std::vector<Try> read_rivals(pqxx::transaction_base& tx, const Settlement& s);
+std::vector<Try> read_tries_over_legs(pqxx::transaction_base& tx, const Settlement& s);
 PaymentHistory::Netted read_netting_in_place_of(pqxx::transaction_base& tx, SettlementId settlement);
 std::vector<KnownPayment> read_known_payments(pqxx::transaction_base& tx, const NameFilter* filter,
                                               std::span<const ObligationKey> obligations);

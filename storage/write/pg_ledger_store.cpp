@@ -142,6 +142,10 @@ class PgLedgerStore final : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_tries(tx, first); });
   }
 
+  std::vector<Try> tries_over_legs(const Settlement& s) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_tries_over_legs(tx, s); });
+  }
+
   std::optional<SuspenseItem> suspense_item(BreakId closed) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_suspense_item(tx, closed); });
   }

@@ -126,6 +126,16 @@ BOOST_AUTO_TEST_CASE(a_collection_whose_second_leg_is_paid_late_counts) {
   BOOST_TEST(to_string(submit(rent("k2")).refusal.code) == "obligation_exists");
 }
 
+BOOST_AUTO_TEST_CASE(a_late_second_leg_stops_the_new_order_of_its_obligation) {
+  const auto leg = collected_and_given_back();
+  submit(rent("k2"));
+  advance(leg, {Event::confirm}, Outcome::completed);
+  BOOST_TEST(
+      query(
+          "select count(*) from settlement_transactions where idem_key = 'k2' and stopped = 'superfluous'") ==
+      1);
+}
+
 BOOST_AUTO_TEST_CASE(a_late_second_leg_is_not_charged_to_a_payer_who_has_paid_again) {
   const auto leg = collected_and_given_back();
   advance(submit(rent("k2")).settlement->id, {Event::confirm, Event::confirm});
