@@ -62,13 +62,26 @@ void describe_break(StatementWork& work, BreakId id, std::vector<Text>& out) {
         out.push_back(std::move(sentence));
   }
 }
+
+/// Two files may tell one credit, and a line that names no account gives no sign of that.
+void warn_of_equal_credit(StatementWork& work, const Record& closing, std::vector<Text>& out) {
+  constexpr const char* equal = R"(
+      select name from (select distinct on (name) * from records
+                        where kind = 'break_closing' and name <> $1 and at > now() - interval '31 days' order by name, version desc) r
+      where state <> 'rejected' and $2::json ->> 'credit' = $2::json ->> 'book_to' and $2::json ->> 'credit' <> 'suspense'
+        and nullif(value, '')::jsonb @> jsonb_build_object('credit', $2::json ->> 'credit', 'amount', $2::json ->> 'amount') limit 1)";
+  for (const auto& row : work.run(equal, closing.name, closing.value))
+    out.push_back(say_approval("equal_credit", row[0].c_str()));
+}
 }  // namespace
 
 InWords read_words(StatementWork& work, const Record& proposal) {
   InWords words = booking_in_words(proposal, accounts_in(work));
   if (proposal.kind == hand_match_type.name) describe_items(work, hand_match_from(proposal), words.sentences);
-  if (proposal.kind == break_closing_type.name)
+  if (proposal.kind == break_closing_type.name) {
+    warn_of_equal_credit(work, proposal, words.sentences);
     describe_break(work, BreakId::from(proposal.name).value(), words.sentences);
+  }
   return words;
 }
 

@@ -30,6 +30,11 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
     {"wish_release", "Release the payment. This covers only the reasons below.",
      "Libérer le paiement. Cela ne couvre que les raisons ci-dessous."},
     {"wish_reject", "Reject the payment.", "Rejeter le paiement."},
+    {"equal_credit",
+     "Warning: the closing of {other} gives this account the same amount. Approve only if the bank confirms "
+     "two payments.",
+     "Attention : la clôture de {other} donne le même montant à ce compte. N'approuvez que si la banque "
+     "confirme deux paiements."},
     {"break_says", "The break says: {detail}", "L'écart indique, en anglais : {detail}"},
     {"and_more", "And {count} more.", "Et {count} de plus."},
     // Bookings.

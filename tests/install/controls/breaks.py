@@ -174,6 +174,18 @@ class Breaks(Case):
         answers = [self.kofi.post(f"records/break_closing/{one}/approve", digest=digest).status for one, digest in zip(both, digests)]
         self.assertEqual((answers, self.house.balance(wallet)), ([200, 409], 9_000))
 
+    def test_the_second_person_reads_that_another_break_gives_a_wallet_the_same_amount(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        for opening, days in ((None, -6), (0, -2)):
+            self.evidence(nostro, opening, [(9_000, "No name")], days)
+        warned = []
+        for _ in range(2):
+            self.book(nostro, "unknown_to_us", book_to=wallet["id"]).ok(202)
+            closing = "break_closing/" + self.break_of(nostro, "unknown_to_us")
+            warned.append("confirms two payments" in str(self.kofi.get("records/" + closing)))
+            self.kofi.approve(closing).ok()
+        self.assertEqual(warned, [False, True])
+
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
