@@ -164,6 +164,8 @@ test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_w
   ends_with 78 settlectl backup refused --encrypt-for books.sec
   said 'has a secret key'
   export SETTLED_STORAGE_ENCRYPT_FOR=$PWD/books.pub
+  ends_with 0 settlectl backup before-the-restart
+  ends_with 78 env -u SETTLED_STORAGE_ENCRYPT_FOR settlectl backup refused
   restart
   eventually archives_so_that 'count(*) = 1 from archives'
   ends_with 0 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"

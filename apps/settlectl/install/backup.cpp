@@ -38,6 +38,7 @@ struct BackupFlags {
 };
 
 constexpr int first_schema_with_mark = 38;  // of note_restore
+constexpr int first_schema_with_encryption = 68;
 
 /// The database to work on. If it is a private one whose settled is stopped, it runs as long as this object
 /// lives.
@@ -167,11 +168,15 @@ int schema_in(const std::string& file, const LedgerDatabase& database) {
 }
 
 /// A backup of a replica counts for the ledger of this machine.
-void note_in_ledger(const Context& context, const BackupFlags& o, const LedgerDatabase& database,
-                    Micros at) try {
+void note_in_ledger(const Context& context, const BackupFlags& o, const LedgerDatabase& database, Micros at,
+                    bool is_encrypted) try {
   constexpr int first_schema_with_backups = 64;
   const auto url = o.replica ? database_url_of(context) : database.url();
   if (!url.empty() && database.survey().schema >= first_schema_with_backups) note_backup(url, at);
+  // A configuration that breaks before the next start must not bring plain backups back.
+  const bool by_setting = is_encrypted && o.encrypt_for.empty();
+  if (!url.empty() && by_setting && database.survey().schema >= first_schema_with_encryption)
+    note_whether_backups_are_encrypted(url, true);
 } catch (const std::exception& refused) {
   print_err(say_concern("backup_not_noted", refused.what()));
 }
@@ -220,7 +225,6 @@ int back_up(const Context& context, const BackupFlags& o) {
                say_install("backup_folder", file.parent_path().string(), std::strerror(errno)));
   const LedgerDatabase database(context, o, LedgerDatabase::IfNone::refuse);
   if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_there"));
-  constexpr int first_schema_with_encryption = 68;
   if (!recipient && database.survey().schema >= first_schema_with_encryption &&
       backups_are_encrypted(database.url()))
     throw Stop(exit_config, say_history("backup_needs_its_key"));
@@ -237,7 +241,7 @@ int back_up(const Context& context, const BackupFlags& o) {
     dump.fail(std::strerror(errno));
   dump.finish();
   sum.finish();
-  note_in_ledger(context, o, database, began);
+  note_in_ledger(context, o, database, began, recipient.has_value());
   const auto bytes = fs::file_size(file);
   if (context.json)
     print_json({json{{"file", file.string()},
