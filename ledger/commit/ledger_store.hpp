@@ -173,6 +173,8 @@ class LedgerStore {
   virtual bool returned_since_comparison(AccountId, std::int64_t /*amount*/) { return false; }
   /// What people must decide before they book this break of our account: an upload, or a suggestion.
   virtual std::optional<Refusal> undecided_about(AccountId, BreakId) { return std::nullopt; }
+  /// Why the credit of this break cannot go to that account: the bank may have got it only once.
+  virtual std::optional<Refusal> doubled_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
 
   // Two batches can be on their way at once, each in a lane of its own: a connection that writes (decision

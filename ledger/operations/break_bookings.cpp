@@ -120,6 +120,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, co
   auto found = by_kind();
   if (found) found = by_the_facts(open, std::move(*found), known.payment);
   if (!found) return found;
+  const AccountId owner = known.closed ? found->posting.account : found->other;
+  if (auto refusal = found->is_funding ? known.doubled_for(owner) : std::nullopt) return std::move(*refusal);
 
   Postings both;
   for (const auto& [account, amount] : {found->posting, Posting{found->other, -found->posting.amount}})

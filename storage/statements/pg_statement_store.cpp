@@ -10,14 +10,6 @@
 
 namespace settled {
 namespace {
-/// Where two people have booked the break with this alias. Null: they have not closed it.
-std::string booked_to(std::string_view alias) {
-  return fmt::format(R"((
-      select value::json ->> 'book_to' from records
-      where kind = 'break_closing' and name = type_id('brk', {}.id) and state = 'in_force' order by version limit 1))",
-                     alias);
-}
-
 class PgStatementStore final : public StatementStore {
  public:
   explicit PgStatementStore(const DatabaseUrl& database_url) : db_(connect_for_statements(database_url)) {}

@@ -8,6 +8,13 @@
 
 namespace settled {
 
+std::string booked_to(std::string_view alias) {
+  return fmt::format(R"((
+      select value::json ->> 'book_to' from records
+      where kind = 'break_closing' and name = type_id('brk', {}.id) and state = 'in_force' order by version limit 1))",
+                     alias);
+}
+
 std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id) {
   // The lines of an upload also count against the bank's balances.
   const auto own_line = best_lines_of(R"(
@@ -45,6 +52,31 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
                      say_reconciliation("decide_the_suggestion", match));
   }
   return std::nullopt;
+}
+
+std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
+  const auto query = fmt::format(R"(
+      with b as (select *, opened_at::date - 31 as since from breaks where id = $1),
+      others as (
+        select o.id, o.posting, o.item ~ '^(gap|opening)' as is_gap,
+               o.state = 'open' or o.in_suspense <> 0 or booked = 'nothing' as has_no_owner
+        from b join breaks o on o.account_id = b.account_id and o.id <> b.id, lateral (select {} as booked) closing
+        where (o.state = 'open' or booked is not null and o.closed_at >= b.since)
+          and (o.item ~ '^(gap|opening)' or o.kind = 'unknown_to_us' and o.posting = b.posting))
+      select gap.id from b, others gap
+      where gap.is_gap and gap.has_no_owner and gap.posting < 0
+        and (select sum(posting) from others where has_no_owner) < 0
+        and (exists (select from others where not is_gap and not has_no_owner)
+             or exists (select from ledger_entries where account_id = $2 and amount = -b.posting
+                                                     and version > (select version_before($2, b.since))))
+      order by gap.posting limit 1)",
+                                 booked_to("o"));
+  const auto found = tx.exec_params(query, to_string(id.uuid), to_string(owner.uuid));
+  if (found.empty()) return std::nullopt;
+  const BreakId gap{uuid_in(found[0][0])};
+  return Refusal{Errc::illegal_transition, "/book_to",
+                 say_reconciliation("credit_may_count_twice", gap.text()),
+                 say_reconciliation("explain_the_gap")};
 }
 
 }  // namespace settled

@@ -25,7 +25,14 @@ inline constexpr const char* suggested_items = R"(
     (select id, unnest(array(select 'line ' || unnest(lines)) || array(select 'entry ' || unnest(entries))) as item
      from reconciliation_matches where account_id = $1 and state = 'suggested') suggested)";
 
+/// Where two people have booked the break with this alias. Null: they have not closed it.
+std::string booked_to(std::string_view alias);
+
 /// Names the file or the suggestion that people must decide before they book this break of the account.
 std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id);
+
+/// Refuses to give the credit of this break to `owner` if it may be one that two files tell: an equal one was
+/// given already, and the bank's balance lacks more than the other credits that are held back.
+std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner);
 
 }  // namespace settled

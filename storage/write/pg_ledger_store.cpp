@@ -154,6 +154,10 @@ class PgLedgerStore final : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_unnamed_credits(tx, s); });
   }
 
+  std::optional<Refusal> doubled_credit(BreakId id, AccountId owner) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_doubled_credit(tx, id, owner); });
+  }
+
   std::optional<Refusal> undecided_about(AccountId ours, BreakId id) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_undecided(tx, ours, id); });
   }

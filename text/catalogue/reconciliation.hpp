@@ -98,6 +98,15 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
     {"retract_its_file",
      "if its line is wrong, two people who take the file back: settlectl statement retract",
      "si sa ligne est fausse, deux personnes qui retirent le fichier : settlectl statement retract"},
+    {"credit_may_count_twice",
+     "an equal credit was given already, and the bank's balance lacks money ({gap}): two files may tell one "
+     "payment",
+     "un crédit égal a déjà été attribué, et il manque de l'argent au solde de la banque ({gap}) : deux "
+     "fichiers décrivent peut-être un seul paiement"},
+    {"explain_the_gap",
+     "suspense, until a statement explains what is lacking, or that is booked to the account that bears it",
+     "suspense, jusqu'à ce qu'un relevé explique le manque, ou que celui-ci soit imputé au compte qui le "
+     "supporte"},
     {"funded_since_comparison", "a funding of this amount was recorded after this account was last compared",
      "un approvisionnement de ce montant a été saisi après la dernière comparaison de ce compte"},
     {"file_has_breaks", "{file} has opened breaks, which would end with it",

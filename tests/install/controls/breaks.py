@@ -176,7 +176,7 @@ class Breaks(Case):
 
     def test_the_second_person_reads_that_another_break_gives_a_wallet_the_same_amount(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
-        for opening, days in ((None, -6), (0, -2)):
+        for opening, days in ((0, -6), (9_000, -2)):
             self.evidence(nostro, opening, [(9_000, "No name")], days)
         warned = []
         for _ in range(2):
@@ -185,6 +185,25 @@ class Breaks(Case):
             warned.append("confirms two payments" in str(self.kofi.get("records/" + closing)))
             self.kofi.approve(closing).ok()
         self.assertEqual(warned, [False, True])
+
+    def test_a_credit_that_two_files_tell_is_given_once_also_through_suspense(self):
+        for has_earlier_statement, gap in ((True, "unexplained"), (False, "opening_differs")):
+            nostro, wallet, other = self.house.nostro(), self.house.wallet(), self.house.wallet()
+            if has_earlier_statement:
+                self.evidence(nostro, 0, [], -7)
+            for opening, days in ((None, -6), (0, -2)):
+                self.evidence(nostro, opening, [(9_000, "No name")], days)
+            self.book(nostro, "unknown_to_us", book_to=wallet["id"]).ok(202)
+            self.kofi.approve("break_closing/" + self.break_of(nostro, "unknown_to_us")).ok()
+            self.awa.post("reconciliations").ok()
+            for owner in (wallet, other):
+                self.refused(self.book(nostro, "unknown_to_us", book_to=owner["id"]), 409, self.break_of(nostro, gap))
+            in_suspense = self.follow_proposal(nostro, "unknown_to_us")
+            self.follow_proposal(nostro, gap)
+            self.refused(self.awa.post(f"breaks/{in_suspense}/close", reason="hers", book_to=wallet["id"]), 409, "two files")
+
+            self.evidence(nostro, 9_000, [(9_000, "No name, and paid again")])
+            self.book(nostro, "unknown_to_us", book_to=wallet["id"]).ok(202)
 
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
