@@ -36,7 +36,7 @@ using asio::ip::tcp;
 using boost::system::error_code;
 
 /// Each connection that waits has a buffer of the size of its last read.
-constexpr std::size_t small_read = 8 * 1024, large_read = 64 * 1024;
+constexpr std::size_t first_read = 2 * 1024, small_read = 8 * 1024, large_read = 64 * 1024;
 
 // Keeps a body up to the parser's limit, or drops it as it arrives.
 struct CountedBody {
@@ -255,13 +255,16 @@ std::optional<Response> Connection::take_place(const Request& request) {
 
 PortTask<Connection::Body> Connection::read_body(http::request_parser<CountedBody>& parser,
                                                  std::string_view share) {
-  const auto& body = parser.get().body();
+  auto& body = parser.get().body();
   std::size_t more_time_at = 0, counted = of_stranger_ ? limits_.stranger_body_bytes : small_read;
   while (!parser.is_done()) {
     if (body.text.size() > counted) {
       const auto more = body.text.size() - std::exchange(counted, body.text.size());
       if (!shared_->bytes.has_room(share, more)) co_return Body::no_room;
       body_places_.push_back(shared_->bytes.take(share, more));
+      // A text that grows by doubling needs twice its share. A length that is only declared gets no memory.
+      if (const auto whole = parser.content_length().value_or(0); counted >= whole / 16)
+        body.text.reserve(whole);
     }
     const auto step = std::clamp(body.kept, small_read, large_read);
     // Each MiB has its own time limit, because a file comes over slow lines, too.
@@ -581,7 +584,7 @@ PortTask<void> Connection::serve() {
       if (buffer_.capacity() > small_read) buffer_.shrink_to_fit();
       idle_ = true;
       stream_.expires_after(had_a_head_ ? limits_.idle_max : first_head_max());
-      const bool more = co_await read_more(small_read);
+      const bool more = co_await read_more(first_read);
       idle_ = false;
       if (!more) break;
     }
