@@ -22,7 +22,10 @@ class Explainer {
     for (const LeftItem& item : left.items)
       if (item.lacks_line) funded_in_doubt_.insert(item.beneficiary.account);
     for (const LeftItem& item : left.items)
-      if (item.name.of == ItemName::Of::gap) gap_ = item.amount;
+      if (item.name.of == ItemName::Of::gap)
+        gap_ = item.amount;
+      else if (item.name.of == ItemName::Of::opening)
+        opening_ = std::min<std::int64_t>(item.amount, 0);
   }
 
   Consequences run() {
@@ -417,7 +420,9 @@ class Explainer {
       open.reference = line.name.text();
     const bool may_be_misread = funded == taken_back || funded_in_doubt_.contains(account);
     if (may_be_misread) open.detail += " A line that counts no more has funded that account.";
-    if (line.evidence && funded == no && !line.disputed && !may_be_no_money && !may_be_misread)
+    const bool is_uncovered = left_.doubts_go_to_suspense && -(gap_ + opening_) >= (line.amount + 1) / 2;
+    if (line.evidence && !is_uncovered && funded == no && !line.disputed && !may_be_no_money &&
+        !may_be_misread)
       out_.incoming.push_back({line.name.id, line.amount, account, open.reference, line.payer, line.day});
   }
 
@@ -425,6 +430,7 @@ class Explainer {
   const Currency currency_;
   std::set<SettlementId> taken_back_, proved_;
   std::set<AccountId> funded_in_doubt_;
+  std::int64_t opening_ = 0;             // what its first statement opens with less than our books
   std::int64_t gap_ = 0;                 // what the bank has more than its lines explain
   std::set<const LeftItem*> explained_;  // by the facts of their payments
   Consequences out_;

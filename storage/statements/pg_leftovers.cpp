@@ -151,6 +151,12 @@ constexpr const char* decided_lines = R"(
     union all select split_part(item, ' ', 2)::bigint from breaks
     where account_id = $1 and state = 'closed' and closed_by <> 'settled' and item like 'line %')";
 
+/// Their break was open when people closed a gap of their size. That has taken the sign of a copy away.
+constexpr const char* lines_beside_closed_gaps = R"(
+    union all select split_part(b.item, ' ', 2)::bigint from breaks b join breaks gap using (account_id)
+    where account_id = $1 and b.state = 'open' and b.item like 'line %' and b.settlement_id is null and b.posting > 0
+      and gap.item ~ '^(gap|opening)' and gap.closed_by <> 'settled' and gap.closed_at > b.opened_at and -gap.posting >= b.posting / 2)";
+
 /// The line `w` counts, or speaks for one that does, and has not found a line that it takes back.
 constexpr const char* has_cancelled_nothing = R"(
     not exists (select from bank_statement_repeats r where r.line = w.id and not r.speaks)
@@ -300,7 +306,8 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
                     Leftovers& left, const std::string& ids) {
   const auto id = to_string(account.id.uuid);
   look_up_payments(work, id, ids);
-  const auto query = fmt::format(R"(
+  const auto query =
+      fmt::format(R"(
       select i.id, v.file_id, v.final, v.evidence, v.ours and strpos(v.keys, ' ') = 0 as ours, v.takes_back, v.charge, v.minor,
              {1} as charges, v.counterparty_name, {7} as words,
              case when v.ours then split_part(v.keys, ' ', 1)
@@ -315,9 +322,10 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
                          join bank_statement_lines t on t.id = own.may_repeat and t.minor is not null
                          join bank_statements ts on ts.id = t.statement_id and ts.stage <> 'apart'
                          where own.id = i.id) twin on true)",
-                                 funding_reference_max, bounded("v.charges * v.scale"), decided_lines,
-                                 may_be_taken_back(), payment_columns(), best_lines_of(asked_lines),
-                                 has_its_reference, words_of_line, failures_of_line());
+                  funding_reference_max, bounded("v.charges * v.scale"),
+                  decided_lines + std::string(rule.distrusts_uploads ? lines_beside_closed_gaps : ""),
+                  may_be_taken_back(), payment_columns(), best_lines_of(asked_lines), has_its_reference,
+                  words_of_line, failures_of_line());
   std::set<ItemName> early;
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});

@@ -56,19 +56,29 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
 
 std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
   const auto query = fmt::format(R"(
-      with b as (select *, opened_at::date - 31 as since from breaks where id = $1),
-      others as (
-        select o.id, o.posting, o.item ~ '^(gap|opening)' as is_gap,
-               o.state = 'open' or o.in_suspense <> 0 or booked = 'nothing' as has_no_owner
-        from b join breaks o on o.account_id = b.account_id and o.id <> b.id, lateral (select {} as booked) closing
-        where (o.state = 'open' or booked is not null and o.closed_at >= b.since)
-          and (o.item ~ '^(gap|opening)' or o.kind = 'unknown_to_us' and o.posting = b.posting))
-      select gap.id from b, others gap
-      where gap.is_gap and gap.has_no_owner and gap.posting < 0
-        and (select sum(posting) from others where has_no_owner) < 0
-        and (exists (select from others where not is_gap and not has_no_owner)
-             or exists (select from ledger_entries where account_id = $2 and amount = -b.posting
-                                                     and version > (select version_before($2, b.since))))
+      with b as (select breaks.*, f.id as file, f.imported_at from breaks
+                 join bank_statement_lines l on l.id = substring(item from '^line (\d+)')::bigint
+                 join bank_statements s on s.id = l.statement_id join bank_statements_raw f on f.id = s.file_id where breaks.id = $1),
+      unowned as (
+        select * from (select distinct on (o.item) o.*, o.state = 'open' or o.in_suspense <> 0 as is_held, {} = 'nothing' as is_ignored
+                       from b join breaks o on o.account_id = b.account_id and o.item <> b.item
+                       where o.state = 'open' or o.closed_at > b.imported_at - interval '31 days' order by o.item, o.id desc) newest
+        where is_held or is_ignored),
+      -- A gap that was closed before the file came is none of its making. One that people have ignored ends with the proof.
+      gaps as (
+        select g.* from b, unowned g, lateral (select * from reconciliation_reports where account_id = b.account_id order by id desc limit 1) r
+        where (g.kind = 'unexplained' or g.kind = 'opening_differs' and g.posting < 0) and (g.state = 'open' or g.closed_at > b.imported_at)
+          and (g.is_held or r.bank_balance < r.book_balance + r.open_lines - r.open_entries + greatest(r.opening_difference, 0))),
+      -- Another credit may be the copy, unless this owner has just got one of about this amount.
+      copies as (
+        select c.posting from b, unowned c
+        where c.kind = 'unknown_to_us' and c.posting > 0 and c.opened_at < (select max(coalesce(closed_at, now())) from gaps)
+          and (c.closed_at > b.imported_at or c.state = 'open' and abs(c.posting - b.posting) <= b.posting / 10)
+          and not exists (select from ledger_entries where account_id = $2 and abs(amount + b.posting) <= b.posting / 10
+                                                       and version > (select version_before($2, b.imported_at::date - 31))))
+      select gap.id from b, gaps gap
+      where -2 * ((select sum(posting) from gaps) + (select coalesce(sum(posting), 0) from copies)) >= b.posting
+        and exists (select from bank_statements where account_id = b.account_id and file_id <> b.file and stage <> 'apart')
       order by gap.posting limit 1)",
                                  booked_to("o"));
   const auto found = tx.exec_params(query, to_string(id.uuid), to_string(owner.uuid));

@@ -98,11 +98,8 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
     {"retract_its_file",
      "if its line is wrong, two people who take the file back: settlectl statement retract",
      "si sa ligne est fausse, deux personnes qui retirent le fichier : settlectl statement retract"},
-    {"credit_may_count_twice",
-     "an equal credit was given already, and the bank's balance lacks money ({gap}): two files may tell one "
-     "payment",
-     "un crédit égal a déjà été attribué, et il manque de l'argent au solde de la banque ({gap}) : deux "
-     "fichiers décrivent peut-être un seul paiement"},
+    {"credit_may_count_twice", "the bank's balance lacks this money ({gap}): two files may tell one payment",
+     "cet argent manque au solde de la banque ({gap}) : deux fichiers décrivent peut-être un seul paiement"},
     {"explain_the_gap",
      "suspense, until a statement explains what is lacking, or that is booked to the account that bears it",
      "suspense, jusqu'à ce qu'un relevé explique le manque, ou que celui-ci soit imputé au compte qui le "

@@ -205,6 +205,17 @@ class Breaks(Case):
             self.evidence(nostro, 9_000, [(9_000, "No name, and paid again")])
             self.book(nostro, "unknown_to_us", book_to=wallet["id"]).ok(202)
 
+    def test_no_rule_funds_the_net_copy_of_a_gross_advice_also_after_its_gap_is_booked(self):
+        nostro, wallet, other = self.house.nostro(), self.house.wallet(), self.house.wallet()
+        self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+        self.evidence(nostro, 0, [], -7)
+        self.evidence(nostro, None, [(9_000, "For " + wallet["msisdn"])], -6)
+        self.evidence(nostro, 0, [(8_500, "For " + wallet["msisdn"])], -2)
+        self.follow_proposal(nostro, "unexplained")
+        for owner in (wallet, other):
+            self.refused(self.book(nostro, "unknown_to_us", book_to=owner["id"]), 409, "two files")
+        self.assertEqual(self.house.balance(wallet), 9_000)
+
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
