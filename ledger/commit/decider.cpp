@@ -449,6 +449,7 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   if (const auto item = open ? std::nullopt : store_.suspense_item(id)) {
     open = known.closed = item->closed;
     known.in_suspense = item->amount;
+    known.credited = item->credited;
   }
   if (!open) return known;
   const auto& line = open->subject.difference;

@@ -32,7 +32,8 @@ struct OpenBreak {
 /// A break that people have closed, and what it still has in the suspense account.
 struct SuspenseItem {
   OpenBreak closed;
-  std::int64_t amount = 0;  // a credit of suspense; below zero: a loss
+  std::int64_t amount = 0;    // a credit of suspense; below zero: a loss
+  std::int64_t credited = 0;  // by lines that name its payment and have breaks of their own
 };
 
 /// What a restored backup leaves open after its quarantine.

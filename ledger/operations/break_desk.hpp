@@ -34,6 +34,7 @@ struct BreakFacts {
   /// Of a break that is closed, and what it has in suspense.
   std::optional<OpenBreak> closed = {};
   std::int64_t in_suspense = 0;
+  std::int64_t credited = 0;  // see SuspenseItem
   /// Refuses a funding whose reference the account has already.
   std::function<std::optional<Refusal>(AccountId, const std::string& reference)> funded_before =
       [](AccountId, const std::string&) { return std::nullopt; };

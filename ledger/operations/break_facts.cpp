@@ -82,11 +82,11 @@ Result<std::int64_t> owed_by_payer(const PastPayment& past) {
   return owed;
 }
 
-/// The same for the second leg of a collection that has gone back to its payer.
-Result<std::int64_t> owed_for_leg(const PastPayment& past, AccountId vostro) {
+/// The same for the second leg of a collection that has gone back to its payer. Its returns are no facts.
+Result<std::int64_t> owed_for_leg(const PastPayment& past, AccountId vostro, std::int64_t came_back) {
   Settlement leg = past.settlement;
   leg.debit_account = vostro;
-  if (const auto owed = uncharged({leg, past.history}, past.rivals); owed > 0) return owed;
+  if (const auto owed = uncharged({leg, past.history}, past.rivals) - came_back; owed > 0) return owed;
   return charged_for_another(past.rivals, "/book_to").value_or(charged_once(leg));
 }
 
@@ -333,7 +333,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
   const bool is_payer_of_leg =
       s.order.flow == Flow::bank_payout && owner == core_.accounts().vostro(s.order.payer.bank, currency);
   if (amount < 0 && is_fact && (is_payer_of_leg || owner->id == s.debit_account)) {
-    auto owed = is_payer_of_leg ? owed_for_leg(known.payment, owner->id) : owed_by_payer(known.payment);
+    auto owed = is_payer_of_leg ? owed_for_leg(known.payment, owner->id, known.credited)
+                                : owed_by_payer(known.payment);
     if (!owed) return std::move(owed.refusal());
     amount = std::max(amount, -*owed);
   }

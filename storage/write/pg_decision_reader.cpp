@@ -177,7 +177,11 @@ std::optional<SuspenseItem> read_suspense_item(pqxx::transaction_base& tx, Break
           and j.caller = 'settled' and j.idem_key = breaks.item || ' of ' || type_id('brk', breaks.id)) end)";
   const auto rows = tx.exec_params(std::string(select_breaks) + still_there, to_string(closed.uuid));
   if (rows.empty()) return std::nullopt;
-  return SuspenseItem{break_from(rows[0]), rows[0]["in_suspense"].as<std::int64_t>()};
+  constexpr const char* credits = R"(
+      select coalesce(sum(back.posting), 0) from breaks join breaks back using (settlement_id)
+      where breaks.id = $1 and back.posting > 0 and back.item like 'line %' and (back.state = 'open' or back.closed_by <> 'settled'))";
+  return SuspenseItem{break_from(rows[0]), rows[0]["in_suspense"].as<std::int64_t>(),
+                      tx.exec_params1(credits, to_string(closed.uuid))[0].as<std::int64_t>()};
 }
 
 bool has_return_since_comparison(pqxx::transaction_base& tx, AccountId ours, std::int64_t amount) {

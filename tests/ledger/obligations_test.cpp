@@ -149,6 +149,21 @@ BOOST_AUTO_TEST_CASE(a_late_second_leg_is_not_charged_to_a_payer_who_has_paid_ag
       ask<ActionAnswered>(closing).refusal.detail.in(Lang::en).starts_with("the payer is charged for"));
 }
 
+BOOST_AUTO_TEST_CASE(a_late_second_leg_is_not_charged_as_far_as_a_line_has_returned_it) {
+  advance(collected_and_given_back(), {Event::confirm}, Outcome::completed);
+  const auto db = pg_connect(url);
+  const auto late = pqxx::nontransaction(*db).exec1("select id from breaks")[0].as<std::string>();
+  CloseBreak closing{.caller = "ada", .id = {uuid_from(late).value()}, .reason = "paid late"};
+  BOOST_TEST(to_string(ask<ActionAnswered>(closing).refusal.code) == "ok");
+  pqxx::nontransaction(*db).exec0(R"(
+      insert into breaks select credit.* from breaks b, jsonb_populate_record(b, jsonb_build_object(
+        'id', gen_random_uuid(), 'kind', 'unknown_to_us', 'item', 'line 1', 'posting', 60, 'in_suspense', 0)) credit)");
+  closing.book_to = vostro.id.text();
+  closing.caller = Caller::a_person("ada");
+  BOOST_TEST(to_string(ask<ActionAnswered>(closing).refusal.code) == "ok");
+  BOOST_TEST(query("select value::json ->> 'amount' from records where kind = 'break_closing'") == 40);
+}
+
 BOOST_AUTO_TEST_CASE(a_new_ledger_writer_knows_what_was_paid) {
   const auto first = submit(rent("k1")).settlement->id;
   advance(first, {Event::confirm, Event::confirm});
