@@ -1,5 +1,6 @@
 #include "postgres/postgres_cluster.hpp"
 
+#include "postgres/child_process.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <algorithm>
@@ -91,7 +92,10 @@ fs::path find_postgres_client(const std::string& program, int server_major) {
     std::error_code missing;
     // Debian's pg_wrapper only leads to those above.
     auto found = fs::canonical(fs::path(folder) / program, missing);
-    if (!missing && found.filename() == program) return found;
+    if (missing || found.filename() != program) continue;
+    int version = 0;
+    std::istringstream said(run_to_end({.command = {found, "--version"}}).said);  // pg_dump (PostgreSQL) 15.8
+    if (said.ignore(100, ')') >> version && version >= server_major) return found;
   }
   const auto major = std::to_string(server_major);
   throw std::runtime_error("The server is PostgreSQL " + major + ", and this machine has no " + program +

@@ -188,18 +188,15 @@ class S3Store final : public ObjectStore, public ArchiveStore {
       get("settled-probe", "", 0);
     } catch (const S3Failure& failure) {
       // Without the right to list, S3 does not say that an object is missing.
-      if (failure.code == "NoSuchKey" || failure.code == "AccessDenied") return;
+      if (failure.code == "NoSuchKey" || failure.code == "AccessDenied") return probe_lock();
       throw std::runtime_error("the bucket " + settings_.url + " cannot be used: " + failure.what() +
                                ". Check its s3_url, s3_region (" + settings_.region + ") and keys");
     }
   }
 
-  // The bucket's name is the first part of the path, or else in the host's name.
   std::vector<std::string> names() override {
-    const auto url = settings_.url + '/';
-    const auto path = url.find('/', url.find("//") + 2);
-    for (const auto end : {url.find('/', path + 1), path}) try {
-        if (end != std::string::npos) return names_in(url.substr(0, end + 1), url.substr(end + 1));
+    for (const auto& [bucket, folder] : readings_of_url()) try {
+        return names_in(bucket, folder);
       } catch (const S3Failure& failure) {
         if (failure.may_pass()) throw;
       }
@@ -215,6 +212,27 @@ class S3Store final : public ObjectStore, public ArchiveStore {
   }
 
  private:
+  /// Bucket and folder. The bucket's name is the first part of the path, or else in the host's name.
+  std::vector<std::pair<std::string, std::string>> readings_of_url() const {
+    const auto url = settings_.url + '/';
+    const auto path = url.find('/', url.find("//") + 2);
+    std::vector<std::pair<std::string, std::string>> both;
+    for (const auto end : {url.find('/', path + 1), path})
+      if (end != std::string::npos) both.emplace_back(url.substr(0, end + 1), url.substr(end + 1));
+    return both;
+  }
+
+  /// Without the right to ask, only the first file shows it.
+  void probe_lock() const {
+    for (const auto& [bucket, folder] : readings_of_url()) try {
+        S3Call(settings_, bucket + "?object-lock=", sha256_hex("")).perform(0);
+        return;
+      } catch (const S3Failure& failure) {
+        if (failure.code == "ObjectLockConfigurationNotFoundError")
+          throw std::runtime_error("the bucket " + settings_.url + " has no object lock. Make one that has");
+      }
+  }
+
   /// `folder` is encoded as a path. curl signs the query as it is given, so its parts are sorted.
   std::vector<std::string> names_in(const std::string& bucket, const std::string& folder) const {
     constexpr std::size_t page_bytes_max = 4U << 20U;

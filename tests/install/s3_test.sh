@@ -70,6 +70,9 @@ test_a_bucket_without_a_lock_imports_nothing() {
   start_with_bucket
   ends_with 75 settlectl statement import day.sta
   said 'nothing was imported' 'object lock'
+  ends_with 1 settlectl jobs run history
+  ends_with 1 settlectl status
+  said 'object lock'
   ends_with 0 settlectl statement list
   said 'No statement yet'
 }

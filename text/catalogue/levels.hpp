@@ -32,6 +32,8 @@ inline constexpr auto level_catalogue = std::to_array<Phrase>({
      "vaut pour cette personne"},
     {"hole_secrets", "a connector's record can name any file or variable as its secret",
      "l'enregistrement d'un connecteur peut désigner tout fichier ou toute variable comme secret"},
+    {"hole_seals", "seals do not cover the payee's account and the obligation",
+     "les sceaux ne couvrent ni le compte du bénéficiaire ni l'obligation"},
     // What level 2 stops.
     {"stops_test_key",
      "the key {key} of {client} is a test key, which level 2 refuses. Make a new one: settlectl key create "

@@ -71,7 +71,8 @@ class ControlsReview {
         {"treasury", say_level("hole_treasury")},
         {"test_keys", say_level("hole_test_keys")},
         {"sign_in", say_level("hole_sign_in")},
-        {"secrets", say_level("hole_secrets")}};
+        {"secrets", say_level("hole_secrets")},
+        {"seals", say_level("hole_seals")}};
     for (const auto& [name, hole] : holes)
       findings_.push_back({"hole", name, say_level("open_at_level_1", hole)});
     findings_.push_back({"key", "configured", say_level("stops_configured")});
