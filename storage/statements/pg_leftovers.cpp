@@ -128,6 +128,9 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
       -- What a closed break has funded has no value date, and may have been closed much later.
       select case j.caller when 'settled' then coalesce(j.value_date = {0}, j.at::date >= {0} - $4::int)
                              or exists (select from breaks where account_id = $5 and kind = 'unexplained' and closed_at >= j.at)
+                             -- No balance shows yet that the bank has both.
+                             or $6 and {0} > (select coalesce(max(s.last_day), 'infinity') from bank_statements s join bank_statements_raw f on f.id = s.file_id
+                                              where s.account_id = $5 and s.final and s.closing is not null and f.standing = 'evidence')
                            else coalesce(j.value_date, j.at::date) >= {0} - 31 end
       from ledger_entries e join journal_entries j on j.id = e.journal_id
       where e.account_id = $1 and e.version > (select version_before($1, {0} - 31)) and e.amount = -$2::bigint
@@ -135,7 +138,7 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
       order by 1 desc limit 1)",
                                           day),
                               to_string(found.account.uuid), line.amount, line.day, rule.tolerance_days,
-                              to_string(ours.id.uuid));
+                              to_string(ours.id.uuid), rule.distrusts_uploads);
   found.has_equal_credit = !alike.empty();
   if (found.has_equal_credit && alike[0][0].as<bool>()) found.funded = perhaps;
   return found;

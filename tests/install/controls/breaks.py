@@ -216,6 +216,15 @@ class Breaks(Case):
             self.refused(self.book(nostro, "unknown_to_us", book_to=owner["id"]), 409, "two files")
         self.assertEqual(self.house.balance(wallet), 9_000)
 
+    def test_an_advice_that_repeats_an_amount_funds_its_wallet_when_a_balance_shows_both(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+        credit, balances = [(9_000, "For " + wallet["msisdn"])], []
+        for opening, days in ((0, -6), (None, -2), (9_000, -2)):
+            self.evidence(nostro, opening, credit, days)
+            balances.append(self.house.balance(wallet))
+        self.assertEqual(balances, [9_000, 9_000, 18_000])
+
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
