@@ -24,6 +24,7 @@ void Desk::await(SettlementId id, std::chrono::milliseconds patience,
 }
 
 void answer_error(Requester& asker, const caf::error& why) {
+  if (why == search_too_long) return asker.decline(Desk::too_long({}));
   if (why != in_archive) return asker.fail(no_answer(why));
   asker.decline(in_the_archive());
 }

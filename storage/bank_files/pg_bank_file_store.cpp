@@ -2,8 +2,8 @@
 
 #include "domain/reconciliation/open_items.hpp"
 #include "storage/bank_files/pg_bank_file_rows.hpp"
+#include "storage/pg/actor_session.hpp"
 #include "storage/pg/pg_array.hpp"
-#include "storage/pg/pg_keyed_session.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "telemetry/failpoint.hpp"
 
@@ -48,7 +48,9 @@ BankFileStore::Fit fit_from(const pqxx::row& row) {
 class PgBankFileStore final : public BankFileStore {
  public:
   PgBankFileStore(DatabaseUrl database, std::string connector, std::shared_ptr<FileCipher> cipher)
-      : db_(std::move(database)), connector_(std::move(connector)), cipher_(std::move(cipher)) {}
+      : db_(ActorSession::by_keys(std::move(database))),
+        connector_(std::move(connector)),
+        cipher_(std::move(cipher)) {}
 
   void speak_for(const std::string& bank, const std::vector<std::string>& connectors) override {
     bank_ = bank;
@@ -311,7 +313,7 @@ class PgBankFileStore final : public BankFileStore {
                     texts_of(all, &FiledPayment::recall_answer), texts_of(all, &FiledPayment::recall_code));
   }
 
-  PgKeyedSession db_;
+  ActorSession db_;
   const std::string connector_;
   std::string bank_;
   std::vector<std::string> connectors_{connector_};  // of that bank

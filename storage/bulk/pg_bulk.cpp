@@ -1,12 +1,12 @@
 #include "storage/bulk/pg_bulk.hpp"
 
-#include "messages/reading.hpp"
 #include "storage/bulk/pg_bulk_check.hpp"
 #include "storage/bulk/pg_bulk_decisions.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_filter.hpp"
@@ -17,7 +17,6 @@
 
 namespace settled {
 namespace {
-using PgBulkSelf = BulkStoreActor::stateful_pointer<PgBulkState>;
 
 // The file is checked.
 
@@ -164,51 +163,15 @@ BulkItemPage answer(pqxx::work& tx, const ReadBulkItems& q) {
   return page;
 }
 
-/// Answers on the connection. If it has died since the last time, or dies now, tries once more on a new one.
-template <class Question>
-auto ask(PgBulkSelf self, const Question& q)
-    -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q))> {
-  auto& db = self->state.db;
-  for (bool fresh = false;; fresh = true) {
-    try {
-      if (!db || db->outdated()) {
-        fresh = true;
-        db = pg_connect(self->state.database_url);
-      }
-      pqxx::work tx(*db);
-      auto answered = answer(tx, q);
-      tx.commit();
-      db->expect_replicated();
-      return answered;
-    } catch (const InArchive&) {
-      return caf::make_error(in_archive);
-    } catch (const std::exception& e) {
-      db.reset();
-      if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-    }
-  }
-}
+PgPolicy bulk_policy(const ListBulks& q) { return q.after_changes ? pg_policy::long_read : pg_policy::list; }
+// Payments follow from what a job reads, so that needs the standby, too.
+PgPolicy bulk_policy(const auto&) { return pg_policy::repeatable_write; }
 }  // namespace
 
-BulkStoreActor::behavior_type pg_bulk(PgBulkSelf self, DatabaseUrl database_url) {
-  self->state.database_url = std::move(database_url);
-  return {
-      [=](const BeginBulk& q) { return ask(self, q); },
-      [=](const FindPayees& q) { return ask(self, q); },
-      [=](const KeepBulkRows& q) { return ask(self, q); },
-      [=](const EndBulkCheck& q) { return ask(self, q); },
-      [=](const DropBulk& q) { return ask(self, q); },
-      [=](const ReadRunningBulks& q) { return ask(self, q); },
-      [=](const ReadUnsentRows& q) { return ask(self, q); },
-      [=](const ReadFailedRows& q) { return ask(self, q); },
-      [=](const BeginBulkPortion& q) { return ask(self, q); },
-      [=](const KeepBulkPortion& q) { return ask(self, q); },
-      [=](const ChangeBulk& q) { return ask(self, q); },
-      [=](const ReadOpenBulkPayments& q) { return ask(self, q); },
-      [=](const ReadBulkEvents& q) { return ask(self, q); },
-      [=](const ReadBulk& q) { return ask(self, q); },
-      [=](const ListBulks& q) { return ask(self, q); },
-      [=](const ReadBulkItems& q) { return ask(self, q); },
-  };
+BulkStoreActor::behavior_type pg_bulk(DatabaseUrl database_url) {
+  return database_actor<BulkStoreActor>(
+      ActorSession(std::move(database_url)), [](ActorSession& session, const auto& q) {
+        return answer_in(session, bulk_policy(q), [&](pqxx::work& tx) { return answer(tx, q); });
+      });
 }
 }  // namespace settled

@@ -18,14 +18,6 @@
 
 namespace settled {
 
-class PgConnection;
-
-struct PgBulkState {
-  DatabaseUrl database_url;
-  std::shared_ptr<PgConnection> db;
-  static inline const char* name = "bulk_store";
-};
-BulkStoreActor::behavior_type pg_bulk(BulkStoreActor::stateful_pointer<PgBulkState> self,
-                                      DatabaseUrl database_url);
+BulkStoreActor::behavior_type pg_bulk(DatabaseUrl database_url);
 
 }  // namespace settled

@@ -1,6 +1,7 @@
 #include "storage/connectors/pg_exchange_log.hpp"
 
 #include "storage/connectors/pg_exchanges.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "text/catalogue/connectors.hpp"
 
 #include <caf/actor_system.hpp>
@@ -16,20 +17,23 @@ using namespace std::chrono_literals;
 using ExchangeLogWithTimers =
     ExchangeLogActor::extend<caf::reacts_to<WriteExchanges>, caf::reacts_to<PurgeExchanges>>;
 
+/// No payment depends on the log.
+constexpr PgPolicy lossy_write{.may_repeat = false, .statement_max = 5s};
+
 class ExchangeLog {
  public:
-  explicit ExchangeLog(ExchangeLogSettings settings) : settings_(std::move(settings)) {}
+  explicit ExchangeLog(ExchangeLogSettings settings)
+      : settings_(std::move(settings)), session_(settings_.database, "set synchronous_commit = off") {}
   ~ExchangeLog() { write(); }
 
   void write() {
     if (batch_.empty()) take_batch();
     if (batch_.empty()) return;
     try {
-      write_exchanges(session(), batch_);
+      session_.transact([this](pqxx::work&) { write_exchanges(session_.connection(), batch_); }, lossy_write);
     } catch (const pqxx::broken_connection&) {
-      return db_.reset();  // the batch waits for the database
+      return;  // the batch waits for the database
     } catch (const std::exception&) {
-      db_.reset();
       if (!std::exchange(refused_once_, true)) return;
       settings_.on_dropped(batch_.size());
     }
@@ -37,21 +41,10 @@ class ExchangeLog {
     batch_.clear();
   }
 
-  /// Sees each call that has ended. If the session has died since the last work, it tries once more.
-  template <class Work>
-  auto ask(Work work) -> caf::expected<decltype(work(std::declval<pqxx::work&>()))> {
+  /// Sees each call that has ended.
+  auto ask(const PgPolicy& policy, const auto& work) {
     write();
-    for (bool fresh = !db_;; fresh = true) {
-      try {
-        pqxx::work tx(session());
-        auto answer = work(tx);
-        tx.commit();
-        return answer;
-      } catch (const std::exception& e) {
-        db_.reset();
-        if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-      }
-    }
+    return answer_in(session_, policy, work);
   }
 
  private:
@@ -63,16 +56,8 @@ class ExchangeLog {
     }
   }
 
-  PgConnection& session() {
-    if (!db_ || db_->outdated()) {
-      db_ = pg_connect(settings_.database);
-      pqxx::nontransaction(*db_).exec0("set synchronous_commit = off; set statement_timeout = '5s'");
-    }
-    return *db_;
-  }
-
   const ExchangeLogSettings settings_;
-  std::unique_ptr<PgConnection> db_;
+  ActorSession session_;
   std::vector<BankExchange> batch_;
   bool refused_once_ = false;
 };
@@ -96,19 +81,20 @@ ExchangeLogWithTimers::behavior_type exchange_log(ExchangeLogWithTimers::pointer
         self->delayed_send(self, 200ms, WriteExchanges{});
       },
       [=](const PurgeExchanges&) {
-        const auto purged = log->ask([&](pqxx::work& tx) {
+        const auto purged = log->ask(lossy_write, [&](pqxx::work& tx) {
           return purge_exchanges(tx, settings.purge_before(), !settings.leaves_for_archive);
         });
         self->delayed_send(self, purged && *purged >= 1'000 ? 100ms : 60'000ms, PurgeExchanges{});
       },
       [=](const ListExchanges& q) -> caf::result<ExchangePage> {
-        return log->ask([&](pqxx::work& tx) { return read_exchanges(tx, q); });
+        return log->ask(pg_policy::list, [&](pqxx::work& tx) { return read_exchanges(tx, q); });
       },
       [=](const SumExchanges& q) -> caf::result<ExchangeSums> {
-        return log->ask([&](pqxx::work& tx) { return sum_exchanges(tx, q); });
+        return log->ask(pg_policy::read, [&](pqxx::work& tx) { return sum_exchanges(tx, q); });
       },
       [=](const ReadCertification& q) -> caf::result<ConnectorDocument> {
-        return log->ask([&](pqxx::work& tx) { return newest_certification(tx, q.connector); });
+        return log->ask(pg_policy::read,
+                        [&](pqxx::work& tx) { return newest_certification(tx, q.connector); });
       },
   };
 }

@@ -27,7 +27,6 @@ std::vector<BankExchange> exchanges_in(const pqxx::result& rows) {
 }  // namespace
 
 void write_exchanges(PgConnection& db, const std::vector<BankExchange>& exchanges) {
-  pqxx::work tx(db);
   CopyIn rows(db.handle(),
               "bank_connector_logs(created_at, duration_us, settlement_id, http_status, connector, "
               "operation, trace_id, outcome, error_code, request_line, request, response)");
@@ -40,7 +39,6 @@ void write_exchanges(PgConnection& db, const std::vector<BankExchange>& exchange
     rows.text(one.request_line).text(one.request).text(one.response).end_row();
   }
   rows.flush();
-  tx.commit();
 }
 
 std::size_t purge_exchanges(pqxx::transaction_base& tx, Micros before, bool also_of_payments) {

@@ -1,6 +1,7 @@
 #include "storage/hub/pg_hub.hpp"
 
 #include "domain/hub/hub_events.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
@@ -14,8 +15,6 @@
 
 namespace settled {
 namespace {
-using PgHubSelf = HubBooksWithEvents::stateful_pointer<PgHubState>;
-constexpr auto pause = std::chrono::milliseconds(100);
 constexpr int hub_events_at_once = 100;
 
 Micros time_of(const pqxx::field& field) { return field.is_null() ? 0 : micros_from(field.c_str()); }
@@ -260,53 +259,23 @@ HubCaseKept answer(pqxx::work& tx, const KeepHubStep& q) {
 
 // The actor.
 
-/// The server stops, starts or is full, or the connection is lost: the same work may succeed later.
-bool passing(const std::exception& e) {
-  if (dynamic_cast<const pqxx::broken_connection*>(&e) || dynamic_cast<const pqxx::in_doubt_error*>(&e))
-    return true;
-  const auto* error = dynamic_cast<const pqxx::sql_error*>(&e);
-  if (!error) return false;
-  const auto& state = error->sqlstate();
-  return state.empty() || state.starts_with("08") || state.starts_with("53") || state.starts_with("57") ||
-         state.starts_with("40");
-}
-
-template <class Question>
-constexpr bool writes = !std::is_same_v<Question, ReadHubCase> && !std::is_same_v<Question, ListHubCases>;
-
-template <class Question, class... More>
-auto ask(PgHubSelf self, const Question& q, const More&... more)
-    -> caf::result<decltype(answer(std::declval<pqxx::work&>(), q, more...))> {
-  auto& state = self->state;
-  for (const auto until = std::chrono::steady_clock::now() + state.settings.patience;;) {
-    try {
-      if (!state.db || static_cast<PgConnection*>(state.db.get())->outdated())
-        state.db = std::shared_ptr<PgConnection>(pg_connect(state.settings.database_url));
-      pqxx::work tx(*static_cast<PgConnection*>(state.db.get()));
-      auto done = answer(tx, q, more...);
-      tx.commit();
-      if (writes<Question>) static_cast<PgConnection*>(state.db.get())->expect_replicated();
-      return done;
-    } catch (const std::exception& e) {
-      state.db.reset();
-      if (!passing(e) || std::chrono::steady_clock::now() >= until)
-        return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-      std::this_thread::sleep_for(pause);
-    }
-  }
-}
+PgPolicy hub_policy(const ListHubCases&) { return pg_policy::list; }
+PgPolicy hub_policy(const ReadHubCase&) { return pg_policy::read; }
+PgPolicy hub_policy(const auto&) { return pg_policy::repeatable_write; }
 }  // namespace
 
-HubBooksWithEvents::behavior_type pg_hub(PgHubSelf self, PgHubSettings settings) {
-  self->state.settings = std::move(settings);
-  return {
-      [=](const ReadHubCase& q) { return ask(self, q); },
-      [=](const ListHubCases& q) { return ask(self, q); },
-      [=](const KeepHubCase& q) { return ask(self, q, self->state.settings.policy); },
-      [=](const KeepHubNotices& q) { return ask(self, q); },
-      [=](const KeepHubStep& q) { return ask(self, q); },
-      [=](const ReadHubEvents& q) { return ask(self, q); },
+HubBooksWithEvents::behavior_type pg_hub(const PgHubSettings& settings) {
+  const auto patiently = [settings]<class Question>(ActorSession& session, const Question& q) {
+    PgPolicy policy = hub_policy(q);
+    policy.patience = settings.patience;
+    return answer_in(session, policy, [&](pqxx::work& tx) {
+      if constexpr (std::same_as<Question, KeepHubCase>)
+        return answer(tx, q, settings.policy);
+      else
+        return answer(tx, q);
+    });
   };
+  return database_actor<HubBooksWithEvents>(ActorSession(settings.database_url), patiently);
 }
 
 std::optional<HubCase> read_hub_case(pqxx::work& tx, std::int64_t settlement) {

@@ -25,13 +25,7 @@ struct PgHubSettings {
   std::chrono::milliseconds patience{5'000};
 };
 
-struct PgHubState {
-  PgHubSettings settings;
-  std::shared_ptr<void> db;
-  static inline const char* name = "hub_books";
-};
-HubBooksWithEvents::behavior_type pg_hub(HubBooksWithEvents::stateful_pointer<PgHubState> self,
-                                         PgHubSettings settings);
+HubBooksWithEvents::behavior_type pg_hub(const PgHubSettings& settings);
 
 std::optional<HubCase> read_hub_case(pqxx::work& tx, std::int64_t settlement);
 

@@ -1,6 +1,6 @@
 #include "storage/nats/pg_nats_store.hpp"
 
-#include "storage/pg/pg_keyed_session.hpp"
+#include "storage/pg/actor_session.hpp"
 #include "storage/rows/pg_event.hpp"
 
 namespace settled {
@@ -8,7 +8,8 @@ namespace {
 class PgNatsStore final : public NatsStore {
  public:
   PgNatsStore(DatabaseUrl database, std::string stream)
-      : db_(std::move(database), "set enable_bitmapscan = off"), stream_(std::move(stream)) {}
+      : db_(ActorSession::by_keys(std::move(database), "set enable_bitmapscan = off")),
+        stream_(std::move(stream)) {}
 
   NatsPlace place() override {
     const auto rows = db_.run("select event, message, round from nats_places where stream = $1", stream_);
@@ -33,7 +34,7 @@ class PgNatsStore final : public NatsStore {
   }
 
  private:
-  PgKeyedSession db_;
+  ActorSession db_;
   const std::string stream_;
 };
 }  // namespace

@@ -5,6 +5,7 @@
 #include "security/secrets/file_cipher.hpp"
 #include "storage/bank_files/pg_bank_file_rows.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_connect.hpp"
@@ -21,7 +22,6 @@
 
 namespace settled {
 namespace {
-using PayoutReaderSelf = PayoutReaderActor::stateful_pointer<PgPayoutReaderState>;
 
 /// `ids` is a query for ids of settlements.
 std::vector<SliceView> slices_with(pqxx::work& tx, const std::string& ids, const char* order,
@@ -134,7 +134,6 @@ HandledOrders looked_up(pqxx::work& tx, const FindHandledOrders& q, FileCipher&)
         select * from hands where client = any($1::text[]) and at >= $2
         union select next.id, client, at from followed join payable next on next.parent = followed.id)
       select id, client, at, paid from followed join payable using (id))";
-  tx.exec0("set local statement_timeout = '30s'");  // it reads all settlements since then
   PgArray clients(PgArray::Of::text);
   for (const std::string& one : q.clients) clients.text(one);
   HandledOrders found;
@@ -178,38 +177,21 @@ BankFileBytes looked_up(pqxx::work& tx, const ReadBankFileBytes& q, FileCipher& 
   return {.refusal = {Errc::not_found, "path:id", say_bank_file("bytes_not_kept")}};
 }
 
-/// If the connection has died since the last question, it tries once more on a new one.
-template <class Question, class Answer>
-auto looks_up(PayoutReaderSelf self) {
-  return [&state = self->state](const Question& question) -> caf::result<Answer> {
-    for (;;) {
-      const bool fresh = !state.db || state.db->outdated();
-      try {
-        if (fresh) state.db = pg_connect(state.database_url);
-        pqxx::work tx(*state.db);
-        // Each query has an index, and the tables may grow faster than they are analysed.
-        tx.exec0("set local statement_timeout = '4s'; set local enable_seqscan = off; set local jit = off");
-        return looked_up(tx, question, *state.cipher);
-      } catch (const InArchive&) {
-        return caf::make_error(in_archive);
-      } catch (const std::exception& e) {
-        state.db.reset();
-        if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-      }
-    }
-  };
-}
-
+PgPolicy payout_policy(const ListPayouts& q) { return q.with_slice ? pg_policy::read : pg_policy::list; }
+PgPolicy payout_policy(const ListBankFiles& q) { return q.id ? pg_policy::read : pg_policy::list; }
+PgPolicy payout_policy(const OneOf<ListDeadLetters, ListFiledPayments> auto&) { return pg_policy::list; }
+PgPolicy payout_policy(const OneOf<ReadPayoutTimeline, ReadBankFileBytes> auto&) { return pg_policy::read; }
+PgPolicy payout_policy(const FindHandledOrders&) { return pg_policy::long_read; }
 }  // namespace
 
-PayoutReaderActor::behavior_type pg_payout_reader(PayoutReaderSelf self, DatabaseUrl database_url,
-                                                  std::shared_ptr<FileCipher> cipher) {
-  self->state.database_url = std::move(database_url);
-  self->state.cipher = std::move(cipher);
-  return {looks_up<ListPayouts, PayoutPage>(self),         looks_up<ReadPayoutTimeline, EventPage>(self),
-          looks_up<ListDeadLetters, SlicePage>(self),      looks_up<ListFiledPayments, SlicePage>(self),
-          looks_up<ListBankFiles, BankFilePage>(self),     looks_up<ReadBankFileBytes, BankFileBytes>(self),
-          looks_up<FindHandledOrders, HandledOrders>(self)};
+PayoutReaderActor::behavior_type pg_payout_reader(DatabaseUrl database_url,
+                                                  const std::shared_ptr<FileCipher>& cipher) {
+  const auto answer = [cipher](ActorSession& session, const auto& q) {
+    return answer_in(session, payout_policy(q), [&](pqxx::work& tx) { return looked_up(tx, q, *cipher); });
+  };
+  // Each query has an index, and the tables may grow faster than they are analysed.
+  return database_actor<PayoutReaderActor>(ActorSession(std::move(database_url), "set enable_seqscan = off"),
+                                           answer);
 }
 
 std::vector<PayoutView> read_payouts(pqxx::work& tx, const std::vector<Uuid>& ids) {

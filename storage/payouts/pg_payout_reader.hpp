@@ -13,18 +13,9 @@
 namespace settled {
 
 class FileCipher;
-class PgConnection;
 
-struct PgPayoutReaderState {
-  DatabaseUrl database_url;
-  std::shared_ptr<FileCipher> cipher;
-  std::shared_ptr<PgConnection> db;
-  static inline const char* name = "payout_reader";
-};
-
-PayoutReaderActor::behavior_type pg_payout_reader(
-    PayoutReaderActor::stateful_pointer<PgPayoutReaderState> self, DatabaseUrl database_url,
-    std::shared_ptr<FileCipher> cipher);
+PayoutReaderActor::behavior_type pg_payout_reader(DatabaseUrl database_url,
+                                                  const std::shared_ptr<FileCipher>& cipher);
 
 /// In no order.
 std::vector<PayoutView> read_payouts(pqxx::work& tx, const std::vector<Uuid>& ids);

@@ -1,8 +1,8 @@
 #include "storage/read/pg_concerns.hpp"
 
 #include "domain/webhooks/webhook.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_columns.hpp"
-#include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "text/catalogue/concerns.hpp"
 #include "text/json/json_text.hpp"
@@ -113,27 +113,19 @@ std::vector<Concern> concerning_history(pqxx::transaction_base& tx, const Concer
 
 class ConcernReader {
  public:
-  ConcernReader(DatabaseUrl url, ConcernLimits limits) : url_(std::move(url)), limits_(std::move(limits)) {}
+  ConcernReader(DatabaseUrl url, ConcernLimits limits)
+      : session_(std::move(url), "set enable_seqscan = off"), limits_(std::move(limits)) {}
 
-  /// If the connection has died since the last question, it tries once more on a new one.
   caf::result<StoredConcerns> answer(const ReadStoredConcerns& question) {
     if (Steady::now() > question.awaited_until) return caf::make_error(caf::sec::request_timeout);
-    const bool fresh = !db_ || db_->outdated();
-    try {
-      if (fresh) db_ = pg_connect(url_);
-      return read();
-    } catch (const std::exception& e) {
-      db_.reset();
-      return fresh ? caf::make_error(caf::sec::runtime_error, e.what()) : answer(question);
-    }
+    return answer_in(session_, {.statement_max = std::chrono::seconds(8)},
+                     [this](pqxx::work& tx) { return read(tx); });
   }
 
  private:
   using Steady = std::chrono::steady_clock;
 
-  StoredConcerns read() {
-    pqxx::read_transaction tx(*db_);
-    tx.exec0("set local enable_seqscan = off; set local statement_timeout = '8s'");
+  StoredConcerns read(pqxx::work& tx) {
     if (const auto began = Steady::now(); began >= dead_letters_due_) {
       dead_letters_ = concerning_dead_letters(tx);
       if (const auto took = Steady::now() - began; took > std::chrono::milliseconds(50))
@@ -146,9 +138,8 @@ class ConcernReader {
     return found;
   }
 
-  const DatabaseUrl url_;
+  ActorSession session_;
   const ConcernLimits limits_;
-  std::unique_ptr<PgConnection> db_;
   std::vector<Concern> dead_letters_;
   Steady::time_point dead_letters_due_;
 };

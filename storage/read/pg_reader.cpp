@@ -2,6 +2,7 @@
 
 #include "storage/connectors/pg_exchanges.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/read/pg_daily.hpp"
@@ -20,7 +21,6 @@
 
 namespace settled {
 namespace {
-using PgReaderSelf = ReaderActor::stateful_pointer<PgReaderState>;
 
 /// A query asks for one item more than the page has. If it gets one, another page follows.
 template <class Item, class Page, class Next>
@@ -123,18 +123,14 @@ EventPage read(pqxx::work& tx, const ReadEvents& q) {
   return page;
 }
 
-struct LastEventOf {
-  ReadLastEvent question;
-  const std::string& owner;
-};
-EventsCommitted read(pqxx::work& tx, const LastEventOf& q) {
-  const int stream = q.question.stream;
+EventsCommitted read(pqxx::work& tx, const ReadLastEvent& q, const std::string& owner) {
+  const int stream = q.stream;
   const auto rows = tx.exec_params(
       "select last_seq, owner, (extract(epoch from clock_timestamp()) * 1000000)::bigint "
       "from ledger_writers where writer = $1",
       stream);
   if (rows.empty()) return {.stream = stream, .last_seq = 0};
-  if (!q.owner.empty() && q.owner != rows[0][1].c_str())
+  if (!owner.empty() && owner != rows[0][1].c_str())
     throw std::runtime_error("another settled process writes these books");
   return {
       .stream = stream, .last_seq = rows[0][0].as<std::int64_t>(), .database_time = rows[0][2].as<Micros>()};
@@ -183,93 +179,24 @@ BalanceCourse read(pqxx::work& tx, const ReadBalances& q) { return read_balances
 EventPage read(pqxx::work& tx, const ListAudit& q) { return list_audit(tx, q); }
 LiquidityFound read(pqxx::work& tx, const ReadLiquidity& q) { return read_liquidity(tx, q); }
 
-template <class Question, class... Others>
-constexpr bool is_one_of = (std::is_same_v<Question, Others> || ...);
-/// These read as many rows as their filters leave.
 template <class Question>
-constexpr bool is_search =
-    is_one_of<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
-              ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays, ListActivity,
-              ReadOverview, ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney>;
-
-/// Answers one question. If the connection has died since the last one, it tries once more on a new
-/// connection.
-template <class Question>
-auto ask(PgReaderSelf self, const Question& q)
-    -> caf::result<decltype(read(std::declval<pqxx::work&>(), q))> {
-  auto& state = self->state;
-  for (bool fresh = false;; fresh = true) {
-    try {
-      if (!state.db || static_cast<PgConnection*>(state.db.get())->outdated()) {
-        fresh = true;
-        state.db = std::shared_ptr<PgConnection>(pg_connect(state.database_url));
-        // The client waits 10 s at most. A slow question must not delay the others for longer.
-        pqxx::nontransaction(*static_cast<PgConnection*>(state.db.get()))
-            .exec("set statement_timeout = '5s'");
-      }
-      auto& db = *static_cast<PgConnection*>(state.db.get());
-
-      pqxx::work tx(db);
-      // A search gets one core at most, and not for long, because orders need the cores.
-      if constexpr (is_search<Question>)
-        tx.exec0(
-            "set transaction isolation level repeatable read; set local statement_timeout = '2s'; set local "
-            "max_parallel_workers_per_gather = 0");
-      auto answer = read(tx, q);
-      tx.commit();
-      return answer;
-    } catch (const InArchive&) {
-      return caf::make_error(in_archive);
-    } catch (const pqxx::sql_error& e) {
-      // Cancelled at its time limit: another try would take as long.
-      if (e.sqlstate() != statement_cancelled) state.db.reset();
-      if (is_search<Question> && e.sqlstate() == statement_cancelled)
-        return caf::make_error(search_too_long, std::string("database: ") + e.what());
-      if (fresh || e.sqlstate() == statement_cancelled)
-        return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-    } catch (const std::exception& e) {
-      state.db.reset();
-      if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-    }
-  }
-}
+constexpr PgPolicy reader_policy =
+    OneOf<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
+          ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays, ListActivity, ReadOverview,
+          ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney>
+        ? pg_policy::list
+        : pg_policy::read;
 }  // namespace
 
-ReaderActor::behavior_type pg_reader(PgReaderSelf self, DatabaseUrl database_url, std::string owner) {
-  self->state.database_url = std::move(database_url);
-  self->state.owner = std::move(owner);
-  return {
-      [=](const ReadSettlement& q) { return ask(self, q); },
-      [=](const ListSettlements& q) { return ask(self, q); },
-      [=](const ReadTimeline& q) { return ask(self, q); },
-      [=](const ReadAccount& q) { return ask(self, q); },
-      [=](const ListAccounts& q) { return ask(self, q); },
-      [=](const ReadEntries& q) { return ask(self, q); },
-      [=](const ListRecords& q) { return ask(self, q); },
-      [=](const ReadEvents& q) { return ask(self, q); },
-      [=](const ReadLastEvent& q) {
-        return ask(self, LastEventOf{q, self->state.owner});
-      },
-      [=](const ReadMoneyAtBanks& q) { return ask(self, q); },
-      [=](const ReadPaymentToAsk& q) { return ask(self, q); },
-      [=](const ListIncidents& q) { return ask(self, q); },
-      [=](const SumSettlements& q) { return ask(self, q); },
-      [=](const SumRecords& q) { return ask(self, q); },
-      [=](const SumPlayMoney& q) { return ask(self, q); },
-      [=](const FindText& q) { return ask(self, q); },
-      [=](const ReadShift& q) { return ask(self, q); },
-      [=](const ReadDay& q) { return ask(self, q); },
-      [=](const ReadStatement& q) { return ask(self, q); },
-      [=](const ReadPayment& q) { return ask(self, q); },
-      [=](const ListPayments& q) { return ask(self, q); },
-      [=](const ListRefunds& q) { return ask(self, q); },
-      [=](const ReadPaymentTimeline& q) { return ask(self, q); },
-      [=](const ReadWays& q) { return ask(self, q); },
-      [=](const ListActivity& q) { return ask(self, q); },
-      [=](const ReadOverview& q) { return ask(self, q); },
-      [=](const ReadBalances& q) { return ask(self, q); },
-      [=](const ListAudit& q) { return ask(self, q); },
-      [=](const ReadLiquidity& q) { return ask(self, q); },
+ReaderActor::behavior_type pg_reader(DatabaseUrl database_url, const std::string& owner) {
+  const auto answer = [owner]<class Question>(ActorSession& session, const Question& q) {
+    return answer_in(session, reader_policy<Question>, [&](pqxx::work& tx) {
+      if constexpr (std::same_as<Question, ReadLastEvent>)
+        return read(tx, q, owner);
+      else
+        return read(tx, q);
+    });
   };
+  return database_actor<ReaderActor>(ActorSession(std::move(database_url)), answer);
 }
 }  // namespace settled

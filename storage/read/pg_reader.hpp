@@ -17,14 +17,7 @@
 
 namespace settled {
 
-struct PgReaderState {
-  DatabaseUrl database_url;
-  std::string owner;  // if another process holds the lease, ReadLastEvent fails; empty: not checked
-  std::shared_ptr<void> db;
-
-  static inline const char* name = "reader";
-};
-ReaderActor::behavior_type pg_reader(ReaderActor::stateful_pointer<PgReaderState> self,
-                                     DatabaseUrl database_url, std::string owner);
+/// If another process than `owner` holds the lease, ReadLastEvent fails; empty: that is not checked.
+ReaderActor::behavior_type pg_reader(DatabaseUrl database_url, const std::string& owner);
 
 }  // namespace settled

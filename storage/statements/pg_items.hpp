@@ -15,7 +15,9 @@ namespace settled {
 /// One transaction, which sees one state of the database.
 class StatementWork {
  public:
-  explicit StatementWork(PgConnection& db) : tx_(db), db_(db) {}
+  explicit StatementWork(PgConnection& db) : tx_(own_.emplace(db)), db_(db) {}
+  /// REQUIRES: `tx` has one snapshot.
+  StatementWork(PgConnection& db, pqxx::transaction_base& tx) : tx_(tx), db_(db) {}
 
   template <class... Values>
   pqxx::result run(const std::string& sql, const Values&... values) {
@@ -33,7 +35,8 @@ class StatementWork {
   pg_conn* handle() const { return db_.handle(); }
 
  private:
-  pqxx::transaction<pqxx::repeatable_read> tx_;
+  std::optional<pqxx::transaction<pqxx::repeatable_read>> own_;
+  pqxx::transaction_base& tx_;
   PgConnection& db_;
 };
 

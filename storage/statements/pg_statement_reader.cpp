@@ -2,6 +2,7 @@
 
 #include "domain/archived.hpp"
 #include "security/secrets/file_cipher.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "storage/statements/pg_files.hpp"
 #include "storage/statements/pg_matches.hpp"
 #include "storage/statements/pg_words.hpp"
@@ -11,7 +12,6 @@
 
 namespace settled {
 namespace {
-using StatementReaderSelf = StatementReaderActor::stateful_pointer<PgStatementReaderState>;
 
 std::string text_or_empty(AccountId account) { return account ? to_string(account.uuid) : ""; }
 
@@ -108,36 +108,21 @@ InWords found(StatementWork& work, const DescribeAction& q, const StatementFiles
   return read_words(work, q.action);
 }
 
-/// If the connection has died since the last question, it tries once more on a new one.
-template <class Question>
-auto answers(StatementReaderSelf self) {
-  using Answer =
-      decltype(found(std::declval<StatementWork&>(), std::declval<const Question&>(), StatementFiles{}));
-  return [self](const Question& question) -> caf::result<Answer> {
-    auto& state = self->state;
-    for (;;) {
-      const bool fresh = !state.db || state.db->outdated();
-      try {
-        if (fresh) state.db = connect_for_statements(state.database_url);
-        StatementWork work(*state.db);
-        work.run("set local statement_timeout = '45s'");
-        return found(work, question, state.files);
-      } catch (const std::exception& e) {
-        state.db.reset();
-        if (fresh) return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-      }
-    }
-  };
-}
+PgPolicy statement_policy(const ListMatches& q) { return q.id != 0 ? pg_policy::long_read : pg_policy::list; }
+PgPolicy statement_policy(const OneOf<ListStatementFiles, ListReports> auto&) { return pg_policy::list; }
+PgPolicy statement_policy(const auto&) { return pg_policy::long_read; }
 }  // namespace
 
-StatementReaderActor::behavior_type pg_statement_reader(StatementReaderSelf self, DatabaseUrl database_url,
-                                                        StatementFiles files) {
-  self->state.database_url = std::move(database_url);
-  self->state.files = std::move(files);
-  return {
-      answers<ReadStatementFile>(self),  answers<ListStatementFiles>(self), answers<ReadStatementLines>(self),
-      answers<ReadStatementBytes>(self), answers<ListMatches>(self),        answers<ReadProof>(self),
-      answers<ListReports>(self),        answers<DescribeProposal>(self),   answers<DescribeAction>(self)};
+StatementReaderActor::behavior_type pg_statement_reader(DatabaseUrl database_url,
+                                                        const StatementFiles& files) {
+  const auto answer = [files](ActorSession& session, const auto& q) {
+    return answer_in(session, statement_policy(q), [&](pqxx::work& tx) {
+      StatementWork work(session.connection(), tx);
+      return found(work, q, files);
+    });
+  };
+  // A transaction may wait for a bucket.
+  constexpr const char* settings = "set idle_in_transaction_session_timeout = '10min'; set work_mem = '32MB'";
+  return database_actor<StatementReaderActor>(ActorSession(std::move(database_url), settings), answer);
 }
 }  // namespace settled

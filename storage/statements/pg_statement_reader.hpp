@@ -11,8 +11,6 @@
 
 namespace settled {
 
-class PgConnection;
-
 class FileCipher;
 
 /// How the bytes of files are kept.
@@ -21,15 +19,7 @@ struct StatementFiles {
   std::shared_ptr<FileCipher> cipher;
 };
 
-struct PgStatementReaderState {
-  DatabaseUrl database_url;
-  StatementFiles files;
-  std::shared_ptr<PgConnection> db;
-  static inline const char* name = "statement_reader";
-};
-
-StatementReaderActor::behavior_type pg_statement_reader(
-    StatementReaderActor::stateful_pointer<PgStatementReaderState> self, DatabaseUrl database_url,
-    StatementFiles files);
+StatementReaderActor::behavior_type pg_statement_reader(DatabaseUrl database_url,
+                                                        const StatementFiles& files);
 
 }  // namespace settled

@@ -1,7 +1,7 @@
 #include "storage/webhooks/pg_delivery_store.hpp"
 
+#include "storage/pg/actor_session.hpp"
 #include "storage/pg/pg_array.hpp"
-#include "storage/pg/pg_keyed_session.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/webhooks/pg_client_events.hpp"
 #include "storage/webhooks/pg_webhook_rows.hpp"
@@ -14,8 +14,9 @@ class PgDeliveryStore final : public DeliveryStore {
  public:
   // A commit that a crash loses only makes its deliveries go once more. So none waits for the disk.
   PgDeliveryStore(DatabaseUrl database, const HubPolicy& policy)
-      : db_(std::move(database),
-            "set synchronous_commit = off; set enable_bitmapscan = off; set enable_sort = off"),
+      : db_(ActorSession::by_keys(
+            std::move(database),
+            "set synchronous_commit = off; set enable_bitmapscan = off; set enable_sort = off")),
         policy_(policy) {}
 
   std::vector<Webhook> enabled_webhooks() override {
@@ -127,7 +128,7 @@ class PgDeliveryStore final : public DeliveryStore {
     return found;
   }
 
-  PgKeyedSession db_;
+  ActorSession db_;
   const HubPolicy policy_;
 };
 }  // namespace

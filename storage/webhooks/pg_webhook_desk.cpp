@@ -3,7 +3,7 @@
 #include "domain/access/access.hpp"
 #include "security/hmac.hpp"
 #include "security/webhook_signature.hpp"
-#include "storage/pg/pg_keyed_session.hpp"
+#include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/webhooks/pg_client_events.hpp"
@@ -19,28 +19,8 @@ namespace settled {
 namespace {
 class WebhookDesk {
  public:
-  explicit WebhookDesk(WebhookDeskSettings settings)
-      : settings_(std::move(settings)), db_(settings_.database, "set statement_timeout = '5s'") {}
+  explicit WebhookDesk(WebhookDeskSettings settings) : settings_(std::move(settings)) {}
 
-  template <class Answer>
-  caf::result<Answer> ask(const auto& question) {
-    try {
-      Answer answer;
-      db_.transact([&](pqxx::work& tx) { answer = done(tx, question); });
-      return answer;
-    } catch (const std::exception& e) {
-      return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
-    }
-  }
-
-  template <class Answer>
-  caf::result<Answer> change(const auto& question) {
-    auto answer = ask<Answer>(question);
-    settings_.on_change();
-    return answer;
-  }
-
- private:
   static WebhookPage done(pqxx::work& tx, const ListWebhooks& q) {
     constexpr const char* query = R"(
       select * from webhooks where state <> 'removed' and ($1::uuid is null or id = $1) and ($2 = '' or participant = $2)
@@ -185,21 +165,28 @@ class WebhookDesk {
     return page;
   }
 
+ private:
   const WebhookDeskSettings settings_;
-  PgKeyedSession db_;
 };
 
+PgPolicy webhook_policy(const ListWebhooks& q) { return q.which.id ? pg_policy::read : pg_policy::list; }
+PgPolicy webhook_policy(const ListDeliveries&) { return pg_policy::list; }
+PgPolicy webhook_policy(const ReadClientEvents&) {
+  return {.durable = true, .statement_max = pg_policy::read.statement_max};
+}
+PgPolicy webhook_policy(const auto&) {
+  return {.durable = true, .may_repeat = false, .statement_max = pg_policy::read.statement_max};
+}
+
 WebhookDeskActor::behavior_type webhook_desk(const WebhookDeskSettings& settings) {
-  const auto desk = std::make_shared<WebhookDesk>(settings);
-  return {
-      [desk](const ChangeWebhook& q) { return desk->change<WebhookPage>(q); },
-      [desk](const ListWebhooks& q) { return desk->ask<WebhookPage>(q); },
-      [desk](const EndWebhooksOfKeys& q) { return desk->change<WebhookPage>(q); },
-      [desk](const ListDeliveries& q) { return desk->ask<DeliveryPage>(q); },
-      [desk](const QueueTestEvent& q) { return desk->change<DeliveryPage>(q); },
-      [desk](const ResendDeliveries& q) { return desk->change<DeliveryPage>(q); },
-      [desk](const ReadClientEvents& q) { return desk->ask<ClientEventPage>(q); },
+  const auto answer = [desk = std::make_shared<WebhookDesk>(settings), on_change = settings.on_change](
+                          ActorSession& session, const auto& q) {
+    const PgPolicy policy = webhook_policy(q);
+    auto answered = answer_in(session, policy, [&](pqxx::work& tx) { return desk->done(tx, q); });
+    if (!policy.may_repeat) on_change();
+    return answered;
   };
+  return database_actor<WebhookDeskActor>(ActorSession::by_keys(settings.database), answer);
 }
 }  // namespace
 

@@ -66,3 +66,17 @@ test_a_backup_and_verify_read_a_replica_only_when_told() {
   settlectl restore books.dump --json --database-url "$(new_database trial)" >report.json
   holds 'it["recorded"] == 1'
 }
+
+test_each_list_that_waits_for_a_locked_table_gets_the_same_answer() {
+  start_development
+  local list locker
+  psql "$(database)" -c 'set statement_timeout = 0' -c 'lock table settlement_transactions, webhooks, bulk_jobs, bank_files,
+    bank_statements_raw, reconciliation_matches, reconciliation_reports; select pg_sleep(600)' >locker.log 2>&1 &
+  is_locked() { locker=$(sql "select pid from pg_stat_activity where wait_event = 'PgSleep'" "$(database)") && [[ $locker ]]; }
+  is_locked || eventually is_locked
+  for list in settlements payouts dead-letters webhooks bulk bank-files bank-statements matches reconciliations; do
+    curl -s -H "Authorization: Bearer $(<settled-dev/api_key)" "${url:?}/api/v1/$list" >said
+    said search_too_long
+  done
+  sql "select pg_terminate_backend($locker)" "$(database)" >said
+}

@@ -294,7 +294,8 @@ Route question(std::string_view pattern, std::string_view summary, std::string_v
           .needs = house_only(Scope::transfers_read),
           .answer = answer,
           .parameters = std::move(parameters),
-          .refusals = {Errc::not_found},
+          .refusals = read == list_files ? std::vector{Errc::not_found, Errc::search_too_long}
+                                         : std::vector{Errc::not_found},
           .read = read};
 }
 

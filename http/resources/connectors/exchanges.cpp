@@ -114,7 +114,7 @@ Resource exchange_resource() {
                .summary = "The calls of a connector, newest first",
                .needs = Scope::operations_read,
                .answer = "[Exchange]",
-               .refusals = {Errc::not_found},
+               .refusals = {Errc::not_found, Errc::search_too_long},
                .read = list_exchanges},
               {.method = "GET",
                .pattern = "/api/v1/connectors/{name}/stats",

@@ -364,7 +364,7 @@ Resource external_settlement_resource() {
            .needs = Scope::operations_read,
            .answer = "[HubSettlement]",
            .parameters = with_filter({"hub_state"}),
-           .refusals = {Errc::not_found},
+           .refusals = {Errc::not_found, Errc::search_too_long},
            .read = list_hub_cases},
           {.method = "GET",
            .pattern = "/api/v1/hub-settlements/{id}",

@@ -247,6 +247,7 @@ Resource bank_statement_resource() {
                .needs = Scope::operations_read,
                .answer = "[StatementFile]",
                .parameters = {"account"},
+               .refusals = {Errc::search_too_long},
                .read = list_statement_files,
                .answered_by = AnsweredBy::any_node},
               {.method = "GET",
