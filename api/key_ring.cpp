@@ -163,9 +163,9 @@ KeyRing::Holders KeyRing::holders_of(const Records& records) {
 }
 
 KeyRing::Found KeyRing::find(const Digest& key, Micros now) const {
-  const Holders& holders = holders_.get();
-  const auto at = holders.find(key);
-  if (at == holders.end()) {
+  const auto holders = holders_.get();
+  const auto at = holders->find(key);
+  if (at == holders->end()) {
     const auto session = sessions_->find(key, now);
     if (!session) return {nullptr, say_request("api_key_unknown")};
     auto found = find(session->key, now);
@@ -186,9 +186,9 @@ KeyRing::Found KeyRing::find(const Digest& key, Micros now) const {
 
 std::string KeyRing::open_session(const Digest& key, Micros now) const {
   return sessions_->open(key, now, [this](const Digest& of_session) -> std::shared_ptr<const Client> {
-    const Holders& holders = holders_.get();
-    const auto at = holders.find(of_session);
-    return at == holders.end() || at->second.revoked_at != 0 ? nullptr : at->second.client;
+    const auto holders = holders_.get();
+    const auto at = holders->find(of_session);
+    return at == holders->end() || at->second.revoked_at != 0 ? nullptr : at->second.client;
   });
 }
 

@@ -22,8 +22,7 @@ class Published {
     number_.store(++last_number, std::memory_order_release);
   }
 
-  /// Valid until this thread reads again.
-  const T& get() const {
+  std::shared_ptr<const T> get() const {
     thread_local std::uint64_t number = 0;
     thread_local std::shared_ptr<const T> mine;
     if (number != number_.load(std::memory_order_acquire)) {
@@ -31,7 +30,7 @@ class Published {
       mine = value_;
       number = number_.load(std::memory_order_relaxed);
     }
-    return *mine;
+    return mine;
   }
 
  private:

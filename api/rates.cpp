@@ -30,9 +30,9 @@ Problem RateVerdict::problem(MoneyState doubt) const {
 }
 
 RateVerdict Rates::of_client(const std::string& client, Instant now) {
-  const RateLimits& limits = limits_.get();
-  const std::string counted(limits.own.contains(client) ? std::string_view(client) : counted_as(client));
-  const RequestRate rate = limits.of(counted);
+  const auto limits = limits_.get();
+  const std::string counted(limits->own.contains(client) ? std::string_view(client) : counted_as(client));
+  const RequestRate rate = limits->of(counted);
   return verdict_of("client", clients_.count(counted, rate, now),
                     [&] { return say_access("rate_of_client", counted, rate.requests, rate.seconds); });
 }
@@ -44,14 +44,14 @@ RateVerdict Rates::of_payment_token(const std::string& token, Instant now) {
 }
 
 RateVerdict Rates::of_failure(const std::string& address, Instant now) {
-  auto verdict = verdict_of("failed-sign-ins", failures_.count(address, limits_.get().failed_sign_ins, now),
+  auto verdict = verdict_of("failed-sign-ins", failures_.count(address, limits_.get()->failed_sign_ins, now),
                             [&] { return say_access("rate_of_failures", excerpt(address)); });
   verdict.refusal.allowed = say_access("a_valid_key");
   return verdict;
 }
 
 RateVerdict Rates::of_sign_in(const std::string& address, Instant now) {
-  return verdict_of("sign-ins", sign_ins_.count(address, limits_.get().failed_sign_ins, now),
+  return verdict_of("sign-ins", sign_ins_.count(address, limits_.get()->failed_sign_ins, now),
                     [&] { return say_access("rate_of_sign_ins", excerpt(address)); });
 }
 }  // namespace settled

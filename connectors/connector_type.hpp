@@ -39,7 +39,7 @@ struct ConnectorContext {
   const Signers* signers = nullptr;     // valid while the connector is made
   std::shared_ptr<FileTray> tray = {};  // if it takes files; the same for all its versions
   /// As they are now. Valid until the thread asks again.
-  std::function<const Records&()> records = {};
+  std::function<std::shared_ptr<const Records>()> records = {};
 };
 
 /// What a connector to wallets can do.

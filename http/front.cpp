@@ -194,7 +194,8 @@ void Front::Impl::handle(Request request, Responder responder) {
       return;
     }
   }
-  Call call{request, route, settings.now(), plans.get(), settings.gate};
+  const auto number_plans = plans.get();
+  Call call{request, route, settings.now(), *number_plans, settings.gate};
   Task task;
   std::optional<NewOrders> orders;
   if (route.read_orders)

@@ -58,7 +58,7 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
                 .quarantined = [this] { return books.quarantined(); },
                 .testing = testing,
                 .is_closed = [this](const std::string& calendar,
-                                    Micros at) { return is_closed_day(records.get(), calendar, at); },
+                                    Micros at) { return is_closed_day(*records.get(), calendar, at); },
                 .siblings = siblings,
                 .shared_inbox = shared_inbox},
       .ledger = ledger,

@@ -196,9 +196,9 @@ void System::Impl::wait_for_the_books() {
   const Micros newest = std::max(end.last_event_at, unix_ms_of(end.newest_id) * 1'000) + 1'000;
   // An id that is further ahead is from a clock that has jumped, and must not drag all others along.
   if (newest < clock() + micros(1h)) ids_from = newest;
-  for (const auto& key : books.records_seen().keys_that_came_back(records.get()))
+  for (const auto& key : books.records_seen().keys_that_came_back(*records.get()))
     revoke_again(*actors, ledger, key_type, key);
-  for (const auto& name : books.records_seen().identities_that_came_back(records.get()))
+  for (const auto& name : books.records_seen().identities_that_came_back(*records.get()))
     revoke_again(*actors, ledger, identity_type, name);
   note_environment(database_url.text(), to_string(config.environment), clock());
   note_whether_backups_are_encrypted(database_url.text(), !config.storage.encrypt_for.empty());

@@ -23,7 +23,8 @@ std::int64_t System::Impl::payments_per_second(const WalletRail& rail) const {
 }
 
 BulkFacts System::Impl::bulk_facts(Currency currency) {
-  const Records& all = records.get();
+  const auto published = records.get();
+  const Records& all = *published;
   const Micros now = clock();
   BulkFacts facts{.currency = currency,
                   .country = {},
@@ -79,7 +80,7 @@ BulkDeskActor System::Impl::start_bulk() {
       .job = {.store = store, .intake = intake_actor, .process_start = clock()},
       .alone_max =
           [this, production](Currency currency) {
-            return bulk_alone_max(records.get(), currency, clock())
+            return bulk_alone_max(*records.get(), currency, clock())
                 .value_or(production ? 0 : largest_balance);
           },
       .quarantined = [this] { return books.quarantined(); },

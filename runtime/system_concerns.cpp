@@ -39,7 +39,7 @@ FrontActors System::Impl::with_concerns(FrontActors others) {
         caf::actor_cast<ConcernReaderActor>(supervised(ActorKind::reader, spawn_reader, "concern_reader"));
     sources.of_process = [this] {
       std::vector<Concern> all;
-      add_proposals(records.get(), all);
+      add_proposals(*records.get(), all);
       if (believed.has_jumped())
         all.push_back({ConcernKind::clock, "jump",
                        say_concern("clock_has_jumped", rfc3339(clock()), rfc3339(believed.now()))});

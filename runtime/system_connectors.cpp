@@ -73,7 +73,7 @@ CertifierActor System::Impl::start_certifier() {
                                    .ledger = ledger,
                                    .ids = ids,
                                    .real_money = config.environment == Environment::production,
-                                   .operators = [this] { return operators(records.get(), clock()); },
+                                   .operators = [this] { return operators(*records.get(), clock()); },
                                    .keep_going = [this] { return !ending.load(); }};
   return caf::actor_cast<CertifierActor>(
       supervised(ActorKind::certifier, [settings](caf::event_based_actor* self) {

@@ -41,29 +41,28 @@ void System::Impl::start_rails() {
     log_exchange(call, secrets);
   };
   yard = std::make_shared<RailYard>(
-      *actors, RailYardSettings{.maker = {config, process.signers, http_client, on_call, own_callback_url(),
-                                          std::bind_front(&Impl::tray_of, this),
-                                          [this]() -> const Records& { return records.get(); }},
-                                .directory = rails,
-                                .board = board,
-                                .database = database_url,
-                                .ledger = ledger,
-                                .clock = clock,
-                                .steady = steady,
-                                .records = [this] { return connector_records(records.get()); },
-                                .complete_breaker = std::bind_front(&Impl::complete_breaker, this),
-                                .context_for = std::bind_front(&Impl::context_for, this),
-                                .supervise = std::bind_front(&Impl::new_slot, this),
-                                .on_actor_stopped = [this](const std::string& name) { tree.remove(name); },
-                                .on_rail_started =
-                                    [this](const Rail& rail) {
-                                      if (rail.breaker)
-                                        metrics.breaker(rail.name(),
-                                                        as_metric(board.breaker_of(rail.name())));
-                                      // Payments may be parked because this name was gone.
-                                      if (intake_actor) caf::anon_send(intake_actor, RetryParked{});
-                                    },
-                                .start_courier = std::bind_front(&Impl::start_courier, this)});
+      *actors,
+      RailYardSettings{.maker = {config, process.signers, http_client, on_call, own_callback_url(),
+                                 std::bind_front(&Impl::tray_of, this), [this] { return records.get(); }},
+                       .directory = rails,
+                       .board = board,
+                       .database = database_url,
+                       .ledger = ledger,
+                       .clock = clock,
+                       .steady = steady,
+                       .records = [this] { return connector_records(*records.get()); },
+                       .complete_breaker = std::bind_front(&Impl::complete_breaker, this),
+                       .context_for = std::bind_front(&Impl::context_for, this),
+                       .supervise = std::bind_front(&Impl::new_slot, this),
+                       .on_actor_stopped = [this](const std::string& name) { tree.remove(name); },
+                       .on_rail_started =
+                           [this](const Rail& rail) {
+                             if (rail.breaker)
+                               metrics.breaker(rail.name(), as_metric(board.breaker_of(rail.name())));
+                             // Payments may be parked because this name was gone.
+                             if (intake_actor) caf::anon_send(intake_actor, RetryParked{});
+                           },
+                       .start_courier = std::bind_front(&Impl::start_courier, this)});
   yard->start();
 }
 

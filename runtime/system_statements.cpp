@@ -59,7 +59,7 @@ void System::Impl::start_statements() {
       .open_store = [url = database_url] { return open_pg_statement_store(url); },
       .objects = objects,
       .source_for = source_for,
-      .records = [this] { return records.get(); },
+      .records = [this] { return *records.get(); },
       .digest = sha256_of_file,
       .stored_form = std::bind_front(&FileCipher::stored_form, process.cipher),
       .clock = clock,

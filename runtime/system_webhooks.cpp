@@ -32,7 +32,7 @@ WebhookDeskActor System::Impl::start_webhooks() {
       .former_key = config.security.former_secret_key.reveal(),
       .has_changed = [this] { return webhooks_changed.exchange(false); },
       .audience_of =
-          [this](const std::string& participant) { return audience_of(records.get(), participant); },
+          [this](const std::string& participant) { return audience_of(*records.get(), participant); },
       .on_tried = [this](const WebhookDelivery& one) { metrics.webhook_call(one.state); },
       .on_slowest = [this](const LogReaders::Place& place) { log_readers.set(LogReaders::webhooks, place); }};
   const auto sender = [this, links](caf::event_based_actor* self) {

@@ -43,7 +43,7 @@ std::shared_ptr<Connector> make_file_connector(const Own& own, std::shared_ptr<c
   if (line.is_sftp() && !context.http->settings().proxy.empty())
     throw WrongSetting("proxy", "SFTP cannot go through a proxy. Leave it out");
   if (const auto& name = own.rules.calendar;
-      !name.empty() && !find_calendar(rules_from(context.records()).calendars, name))
+      !name.empty() && !find_calendar(rules_from(*context.records()).calendars, name))
     throw WrongSetting("calendar", "there is no calendar " + name + ". settlectl calendars lists them");
   FileChannel channel{
       .connector = std::move(context.name),
@@ -102,7 +102,8 @@ std::shared_ptr<const PaymentFormat> make_flat(const Own& own, const ConnectorCo
   const FindLayout find = [name = own.layout, records = context.records,
                            known =
                                std::make_shared<Known>()]() -> Result<std::shared_ptr<const PaymentLayout>> {
-    const Record* record = records().in_force(file_layout_type.name, name, wall_time());
+    const auto all = records();
+    const Record* record = all->in_force(file_layout_type.name, name, wall_time());
     if (!record) return Refusal{Errc::no_rail, "", say_bank_file("no_layout", name)};
     const std::lock_guard lock(known->mutex);
     if (std::vector<Refusal> none; std::exchange(known->version, record->version) != record->version)

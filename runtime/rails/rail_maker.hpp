@@ -25,7 +25,7 @@ struct RailMaker {
   std::function<void(const CallRecord&, const Secrets&)> on_call;
   std::function<std::string()> sandbox_callback_url;
   std::function<std::shared_ptr<FileTray>(const std::string& connector)> tray_of;
-  std::function<const Records&()> records;
+  std::function<std::shared_ptr<const Records>()> records;
 
   MadeRail of_file(const ConnectorConfig& c) const;
   /// With an unknown type, only the problems are set.
